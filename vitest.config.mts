@@ -1,6 +1,9 @@
 /** The groups of tests. CONTRIBUTING.md says which command runs which of them. */
+import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { root } from './scripts/paths.ts'
 import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
 
 /** They take long and rarely fail. */
@@ -12,9 +15,14 @@ const SLOW = [
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
+/** They try a sample in the project "quick", and everything in "slow". */
+const SAMPLED = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+  .map(name => `test/${name.replaceAll('\\', '/')}`)
+  .filter(path => path.endsWith('.test.ts') && readFileSync(join(root, path), 'utf8').includes("/amount.ts'"))
+
 /** One window for each kind of policy and each page. What they show is also tested over the protocol, and a window takes long. */
 const TOURS =
-  'test/editor/{allow,audit-log,connection,deployment,diff,label-permission,mount,overlay,permission,reach,status,walkthrough}.test.ts'
+  'test/editor/{allow,audit-log,connection,deployment,diff,label-permission,mount,overlay,page-width,permission,reach,reach-picture,status,walkthrough}.test.ts'
 
 /** They run the built command line, language server or package. */
 const BUILT = [
@@ -59,11 +67,11 @@ export default defineConfig({
       }),
       // Large inputs leave much in memory, so each file has its own process.
       project('slow', {
-        include: SLOW,
+        include: [...SLOW, ...SAMPLED],
         globalSetup: BUILD,
         isolate: true,
         testTimeout: 1_200_000,
-        provide: { vscodeVersion: newestVersion },
+        provide: { vscodeVersion: newestVersion, isThorough: true },
       }),
       project('cluster', { include: ['test/cluster/**/*.test.ts'], globalSetup: BUILD }),
     ],

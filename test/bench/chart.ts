@@ -39,7 +39,7 @@ ${line(`KEY_${i}`, `{{ include "lib.value${i}" (dict "value" .Values.part${i}.te
 {{- end }}\n`,
   )
 
-const chart = (name: string): Record<string, string> => ({
+export const chart = (name: string): Record<string, string> => ({
   'Chart.yaml': `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n`,
   'values.yaml': `labels: { team: web }\n${repeat(
     150,

@@ -42,7 +42,7 @@ export function measure(program: string, args: readonly string[], times: number)
 }
 
 /** Of all programs that have ended: the fields cutime and cstime, in hundredths of a second. */
-function cpuTimeOfPrograms(): number {
+export function cpuTimeOfPrograms(): number {
   const fields = readFileSync('/proc/self/stat', 'utf8')
     .replace(/^.*\) /, '')
     .split(' ')

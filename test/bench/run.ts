@@ -2,6 +2,7 @@
  * Prints what Whichrule costs, next to other programs that do the same or less. The rows of a table are measured one after
  * the other, so compare them with each other, not with those of another run. Needs Linux and `npm run build`.
  */
+
 import { installedPackage } from '../install/npm-packages.ts'
 import { logFigures } from './audit-log.ts'
 import { chartFigures } from './chart.ts'
@@ -11,6 +12,7 @@ import { measureEdits, SERVERS } from './keystrokes.ts'
 import { parseFigures } from './parse-after-edit.ts'
 import { programFigures } from './programs.ts'
 import { questionFigures } from './questions.ts'
+import { repositoryFigures } from './repositories.ts'
 import { ONE_POLICY, WORKLOADS } from './workloads.ts'
 
 // Node 20 reads these certificates at each start, which takes longer than the rest of its start.
@@ -49,6 +51,18 @@ console.log(
 if (words.length === 0 || words.includes('chart')) {
   console.log('A keystroke in a chart like WordPress (ms of CPU in the language server)')
   console.table(await chartFigures())
+}
+
+if (words.length === 0 || words.includes('repositories')) {
+  console.log('A collection of charts and a Flux tree, next to parsing their files (ms of CPU)')
+  console.table(
+    (await repositoryFigures()).map(({ repository, work, milliseconds, parsing }) => ({
+      repository,
+      work,
+      ms: milliseconds.toFixed(),
+      'work / parse': ratio(milliseconds, parsing),
+    })),
+  )
 }
 
 if (words.length === 0 || words.includes('diff')) {

@@ -22,6 +22,8 @@ export interface MeasuredServer {
   edit(uri: string, edit: Edit, text: string): Promise<number>
   /** An edit and a request right after it, without the problems. */
   answer(uri: string, edit: Edit, method: string, params: object): Promise<{ cpu: number; result: unknown }>
+  /** The elapsed milliseconds until the answer to a request. */
+  waitFor(method: string, params: object): Promise<number>
   /** The most memory that it has used, in MiB. */
   peak(): number
   stop(): Promise<void>
@@ -118,6 +120,11 @@ export async function startServer(
       const cpu = cpuTimeOf(pid) - before
       await idle(pid)
       return { cpu, result }
+    },
+    async waitFor(method, params) {
+      const sentAt = performance.now()
+      await connection.sendRequest(method, params)
+      return performance.now() - sentAt
     },
     peak: () => Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024,
     async stop() {

@@ -36,7 +36,10 @@ const environment = {
   GIT_COMMITTER_EMAIL: 'test@example.com',
 }
 
-/** `lose` makes a partial clone that lacks a.yaml and gets it from the URL $1; `check` is the command to test. */
+/**
+ * `lose` makes a partial clone that lacks a.yaml and gets it from the URL $1. It also changes the file, because an unchanged
+ * one is taken from the work tree. `check` is the command to test.
+ */
 const PRELUDE = `set -e
 lose() {
   blob=$(git rev-parse HEAD:a.yaml)
@@ -45,6 +48,7 @@ lose() {
   git config extensions.partialClone origin
   git config remote.origin.promisor true
   git config remote.origin.url "$1"
+  echo >> a.yaml
 }
 check() { "$NODE" "$CLI" check --baseline "git:\${1:-HEAD}" a.yaml; }
 printf 'apiVersion: storage.k8s.io/v1\\nkind: CSIDriver\\nmetadata: { name: a.example.com }\\nspec: { attachRequired: true }\\n' > a.yaml

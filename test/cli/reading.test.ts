@@ -136,15 +136,15 @@ test('circular links are skipped', () => {
   })
 })
 
-test('links that lead out of a folder are not followed, and nothing there is fixed', () => {
+test('links that lead out of a work tree are not followed, and nothing there is fixed', () => {
   const { run, write, path } = watchWorkspace()
-  run('mkdir -p repository/sub outside')
+  run('mkdir -p repository/sub outside; git init -q repository')
   write('outside/victim.yaml')
   write('repository/sub/a.yaml')
   run(`cd repository; ln -s / root; ln -s ../outside folder; ln -s ../outside/victim.yaml file.yaml
     ln -s ../outside/victim.yaml other.txt; ln -s sub/a.yaml within.yaml`)
   const notRead = (name: string) =>
-    `whichrule: ${name} was skipped: it is a link to a place outside the folder. To read it, pass its path.`
+    `whichrule: ${name} was skipped: it is a link to a place outside the repository. To read it, pass its real path.`
   for (const words of ['repository', "'repository/**/*.yaml'"])
     assert.deepEqual(outcome(run(`whichrule check ${words}`)), {
       status: 1,
@@ -156,7 +156,7 @@ test('links that lead out of a folder are not followed, and nothing there is fix
     [readFileSync(path('outside/victim.yaml'), 'utf8'), readFileSync(path('repository/sub/a.yaml'), 'utf8')],
     [POLICY, FIXED],
   )
-  assert.equal(run('whichrule check repository/folder').status, 1)
+  assert.equal(run('whichrule check repository/folder').status, 2)
 })
 
 test('shell pipes are read like standard input', () => {
@@ -176,8 +176,8 @@ test('shell pipes are read like standard input', () => {
 test('a large file is read if it is named, otherwise skipped with a message', () => {
   const { run, write } = watchWorkspace()
   write('a.yaml')
-  write('large.yaml', POLICY + '# comment\n'.repeat(100_000))
-  const message = 'whichrule: large.yaml was skipped: it is larger than 1 MB. To read it, pass its path.'
+  write('large.yaml', POLICY + '#'.repeat(50_000_000))
+  const message = 'whichrule: large.yaml was skipped: it is larger than 50 MB. To read it, pass its path.'
   const total = '1 problem (1 error) in 1 file (1 more not read). --fix fixes 1.'
   for (const words of ['.', "'*.yaml'"]) {
     assert.deepEqual(outcome(run(`whichrule check ${words}`)), { status: 1, stderr: [message], total })
@@ -185,6 +185,6 @@ test('a large file is read if it is named, otherwise skipped with a message', ()
   for (const words of ['. large.yaml', 'large.yaml .', '*.yaml']) {
     assert.match(run(`whichrule check ${words}`).stdout, /2 problems \(2 errors\) in 2 files\./, words)
   }
-  write('more.yaml', '# comment\n'.repeat(100_001))
+  write('more.yaml', '#'.repeat(50_000_001))
   assert.deepEqual(outcome(run('whichrule check .')).stderr, [`${message} The same applies to more.yaml.`])
 })

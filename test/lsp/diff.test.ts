@@ -51,6 +51,14 @@ test('Without a baseline there is no diff, and no lens', async () => {
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
 })
 
+test('The lens is silent while its object has a syntax error', async () => {
+  const editor = await openChanged(FILES, { 'app/roles.yaml': ROLES })
+  editor.edit('app/roles.yaml', 'pods', 'pods, "secrets')
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
+  editor.edit('app/roles.yaml', '"secrets', '"secrets"')
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), ['+1 permission for shop/web, 1 dangerous'])
+})
+
 test('The diff and the lens follow unsaved edits and commits', async () => {
   const editor = await openChanged(FILES, { 'app/roles.yaml': ROLES })
   assert.equal((await editor.diff())?.totals, 'No change')

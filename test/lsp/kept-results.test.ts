@@ -21,7 +21,7 @@ function keptAfter(text: string, before: string, after: string): boolean[] {
   let snapshot = createSnapshot([editedFile(uri, { documents }), editedFile(other, parseStream(before))])
   const sources: LookupSources = {
     converter,
-    workspace: { current: () => ({ snapshot, isRead: true }) },
+    workspace: { lastBuilt: () => undefined, current: () => ({ snapshot, isRead: true }) },
     selections: { of: () => undefined },
     baselines: { find: () => undefined },
   }

@@ -37,14 +37,14 @@ test('pipes, devices and large files next to a manifest are not read, and the lo
   execFileSync('mkfifo', [join(folder, 'b.yaml')])
   symlinkSync('/dev/zero', join(folder, 'c.yaml'))
   symlinkSync('d.yaml', join(folder, 'd.yaml'))
-  writeFileSync(join(folder, 'e.yaml'), pod('e') + '# comment\n'.repeat(100_000))
+  writeFileSync(join(folder, 'e.yaml'), pod('e') + '#'.repeat(50_000_000))
   writeFileSync(join(folder, 'f.yaml'), pod('f'))
   const { workloads, logged, shown } = await readWorkspace(root, nodeHost(undefined))
   assert.deepEqual(workloads, ['shop/Pod/a', 'shop/Pod/f', 'shop/Pod/open'])
   assert.deepEqual(logged, [
     `${root}/b.yaml was skipped: it is not a regular file.`,
     `${root}/c.yaml was skipped: it is a link to a place outside the folder.`,
-    `${root}/e.yaml was skipped: it is larger than 1 MB.`,
+    `${root}/e.yaml was skipped: it is larger than 50 MB.`,
   ])
   assert.deepEqual(shown, [])
 })

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { check, explain } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
+import { sampleOf } from '../amount.ts'
 
 /** Other people's files: they stay outside of the project, and without them there is nothing to run here. */
 const corpus = new URL('../../../shared/corpus/', import.meta.url)
@@ -21,7 +22,7 @@ if (!existsSync(corpus)) it.skip('public files: there is no folder ../shared/cor
 else {
   describe('public files', () => {
     for (const folder of readdirSync(corpus, { withFileTypes: true }).filter(entry => entry.isDirectory())) {
-      for (const file of readdirSync(new URL(`${folder.name}/`, corpus))) {
+      for (const file of sampleOf(readdirSync(new URL(`${folder.name}/`, corpus)), 15)) {
         it(`${folder.name}/${file} is checked and explained`, () => {
           const uri = new URL(`${folder.name}/${file}`, corpus).href
           const text = readFileSync(new URL(uri), 'utf8')

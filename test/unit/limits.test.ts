@@ -1,4 +1,5 @@
 /** No limit changes a result without saying so. */
+
 import assert from 'node:assert/strict'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -14,6 +15,7 @@ import { check, explain, parseRequest } from '../../server/src/index.ts'
 import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
 import { DISK } from '../../server/src/node/files/tree.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
+import { isThorough } from '../amount.ts'
 import { startClient } from '../lsp/client.ts'
 
 const AUDIT = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n'
@@ -26,11 +28,11 @@ const messagesOf = (text: string, rule: string): string =>
     .join('\n')
 
 /** The standard error of `whichrule check PATH` in a folder with a file of this size. */
-async function checkFile(bytes: number, path: string): Promise<string> {
+async function checkFile(bytes: number, path: string, name = 'large.yaml'): Promise<string> {
   const cwd = mkdtempSync(join(tmpdir(), 'whichrule-limits-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
-  writeFileSync(join(cwd, 'large.yaml'), '')
-  truncateSync(join(cwd, 'large.yaml'), bytes)
+  writeFileSync(join(cwd, name), '')
+  truncateSync(join(cwd, name), bytes)
   const lines: string[] = []
   const err = (line: string) => void lines.push(line)
   const quiet = { color: false, out: async () => {}, progress() {}, hasFailed: () => false, isClosed: () => false }
@@ -82,6 +84,9 @@ function outcomeOfNested(depth: number, names: readonly string[]): string {
 type TestedElsewhere =
   | 'chart'
   | 'charts'
+  | 'clusters'
+  | 'listDepth'
+  | 'foundFilesLength'
   | 'applications'
   | 'substitutedLength'
   | 'aggregation'
@@ -101,7 +106,8 @@ const CASES: Record<
 > = {
   builtObjects: { resultFor: size => outcomeOfNested(Math.ceil(Math.log2(size)), ['a', 'b']), says: /too large/ },
   kustomizationDepth: { resultFor: size => outcomeOfNested(size, ['a']), says: /too large/ },
-  foundFileBytes: { resultFor: size => checkFile(size, '.'), says: /large\.yaml was skipped: it is larger than 1 MB/ },
+  foundFileBytes: { resultFor: size => checkFile(size, '.'), says: /large\.yaml was skipped: it is larger than 50 MB/ },
+  smallFileBytes: { resultFor: size => checkFile(size, '.', '.whichrule.yaml'), says: /larger than 1 MB/ },
   namedFileBytes: { resultFor: size => checkFile(size, 'large.yaml'), says: /large\.yaml.* larger than 256 MB/ },
   chartFilesLength: { resultFor: openChartFile, says: /more than 200 MB/ },
   workspaceFiles: { resultFor: openFiles, says: /more than 20,000 YAML and JSON files/ },
@@ -139,8 +145,12 @@ const CASES: Record<
   },
 }
 
+/** Reaching these limits takes several seconds. */
+const EXPENSIVE = ['builtObjects', 'documentProblems']
+
 describe('the result says when a limit applies', () => {
-  for (const [name, { resultFor, says }] of Object.entries(CASES))
+  const cases = Object.entries(CASES).filter(([name]) => isThorough || !EXPENSIVE.includes(name))
+  for (const [name, { resultFor, says }] of cases)
     it(name, async () => assert.match(await resultFor(INPUT_LIMITS[name as keyof typeof CASES] + 1), says), 60_000)
 })
 

@@ -14,6 +14,7 @@ import {
 } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
+import { isThorough, sampleOf } from '../amount.ts'
 import { withoutDrawings } from '../fixture.ts'
 
 const LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse']
@@ -119,13 +120,13 @@ const texts = [
   ),
 ]
 const corpus = fileURLToPath(new URL('../../../shared/corpus/', import.meta.url))
-if (existsSync(corpus)) {
+if (isThorough && existsSync(corpus)) {
   for (const file of readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(name => /\.ya?ml$/.test(name)))
     texts.push({ name: file, text: readFileSync(corpus + file, 'utf8') })
 }
 
 let changed = 0
-for (const { name, text } of texts) {
+for (const { name, text } of sampleOf(texts, 3)) {
   const uri = 'file:///policy.yaml'
   const problems = check([{ uri, text }], { presets: PRESETS })
   if (!problems.some(({ fixes }) => fixes.some(fix => fix.safe))) continue
@@ -139,4 +140,4 @@ for (const { name, text } of texts) {
   })
 }
 
-test('there are texts to try', () => assert.ok(changed > 50, `${changed}`))
+test('there are texts to try', () => assert.ok(changed > (isThorough ? 50 : 10), `${changed}`))

@@ -129,7 +129,7 @@ const mayBeNone = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind
 /** The clipboard's text, if it is a request. */
 async function clipboardRequest(asking: RequestInput): Promise<string | undefined> {
   const text = (await env.clipboard.readText()).trim()
-  if (text === '' || text.length > INPUT_LIMITS.foundFileBytes || asking.recent.includes(text)) return undefined
+  if (text === '' || text.length > INPUT_LIMITS.smallFileBytes || asking.recent.includes(text)) return undefined
   return isAnswer(await asking.explain(text)) ? text : undefined
 }
 

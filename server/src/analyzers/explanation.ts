@@ -35,6 +35,8 @@ export const stepResult = (matches: Truth): StepDraft['result'] =>
 
 /** Why an answer is what it is. Sentences have no period, and start with a capital letter unless a name comes first. */
 export interface Reason {
+  /** The names that a request may have meant in place of unknown ones. */
+  suggestion?: string
   /** What decides, in about 100 characters at most. It does not repeat the word of the verdict. */
   text: string
   remarks?: readonly string[]

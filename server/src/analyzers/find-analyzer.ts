@@ -1,3 +1,4 @@
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -23,6 +24,13 @@ export function findAnalyzer(
 
 /** Kinds with embedded objects that can omit apiVersion and kind. */
 const HOSTS = HOST_PLACES.flatMap(({ kind, implied }) => (kind !== undefined && implied ? [kind] : []))
+
+/** In a schema, the value of this key is a mapping. In a string, quotes can be escaped. */
+const API_VERSION = /\bapiVersion\\*["']?\s*:\s*\\*["']?(?:(?:[\w.-]{1,253}\/)?v\d|\{\{|\$)/
+
+/** Dashboards and OpenAPI documents have the same words as manifests. Only a small manifest can lack an apiVersion. */
+export const isLargeWithoutObjects = (text: string): boolean =>
+  text.length > INPUT_LIMITS.smallFileBytes && !API_VERSION.test(text)
 
 /** false if no object in the text can be supported. A quick search for words, for files with many documents. */
 export const mayContainSupportedObject = (

@@ -1,4 +1,5 @@
 import type { Range } from '../api/text.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { type Minor, NEWEST } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { createObject } from '../objects/object.ts'
@@ -10,7 +11,7 @@ import { rangeOf } from '../yaml/lines.ts'
 import { locatorOf, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
 import type { Path } from '../yaml/path.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
-import type { MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
+import type { Item, MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
 import { EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES } from './hosts.ts'
 
 /**
@@ -48,9 +49,6 @@ function objectsIn(place: DocumentInFile): KubernetesObject[] {
   return top.flatMap(object => [object, ...heldBy(object)])
 }
 
-/** The maximum depth of Lists in Lists. kubectl has no limit, but they are rare. */
-const LIST_DEPTH = 4
-
 /** `typeMeta` is the apiVersion and kind of items without a kind, according to their list. */
 interface Candidate {
   root: MappingNode
@@ -69,16 +67,25 @@ function itemsOf(candidate: Candidate, place: DocumentInFile, depth: number, see
   if (seen.has(root)) return []
   seen.add(root)
   const object = objectOf(candidate, place)
-  const items = deref(fieldOf(root, 'items')?.value)
-  if (!object.kind?.endsWith('List') || items?.type !== 'sequence' || depth === LIST_DEPTH) return [object]
+  const items = listedIn(object)
+  if (!items || depth === INPUT_LIMITS.listDepth) return [object]
   const typeMeta = itemType(object)
-  return items.items.flatMap((item, i) => {
+  return items.flatMap((item, i) => {
     const node = deref(item.value)
     return node?.type === 'mapping'
       ? itemsOf({ root: node, path: [...path, 'items', i], typeMeta }, place, depth + 1, seen)
       : []
   })
 }
+
+/** undefined if the object is not a List. */
+function listedIn({ kind, root }: KubernetesObject): readonly Item[] | undefined {
+  const items = deref(fieldOf(root, 'items')?.value)
+  return kind?.endsWith('List') && items?.type === 'sequence' ? items.items : undefined
+}
+
+/** Whether an object of `objectsOf` is a List that is nested too deep, so that its items are missing. */
+export const isUnreadList = (object: KubernetesObject): boolean => (listedIn(object)?.length ?? 0) > 0
 
 /** The kind that kubectl assumes for items without one (apimachinery, unstructured.go, decodeToList): Pod in a PodList. */
 function itemType({ apiVersion, kind = '' }: TypeMeta): TypeMeta | undefined {

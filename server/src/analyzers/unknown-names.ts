@@ -39,7 +39,8 @@ export function unknownNamesInWords(names: readonly UnknownName[], remark = ''):
 
 /** With a mistake in a name, the reason is about something that was not meant. `irrelevance` says why a name does not matter. */
 export function withUnknownNames(reason: Reason, names: readonly UnknownName[], irrelevance = ''): Reason {
-  if (names.some(({ isMistake }) => isMistake)) return { text: unknownNamesInWords(names) }
   if (names.length === 0) return reason
-  return { ...reason, remarks: [unknownNamesInWords(names, irrelevance), ...(reason.remarks ?? [])] }
+  const suggestion = listAnd(names.flatMap(name => name.suggestion ?? []))
+  if (names.some(({ isMistake }) => isMistake)) return { text: unknownNamesInWords(names), suggestion }
+  return { ...reason, suggestion, remarks: [unknownNamesInWords(names, irrelevance), ...(reason.remarks ?? [])] }
 }

@@ -9,6 +9,8 @@ export interface ApiRequest {
   hasUnknownGroups?: boolean
   /** It is from an error, an audit event or a review. Anyone can forge such a text, so edits for it are limited. */
   isPasted?: boolean
+  /** The authorizer of a cluster has denied it, according to its 403 or an audit event. Admission errors do not count. */
+  wasDenied?: boolean
   /** The impersonated user: authorization evaluates this one, the audit policy sees `user`. */
   actingAs?: { name: string; groups?: string[] }
   verb: string

@@ -5,3 +5,12 @@ export const mayBeData = (name: string): boolean => /\.ya?ml$|\w\.env$|\.sourcei
 
 /** The files that are read in a folder: also JSON, templates with the usual second extension, and definitions of Helm. */
 export const isManifest = (name: string): boolean => MANIFEST.test(name) || mayBeData(name)
+
+/** Tools that can define objects, and whose files are not read. */
+const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
+  ['Terraform', /\.tf$/],
+  ['Jsonnet', /\.jsonnet$/],
+  ['helmfile', /(?:^|[/\\])helmfile(?:\.d[/\\].*)?\.ya?ml(?:\.gotmpl)?$/],
+]
+
+export const otherToolOf = (name: string): string | undefined => OTHER_TOOLS.find(([, file]) => file.test(name))?.[0]

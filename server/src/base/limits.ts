@@ -9,6 +9,8 @@ export const INPUT_LIMITS = {
   builtObjects: 300_000,
   /** The levels of kustomizations that take in each other, or of applications that apply each other. */
   kustomizationDepth: 50,
+  /** The levels of Lists in Lists. Each item has its whole path, so memory grows with the items times the levels. */
+  listDepth: 20,
   /** The Kustomizations, HelmReleases and Applications that all entry points reach. Each can apply many others. */
   applications: 10_000,
   /** The characters that the variables of Flux add to one object. Further values are unknown. */
@@ -20,17 +22,19 @@ export const INPUT_LIMITS = {
   chart: { steps: 5_000_000, depth: 200, subcharts: 500, patternLength: 2_000 },
   /**
    * All charts, releases and archives of a repository together: a base, and more for each byte of its files. `output`
-   * counts about the values in what templates print, each of which takes up to 400 bytes of memory. `archiveBytes` is
+   * counts about the values in what templates print and in the files of archives, each of which takes up to 400 bytes of memory. `archiveBytes` is
    * the size of one archive, and `unpackedBytes` that of the content of all.
    */
   charts: {
     steps: { base: 10_000_000, perByte: 100 },
-    output: { base: 600_000, perByte: 1 },
+    output: { base: 600_000, perByte: 2 },
     unpackedBytes: { base: 50_000_000, perByte: 30 },
     archiveBytes: 50_000_000,
   },
   /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. */
   alternatives: 64,
+  /** The clusters that are asked for one request. Independent choices between deployments multiply. */
+  clusters: 256,
   /** The rules that all aggregated ClusterRoles collect, and the levels of such roles. Each can select all the others. */
   aggregation: { rules: 2_000_000, depth: 100 },
   /** The permissions that are listed for one user. Many bindings can grant a role with many rules. */
@@ -49,10 +53,17 @@ export const INPUT_LIMITS = {
   /** The pairs of ends in a list of connections. More do not fit into memory, or into the longest JavaScript string. */
   reachPairs: 2_000_000,
   /** The bytes of a file that is found in a folder. */
-  foundFileBytes: 1_000_000,
+  foundFileBytes: 50_000_000,
+  /** The characters of all files that the command line finds in folders. Most are only kept as text. */
+  foundFilesLength: 500_000_000,
+  /**
+   * What people write by hand: .whichrule.yaml, a kustomization above a named file, a pasted request, or a manifest
+   * without apiVersion. Larger files are also not read from Git in advance.
+   */
+  smallFileBytes: 1_000_000,
   /** The bytes of a file that the user names, and of the output of a program. */
   namedFileBytes: 256_000_000,
-  /** The characters of all manifests that are found in folders. Each takes 40 to 80 bytes of memory. */
+  /** The characters of all manifests in folders, without charts and large schemas. Each takes 40 to 80 bytes of memory. */
   manifestsLength: 20_000_000,
   /** The characters of the files that an editor only keeps for Helm. They are parsed when a chart is rendered. */
   chartFilesLength: 200_000_000,

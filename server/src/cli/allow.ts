@@ -2,7 +2,6 @@ import { resolve } from 'node:path'
 import type { AllowEdit } from '../api/allow.ts'
 import type { Request } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
-import { runSync } from '../base/task.ts'
 import { allowRequests } from '../features/allow/allow.ts'
 import { decodeText } from '../node/files/decode.ts'
 import { systemReason } from '../node/files/read-file.ts'
@@ -14,6 +13,7 @@ import { ALLOW_FORMATS, type FileChange, formatAllowance } from './formats/allow
 import { reportOtherGaps } from './gaps.ts'
 import type { OpenGroup } from './group.ts'
 import { choiceOption } from './options.ts'
+import { runWithProgress } from './progress.ts'
 import { openQuestions, QUESTION_OPTIONS, questionHelp } from './questions.ts'
 import type { Terminal } from './terminal.ts'
 import { type TextFile, writeText } from './text-file.ts'
@@ -65,7 +65,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (terminal.hasFailed()) return 2
   const { snapshot, options, deployment } = together
   const isLog = values.requests !== undefined
-  const allowance = runSync(allowRequests(requests, snapshot, { ...options, deployment, isLog }))
+  const allowance = runWithProgress(
+    allowRequests(requests, snapshot, { ...options, deployment, isLog }),
+    'Looking for the smallest edit',
+    terminal,
+  )
   const changes = (allowance.edits[0]?.files ?? []).map(({ uri, text }) => ({
     file: fileAt(uri, together, terminal),
     text,

@@ -30,7 +30,7 @@ export function openBaseline(option: string, input: string, terminal: Terminal):
   const { cwd } = terminal
   let first: CommandError | undefined
   const failure: Failure = (reason, details) => (first ??= new CommandError(`--baseline ${option}: ${reason}`, details))
-  const revision = option.startsWith(GIT) ? openRevision(option.slice(GIT.length), cwd, failure) : undefined
+  const revision = option.startsWith(GIT) ? openRevision(option.slice(GIT.length), terminal, failure) : undefined
   const tree = revision ?? folderTree(resolve(cwd, option), resolve(cwd, input), failure)
   const read: FileTree['read'] = (path, limit) => {
     try {

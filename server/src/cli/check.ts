@@ -1,7 +1,6 @@
 import type { CheckOptions, Preset, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { listOr } from '../base/wording.ts'
-import { checkSnapshot } from '../features/check/diagnostics.ts'
 import { isCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
@@ -11,6 +10,7 @@ import { hasSupportedObjects } from '../workspace/supported-objects.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { readArguments } from './arguments.ts'
 import { baselineTexts } from './baseline.ts'
+import { checkFiles } from './check-files.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import {
   chooseDeployment,
@@ -123,8 +123,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const opened = chooseDeployment(
     workload.groups.map(group => openGroup(group, { ...given, baseline })),
     values.deployment,
-  ).map(withOwnFiles)
-  const results = opened.map(one => checkGroup(one, { ...values, least }))
+  ).map(group => withOwnFiles(group, terminal))
+  const results = opened.map(group => checkGroup(group, { ...values, least }, terminal))
   reportGaps(opened, terminal)
   const written: GroupResult[] = []
   for (const result of results) written.push(await writeFixed(result, terminal))
@@ -163,30 +163,27 @@ interface GroupResult extends OpenGroup {
 }
 
 /** With --deployment, the files of other deployments are only read. */
-function withOwnFiles(opened: OpenGroup): OpenGroup {
+function withOwnFiles(opened: OpenGroup, terminal: Terminal): OpenGroup {
   const { group, snapshot, deployment } = opened
   if (deployment === undefined) return opened
-  const own = new Set(deploymentsFor(opened).flatMap(({ files }) => [...files]))
-  const others = [...snapshot.files.values()].filter(({ path }) => !own.has(path))
-  const files = group.files.filter(({ uri }) => own.has(pathOf(uri)))
+  const deployedFiles = new Set(deploymentsFor(opened, terminal).flatMap(({ files }) => [...files]))
+  const others = [...snapshot.files.values()].filter(({ path }) => !deployedFiles.has(path))
+  const files = group.files.filter(({ uri }) => deployedFiles.has(pathOf(uri)))
   const around = [...new Set([...group.around, ...others])]
   return { ...opened, group: { ...group, files, around, unchecked: new Set([...group.unchecked, ...others]) } }
 }
 
-const checkIn = ({ snapshot, group, options, deployment }: OpenGroup): Problem[] =>
-  checkSnapshot(snapshot, { ...options, deployment }, file => !group.unchecked.has(file))
+const checkTexts = (texts: readonly SourceText[], opened: OpenGroup, terminal: Terminal): Problem[] =>
+  checkFiles({ ...opened, ...openGroup(opened.group, opened.options, texts) }, terminal)
 
-const checkTexts = (texts: readonly SourceText[], opened: OpenGroup): Problem[] =>
-  checkIn({ ...opened, ...openGroup(opened.group, opened.options, texts) })
-
-function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOptions): GroupResult {
+function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOptions, terminal: Terminal): GroupResult {
   const { files, config } = opened.group
   if (!fix || config?.isComplete === false)
-    return { ...opened, texts: files, problems: checkIn(opened), fixed: new Map(), rejected: [] }
+    return { ...opened, texts: files, problems: checkFiles(opened, terminal), fixed: new Map(), rejected: [] }
   const writable = new Set(files.filter(file => file.writable).map(({ uri }) => uri))
   const texts = files.map(({ uri, text }) => ({ uri, text }))
   const settings = { isWritable: (uri: string) => writable.has(uri), unsafe, isShown: isAtLeast(least) }
-  return { ...opened, ...fixTexts(texts, changed => checkTexts(changed, opened), settings) }
+  return { ...opened, ...fixTexts(texts, changed => checkTexts(changed, opened, terminal), settings) }
 }
 
 /**
@@ -211,7 +208,7 @@ async function writeFixed(result: GroupResult, terminal: Terminal): Promise<Grou
   for (const source of result.texts) texts.push(await write(source))
   for (const uri of rejected) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
   const isWritten = texts.every((source, i) => source === result.texts[i])
-  return isWritten ? result : { ...result, texts, problems: checkTexts(texts, result) }
+  return isWritten ? result : { ...result, texts, problems: checkTexts(texts, result, terminal) }
 }
 
 /** A configuration with a mistake may mean to ignore files, so nothing that it applies to is fixed. */
@@ -269,5 +266,7 @@ function toReport(
 function emptyFiles(result: GroupResult | undefined, options: CheckOptions): number {
   const odd = new Set(result?.problems.map(({ uri }) => uri))
   const quiet = result?.texts.filter(({ uri }) => !odd.has(uri)) ?? []
-  return options.as ? 0 : quiet.filter(source => !hasSupportedObjects(source)).length
+  return options.as
+    ? 0
+    : quiet.filter(source => !hasSupportedObjects(source, result?.snapshot.files.get(source.uri)?.stream)).length
 }

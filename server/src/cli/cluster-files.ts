@@ -1,4 +1,5 @@
 /** The files that a cluster of Flux or Argo CD reaches. Its paths start at the top of the repository, so all of that is searched. */
+
 import { existsSync } from 'node:fs'
 import { posix, resolve } from 'node:path'
 import type { DeploymentDefinition } from '../api/deployment.ts'
@@ -7,9 +8,10 @@ import { memoizeByObject } from '../base/memoize.ts'
 import { createReuse } from '../base/reuse.ts'
 import { runSync } from '../base/task.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
+import { choiceOf } from '../workspace/charts/chart-deployment.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
-import { foldersAround, readRepository } from '../workspace/gitops/repository.ts'
+import { foldersAround } from '../workspace/gitops/repository.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { readProject } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
@@ -34,11 +36,11 @@ export function clusterFiles(definition: DeploymentDefinition, reader: ChartRead
     files.map(file => (isManifest(file.path) ? withObjects(file) : file)),
     createReuse(),
   )
-  const settings = { deployments: [definition] }
-  const { deployed } = runSync(findEntryPoints(project, () => readRepository(project), settings, createReuse()))
+  const settings = { definitions: [definition], kubernetesVersion: choiceOf({}).kubernetesVersion, structure: {} }
+  const { entryPoints: deployed } = runSync(findEntryPoints(project, settings, createReuse()))
   if (deployed.length === 0) return undefined
   const isReached = ({ path, unreadReason }: SourceFile) =>
-    unreadReason === undefined && isManifest(path) && deployed.some(one => one.files.has(path))
+    unreadReason === undefined && isManifest(path) && deployed.some(deployment => deployment.files.has(path))
   return {
     manifests: files.filter(isReached).map(({ uri }) => uri),
     others: files.filter(file => !isReached(file) || project.charts.isOfChart(file.path)),

@@ -108,13 +108,13 @@ export function deploymentsOf(given: DeploymentValues, cwd: string): NamedDeploy
     ...kustomize.map(kustomize => ({ name, kustomize })),
     ...(helm === undefined ? [] : [{ name, helm, values, set, release, namespace }]),
     ...(context === undefined ? [] : [{ name, context }]),
-  ].map(one => fromFolder('.', { ...one, outside }, cwd))
+  ].map(definition => fromFolder('.', { ...definition, outside }, cwd))
 }
 
 /** The name of each deployment, by its path. No chart is rendered for this. */
 function namesIn(snapshot: Snapshot): Map<string, string> {
-  const { all, charts } = runSync(snapshot.deployments())
-  return new Map([...all, ...charts()].map(({ path }) => [path, snapshot.nameOf(path)]))
+  const { built, charts } = runSync(snapshot.deployments())
+  return new Map([...built, ...charts].map(({ path }) => [path, snapshot.nameOf(path)]))
 }
 
 /** The snapshots that have the deployment of --deployment, each with its name for it. Without this option, all of them. */

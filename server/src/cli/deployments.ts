@@ -1,6 +1,5 @@
 import type { DeploymentSummary } from '../api/deployment.ts'
 import { printable } from '../base/printable.ts'
-import { runSync } from '../base/task.ts'
 import { listDeployments } from '../features/query/deployments.ts'
 import { readArguments } from './arguments.ts'
 import { paintFor } from './color.ts'
@@ -10,6 +9,7 @@ import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { openGroup } from './group.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption, oneVersion, VERSION_HELP } from './options.ts'
+import { BUILDING, runWithProgress } from './progress.ts'
 import type { View } from './report.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -64,7 +64,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
   const opened = groups.map(group => openGroup(group, given))
   const deployments = chooseDeployment(opened, values.deployment).flatMap(({ snapshot, options, deployment }) =>
-    runSync(listDeployments(snapshot, { ...options, deployment })).filter(({ name }) => name === (deployment ?? name)),
+    runWithProgress(listDeployments(snapshot, { ...options, deployment }), BUILDING, terminal).filter(
+      ({ name }) => name === (deployment ?? name),
+    ),
   )
   if (deployments.length === 0) terminal.err('whichrule: no deployments in these files.')
   const text = deployments.map(one => deploymentText(one, terminal)).join('')

@@ -1,5 +1,4 @@
 import type { Request } from '../api/request.ts'
-import { runSync } from '../base/task.ts'
 import { underSentRequests } from '../features/query/command-answers.ts'
 import { explainRequest } from '../features/query/explain.ts'
 import { readArguments } from './arguments.ts'
@@ -9,6 +8,7 @@ import { answersAs, EXPLANATION_FORMATS } from './formats/explanation.ts'
 import { reportOtherGaps } from './gaps.ts'
 import { objectNames } from './group.ts'
 import { choiceOption } from './options.ts'
+import { runWithProgress } from './progress.ts'
 import { openQuestions, QUESTION_OPTIONS, questionHelp } from './questions.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -50,7 +50,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { lines, chosen } = await openQuestions('explain', parsed, terminal)
   const answer = (request: Request) =>
     chosen.flatMap(({ snapshot, options, deployment }) =>
-      runSync(explainRequest(request, snapshot, { ...options, deployment })),
+      runWithProgress(
+        explainRequest(request, snapshot, { ...options, deployment }),
+        'Explaining the request',
+        terminal,
+      ),
     )
   const view = { ...terminal, nameObject: objectNames(chosen.map(({ group }) => group)) }
   let status: ExitStatus = 0

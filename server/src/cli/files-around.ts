@@ -10,14 +10,17 @@ import { CHART_FILE, chartFoldersAround, isChartFile } from '../workspace/charts
 import { KUSTOMIZATION_FILES, pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import type { InputFile } from './files.ts'
+import type { TextFile } from './text-file.ts'
 
 /**
  * The kustomizations in the folders of the files and above them, up to the current folder. Without them, a patch that is
  * checked alone looks like an object with missing fields.
  */
-export function kustomizationsAround(reader: ChartReader, uris: readonly string[], cwd: string): SourceFile[] {
+export function kustomizationsAround(reader: ChartReader, files: readonly TextFile[], cwd: string): SourceFile[] {
+  const uris = files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
   const known = new Set(uris)
-  const folders = new Set(uris.flatMap(foldersAbove))
+  const folders = new Set(uris.map(uri => posix.dirname(uri)))
+  for (const folder of folders) if (!isTop(folder)) folders.add(posix.dirname(folder))
   return [...folders]
     .flatMap(folder => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)))
     .filter(uri => !known.has(uri))
@@ -27,18 +30,14 @@ export function kustomizationsAround(reader: ChartReader, uris: readonly string[
         if (reader.tree.typeAt(path) !== 'file') return []
         const problem = reader.checkPath(path)
         if (problem) return reader.skip(uri, problem)
-        return fileOfText({ uri, text: decodeText(reader.tree.read(path, INPUT_LIMITS.foundFileBytes)).text })
+        return fileOfText({ uri, text: decodeText(reader.tree.read(path, INPUT_LIMITS.smallFileBytes)).text })
       } catch {
         return []
       }
     })
 }
 
-function foldersAbove(uri: string): string[] {
-  const folder = posix.dirname(uri)
-  const isTop = folder === '.' || folder === '/' || posix.basename(folder) === '..'
-  return isTop || posix.isAbsolute(uri) ? [folder] : [folder, ...foldersAbove(folder)]
-}
+const isTop = (folder: string): boolean => folder === '.' || posix.basename(folder) === '..' || posix.isAbsolute(folder)
 
 /** All files of the charts that these belong to. `inPath` are those of the charts in a folder that PATH names. */
 export function chartsAround(files: readonly InputFile[], reader: ChartReader, cwd: string) {

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
-import { isManifest } from '../base/file-names.ts'
+import { isManifest, otherToolOf } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { createPathCheck } from '../node/files/boundary.ts'
@@ -8,7 +8,7 @@ import { type ChartReader, createChartReader } from '../node/files/chart-files.t
 import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
 import { CHART_FILE, isChartFile } from '../workspace/charts/find-charts.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
-import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { fileOfText, type SourceFile, savedFile } from '../workspace/source-file.ts'
 import { CommandError, type OnMissing, unlessMissing } from './command.ts'
 import {
   type DeploymentValues,
@@ -59,7 +59,10 @@ export async function readFilesToCheck(
   const named = all
     .filter(one => !external.includes(one))
     .flatMap(one => unlessMissing(optionOf(one), () => [deploymentFiles(one, reader, cwd, onMissing)], onMissing))
-  const found = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
+  const listed = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
+  const isOfOtherTool = ({ uri, depth }: InputFile) =>
+    Boolean(depth) && !isManifest(uri) && otherToolOf(uri) !== undefined
+  const found = listed.filter(file => !isOfOtherTool(file))
   const wanted = found.filter(file => !configOf(file)?.ignores(file))
   const { read, unread } = await readFiles(wanted, terminal)
   for (const { uri } of unread) reported.add(uri)
@@ -74,7 +77,8 @@ export async function readFilesToCheck(
   const groupOf = ({ path = '' }: { path: string | undefined }) =>
     owners.has(path) ? owners.get(path) : configOf({ path: path || undefined })
   const [inputs, texts] = [groupBy(wanted, groupOf), groupBy(read, groupOf)]
-  const skipped = groupBy(unread, ({ uri }) => groupOf({ path: resolve(cwd, uri) }))
+  const samples = listed.filter(isOfOtherTool).map(({ uri }) => savedFile(uri, '', 'none'))
+  const skipped = groupBy([...unread, ...samples], ({ uri }) => groupOf({ path: resolve(cwd, uri) }))
   for (const deployment of external) {
     const config = configIn(deployment.helm ?? deployment.kustomize)
     const file = await readOutput(deployment, optionsOf({ config }, given), reader, terminal, question)
@@ -87,7 +91,7 @@ export async function readFilesToCheck(
       all.length > external.length || values.external
         ? withNamed({ config, files }, namedBy.get(config) ?? [])
         : await withConfigured(withFound({ config, files }, inputs.get(config) ?? [], reader, cwd), reader, terminal)
-    groups.push(withUnread(group, skipped.get(config) ?? []))
+    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, found, all) })
   }
   noteNewerVersions(
     groups.map(group => versionOf(group, given)),
@@ -95,6 +99,16 @@ export async function readFilesToCheck(
   )
   const uris = new Set(read.map(({ uri }) => uri))
   return { groups, ignored: found.length - wanted.length, unread: wanted.filter(({ uri }) => !uris.has(uri)) }
+}
+
+function inputOf(
+  words: readonly string[],
+  files: readonly InputFile[],
+  deployments: readonly NamedDeployment[],
+): FileGroup['input'] {
+  if (deployments.length > 0) return 'options'
+  const [file] = files
+  return file && words.length === 1 && files.length === 1 && !file.depth ? { file: file.uri } : 'folders'
 }
 
 const folderOf = ({ helm, kustomize }: NamedDeployment): string => helm ?? kustomize ?? ''
@@ -125,9 +139,8 @@ function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
 
 /** With the charts and kustomizations that the files belong to. */
 function withFound(group: Files, inputs: readonly InputFile[], reader: ChartReader, cwd: string): FileGroup {
-  const uris = group.files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
   const charts = chartsAround(inputs, reader, cwd)
-  const around = missingIn(group.files, [...kustomizationsAround(reader, uris, cwd), ...charts.all])
+  const around = missingIn(group.files, [...kustomizationsAround(reader, group.files, cwd), ...charts.all])
   const checked = otherTemplatesIn(charts.inPath, [...group.files, ...around])
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }

@@ -1,12 +1,12 @@
 import { relative, resolve } from 'node:path'
-import { isManifest } from '../base/file-names.ts'
+import { isManifest, otherToolOf } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { createPathCheck } from '../node/files/boundary.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
-import { type FoundFile, filesBelow } from '../node/files/walk.ts'
+import { type FoundFile, filesBelow, pathBelow } from '../node/files/walk.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -26,7 +26,7 @@ export const STDIN_URI = '<stdin>'
 
 export const PATHS_HELP = `A PATH is a file, a folder (all *.yaml, *.yml and *.json in it, and templates such as *.yaml.j2 and
 *.yaml.tmpl; not in .git and node_modules), a glob in quotes ('policies/**/*.yaml'), or - for standard
-input. The default is the current folder. Files over 1 MB are only read if PATH names them.`
+input. The default is the current folder. Files over 50 MB are only read if PATH names them.`
 
 /** The files that the command line names, without repetition, in the order of the arguments. */
 export function findFiles(words: readonly string[], terminal: Terminal, onMissing?: OnMissing): InputFile[] {
@@ -55,9 +55,9 @@ function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   }
   const path = resolve(cwd, word)
   const type = typeOf(tree, path)
-  if (type === 'folder') return inFolder(tree, word, cwd)
   if (type || isDamaged(path)) {
     const problem = createPathCheck(tree, { cwd, named: [path] })(path)
+    if (type === 'folder' && !problem) return inFolder(tree, word, cwd)
     return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem }]
   }
   if (isGlob(word)) return ofGlob(tree, word, cwd)
@@ -80,11 +80,15 @@ const filesInNamed = (tree: FileTree, folder: string, cwd: string): FoundFile[] 
 function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   const path = resolve(cwd, word)
   const prefix = withSlashes(word).replace(/\/+$/, '')
-  const found = filesInNamed(tree, path, cwd).filter(file => !file.isFile || isManifest(file.path))
+  const all = filesInNamed(tree, path, cwd)
+  // One file of each other tool is enough to say that its files are not read.
+  const samples = new Set(new Map(all.map(file => [otherToolOf(file.path), file])).values())
+  const found = all.filter(
+    file => !file.isFile || isManifest(file.path) || (samples.has(file) && otherToolOf(file.path)),
+  )
   if (found.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
   return found.map(file => {
-    const below = withSlashes(relative(path, file.path))
-    if (below === '') return inputOf(withSlashes(word), file)
+    const below = withSlashes(pathBelow(path, file.path))
     return { ...inputOf(prefix === '.' ? below : `${prefix}/${below}`, file), depth: below.split('/').length }
   })
 }

@@ -1,15 +1,17 @@
 /** What could not be built, on standard error, because no rule has seen it. */
+
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
-import { runSync } from '../base/task.ts'
 import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
 import type { Deployment } from '../workspace/deployment.ts'
+import { isSwitchedOn } from '../workspace/deployment.ts'
 import { isInside } from '../workspace/gitops/repository.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { describeUnlisted } from '../workspace/unlisted.ts'
 import type { OpenGroup } from './group.ts'
+import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
 type Gap = Deployment['gaps'][number]
@@ -18,18 +20,21 @@ const isAbout = ({ snapshot, deployment }: OpenGroup, { path }: Deployment): boo
   deployment === undefined || snapshot.nameOf(path) === deployment
 
 /** The deployments that a command is about. Charts are rendered for this. */
-export const deploymentsFor = (opened: OpenGroup): Deployment[] =>
-  runSync(allDeployments(opened.snapshot, { ...opened.options, deployment: opened.deployment })).filter(one =>
-    isAbout(opened, one),
-  )
+export const deploymentsFor = (opened: OpenGroup, terminal: Terminal): Deployment[] =>
+  runWithProgress(
+    allDeployments(opened.snapshot, { ...opened.options, deployment: opened.deployment }),
+    BUILDING,
+    terminal,
+  ).filter(deployment => isAbout(opened, deployment))
 
 /**
  * A few gaps, first of different deployments, because a repository can have a hundred charts. What a controller gets from
  * elsewhere is usual, and is only counted.
  */
-export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal, isNew = (_: Gap) => true): void {
+export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isNew = (_: Gap) => true): void {
+  const { cwd, err } = terminal
   const found = groups.flatMap(opened =>
-    deploymentsFor(opened).map(deployment => ({
+    deploymentsFor(opened, terminal).map(deployment => ({
       opened,
       deployment,
       gaps: gapsToReport(deployment, opened).filter(isNew),
@@ -53,16 +58,22 @@ export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal,
 }
 
 /** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
-export function reportMissingBases(groups: readonly OpenGroup[], { cwd, err }: Terminal): void {
-  const [first] = groups.flatMap(opened =>
-    runSync(opened.snapshot.deployments()).deployed.flatMap(deployment =>
-      deployment.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, deployment)
-        ? gapsToReport(deployment, opened).flatMap(gap =>
-            isOnDisk(gap, cwd) ? describe(gap, deployment, opened, cwd) : [],
-          )
-        : [],
-    ),
-  )
+export function reportMissingBases(groups: readonly OpenGroup[], terminal: Terminal): void {
+  const { cwd, err } = terminal
+  // Only a kustomization has bases, and looking for them builds everything.
+  const [first] = groups
+    .filter(({ snapshot }) => snapshot.project().overlays.length > 0)
+    .flatMap(opened =>
+      runWithProgress(opened.snapshot.deployments(), BUILDING, terminal)
+        .built.filter(isSwitchedOn)
+        .flatMap(deployment =>
+          deployment.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, deployment)
+            ? gapsToReport(deployment, opened).flatMap(gap =>
+                isOnDisk(gap, cwd) ? describe(gap, deployment, opened, cwd) : [],
+              )
+            : [],
+        ),
+    )
   if (first !== undefined) err(first)
 }
 

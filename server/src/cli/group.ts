@@ -1,12 +1,14 @@
 /** How the files that were read become snapshots. */
+
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { runSync } from '../base/task.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
 import type { ConfigFile } from '../node/files/configuration.ts'
+import { isSwitchedOn } from '../workspace/deployment.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
-import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { searchedFor } from '../workspace/unlisted.ts'
 import { chooseDeployment } from './deployment.ts'
@@ -23,6 +25,7 @@ export interface FileGroup {
   unchecked: ReadonlySet<SourceFile>
   /** They replace the search. */
   definitions: readonly DeploymentDefinition[] | undefined
+  input?: SnapshotSettings['input']
 }
 
 export interface OpenGroup {
@@ -41,7 +44,11 @@ export function openGroup(
 ): OpenGroup {
   const options = optionsOf(group, given)
   const files = [...texts.map(text => fileOfText(text, options)), ...group.around]
-  return { group, options, snapshot: createSnapshot(files, { ...options, deployments: group.definitions }) }
+  return {
+    group,
+    options,
+    snapshot: createSnapshot(files, { ...options, deployments: group.definitions, input: group.input }),
+  }
 }
 
 /** All files as one cluster, with the configuration of the first one. The options name the deployment of --deployment. */
@@ -51,6 +58,7 @@ export function openTogether(groups: readonly FileGroup[], given: CheckOptions, 
   const isSearched = groups.every(({ definitions }) => definitions === undefined)
   const all = {
     config: groups[0]?.config,
+    input: groups[0]?.input,
     files,
     around: missingIn(files, around),
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
@@ -62,15 +70,18 @@ export function openTogether(groups: readonly FileGroup[], given: CheckOptions, 
 
 /** The definitions of one configuration do not replace the search in the files of another. */
 function foundIn(group: FileGroup, given: CheckOptions): DeploymentDefinition[] {
-  const { deployed, charts } = runSync(openGroup(group, given).snapshot.deployments())
+  const { built, charts } = runSync(openGroup(group, given).snapshot.deployments())
   return [
-    ...deployed.flatMap(({ source, path }) => (source === 'files' || source === 'output' ? [] : { kustomize: path })),
-    ...charts().map(({ definition }) => definition),
+    ...built
+      .filter(isSwitchedOn)
+      .flatMap(({ source, path }) => (source === 'files' || source === 'output' ? [] : { kustomize: path })),
+    ...charts.map(({ definition }) => definition),
   ]
 }
 
 /** Those that are needed and not among the files, each once. */
 export function missingIn(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
+  if (needed.length === 0) return []
   const known = new Set(files.map(({ uri }) => pathOf(uri)))
   return needed.filter(({ path }) => !known.has(path) && known.add(path))
 }

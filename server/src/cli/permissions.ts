@@ -1,5 +1,4 @@
 import type { ExplainOptions } from '../api/explanation.ts'
-import { runSync } from '../base/task.ts'
 import { listHolders, listPermissions } from '../features/query/permissions.ts'
 import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
@@ -15,6 +14,7 @@ import { holdersText, permissionsText } from './formats/permissions.ts'
 import { reportMissingBases } from './gaps.ts'
 import { objectNames, openTogether } from './group.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption } from './options.ts'
+import { runWithProgress } from './progress.ts'
 import type { View } from './report.ts'
 import { questionOf, splitRequest } from './requests.ts'
 import type { Terminal } from './terminal.ts'
@@ -84,7 +84,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const view = { ...terminal, nameObject: objectNames(groups) }
   if (request !== undefined) return tellHolders(request, snapshot, options, format, view)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
-  const found = runSync(listPermissions(who, snapshot, options))
+  const found = runWithProgress(listPermissions(who, snapshot, options), 'Listing permissions', terminal)
   await terminal.out(format === 'json' ? jsonText(found, view) : permissionsText(found, view), format)
   return found.permissions.length > 0 ? 0 : 1
 }
@@ -105,7 +105,7 @@ async function tellHolders(
   if ('problem' in parsed) throw new CommandError(parsed.problem.message)
   const request = mainRequest(parsed)
   if (!request) throw new CommandError('this is not a request to the API server.')
-  const found = runSync(listHolders(request, snapshot, options))
+  const found = runWithProgress(listHolders(request, snapshot, options), 'Listing permissions', terminal)
   await terminal.out(format === 'json' ? jsonText(found, terminal) : holdersText(found, request, terminal), format)
   return found.holders.length > 0 ? 0 : 1
 }

@@ -1,6 +1,5 @@
 import { joined } from '../analyzers/quoting.ts'
 import type { Reach } from '../api/reach.ts'
-import { runSync } from '../base/task.ts'
 import { listConnections, listWorkloads, READABLE } from '../features/query/reach.ts'
 import { parseScope } from '../features/query/reach-scope.ts'
 import { nearestOf } from '../kubernetes/nearest.ts'
@@ -26,6 +25,7 @@ import {
   oneVersion,
   VERSION_HELP,
 } from './options.ts'
+import { runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule reach: list the allowed connections between workloads, with ports and rules.
@@ -90,7 +90,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   reportMissingBases([opened], terminal)
   const { snapshot, options: settings } = opened
   const mostConnections = format === 'json' ? undefined : READABLE
-  const found = runSync(listConnections(snapshot, { ...settings, workload, mostConnections }))
+  const found = runWithProgress(
+    listConnections(snapshot, { ...settings, workload, mostConnections }),
+    'Listing connections',
+    terminal,
+  )
   if (workload !== undefined) rejectAmbiguous(found, workload)
   if (found.inScope === 0) {
     reportOtherGaps([opened], terminal)

@@ -5,8 +5,8 @@ import { GitError, git } from './git.ts'
 
 export interface Repository {
   run(args: string[], input?: string): Buffer
-  /** The next run of Git also reads this blob, unless it is large. */
-  expect(id: string): void
+  /** The next run of Git also reads this blob, unless it is large or no longer needed. */
+  expect(id: string, isNeeded: () => boolean): void
   read(id: string, limit: number): Buffer
 }
 
@@ -23,16 +23,22 @@ export function runGit(args: string[], cwd: string, failure: Failure, input?: st
 export function openRepository(folder: string, failure: Failure): Repository {
   const run = (args: string[], input?: string) => runGit(args, folder, failure, input)
   const ask = (option: string, ids: readonly string[]) => run(['cat-file', option], ids.map(id => `${id}\n`).join(''))
-  const [blobs, sizes, expected] = [new Map<string, Buffer>(), new Map<string, number>(), new Set<string>()]
+  const [blobs, sizes, expected] = [
+    new Map<string, Buffer>(),
+    new Map<string, number>(),
+    new Map<string, () => boolean>(),
+  ]
   /** Git prints "ID blob SIZE" or "ID missing". With --batch, the content and a line break follow. */
   function load(id: string, limit: number): void {
-    const ids = [...expected.add(id)]
+    const ids = [id, ...[...expected].flatMap(([other, isNeeded]) => (other !== id && isNeeded() ? other : []))]
     expected.clear()
     for (const [, one = '', size] of ask('--batch-check', ids)
       .toString()
       .matchAll(/^(\w+) blob (\d+)$/gm))
       sizes.set(one, Number(size))
-    const wanted = ids.filter(one => (sizes.get(one) ?? Infinity) <= (one === id ? limit : INPUT_LIMITS.foundFileBytes))
+    const wanted = ids.filter(
+      other => (sizes.get(other) ?? Infinity) <= (other === id ? limit : INPUT_LIMITS.smallFileBytes),
+    )
     const output = ask('--batch', wanted)
     let at = 0
     for (const one of wanted) {
@@ -43,7 +49,7 @@ export function openRepository(folder: string, failure: Failure): Repository {
   }
   return {
     run,
-    expect: id => void (sizes.has(id) || expected.add(id)),
+    expect: (id, isNeeded) => void (sizes.has(id) || expected.set(id, isNeeded)),
     read(id, limit) {
       if (!blobs.has(id)) load(id, limit)
       if ((sizes.get(id) ?? 0) > limit) throw new TooLargeError(limit)

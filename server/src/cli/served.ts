@@ -28,6 +28,7 @@ import {
   oneVersion,
   VERSION_HELP,
 } from './options.ts'
+import { countFiles } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule served: print objects as the API server stores them.
@@ -77,7 +78,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const results =
     definesDeployment(values) || values.deployment !== undefined
       ? serveDeployments(groups, given, values.deployment, terminal)
-      : groups.flatMap(group => group.files.map(file => serveText(file, optionsOf(group, given))))
+      : groups.flatMap(group =>
+          Array.from(countFiles(group.files, 'Checking files', terminal), file =>
+            serveText(file, optionsOf(group, given)),
+          ),
+        )
   let printed = 0
   for (const { served, rejections } of results) {
     for (const object of served) await terminal.out((printed++ > 0 ? '---\n' : '') + servedYaml(object))
@@ -111,7 +116,7 @@ function serveDeployments(
   const chosen = chooseDeployment(whole, name)
   reportGaps(chosen, terminal)
   return chosen.flatMap(opened =>
-    deploymentsFor(opened).map(({ source, path, files, resources }) => {
+    deploymentsFor(opened, terminal).map(({ source, path, files, resources }) => {
       const { fileAt } = opened.snapshot.project()
       if ([...files].some(one => isKustomization(one) && NOT_BUILT.test(fileAt(one)?.text() ?? '')))
         terminal.err(

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { printable } from '../base/printable.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { printableOutput } from './printable.ts'
+import { createProgressLine } from './progress-line.ts'
 
 /**
  * The part of its process that a command uses. File names, values and system messages can contain anything, so control
@@ -24,30 +25,26 @@ export interface Terminal {
   hasFailed(): boolean
   /** The reader has closed the pipe (`| head`). Further output is dropped, and the exit status is still the command's. */
   isClosed(): boolean
-  /** Replaces the last line of a terminal, until something else is written. Nothing is shown in a file or pipe. */
+  /**
+   * Replaces the last line of a terminal, until something else is written. Nothing is shown in a file or pipe, or before
+   * the command has been silent for half a second.
+   */
   progress(text: string): void
   stdin: NodeJS.ReadableStream
 }
-
-const ERASE_LINE = '\u001b[K'
 
 export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process): Terminal {
   const color = wantsColor(env, stdout.isTTY)
   let failed = false
   let closed = false
-  let progress = ''
+  const progressLine = createProgressLine(stderr, env)
   stderr.on('error', throwUnlessClosed)
   stdout.on('error', error => {
     throwUnlessClosed(error)
     closed = true
   })
-  const showProgress = (text: string): void => {
-    if (text === progress || !stderr.isTTY) return
-    progress = text
-    stderr.write(`\r${ERASE_LINE}${printable(text)}`)
-  }
   const err = (line: string, details = ''): void => {
-    showProgress('')
+    progressLine.makeRoom()
     stderr.write(
       printableOutput(`${printable(line)}\n${details}`, 'text', false)
         .trimEnd()
@@ -60,6 +57,7 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Proce
     color,
     async out(text, format = 'text') {
       if (text === '' || closed) return
+      progressLine.makeRoom()
       if (!stdout.write(printableOutput(text, format, color))) await once(stdout, 'drain').catch(throwUnlessClosed)
     },
     err,
@@ -69,7 +67,7 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Proce
     },
     hasFailed: () => failed,
     isClosed: () => closed,
-    progress: showProgress,
+    progress: progressLine.show,
     stdin,
   }
 }

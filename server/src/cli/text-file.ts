@@ -6,10 +6,11 @@ import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/dec
 import { readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { createFile, replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
-import { createManifestRoom } from '../workspace/manifest-room.ts'
 import type { StoredCluster } from '../workspace/source-file.ts'
 import { type SourceFile, unreadFile } from '../workspace/source-file.ts'
+import { createFileRoom } from './file-room.ts'
 import type { InputFile } from './files.ts'
+import { countFiles } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
 /** A text, with what is needed to write it back to its file in the same encoding. */
@@ -28,7 +29,10 @@ export interface ReadFiles {
   unread: SourceFile[]
 }
 
-const TOO_MANY = `the manifests in the folders have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB in total`
+interface SkippedFile {
+  uri: string
+  reason: string
+}
 
 /**
  * Reads all readable files. The others are reported, and the command fails at its end. It does not fail because of files that are
@@ -36,15 +40,17 @@ const TOO_MANY = `the manifests in the folders have more than ${INPUT_LIMITS.man
  */
 export async function readFiles(files: readonly InputFile[], terminal: Terminal): Promise<ReadFiles> {
   const read: TextFile[] = []
-  const hasRoom = createManifestRoom()
+  const whyNoRoom = createFileRoom(terminal)
   const unread: SourceFile[] = []
-  const oversized: { uri: string; reason: string }[] = []
-  for (const file of files) {
+  const oversized: SkippedFile[] = []
+  const overTotal: SkippedFile[] = []
+  for (const file of countFiles(files, 'Reading files', terminal)) {
     const isFound = file.limit === INPUT_LIMITS.foundFileBytes
     try {
       const input = await readInput(file, terminal)
-      if (!isFound || hasRoom(file.uri, input.text)) read.push(input)
-      else oversized.push({ uri: file.uri, reason: TOO_MANY })
+      const reason = isFound ? whyNoRoom(file.uri, input.text) : undefined
+      if (reason === undefined) read.push(input)
+      else overTotal.push({ uri: file.uri, reason })
     } catch (error) {
       if (error instanceof TooLargeError && isFound) oversized.push({ uri: file.uri, reason: error.message })
       else if (error instanceof OutsideError && isFound && file.depth !== undefined) {
@@ -54,20 +60,21 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
       } else terminal.fail(`${file.uri} cannot be read: ${systemReason(error)}.`)
     }
   }
-  reportOversized(oversized, terminal)
-  return { read, unread: [...unread, ...oversized.map(({ uri, reason }) => unreadFile(uri, reason))] }
+  for (const message of skipMessages(oversized)) terminal.err(`whichrule: ${message}`)
+  for (const message of skipMessages(overTotal)) terminal.fail(message)
+  const skipped = [...oversized, ...overTotal].map(({ uri, reason }) => unreadFile(uri, reason))
+  return { read, unread: [...unread, ...skipped] }
 }
 
-function reportOversized(files: readonly { uri: string; reason: string }[], terminal: Terminal): void {
-  for (const [reason, same] of groupBy(files, file => file.reason)) {
-    const message = describeSkipped(
-      same.map(({ uri }) => uri),
-      reason,
-    )
-    if (reason === TOO_MANY) terminal.fail(message)
-    else terminal.err(`whichrule: ${message}`)
-  }
-}
+const skipMessages = (files: readonly SkippedFile[]): string[] =>
+  Array.from(
+    groupBy(files, file => file.reason),
+    ([reason, same]) =>
+      describeSkipped(
+        same.map(({ uri }) => uri),
+        reason,
+      ),
+  )
 
 /** A file that only a build reads is not a reason to fail. */
 export const reportUnread = (uri: string, error: unknown, { err }: Terminal): void =>

@@ -1,11 +1,12 @@
 /** Reads the two versions that diff compares. */
+
 import { formatShortList, identity } from '../analyzers/quoting.ts'
 import type { Diff } from '../api/diff.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
-import { runSync } from '../base/task.ts'
 import { isGlob } from '../config/glob.ts'
-import { diffSnapshots } from '../features/diff/diff.ts'
+import { diffSnapshots, hasChanges } from '../features/diff/diff.ts'
+import { readingOnce } from '../node/files/tree.ts'
 import { withAllFiles } from '../workspace/snapshot.ts'
 import { type Baseline, isTree, openBaseline, readBaselineFiles } from './baseline.ts'
 import { CommandError, type OnMissing } from './command.ts'
@@ -14,6 +15,7 @@ import { descriptorOf, type InputFile } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
 import { type FileGroup, openTogether } from './group.ts'
+import { runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
 export interface Comparison {
@@ -23,7 +25,8 @@ export interface Comparison {
   given: CheckOptions
 }
 
-export async function compareVersions(comparison: Comparison, terminal: Terminal): Promise<Diff> {
+export async function compareVersions(comparison: Comparison, given: Terminal): Promise<Diff> {
+  const terminal = { ...given, tree: readingOnce(given.tree) }
   const { baseline: option, words, values } = comparison
   if (!isTree(option, terminal)) return compareFiles(comparison, terminal)
   if (words.some(word => descriptorOf(word) !== undefined))
@@ -40,7 +43,10 @@ export async function compareVersions(comparison: Comparison, terminal: Terminal
   const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, identity)}.`
   if (untracked.length > 0 && untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
   const diff = compare(before.groups, after.groups, comparison, terminal)
-  const skipped = [...after.unread, ...before.unread].filter(file => hasChanged(file, baseline, terminal))
+  // A file that only one version leaves unread is a changed gap. If both do, the engine cannot see that it has changed.
+  const skipped = after.unread.filter(
+    file => before.unread.some(({ uri }) => uri === file.uri) && hasChanged(file, baseline, terminal),
+  )
   baseline.requireComplete()
   for (const uri of new Set(skipped.map(file => file.uri)))
     diff.notCompared.push({ deployment: '', reason: `${uri}, which is too large to be read in a folder` })
@@ -75,8 +81,13 @@ function compare(old: FileGroup[], groups: FileGroup[], { values, given }: Compa
   const shared = now.snapshot.withFiles(differing.map(({ uri }) => [uri, undefined]))
   const before = withAllFiles(shared, [...was.snapshot.files.values()]).withDefinitions(was.group.definitions)
   const deployment = chooseDeployment([now, { snapshot: before }], values.deployment)[0]?.deployment
-  reportMissingBases([{ ...now, ...(deployment && { deployment }) }], terminal)
-  return runSync(diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment }))
+  if (hasChanges({ before, after: now.snapshot }))
+    reportMissingBases([{ ...now, ...(deployment && { deployment }) }], terminal)
+  return runWithProgress(
+    diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment }),
+    'Comparing the versions',
+    terminal,
+  )
 }
 
 /** For a file that was skipped. A link that leads out of the folder is never read. */

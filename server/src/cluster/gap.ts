@@ -32,6 +32,10 @@ export interface Gap {
   near?: readonly string[] | undefined
   /** It also concerns what other deployments and applications contain. */
   isClusterWide?: boolean
+  /** Its deployment joins every cluster, whatever else it has: for a rule that generates objects, or what a limit has left out. */
+  isForAll?: boolean
+  /** It only grants permissions to the service accounts with these names. */
+  accounts?: readonly string[]
   /** The one that makes a controller apply them. */
   object?: KubernetesObject
   /** The objects are in a running cluster, and the user of this context cannot list them. */

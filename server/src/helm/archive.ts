@@ -48,14 +48,31 @@ function* untar(tar: Uint8Array): Generator<[name: string, content: Uint8Array]>
   }
 }
 
-const contents = new WeakMap<ChartFile, { files: ChartFile[]; size: number }>()
+/** Templates and values are parsed as a whole before the first step, and take far more memory than their text. */
+const IS_PARSED = /\/templates\/|\/(?:values|Chart|requirements)\.yaml$/
+
+/** About one for every two words and signs. */
+function estimateValues(bytes: Uint8Array): number {
+  const startsValue = (byte: number) => byte <= SPACE || SIGNS.has(byte)
+  let count = 0
+  for (let i = 1; i < bytes.length; i++) if ((bytes[i] ?? 0) > SPACE && startsValue(bytes[i - 1] ?? 0)) count++
+  return count / 2
+}
+
+const SPACE = 32
+const SIGNS = new Set(new TextEncoder().encode(',[{(|'))
+
+const contents = new WeakMap<ChartFile, { files: ChartFile[]; size: number; values: number }>()
 
 /** The files, whose paths continue that of the archive; or why it cannot be read. */
 export function unpack(archive: ChartFile, budget: RepositoryBudget): ChartFile[] | 'damaged' | 'too large' {
   const known = contents.get(archive)
   if (known) {
     // It was unpacked for an earlier version of the other files, and still takes its memory.
-    if (!budget.unpacked.has(archive) && !budget.charge('unpackedBytes', known.size)) return 'too large'
+    const isPaid =
+      budget.unpacked.has(archive) ||
+      (budget.charge('unpackedBytes', known.size) && budget.charge('output', known.values))
+    if (!isPaid) return 'too large'
     budget.unpacked.add(archive)
     return known.files
   }
@@ -69,7 +86,9 @@ export function unpack(archive: ChartFile, budget: RepositoryBudget): ChartFile[
       bytes,
     }))
     if (files.length === 0) return 'damaged'
-    contents.set(archive, { files, size: tar.length })
+    const values = files.reduce((sum, { path, bytes }) => sum + (IS_PARSED.test(path) ? estimateValues(bytes) : 0), 0)
+    if (!budget.charge('output', values)) return 'too large'
+    contents.set(archive, { files, size: tar.length, values })
     budget.unpacked.add(archive)
     return files
   } catch {

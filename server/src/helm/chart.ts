@@ -1,4 +1,5 @@
 import type { Task } from '../base/task.ts'
+import { compareVersions, parseVersion } from '../kubernetes/helm-constraint.ts'
 import { type ChartFiles, createLoader, type LoadedChart, loadFolder } from './load.ts'
 import { render } from './render.ts'
 import type { RepositoryBudget } from './repository-budget.ts'
@@ -52,3 +53,9 @@ export const renderChart = (chart: Chart, release: Release): Task<Rendering> =>
 /** The fewest arguments of --set ("networkPolicy.enabled=true") with which a silent template prints something. */
 export const switchOn = (chart: Chart, release: Release, template: ChartFile): Task<string[] | undefined> =>
   findSwitches(chart.loaded, release, template, chart.budget)
+
+/** Positive if the first is newer; 0 if a version is not a semantic one. */
+export function compareChartVersions(a: Chart, b: Chart): number {
+  const [first, second] = [parseVersion(a.loaded.version), parseVersion(b.loaded.version)]
+  return first && second ? compareVersions(first, second) : 0
+}

@@ -3,6 +3,7 @@ import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
 import { shorten } from '../base/wording.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
+import { canPrint } from './can-print.ts'
 import { attempt, createBudget, RenderError, toRenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { sourceIn } from './objects.ts'
@@ -48,9 +49,11 @@ function outputOf(printed: Traced, origin: Origin): Output {
   }
 }
 
-/** Messages of `fail` can be whole pages. */
+const SECRET = /kind["']?: ?["']?Secret\b/
+
+/** Messages of `fail` can be whole pages, and can quote a Secret that the chart prints or reads. */
 function gapOf({ message, kind, origin }: RenderError, fallback: Origin): RenderingGap {
-  const line = message
+  const line = (SECRET.test(message) ? 'its message contains a Secret' : message)
     .trim()
     .replace(/\s+/g, ' ')
     .replace(/\ue000+/g, '…')
@@ -85,10 +88,10 @@ function runOrExplain(template: PlannedTemplate, definitions: Definitions, missi
   }
 }
 
-function crdsOf({ instances }: Plan): Output[] {
+function crdsOf({ instances }: Plan, { skips }: Release): Output[] {
   return [...new Set(instances.map(({ chart }) => chart))].flatMap(chart =>
     [...chart.files]
-      .filter(([path]) => /^crds\/.*\.(?:ya?ml|json)$/i.test(path))
+      .filter(([path, file]) => /^crds\/.*\.(?:ya?ml|json)$/i.test(path) && !skips?.(file))
       .map(([, file]) => outputOf(traced(file.text(), sourceIn(chart, file)), originOf(chart, file))),
   )
 }
@@ -117,12 +120,15 @@ export function* render(chart: LoadedChart, release: Release, repository: Reposi
   const asked: Rendering['asked'][number][] = []
   for (const template of plan.templates) {
     const { chart, file, name, isPartial } = template
+    if (release.skips?.(file)) continue
     const printed = attemptWithin(repository, budget, () => runOrExplain(template, definitions, missing))
     if (plan.asked.length > 0) asked.push({ file, apis: plan.asked.splice(0) })
     if (printed instanceof RenderError) {
       isSilent.set(file, false)
       const isAlone = !isPartial && budget.steps >= 0
-      gaps.push({ ...gapOf(printed, originOf(chart, file)), ...(isAlone && { template: file.text() }) })
+      const { body, error } = parsedOf(file)
+      const printsNothing = name.endsWith('NOTES.txt') || (!error && !canPrint(body, definitions))
+      gaps.push({ ...gapOf(printed, originOf(chart, file)), ...(isAlone && { template: file.text(), printsNothing }) })
       if (budget.steps < 0) break
     } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlank(parsedOf(file).body)) {
       // This pays for keeping the text. Whoever parses it pays for its values.
@@ -142,5 +148,11 @@ export function* render(chart: LoadedChart, release: Release, repository: Reposi
     ),
   )
   const silent = [...isSilent].flatMap(([file, is]) => (is ? file : [])).reverse()
-  return { outputs: [...crdsOf(plan), ...outputs.reverse()], gaps, borrowed: [...borrowed.values()], silent, asked }
+  return {
+    outputs: [...crdsOf(plan, release), ...outputs.reverse()],
+    gaps,
+    borrowed: [...borrowed.values()],
+    silent,
+    asked,
+  }
 }

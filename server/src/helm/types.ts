@@ -36,6 +36,8 @@ export interface Release {
   values: readonly ValuesLayer[]
   /** Files that replace values.yaml, as Flux's "valuesFiles" do. */
   defaults?: readonly ChartFile[] | undefined
+  /** Templates and files in crds/ that are left out, because the caller has their output. */
+  skips?: (file: ChartFile) => boolean
 }
 
 /** What one template prints, or a file in crds/. */
@@ -62,6 +64,8 @@ export interface RenderingGap {
   cause: 'failure' | 'unsupported' | 'dependency'
   /** The text of the template whose output is missing; absent if more than one template is concerned. */
   template?: string
+  /** The template prints no objects with any values: it is NOTES.txt, or only validates them. */
+  printsNothing?: boolean
   /** The name or alias of a missing dependency. */
   dependency?: string
 }

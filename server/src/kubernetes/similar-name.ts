@@ -6,8 +6,15 @@ interface Named {
   name: string
 }
 
-/** Whether one name is the other with more parts around it, which releases and overlays add: "prod-web" and "web". */
-const isAffixed = (a: string, b: string): boolean => `-${a}-`.includes(`-${b}-`) || `-${b}-`.includes(`-${a}-`)
+/** Whether one name is the other with more parts, which releases and overlays add: "prod-web" and "web". */
+const isAffixed = (a: string, b: string): boolean => hasPartsOf(a, b) || hasPartsOf(b, a)
+
+function hasPartsOf(longer: string, shorter: string): boolean {
+  const wanted = shorter.split('-')
+  let matched = 0
+  for (const part of longer.split('-')) if (part === wanted[matched]) matched++
+  return matched === wanted.length
+}
 
 /** The object that a name which does not exist probably means: one with a similar name, or in a similar namespace. */
 export function similarName<T extends Required<Named>>(asked: Named, known: readonly T[]): T | undefined {

@@ -60,19 +60,19 @@ import { workloads } from './workloads.ts'
 /** The requests about a file, with their handlers. */
 export function answerRequests({ answer, answerText, answerItem }: Requests, session: Session): void {
   answer(DocumentDiagnosticRequest.type, pullDiagnostics(session))
-  answerText(HoverRequest.type, null, hover)
+  answerText(HoverRequest.type, null, hover, 'recent files')
   answerText(DefinitionRequest.type, [], definition)
   answerText(ReferencesRequest.type, [], references)
   answerText(DocumentHighlightRequest.type, null, highlights)
   answerText(PrepareRenameRequest.type, null, prepareRename)
   answerText(RenameRequest.type, null, rename)
-  answerText(CompletionRequest.type, [], completion)
-  answerItem(CompletionResolveRequest.type, completionUri, resolveCompletion)
+  answerText(CompletionRequest.type, [], completion, 'recent files')
+  answerItem(CompletionResolveRequest.type, completionUri, resolveCompletion, 'recent files')
   answerText(CodeActionRequest.type, [], codeActions)
   answerItem(CodeActionResolveRequest.type, actionUri, resolveAction)
-  answerText(DocumentOnTypeFormattingRequest.type, [], formatOnType)
-  answerText(DocumentSymbolRequest.type, [], documentSymbols)
-  answerText(FoldingRangeRequest.type, [], foldingRanges)
+  answerText(DocumentOnTypeFormattingRequest.type, [], formatOnType, 'recent files')
+  answerText(DocumentSymbolRequest.type, [], documentSymbols, 'own text')
+  answerText(FoldingRangeRequest.type, [], foldingRanges, 'own text')
   answerText(CodeLensRequest.type, [], codeLenses)
   answerItem(
     CodeLensResolveRequest.type,

@@ -1,10 +1,10 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Task } from '../base/task.ts'
+import { isChart, isFileOf } from '../workspace/charts/chart-deployment.ts'
+import { type OpenDeployment, openDeployment } from '../workspace/choice/open-deployment.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
-import { type OpenDeployment, openDeployment } from '../workspace/scenarios/open-deployment.ts'
-import { snapshotFor } from '../workspace/scenarios/selections.ts'
-import { isChart } from '../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { snapshotFor } from '../workspace/snapshot.ts'
 import { deploymentFor } from './selection.ts'
 import type { OpenText } from './session.ts'
 
@@ -41,6 +41,9 @@ export function* renderingOf(text: OpenText): Task<OpenDeployment | undefined> {
   if (fileContext.isIncomplete || fileContext.snapshot.project().charts.folders.size === 0) return undefined
   const { snapshot } = session.workspace.current(uri)
   const asked = askedNow(text, snapshot)
+  const { charts } = yield* asked.snapshot.deployments()
+  const isOfChart = snapshot.project().charts.isOfChart(path) || charts.some(chart => isFileOf(chart, path))
+  if (!isOfChart && asked.options.deployment === undefined) return undefined
   const selected = yield* openDeployment(asked.snapshot, asked.options)
   const isOwn = asked.options.deployment === undefined || selected.chosen.some(({ files }) => files.has(path))
   const found = isOwn ? selected : yield* openDeployment(snapshot, { ...options, openFile: uri })

@@ -1,4 +1,5 @@
 /** The lens above a changed object: "+2 permissions for shop/web, 1 dangerous". */
+
 import type { CodeLens } from 'vscode-languageserver'
 import type { Diff, DiffLocation } from '../api/diff.ts'
 import type { Range } from '../api/text.ts'
@@ -7,12 +8,15 @@ import { entriesOf, filterDiff, totalsOf } from '../output/diff/plan.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { diffOf } from './diff.ts'
+import type { OpenDocument } from './documents.ts'
 import { isCount, isObject } from './params.ts'
+import { modified } from './requests.ts'
 import type { OpenText, Session } from './session.ts'
 
 /** `ranges`: the starts of the document's objects. Each lens has the lines of its object, and needs no diff yet. */
 export function changeLenses({ baselines }: Session, uri: string, at: StreamDocument, ranges: Range[]): CodeLens[] {
-  if (ranges.length === 0 || !baselines.isChanged(uri, at.document)) return []
+  // After a syntax error, the rest of the object seems to be gone.
+  if (ranges.length === 0 || at.document.problems.length > 0 || !baselines.isChanged(uri, at.document)) return []
   const end = at.line + at.document.lineStarts.length - (at.document.text.endsWith('\n') ? 1 : 0)
   return ranges.map((range, i) => ({
     range,
@@ -27,10 +31,25 @@ export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<
   if (!isCount(from) || !isCount(to)) return undefined
   const isHere = (place: DiffLocation | undefined) =>
     place?.uri === uri && !place.isRemoved && place.range.start.line >= from && place.range.start.line < to
-  return diffOf(session, session.workspace.groupOf(uri)).then(function* (compare) {
+  const diffAfterPause = async () => {
+    if (!(await hasPaused(text.document))) throw modified()
+    return diffOf(session, session.workspace.groupOf(uri))
+  }
+  return diffAfterPause().then(function* (compare) {
     const title = titleOf(yield* compare(), isHere, fileContext.snapshot.project().isPlain(pathOf(uri)))
     return { ...lens, command: { title, tooltip: SHOW, command: 'whichrule.showDiff' } }
   })
+}
+
+/** Most people type the next key sooner. */
+const PAUSE_MS = 400
+
+/** Waits until the last edit is a moment ago. Returns false if another one comes first. */
+async function hasPaused(document: OpenDocument): Promise<boolean> {
+  const { revision, editedAt = -Infinity } = document
+  const left = editedAt + PAUSE_MS - performance.now()
+  if (left > 0) await new Promise(resolve => setTimeout(resolve, left))
+  return document.revision === revision
 }
 
 const SHOW = 'Show what changed'

@@ -12,6 +12,7 @@ import type { FindOld } from '../workspace/baseline.ts'
 import { isFileOf } from '../workspace/charts/chart-deployment.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { createSnapshot } from '../workspace/snapshot.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import { parseStream } from '../yaml/stream.ts'
@@ -115,7 +116,7 @@ function* problemsOf(
 }
 
 export interface LookupSources {
-  workspace: Pick<Workspace, 'current'>
+  workspace: Pick<Workspace, 'current' | 'lastBuilt'>
   selections: Pick<Selections, 'of'>
   baselines: Pick<Baselines, 'find'>
   converter: Converter
@@ -129,9 +130,10 @@ export function fileContextOf(
 ): FileContext {
   const { snapshot: all, isRead } = workspace.current(uri)
   const snapshot = snapshotWith(selections.of(uri)?.choice, all, uri)
-  const { layout, charts } = runSync(snapshot.deployments())
+  const { cover, charts } = runSync(snapshot.deployments())
+  const { layout } = runSync(cover())
   // A values file looks like a plain one, but has the problems of the objects that print its lines.
-  const isOfChart = once(() => charts().some(chart => isFileOf(chart, pathOf(uri))))
+  const isOfChart = once(() => charts.some(chart => isFileOf(chart, pathOf(uri))))
   return {
     options: optionsFor(uri, snapshot, options),
     snapshot,
@@ -150,6 +152,13 @@ export function fileContextOf(
       return at && { toClient: range => moveRange(converter.toClient(alone(outer), range), at.line) }
     },
   }
+}
+
+/** For a request that does not wait for the related files. */
+export function contextWithoutBuild({ workspace }: LookupSources, uri: string, given: CheckOptions): FileContext {
+  const snapshot = workspace.lastBuilt(uri) ?? createSnapshot([])
+  const options = optionsFor(uri, snapshot, given)
+  return { options, snapshot, isIncomplete: true, layout: undefined, revisionOf: () => UNREAD, locate: () => undefined }
 }
 
 /** The related files are still being read, so everything that depends on them will be checked again. */

@@ -1,11 +1,12 @@
 /** Lets a client show, select and save what answers are about. */
+
 import { flatMapTask, type Task } from '../base/task.ts'
 import { addDeployment } from '../config/add-deployment.ts'
 import { valuesFilesFor } from '../features/editor/values-files.ts'
+import { isChart } from '../workspace/charts/chart-deployment.ts'
 import { relativePath } from '../workspace/charts/find-charts.ts'
+import { openDeployment } from '../workspace/choice/open-deployment.ts'
 import { folderPath, pathOf } from '../workspace/kustomize/kustomization.ts'
-import { openDeployment } from '../workspace/scenarios/open-deployment.ts'
-import { isChart } from '../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { type Asked, askedIn } from './asked.ts'
 import { definitionsIn, mapPaths } from './file-groups.ts'
@@ -106,7 +107,7 @@ function titleOf(path: string, snapshot: Snapshot): string {
 /** What the configuration names does not hide the others here, so that more can be saved. */
 function* offersFor({ session, uri }: OpenText, snapshot: Snapshot, contexts?: string[]): Task<DeploymentOffer[]> {
   const search = snapshot.settings.deployments ? snapshot.withDefinitions(undefined) : snapshot
-  const { all, charts } = yield* search.deployments()
+  const { built: all, charts } = yield* search.deployments()
   const named = definitionsIn(session.workspace.configurationFor(uri)).filter(
     one => contexts || one.context === undefined,
   )
@@ -125,7 +126,7 @@ function* offersFor({ session, uri }: OpenText, snapshot: Snapshot, contexts?: s
       choice,
     })),
     ...built,
-    ...charts().map(({ path }) => ({
+    ...charts.map(({ path }) => ({
       source: 'chart' as const,
       title: titleOf(path, snapshot),
       choice: { helm: path },

@@ -12,6 +12,8 @@ export interface OpenDocument {
   revision: number
   /** The line that the user typed on last, until the user has finished it. */
   readonly writing: number | undefined
+  /** The time of the last edit, as `performance.now` gives it. */
+  editedAt?: number
   /** The line that got suggestions last. */
   suggestedAt?: number
   /** Reads the pending edits. `saved`: the file on disk, whose documents need not be parsed again. */
@@ -69,6 +71,7 @@ export function createDocuments({ units }: Pick<Converter, 'units'>): OpenDocume
       if (!document) return false
       for (const change of changes) if (isChange(change)) document.edit(change)
       document.version = version
+      document.editedAt = performance.now()
       document.revision = ++revisions
       document.lines = linesWritten(changes, document)
       return true

@@ -15,7 +15,10 @@ export interface FileGroup {
   values: Set<string>
   fileAt(uri: string): SourceFile | undefined
   put(uri: string, file: SourceFile | undefined): void
-  snapshot(kubernetesVersion: string | undefined): Snapshot
+  /** `isIncluded` holds back the changes of other files. */
+  snapshot(kubernetesVersion: string | undefined, isIncluded: (uri: string) => boolean): Snapshot
+  /** The latest snapshot with all files whose deployments are built. */
+  lastBuilt?: Snapshot
 }
 
 /** `configurationUri` is where the configuration is, or would be. */
@@ -39,11 +42,12 @@ export function createGroup(configurationUri: string, configuration: Configurati
     put(uri, file) {
       if (file !== fileAt(uri) && !outside.has(uri)) changed.set(uri, file)
     },
-    snapshot(kubernetesVersion) {
+    snapshot(kubernetesVersion, isIncluded) {
       if (kubernetesVersion !== snapshot.settings.kubernetesVersion)
         snapshot = createSnapshot([...snapshot.files.values()], { ...settings, kubernetesVersion })
-      if (changed.size > 0) snapshot = snapshot.withFiles(changed)
-      changed.clear()
+      const included = [...changed].filter(([uri]) => isIncluded(uri))
+      if (included.length > 0) snapshot = snapshot.withFiles(included)
+      for (const [uri] of included) changed.delete(uri)
       return snapshot
     },
   }

@@ -1,6 +1,6 @@
 /** Keeps the saved and the open files of some folders in their groups. It is discarded as a whole if configurations change. */
 
-import { isManifest } from '../base/file-names.ts'
+import { isManifest, otherToolOf } from '../base/file-names.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { editedFile, type SourceFile } from '../workspace/source-file.ts'
 import type { FindConfiguration } from './configurations.ts'
@@ -84,7 +84,11 @@ export function createStore(folders: readonly string[], find: FindConfiguration,
 
   async function read(uri: string): Promise<boolean> {
     const isValues = groupsNaming(uri).length > 0
-    const canMatter = isManifest(uri) || files.charts.chartFileOf(uri) !== undefined || fileAt(uri) !== undefined
+    const canMatter =
+      isManifest(uri) ||
+      otherToolOf(uri) !== undefined ||
+      files.charts.chartFileOf(uri) !== undefined ||
+      fileAt(uri) !== undefined
     const file = isValues || (canMatter && isWanted(uri)) ? await files.read(uri, isValues) : undefined
     const before = fileAt(uri)
     if (documents.get(uri)) {

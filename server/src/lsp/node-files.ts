@@ -2,7 +2,7 @@ import { type Dirent, existsSync, statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isManifest } from '../base/file-names.ts'
+import { isManifest, otherToolOf } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { decodeText } from '../node/files/decode.ts'
 import { readFile } from '../node/files/read-file.ts'
@@ -21,6 +21,8 @@ export const nodeFiles: FileSource = {
   async list(folders) {
     const manifests: string[] = []
     const others: string[] = []
+    // One file of each other tool is enough to say that its files are not read.
+    const samples = new Map<string | undefined, string>()
     const waiting = folders.flatMap((uri): Folder[] => {
       const path = pathOf(uri)
       return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, '') }]
@@ -35,9 +37,10 @@ export const nodeFiles: FileSource = {
           if (!isSkippedFolder(entry.name)) waiting.push({ path: join(folder.path, entry.name), uri, isInChart })
         } else if (isManifest(uri)) manifests.push(uri)
         else if (isInChart) others.push(uri)
+        else if (otherToolOf(uri)) samples.set(otherToolOf(uri), uri)
       }
     }
-    return [...manifests, ...others]
+    return [...manifests, ...others, ...samples.values()]
   },
   async read(uri) {
     const path = pathOf(uri)

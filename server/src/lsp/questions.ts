@@ -1,7 +1,7 @@
 import type { Task } from '../base/task.ts'
 import { type Questions, questionsAt } from '../features/editor/questions/at-position.ts'
 import { completeRequest } from '../features/editor/questions/complete-request.ts'
-import { deploymentWithNames, openDeployment } from '../workspace/scenarios/open-deployment.ts'
+import { deploymentWithNames, openDeployment } from '../workspace/choice/open-deployment.ts'
 import { type Asked, askedIn, askedNow } from './asked.ts'
 import { optionalTextIn, positionIn, textParam } from './params.ts'
 import type { OpenText } from './session.ts'

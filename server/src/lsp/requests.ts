@@ -8,15 +8,22 @@ import {
   ResponseError,
 } from 'vscode-languageserver'
 import type { Task } from '../base/task.ts'
-import { fileContextOf } from './checker.ts'
+import { contextWithoutBuild, fileContextOf } from './checker.ts'
 import { uriIn } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
 import { runCancellable } from './turn.ts'
+import type { Workspace } from './workspace.ts'
 
 type Type<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | RequestType<P, R, E>
 
 /** Work that may take long is done in steps. It stops if the request is canceled, or its file has changed. */
 export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
+
+/**
+ * What a request needs of the other files. By default it waits until they are built. With `recent files` it gets their last build
+ * if the current one takes long, and with `own text` none.
+ */
+type Needs = 'current files' | 'recent files' | 'own text'
 
 /** Answers requests while the server is running, unless they were canceled. `P` is not validated yet. */
 export interface Requests {
@@ -29,12 +36,14 @@ export interface Requests {
     type: Type<P, R, PR, E, RO>,
     nothing: R,
     handler: (text: OpenText, params: P, token: CancellationToken) => HandlerResult<R>,
+    needs?: Needs,
   ): void
   /** For an item that was offered for a file before. It is returned unchanged if there is nothing to add. */
   answerItem<P, PR, E, RO>(
     type: Type<P, P, PR, E, RO>,
     uriOf: (item: P) => string | undefined,
     handler: (text: OpenText, item: P) => HandlerResult<P>,
+    needs?: Needs,
   ): void
 }
 
@@ -46,20 +55,20 @@ export function createRequests(connection: Connection, session: Session, lifecyc
       const params = given[0] as Parameters<typeof handler>[0]
       if (lifecycle.state === 'down') throw rejection(ErrorCodes.InvalidRequest, 'The server was shut down.')
       throwIfCancelled(token)
-      return handler(params, token)
+      return session.progress.ofRequest(type.method, token, workToken => handler(params, workToken))
     })
   }
   return {
     answer,
-    answerText: (type, nothing, handler) =>
+    answerText: (type, nothing, handler, needs) =>
       answer(type, async (params, token) => {
-        const text = await openText(session, uriIn(params), token)
+        const text = await openText(session, uriIn(params), token, needs)
         return text ? inFull(handler(text, params, token), text, token) : nothing
       }),
-    answerItem: (type, uriOf, handler) =>
+    answerItem: (type, uriOf, handler, needs) =>
       answer(type, async (item, token) => {
         const uri = uriOf(item)
-        const text = uri === undefined ? undefined : await openText(session, uri, token)
+        const text = uri === undefined ? undefined : await openText(session, uri, token, needs)
         return text ? inFull(handler(text, item), text, token) : item
       }),
   }
@@ -78,7 +87,12 @@ async function inFull<R>(answer: HandlerResult<R>, { document }: OpenText, token
 export const isTask = <R>(answer: R | Task<R>): answer is Task<R> =>
   typeof answer === 'object' && answer !== null && 'next' in answer && Symbol.iterator in answer
 
-async function openText(session: Session, uri: string, token: CancellationToken): Promise<OpenText | undefined> {
+async function openText(
+  session: Session,
+  uri: string,
+  token: CancellationToken,
+  needs: Needs = 'current files',
+): Promise<OpenText | undefined> {
   if (!session.documents.get(uri)) return undefined
   const scope = await session.scopes.of(uri)
   throwIfCancelled(token)
@@ -87,18 +101,26 @@ async function openText(session: Session, uri: string, token: CancellationToken)
   if (!document || scope.silent) return undefined
   const { revision } = document
   const isChanged = () => session.documents.get(uri)?.revision !== revision
-  await session.workspace.whenBuilt(uri, () => token.isCancellationRequested || isChanged())
+  const isBuilt = await build(session.workspace, uri, needs, () => token.isCancellationRequested || isChanged())
   throwIfCancelled(token)
   if (isChanged()) throw modified()
-  const fileContext = fileContextOf(session, uri, scope.options)
+  const fileContext = isBuilt
+    ? fileContextOf(session, uri, scope.options)
+    : contextWithoutBuild(session, uri, scope.options)
   const { options } = fileContext
-  const features = { ...options, snapshot: fileContext.isIncomplete ? undefined : fileContext.snapshot }
+  const current = fileContext.isIncomplete ? undefined : fileContext.snapshot
+  const features = { ...options, snapshot: isBuilt ? current : session.workspace.lastBuilt(uri) }
   return { session, document, uri, stream: document.stream(), scope, options, fileContext, features }
+}
+
+async function build(workspace: Workspace, uri: string, needs: Needs, isStale: () => boolean): Promise<boolean> {
+  if (needs === 'own text') return false
+  return needs === 'recent files' ? workspace.tryBuild(uri) : workspace.whenBuilt(uri, isStale)
 }
 
 export const rejection = (code: number, message: string): ResponseError<void> => new ResponseError(code, message)
 
-const modified = () => rejection(LSPErrorCodes.ContentModified, 'The text has changed.')
+export const modified = () => rejection(LSPErrorCodes.ContentModified, 'The text has changed.')
 
 export const cancelled = (): ResponseError<void> =>
   rejection(LSPErrorCodes.RequestCancelled, 'The request was canceled.')

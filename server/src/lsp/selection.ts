@@ -77,8 +77,8 @@ export function deploymentFor(choice: DeploymentChoice, snapshot: Snapshot): Exp
   if (helm !== undefined) return snapshot.project().charts.folders.has(folderPath(helm)) ? choice : undefined
   const path = folderPath(kustomize ?? '')
   // By its name, it keeps the other deployments of its cluster.
-  if (runSync(snapshot.deployments()).all.some(one => one.path === path)) return snapshot.nameOf(path)
-  const all = runSync(snapshot.withDefinitions(undefined).deployments()).all
+  if (runSync(snapshot.deployments()).built.some(deployment => deployment.path === path)) return snapshot.nameOf(path)
+  const all = runSync(snapshot.withDefinitions(undefined).deployments()).built
   return all.some(one => one.path === path) ? choice : undefined
 }
 
@@ -87,5 +87,5 @@ export function snapshotWith(choice: DeploymentDefinition | undefined, snapshot:
   if (choice?.helm === undefined || choice.name !== undefined) return snapshot
   const defined = snapshot.withDefinitions([choice])
   const { charts } = runSync(defined.deployments())
-  return charts().some(chart => isFileOf(chart, pathOf(uri))) ? defined : snapshot
+  return charts.some(chart => isFileOf(chart, pathOf(uri))) ? defined : snapshot
 }

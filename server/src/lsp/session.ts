@@ -11,6 +11,7 @@ import { createDocuments, type OpenDocument, type OpenDocuments } from './docume
 import type { Environment } from './environment.ts'
 import { clientFiles, limitedFiles } from './file-source.ts'
 import { isObject, urisIn } from './params.ts'
+import { createProgress, type Progress } from './progress.ts'
 import { createReports, type Reports } from './reports.ts'
 import { createScopes, type FileSettings, type Scopes } from './scopes.ts'
 import { createSelections, type Selections } from './selection.ts'
@@ -39,6 +40,7 @@ export interface Session {
   workspace: Workspace
   baselines: Baselines
   selections: Selections
+  progress: Progress
 }
 
 /** An open file as a request finds it. */
@@ -68,7 +70,9 @@ export function createSession(connection: Connection, host: Environment, params:
   const documents = createDocuments(converter)
   const isOfClient = isObject(initial) && initial.files === true
   const files = isOfClient ? clientFiles(connection) : host.files
-  const workspace = watchWorkspace({ host, list: files && limitedFiles(files, connection, isOfClient), documents })
+  const progress = createProgress(connection.window)
+  const list = files && limitedFiles(files, connection, isOfClient)
+  const workspace = watchWorkspace({ host, list, documents, progress })
   const selections = createSelections(host, workspace)
   const baselines = createBaselines()
   return {
@@ -80,6 +84,7 @@ export function createSession(connection: Connection, host: Environment, params:
     workspace,
     baselines,
     selections,
+    progress,
     scopes: createScopes({ workspace, initial, ask: client.answersConfiguration ? ask : undefined }),
     checker,
     reports: createReports(client, checker, { workspace, selections, baselines, converter }),

@@ -6,6 +6,7 @@ import type { Environment } from './environment.ts'
 import { isChartYaml } from './file-kinds.ts'
 import type { ListedFiles, ListFiles } from './file-source.ts'
 import { createStore, type FileStore } from './file-store.ts'
+import type { Progress } from './progress.ts'
 import { nextTurn, runCancellable } from './turn.ts'
 
 /** The contents of the files related to the open ones. For open files, the editor's content is used. */
@@ -16,6 +17,12 @@ export interface Workspace {
   whenRead(uri: string): Promise<Snapshot>
   /** Builds the changed kustomizations with pauses, which its users cannot make. Returns false if `isStale` stopped it. */
   whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
+  /**
+   * For requests that must not wait: builds the related files if that is quick. Otherwise it returns false, and `lastBuilt` is
+   * what can be used.
+   */
+  tryBuild(uri: string): Promise<boolean>
+  lastBuilt(uri: string): Snapshot | undefined
   /** Files were created, changed or deleted. */
   changed(uris: readonly string[]): Promise<void>
   /** Calls back after files were read, because earlier results may be wrong. */
@@ -39,10 +46,14 @@ export interface WorkspaceSource {
   host: Environment
   list: ListFiles | undefined
   documents: OpenDocuments
+  progress: Progress
 }
 
 /** Reading this long without checking for messages is not noticeable. */
 const BREATH_MS = 10
+
+/** A hover only waits for the build of a workspace with few files. That takes a few milliseconds, unless they are hostile. */
+const QUICK_BUILD = { files: 100, ms: 1_000 }
 
 /** One reading of the folders. */
 interface Reading {
@@ -54,7 +65,7 @@ interface Reading {
   done?: Promise<void>
 }
 
-export function watchWorkspace({ host, list, documents }: WorkspaceSource): Workspace {
+export function watchWorkspace({ host, list, documents, progress }: WorkspaceSource): Workspace {
   const listeners: (() => void)[] = []
   const tell = () => listeners.map(listener => listener())
   const listListeners: ((files: ListedFiles) => void)[] = []
@@ -70,20 +81,24 @@ export function watchWorkspace({ host, list, documents }: WorkspaceSource): Work
     const { store } = now
     const closed = store.sync()
     if (closed.length > 0) void readAgain(closed)
-    return store.groupOf(uri).snapshot(versions.get(store.groupNameOf(uri)))
+    // Each file that is read would start the build again, so they all come in at the end.
+    const isIncluded = (file: string) => now.isRead || documents.get(file) !== undefined
+    return store.groupOf(uri).snapshot(versions.get(store.groupNameOf(uri)), isIncluded)
   }
 
   /** Files can be edited during each pause. */
   function* build(uri: string): Task<true> {
     for (;;) {
       const snapshot = snapshotOf(uri)
-      yield* snapshot.deployments()
-      if (snapshot === snapshotOf(uri)) return true
+      yield* (yield* snapshot.deployments()).cover()
+      if (snapshot !== snapshotOf(uri)) continue
+      if (now.isRead) now.store.groupOf(uri).lastBuilt = snapshot
+      return true
     }
   }
 
   async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {
-    return (await runCancellable(build(uri), isStale)) ?? false
+    return (await progress.ofSharedWork('Building deployments', runCancellable(build(uri), isStale))) ?? false
   }
 
   async function readAgain(uris: readonly string[]): Promise<void> {
@@ -123,7 +138,7 @@ export function watchWorkspace({ host, list, documents }: WorkspaceSource): Work
       at.store.setFiles(files)
       if (at === now) for (const listener of listListeners) listener(files)
     })
-    at.done = readAll(at)
+    at.done = progress.ofSharedWork('Reading files', readAll(at))
   }
 
   return {
@@ -140,6 +155,13 @@ export function watchWorkspace({ host, list, documents }: WorkspaceSource): Work
       return snapshotOf(uri)
     },
     whenBuilt,
+    async tryBuild(uri) {
+      if (now.store.files().uris.length > QUICK_BUILD.files)
+        return now.isRead && snapshotOf(uri) === now.store.groupOf(uri).lastBuilt
+      const deadline = performance.now() + QUICK_BUILD.ms
+      return whenBuilt(uri, () => performance.now() > deadline)
+    },
+    lastBuilt: uri => now.store.groupOf(uri).lastBuilt,
     changed: readAgain,
     onRead: listener => void listeners.push(listener),
     onListed: listener => void listListeners.push(listener),

@@ -131,6 +131,7 @@ function requestOf([
     ...userNamed(user.replace(/\\+/g, '\\')),
     ...(!hasFixedGroups(user) && { hasUnknownGroups: true }),
     isPasted: true,
+    wasDenied: true,
   }
   if (path !== undefined) return { ...sender, isResourceRequest: false, verb, path }
   const [resource = '', subresource = ''] = what.split('/')

@@ -1,4 +1,5 @@
 /** Finds the service account that people mean by "shop/web" or "web". */
+
 import { mapTask, runSync, type Task } from '../base/task.ts'
 import { listAnd } from '../base/wording.ts'
 import { userOfAccount } from '../kubernetes/identities.ts'
@@ -8,9 +9,10 @@ import { readerOf } from '../objects/struct-reader.ts'
 import type { MeantUser } from '../request/user.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { choiceOf, type InstallableChart } from './charts/chart-deployment.ts'
+import { releaseFor } from './choice/releases.ts'
+import { type Member, membersFor } from './choice/targets.ts'
 import type { Deployment } from './deployment.ts'
-import { releaseFor } from './scenarios/releases.ts'
-import { type Member, membersFor } from './scenarios/subjects.ts'
+import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 
@@ -44,16 +46,18 @@ function usersIn({ kind, root, path }: KubernetesObject): string[] {
 
 /** Of several charts, only those that the name spells out are rendered. Only these get a release from it, or any user would fit. */
 function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
-  const { deployed, charts } = yield* snapshot.deployments()
-  const subject = { type: 'account', name } as const
-  const accountsIn = (all: readonly Deployment[]) => all.flatMap(one => membersFor(subject, one))
-  const built = accountsIn(deployed)
+  const { built: deployments, charts } = yield* snapshot.deployments()
+  const target = { type: 'account', name } as const
+  const accountsIn = (deployments: readonly Deployment[]) =>
+    deployments.flatMap(deployment => membersFor(target, deployment))
+  const ofEntryPoints = accountsIn(deployments.filter(isEntryPoint).filter(isSwitchedOn))
+  const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(deployments.filter(isSwitchedOn))
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
-  const likely = charts().filter(one => one.isNamed || charts().length === 1 || isSpelled(one))
+  const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))
   const choice = choiceOf({})
   const releases = yield* mapTask(likely, one =>
-    isSpelled(one) ? releaseFor(one, [subject], choice) : one.deploy(choice),
+    isSpelled(one) ? releaseFor(one, [target], choice) : one.deploy(choice),
   )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>

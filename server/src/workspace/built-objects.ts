@@ -1,20 +1,22 @@
 /** What the rules run on: each object as each deployment builds it, with the clusters that it is compared with. */
+
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
-import { mapTask, runSync, type Task, taskOf } from '../base/task.ts'
+import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
-import { choiceOf, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
+import { choiceOf, isChart, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
 import { type CheckedRelease, checkedReleases } from './charts/checked-release.ts'
+import { isAsWritten } from './choice/candidate.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
-import { deployerKindOf } from './gitops/kinds.ts'
+import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import { hasDirective } from './kustomize/directives.ts'
 import { nameOf } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
-import { objectsIn, type SourceFile } from './source-file.ts'
+import { objectsIn } from './source-file.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
@@ -33,10 +35,11 @@ export interface BuiltObject {
 /** The objects that are built from a document, that a patch in it changes, or that have lines from it. */
 export function* builtFrom(snapshot: Snapshot, source: SourceDocument, options: CheckOptions): Task<BuiltObject[]> {
   const path = snapshot.files.get(source.uri)?.path ?? ''
-  const { charts } = yield* snapshot.deployments()
+  const { charts, cover } = yield* snapshot.deployments()
+  yield* cover()
   const choice = choiceOf(options)
   const releases = yield* mapTask(
-    charts().filter(chart => isFileOf(chart, path)),
+    charts.filter(chart => isFileOf(chart, path)),
     chart => checkedReleases(chart, choice, path),
   )
   const { deployment: name } = options
@@ -51,7 +54,11 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
       // A patch can be written in an object that is patched itself.
       const written = new Set([resource.object])
       for (const { patches = [] } of written) for (const { object } of patches) written.add(object)
-      const documents = [...written].flatMap(({ outer, rendered }) => (rendered ? [...rendered.documents()] : [outer]))
+      // Tracing each line of an output takes long, and a CRD has thousands, but no problems.
+      const isChecked = resource.object.kind !== 'CustomResourceDefinition'
+      const documents = [...written].flatMap(({ outer, rendered }) =>
+        rendered && isChecked ? [...rendered.documents()] : [outer],
+      )
       return Array.from(new Set(documents), document => ({ document, resource }))
     }),
     ({ document }) => document,
@@ -66,65 +73,71 @@ const hasPlace = ({ namespace, near, isClusterWide = false }: Gap): boolean =>
   isClusterWide || (namespace ?? near) !== undefined
 
 function createFinder(snapshot: Snapshot) {
-  const { all, deployed, charts, sets, layout } = runSync(snapshot.deployments())
-  const isAsWritten =
-    snapshot.project().charts.folders.size === 0 &&
-    all.every(({ source, gaps }) => source === 'files' && gaps.length === 0)
+  const { built, charts, cover } = runSync(snapshot.deployments())
+  const { groups, layout } = runSync(cover())
   // A component is never applied alone, so if nothing takes it in, it is checked as it is written.
-  const overlays = all.filter(
+  const overlays = built.filter(
     ({ source, path }) => source !== 'files' && !snapshot.project().kustomizationAt(path)?.isComponent,
   )
-  const byPath = new Map(all.flatMap(one => (one.source === 'files' ? [[one.path, one]] : [])))
-  const numbered: Deployment[] = []
-  const numberOf = memoize((one: Deployment) => numbered.push(one) - 1)
-  for (const one of all) numberOf(one)
+  const plainByFile = new Map(
+    built.flatMap(deployment =>
+      deployment.source === 'files' ? Array.from(deployment.files, path => [path, deployment] as const) : [],
+    ),
+  )
+  const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
+  const numbers = new Map(built.map((deployment, i) => [deployment, i]))
+  const numberOf = (deployment: Deployment) => numbers.get(deployment) ?? numbers.set(deployment, numbers.size).size - 1
+  const known = new Map<string, Cluster>()
 
-  const clusterOf = memoize((key: string): Cluster => {
-    const [list, switchedOn, isWide] = JSON.parse(key) as [number[], SwitchedOn, boolean]
-    const resources = list
-      .flatMap(i => numbered[i]?.resources ?? [])
-      .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
-    return snapshot.reader.read(
-      [...resources.map(({ object }) => object), ...snapshot.memo(embeddedObjects)],
-      key,
-      layout,
-      list.flatMap(i => numbered[i]?.gaps ?? []).filter(gap => !isWide || hasPlace(gap)),
-    )
+  /** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
+  function clusterWith(deployments: readonly Deployment[], switchedOn: SwitchedOn = true, isWide = false): Cluster {
+    const allGaps = deployments.flatMap(deployment => deployment.gaps)
+    const gaps = isWide ? allGaps.filter(hasPlace) : allGaps
+    const key = JSON.stringify([deployments.map(numberOf), switchedOn, gaps.length])
+    const read = () => {
+      const resources = deployments
+        .flatMap(deployment => deployment.resources)
+        .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
+      const objects = [
+        ...resources.map(({ object }) => object),
+        ...deployments.flatMap(({ embedded = [] }) => embedded),
+      ]
+      return isAsWritten(snapshot, objects, gaps)
+        ? snapshot.written()
+        : snapshot.reader.read(objects, key, layout, gaps)
+    }
+    const cluster = known.get(key) ?? read()
+    known.set(key, cluster)
+    return cluster
+  }
+
+  const companionsIn = memoize((indexes: string) => {
+    const together = new Set((JSON.parse(indexes) as number[]).flatMap(index => groups[index] ?? []))
+    const companions = built.filter(deployment => together.has(deployment))
+    const plain = companions.filter(({ source }) => source === 'files')
+    return { companions, shared: once(() => clusterWith(companions)), plain: once(() => clusterWith(plain)) }
   })
-  const clusterWith = (some: readonly Deployment[], switchedOn: SwitchedOn = true): Cluster =>
-    isAsWritten && some.length === all.length
-      ? snapshot.written()
-      : clusterOf(JSON.stringify([some.map(numberOf), switchedOn, false]))
-  // Otherwise, one remote resource anywhere in the files would hide everything that is missing.
-  const widerClusterWith = (some: readonly Deployment[]): Cluster =>
-    some.every(({ gaps }) => gaps.every(hasPlace))
-      ? clusterWith(some)
-      : clusterOf(JSON.stringify([some.map(numberOf), true, true]))
+  const groupSets = groups.map(group => new Set(group))
 
   const clustersFor = memoize((deployment: Deployment) => {
-    const isChart = deployment.source === 'chart'
-    const companions = once(() => {
-      const together = new Set([deployment, ...sets.filter(set => set.includes(deployment)).flat()])
-      return isChart ? [deployment] : all.filter(one => together.has(one))
-    })
-    const isPlain = deployment.source === 'files'
+    const indexes = groupSets.flatMap((group, index) => (group.has(deployment) ? index : []))
+    const alone = once(() => clusterWith([deployment]))
+    const { companions, shared, plain } =
+      indexes.length > 0
+        ? companionsIn(JSON.stringify(indexes))
+        : { companions: [deployment], shared: alone, plain: alone }
     const own = memoize((switchedOn: SwitchedOn) =>
-      isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], switchedOn),
+      deployment.source === 'files' ? plain() : clusterWith([deployment], switchedOn),
     )
     function* withCharts(choice: ReleaseChoice): Task<Cluster> {
-      const releases = yield* mapTask(isChart ? [] : charts(), chart => checkedReleases(chart, choice))
-      return widerClusterWith([
-        ...(isChart ? all : releases.flat().map(({ deployment }) => deployment)),
-        ...companions(),
-      ])
+      // An entry point has its charts. What none reaches can still be applied to any of their clusters.
+      if (entryPoints.includes(deployment)) return clusterWith(companions, true, true)
+      if (entryPoints.length > 0) return clusterWith([...entryPoints, ...companions], true, true)
+      if (isChart(deployment)) return clusterWith([...built, deployment], true, true)
+      const releases = (yield* mapTask(charts, chart => checkedReleases(chart, choice))).flat()
+      return clusterWith([...releases.map(release => release.deployment), ...companions], true, true)
     }
-    const shared = once(() => clusterWith(companions()))
-    // An entry point has its charts. What none reaches can still be applied to any of their clusters.
-    if (deployed[0]?.source !== 'entry point') return { own, shared, withCharts }
-    const withEntryPoints = once(() =>
-      widerClusterWith([...(deployed.includes(deployment) ? [] : deployed), ...companions()]),
-    )
-    return { own, shared, withCharts: () => taskOf(withEntryPoints()) }
+    return { own, shared, withCharts }
   })
 
   return (source: SourceDocument, releases: readonly CheckedRelease[][], choice: ReleaseChoice): BuiltObject[] => {
@@ -136,7 +149,7 @@ function createFinder(snapshot: Snapshot) {
       return { object, overlay, own: () => own(switchedOn), shared, withCharts: () => withCharts(choice) }
     }
     const path = snapshot.files.get(source.uri)?.path ?? ''
-    const plain = snapshot.project().isPlain(path) && (byPath.get(path) ?? byPath.get(path.replace(/\/?[^/]*$/, '')))
+    const plain = plainByFile.get(path)
     const { document } = source.document
     const builtBy = (deployment: Deployment) =>
       (resourcesByDocument(deployment).get(document) ?? []).flatMap(({ resource: { object, optional } }) =>
@@ -154,15 +167,3 @@ function createFinder(snapshot: Snapshot) {
     return [...objects.map(object => builtIn(plain, object)), ...rendered]
   }
 }
-
-/** No file shows where the objects in a string are applied, so they count for every cluster. */
-export function embeddedObjects({ files, project }: Snapshot): KubernetesObject[] {
-  const { isOfChart } = project().charts
-  return [...files.values()].flatMap(file => (isOfChart(file.path) ? [] : embeddedIn(file)))
-}
-
-export const embeddedIn = memoizeByObject((file: SourceFile) => {
-  const deployers = new Set(file.objects().flatMap(one => (deployerKindOf(one) ? one.outer : [])))
-  // The values of a chart are not objects.
-  return file.objects().filter(({ outer, outerPath }) => outerPath.length > 0 && !deployers.has(outer))
-})

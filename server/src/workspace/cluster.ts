@@ -108,3 +108,5 @@ export function createClusterReader(settings: DetectionSettings): ClusterReader 
     },
   }
 }
+
+export const policyObjects = ({ policies }: Cluster): KubernetesObject[] => policies.map(({ object }) => object)

@@ -1,5 +1,10 @@
 import type { DeploymentSummary } from '../api/deployment.ts'
-import type { Build } from './kustomize/resource.ts'
+import { memoizeByObject } from '../base/memoize.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { deployerKindOf } from './gitops/kinds.ts'
+import type { Project } from './kustomize/project.ts'
+import type { Build, Resource } from './kustomize/resource.ts'
+import type { SourceFile } from './source-file.ts'
 
 /** Objects that are applied together. */
 export interface Deployment extends Build {
@@ -10,4 +15,26 @@ export interface Deployment extends Build {
   files: ReadonlySet<string>
   /** What the files do not say, and the build takes for granted. */
   assumptions: readonly string[]
+  /** The objects in the strings of its objects, such as a policy in a ConfigMap. */
+  embedded?: readonly KubernetesObject[]
+  /** It is a component that nothing uses, or an application that the cluster next to it does not reach. */
+  isSwitchedOff?: boolean
+  /** Its optional parts that count as applied, because they contain the open file. */
+  openParts?: readonly string[]
 }
+
+export const isEntryPoint = ({ source }: Deployment): boolean => source === 'entry point'
+
+export const isSwitchedOn = ({ isSwitchedOff }: Deployment): boolean => !isSwitchedOff
+
+/** The values of a chart are not objects, and a template has none before it is rendered. */
+export const embeddedInFiles = (paths: Iterable<string>, { fileAt, charts }: Project): KubernetesObject[] =>
+  [...paths].flatMap(path => (charts.isOfChart(path) ? [] : (fileAt(path) ?? []))).flatMap(embeddedIn)
+
+const embeddedIn = memoizeByObject((file: SourceFile) => {
+  const deployers = new Set(file.objects().flatMap(object => (deployerKindOf(object) ? object.outer : [])))
+  return file.objects().filter(({ outer, outerPath }) => outerPath.length > 0 && !deployers.has(outer))
+})
+
+export const isApplied = ({ optional }: Resource, { openParts }: Deployment): boolean =>
+  optional === undefined || openParts?.includes(optional) === true

@@ -7,35 +7,39 @@ import type { DeploymentDefinition } from '../api/deployment.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
-import { flatMapTask, mapTask, onceTask, runSync, type Task } from '../base/task.ts'
+import { flatMapTask, mapTask, onceTask, type Task } from '../base/task.ts'
 import { createBudget } from '../helm/failure.ts'
+import { formatMinor } from '../kubernetes/version.ts'
 import { inDefaultNamespace } from '../objects/applied-to.ts'
 import { createObject } from '../objects/object.ts'
 import { type InstallableChart, installableChart } from './charts/chart-deployment.ts'
 import { topCharts } from './charts/find-charts.ts'
-import { combine } from './combinations.ts'
+import { combine } from './choice/alternatives.ts'
+import { readObjects } from './choice/targets.ts'
 import type { Deployment } from './deployment.ts'
-import { findEntryPoints } from './gitops/entry-points.ts'
+import { embeddedInFiles, isEntryPoint } from './deployment.ts'
+import { type EntrySettings, findEntryPoints } from './gitops/entry-points.ts'
 import { withGaps } from './gitops/read-applications.ts'
-import { isInside, readRepository } from './gitops/repository.ts'
+import { isInside } from './gitops/repository.ts'
 import { groupFiles } from './gitops/starts.ts'
 import { createBuilder } from './kustomize/build.ts'
 import { folderPath, pathOf } from './kustomize/kustomization.ts'
 import { type Project, pathsOf } from './kustomize/project.ts'
 import { gapsOfUnread, objectsFrom } from './kustomize/resource.ts'
+import { versionsOf } from './options.ts'
 
 export interface Deployments {
-  /** Without charts, which are only rendered when they are needed. */
-  all: readonly Deployment[]
-  /** If there are entry points, only these. */
-  deployed: readonly Deployment[]
-  /** Those that nothing else takes in. */
-  charts(): readonly InstallableChart[]
-  /** Sets of deployments that can share a cluster. */
-  sets: readonly (readonly Deployment[])[]
-  /** Whether each deployment is in a set. */
-  isComplete: boolean
-  /** The same object as long as there are the same deployments in the same sets. It keeps their clusters. */
+  /** The entry points, and then the other deployments that nothing includes. Without charts. */
+  built: readonly Deployment[]
+  /** Those that nothing else takes in. They are only rendered when they are needed. */
+  charts: readonly InstallableChart[]
+  /** The built deployments in groups that can share a cluster, so that each is in at least one. For check and diff. */
+  cover(): Task<Cover>
+}
+
+export interface Cover {
+  groups: readonly (readonly Deployment[])[]
+  /** The same object as long as there are the same deployments in the same groups. It keeps their clusters. */
   layout: Reuse
 }
 
@@ -54,62 +58,63 @@ export function* findDeployments(
   reuse: Reuse,
 ): Task<Deployments> {
   const { deployments: definitions } = settings
-  const repository = once(() => reuse('repository', [structure], () => readRepository(project)))
-  const entries = yield* findEntryPoints(project, repository, settings, reuse)
-  const followed = [...entries.deployed, ...entries.unused]
-  const isReached = (path: string) => followed.some(({ files }) => files.has(path))
-  const findOthers = onceTask(function* () {
-    const built = [
-      ...(yield* buildOverlays(project, definitions, isReached, reuse)),
-      ...outputsIn(project),
-      ...unknownDefinitions(project, definitions).map(unknownDeployment),
-      ...(yield* readPlainFiles(project, isReached, structure, reuse)),
-    ]
-    const reading = once(() => ({ project, repository: repository(), budget: createBudget() }))
-    const all = [...entries.unused, ...built.map(one => withGaps(one, reading, reuse))]
-    const paths = JSON.stringify([...followed, ...built].map(({ path }) => path))
-    const { sets, isComplete } = yield* reuse('sets', [structure, paths], () => onceTask(() => combine(all)))()
-    const files = built.map(({ source, files }) => source === 'files' && [...files])
-    return {
-      all: [...entries.deployed, ...all],
-      sets: [
-        ...entries.deployed.map(one => [one]),
-        ...(all.length > 0 || followed.length === 0 ? sets : []).map(set => set.flatMap(index => all[index] ?? [])),
-      ],
-      isComplete,
-      layout: reuse('layout', [paths, JSON.stringify([files, sets])], createReuse),
-    }
-  })
-  const charts = once(() => {
-    const found = () => reuse('charts', [structure], () => topCharts(project.charts)).map(helm => ({ helm }))
-    const named = definitions?.filter(({ helm }) => helm !== undefined)
-    return (named ?? found())
-      .flatMap(one => installableChart(one, named !== undefined, project, reuse) ?? [])
-      .filter(({ chart, isNamed }) => isNamed || !chart.files.every(({ path }) => isReached(path)))
-  })
-  if (entries.deployed.length === 0) {
-    const others = yield* findOthers()
-    return { ...others, deployed: others.all, charts }
-  }
-  // Most questions need nothing that the entry points do not reach.
-  const others = () => runSync(findOthers())
-  const overlays = definitions ? yield* buildOverlays(project, definitions, isReached, reuse) : []
+  const kubernetesVersion = formatMinor(versionsOf(settings.kubernetesVersion).to)
+  const { entryPoints, repository } = yield* findEntryPoints(
+    project,
+    { definitions, kubernetesVersion, structure },
+    reuse,
+  )
+  const isReached = (path: string) => entryPoints.some(({ files }) => files.has(path))
+  const overlays = yield* buildOverlays(project, { definitions, kubernetesVersion }, isReached, reuse)
+  const rest = [
+    ...overlays,
+    ...outputsIn(project),
+    ...unknownDefinitions(project, definitions).map(unknownDeployment),
+    ...(yield* readPlainFiles(project, isReached, structure, reuse)),
+  ]
+  const reading = once(() => ({ project, repository: repository(), budget: createBudget() }))
+  const built = [...entryPoints, ...rest.map(deployment => withGaps(deployment, reading, reuse))]
+  const isIncluded = (path: string) => isReached(path) || overlays.some(({ files }) => files.has(path))
   return {
-    deployed:
-      overlays.length + outputsIn(project).length > 0
-        ? others().all.filter(({ source }) => source !== 'files')
-        : entries.deployed,
-    charts,
-    isComplete: true,
-    get all() {
-      return others().all
-    },
-    get sets() {
-      return others().sets
-    },
-    get layout() {
-      return others().layout
-    },
+    built,
+    charts: yield* listCharts(project, definitions, isIncluded, structure, reuse),
+    cover: onceTask(() => coverDeployments(built, structure, reuse)),
+  }
+}
+
+function* listCharts(
+  project: Project,
+  definitions: readonly DeploymentDefinition[] | undefined,
+  isIncluded: (path: string) => boolean,
+  structure: object,
+  reuse: Reuse,
+): Task<InstallableChart[]> {
+  const named = definitions?.filter(({ helm }) => helm !== undefined)
+  const searched = named ? [] : yield* reuse('charts', [structure], () => onceTask(() => topCharts(project.charts)))()
+  const charts = yield* flatMapTask(named ?? searched.map(helm => ({ helm })), definition => {
+    const chart = installableChart(definition, named !== undefined, project, reuse)
+    return chart ? [chart] : []
+  })
+  return charts.filter(({ chart, isNamed }) => isNamed || !chart.files.every(({ path }) => isIncluded(path)))
+}
+
+/** An entry point is a cluster of its own. Edits within objects do not change the groups. */
+function* coverDeployments(built: readonly Deployment[], structure: object, reuse: Reuse): Task<Cover> {
+  const rest = built.filter(deployment => !isEntryPoint(deployment))
+  yield* readObjects(built)
+  const paths = JSON.stringify(built.map(({ path }) => path))
+  const findSets = function* () {
+    const indexes = new Map(rest.map((deployment, index) => [deployment, index]))
+    return (yield* combine(rest)).sets.map(set => set.flatMap(deployment => indexes.get(deployment) ?? []))
+  }
+  const sets = rest.length === 0 ? [] : yield* reuse('sets', [structure, paths], () => onceTask(findSets))()
+  const files = rest.map(({ source, files }) => source === 'files' && [...files])
+  return {
+    groups: [
+      ...built.filter(isEntryPoint).map(entryPoint => [entryPoint]),
+      ...sets.map(set => set.flatMap(index => rest[index] ?? [])),
+    ],
+    layout: reuse('layout', [paths, JSON.stringify([files, sets])], createReuse),
   }
 }
 
@@ -151,25 +156,28 @@ function* readPlainFiles(project: Project, isReached: (path: string) => boolean,
       ([folder, files]) => groupFiles(folder, files, project),
     )
   const folders = yield* reuse('folders', [structure, ...paths], () => onceTask(group))()
-  return folders.map(({ path, files }): Deployment => {
+  return yield* flatMapTask(folders, ({ path, files }): Deployment[] => {
     const resources = files.map(project.resourcesAt)
     const gaps = files.flatMap(file => gapsOfUnread(project.fileAt(file)))
-    const own = { source: 'files', path, gaps, assumptions: [] } as const
-    return reuse(`files ${path}`, [...resources, ...gaps], () => ({
-      ...own,
-      files: new Set(files),
-      resources: resources.flat(),
-    }))
+    const common = { source: 'files', path, gaps, assumptions: [] } as const
+    return [
+      reuse(`files ${path}`, [...resources, ...gaps], () => ({
+        ...common,
+        files: new Set(files),
+        resources: resources.flat(),
+        embedded: embeddedInFiles(files, project),
+      })),
+    ]
   })
 }
 
 function buildOverlays(
   project: Project,
-  definitions: readonly DeploymentDefinition[] | undefined,
+  { definitions, kubernetesVersion }: Omit<EntrySettings, 'structure'>,
   isReached: (path: string) => boolean,
   reuse: Reuse,
 ): Task<Deployment[]> {
-  const build = createBuilder(project, reuse)
+  const build = createBuilder(project, kubernetesVersion, reuse)
   const overlays = project.overlays.filter(({ object }) => !isReached(pathOf(object.uri)))
   return mapTask(overlays, overlay => {
     const { folder, isComponent } = overlay
@@ -184,7 +192,18 @@ function buildOverlays(
           const placed = namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) }
           return isComponent ? { optional: folder, ...placed } : placed
         })
-        return { ...built, source: 'kustomization', path, files: new Set(pathsOf(inputs)), resources, assumptions: [] }
+        const files = new Set(pathsOf(inputs))
+        const embedded = embeddedInFiles(files, project)
+        return {
+          assumptions: [],
+          ...built,
+          source: 'kustomization',
+          path,
+          files,
+          resources,
+          embedded,
+          isSwitchedOff: isComponent,
+        }
       }),
     )()
   })

@@ -2,8 +2,8 @@ import type { Analyzer } from '../analyzers/analyzer.ts'
 import type { CheckContext } from '../analyzers/context.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import type { OpenDeployment } from './choice/open-deployment.ts'
 import { versionsOf } from './options.ts'
-import type { OpenDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** The options of editor features. For a version range they use its newest version, as explain does. */

@@ -1,16 +1,27 @@
 import { INPUT_LIMITS } from '../base/limits.ts'
+import { parsedLength } from '../yaml/stream.ts'
 import { mayBeManifest } from './supported-objects.ts'
 
 /** Limits the total size of the manifests that are found in folders. Returns whether there is room for another text. */
 export function createManifestRoom(): (uri: string, text: string) => boolean {
   const sizes = new Map<string, number>()
+  /** The texts that count with their whole length so far. Measuring what is parsed of them is only worth it near the limit. */
+  const unmeasured = new Map<string, string>()
   let sum = 0
+  const setSize = (uri: string, size: number) => {
+    sum += size - (sizes.get(uri) ?? 0)
+    sizes.set(uri, size)
+  }
   return (uri, text) => {
-    const size = mayBeManifest({ uri, text }) ? text.length : 0
-    const others = sum - (sizes.get(uri) ?? 0)
-    const fits = others + size <= INPUT_LIMITS.manifestsLength
-    sizes.set(uri, fits ? size : 0)
-    sum = others + (fits ? size : 0)
+    setSize(uri, text.length)
+    unmeasured.set(uri, text)
+    for (const [other, content] of unmeasured) {
+      if (sum <= INPUT_LIMITS.manifestsLength) break
+      setSize(other, mayBeManifest({ uri: other, text: content }) ? parsedLength(content) : 0)
+      unmeasured.delete(other)
+    }
+    const fits = sum <= INPUT_LIMITS.manifestsLength
+    if (!fits) setSize(uri, 0)
     return fits
   }
 }

@@ -18,9 +18,9 @@ import type { FileObject, FilePod, RequestFiles } from '../request/kubectl/objec
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
+import { deploymentWithNames, openDeployment } from './choice/open-deployment.ts'
 import type { Cluster } from './cluster.ts'
 import { versionsOf } from './options.ts'
-import { deploymentWithNames, openDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import { type SourceFile, storedClusterOf } from './source-file.ts'
 

@@ -1,5 +1,6 @@
 import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
 import type { DeploymentDefinition } from '../api/deployment.ts'
+import type { ExplainOptions } from '../api/explanation.ts'
 import { createMemo, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { onceTask, runSync, type Task } from '../base/task.ts'
@@ -48,6 +49,11 @@ export interface Snapshot {
 export interface SnapshotSettings extends DetectionSettings, DeploymentSettings {
   /** The path of the folder that names are relative to. Default: the one that all files share. */
   root?: string
+  /**
+   * What the user has given: one file, options that define deployments, or folders. The first two select what is asked. Default:
+   * one file if the snapshot has only one.
+   */
+  input?: { file: string } | 'options' | 'folders' | undefined
 }
 
 /** What all snapshots share that follow from one another. */
@@ -132,14 +138,15 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
 function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']>[0], lineage: Lineage): Snapshot {
   const files = new Map(snapshot.files)
   let { revisions } = snapshot
+  let isAdded = false
   for (const [uri, after] of changed) {
     const before = files.get(uri)
     if (before !== after) revisions = revise(revisions, { before, after }, snapshot.project, lineage.reader)
+    isAdded ||= before === undefined && after !== undefined
     if (after) files.set(uri, after)
     else files.delete(uri)
   }
   // The order of the files decides between equal objects, and must not depend on the order of the changes.
-  const isAdded = [...files.keys()].some(uri => !snapshot.files.has(uri))
   return snapshotOf(isAdded ? new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))) : files, revisions, lineage)
 }
 
@@ -156,3 +163,7 @@ export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): 
 
 /** Each question of the user can need other releases, and a log has many. Questions in comments share the budget of their files. */
 export const renewBudget = (snapshot: Snapshot): void => snapshot.project().charts.budget.renew()
+
+/** The snapshot with the deployment that a question defines. */
+export const snapshotFor = (snapshot: Snapshot, { deployment }: Pick<ExplainOptions, 'deployment'>): Snapshot =>
+  typeof deployment === 'object' ? snapshot.withDefinitions([deployment]) : snapshot

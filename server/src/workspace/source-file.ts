@@ -135,5 +135,6 @@ export const objectsIn = memoizeByObject(({ uri, document }: SourceDocument): re
 export function isSameFile(a: SourceFile | undefined, b: SourceFile | undefined): boolean {
   if (a === b || !a || !b) return a === b
   const [own = [], other = []] = [a.bytes, b.bytes]
+  if (a.unreadReason !== b.unreadReason) return false
   return a.text() === b.text() && own.length === other.length && own.every((byte, i) => byte === other[i])
 }

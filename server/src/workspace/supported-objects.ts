@@ -1,5 +1,10 @@
 import type { Analyzer } from '../analyzers/analyzer.ts'
-import { type DetectionSettings, findAnalyzer, mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
+import {
+  type DetectionSettings,
+  findAnalyzer,
+  isLargeWithoutObjects,
+  mayContainSupportedObject,
+} from '../analyzers/find-analyzer.ts'
 import { analyzers } from '../analyzers/index.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import { wholeObject } from '../analyzers/whole-object.ts'
@@ -61,7 +66,10 @@ function supportedAsWritten(
 }
 
 /** Whether a file can contain an object that matters to any answer. A quick text search, because most files do not. */
-export const mayBeManifest = ({ uri, text }: SourceText, settings: DetectionSettings = {}): boolean =>
+export const mayBeManifest = (source: SourceText, settings: DetectionSettings = {}): boolean =>
+  !isLargeWithoutObjects(source.text) && hasWordsOfManifest(source, settings)
+
+const hasWordsOfManifest = ({ uri, text }: SourceText, settings: DetectionSettings): boolean =>
   mayContainSupportedObject(text, analyzers, settings) ||
   mayHoldParts(text) ||
   isKustomization(uri) ||
@@ -76,10 +84,11 @@ const mayBeNamedByRole = (text: string): boolean => text.length < 20_000 && /^ki
 /** JSON patches, replacements, configurations and transformers. */
 const OF_KUSTOMIZE = /\bop"?:|\bfield(?:Paths|Specs):|\bpath: (?:spec|metadata|subjects)\/|Transformer\b/
 
-/** Whether a file contains a supported object. */
-export const hasSupportedObjects = ({ uri, text }: SourceText): boolean =>
+/** Whether a file contains a supported object. `parse` spares parsing it again. */
+export const hasSupportedObjects = ({ uri, text }: SourceText, parse = () => parseStream(text)): boolean =>
+  !isLargeWithoutObjects(text) &&
   mayContainSupportedObject(text, analyzers) &&
-  parseStream(text).documents.some(document => supportedObjects(uri, document).length > 0)
+  parse().documents.some(document => supportedObjects(uri, document).length > 0)
 
 /** Only the first document of a file is read as the option requires. */
 export const isForcedAuditPolicy = (document: StreamDocument, { as }: Pick<CheckOptions, 'as'>): boolean =>

@@ -7,9 +7,12 @@ import type { Snapshot } from './snapshot.ts'
 /** For `snapshot.memo`. Objects are built again for each deployment and namespace, so their files are compared. */
 export function createTogetherTest({ files, deployments }: Snapshot): AreTogether {
   const containing = memoize((uri: string) => {
-    const { all, charts } = runSync(deployments())
+    const { built, charts } = runSync(deployments())
     const path = files.get(uri)?.path ?? uri
-    return new Set([...all.filter(one => one.files.has(path)), ...charts().filter(chart => isFileOf(chart, path))])
+    return new Set([
+      ...built.filter(deployment => deployment.files.has(path)),
+      ...charts.filter(chart => isFileOf(chart, path)),
+    ])
   })
   return (a, b) => a.uri === b.uri || [...containing(a.uri)].some(one => containing(b.uri).has(one))
 }

@@ -3,6 +3,7 @@ import type { YamlDocument } from './document.ts'
 import { lineAt, lineStartsOf } from './lines.ts'
 import { readJson } from './read-json.ts'
 import { readText } from './read-text.ts'
+import { parseAroundSchemas } from './schemas.ts'
 import { findParts } from './template/find-parts.ts'
 import { type Masked, maskParts } from './template/mask.ts'
 import { openCollections } from './template/open.ts'
@@ -51,6 +52,12 @@ function parseTemplate(text: string, parts: readonly TemplatePart[]): YamlDocume
 
 /** Parses one document. Never throws: `problems` has the errors, and the tree contains the part that could be read. */
 export function parseDocument(text: string, options: ParseOptions = {}): YamlDocument {
+  const parse = (source: string) => parseWholeDocument(source, options)
+  return parseAroundSchemas(text, parse) ?? parse(text)
+}
+
+/** The same without deferring large schemas, so that `problems` also has their errors. */
+export function parseWholeDocument(text: string, options: ParseOptions = {}): YamlDocument {
   if (options.format === 'json') {
     const { root, problems, comments } = readJson(text)
     const lineStarts = lineStartsOf(text)

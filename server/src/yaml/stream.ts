@@ -1,6 +1,8 @@
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { type Cut, cutDocuments } from './cut.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from './document.ts'
-import { parseDocument } from './parse-document.ts'
+import { parseDocument, parseWholeDocument } from './parse-document.ts'
+import { findSchemas, parseAroundSchemas, withShortSchemas } from './schemas.ts'
 import { alternativeBounds, definitionBounds } from './template/definitions.ts'
 
 /** A document after "..." has to start with "---". */
@@ -115,4 +117,22 @@ export function editStream(before: YamlStream, { lines, head, tail }: EditedLine
   const [from, to] = [first?.index ?? 0, end?.index ?? documents.length]
   const all = documents.map(({ document }) => document)
   return { documents: place(all.slice(0, from).concat(readDocuments(text, documents.slice(from, to)), all.slice(to))) }
+}
+
+/** The characters of a stream that become a tree when it is parsed: all but its large schemas. */
+export function parsedLength(text: string): number {
+  if (!text.includes('openAPIV3Schema')) return text.length
+  return cutDocuments(text).reduce((sum, { start, end }) => sum + parsedLengthOfDocument(text.slice(start, end)), 0)
+}
+
+function parsedLengthOfDocument(text: string): number {
+  const schemas = findSchemas(text)
+  const rest = schemas.reduce((length, { start, end }) => length - (end - start), text.length)
+  // The test parses the rest, which must not take more memory than the limit that this length is for.
+  if (rest > INPUT_LIMITS.manifestsLength) return text.length
+  return parseAroundSchemas(withShortSchemas(text, schemas), outline =>
+    parseWholeDocument(outline, { templates: true }),
+  )
+    ? rest
+    : text.length
 }

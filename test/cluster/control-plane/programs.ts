@@ -14,6 +14,7 @@ const PROGRAMS = {
   'kube-apiserver': { conda: 'kubernetes-server', versionArgs: ['--version'] },
   'kube-controller-manager': { conda: 'kubernetes-server', versionArgs: ['--version'] },
   kubectl: { conda: 'kubernetes-client', versionArgs: ['version', '--client', '--output=json'] },
+  kustomize: { conda: 'kustomize=5.8' },
 } satisfies Record<string, Source>
 
 interface Source {

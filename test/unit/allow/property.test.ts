@@ -1,8 +1,10 @@
 /** After an edit, explain allows the request, and each other request that it answers differently is in alsoOpens. */
+
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { it } from 'vitest'
 import { type AllowEdit, openWorkspace, type Request } from '../../../server/src/index.ts'
+import { runsOf } from '../../amount.ts'
 import { hasPort, isIn } from '../diff/meaning.ts'
 import {
   ADDRESSES,
@@ -74,7 +76,7 @@ it('permissions', () => {
         }
     },
   )
-  fc.assert(property, { numRuns: 25 })
+  fc.assert(property, { numRuns: runsOf(25) })
 })
 
 it('connections', () => {
@@ -112,5 +114,5 @@ it('connections', () => {
         assert.ok(now === (old || isListed), `${title}: ${JSON.stringify(one)}`)
       }
   })
-  fc.assert(property, { numRuns: 25 })
+  fc.assert(property, { numRuns: runsOf(25) })
 })

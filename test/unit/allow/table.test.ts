@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { it } from 'vitest'
 import { type AllowEdit, type DeploymentDefinition, type Diff, openWorkspace } from '../../../server/src/index.ts'
+import { isThorough } from '../../amount.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
 import { meaningOf, permissionFacts } from './meaning.ts'
 
@@ -100,6 +101,9 @@ function isMet(need: Need, { request = '' }: Row, { facts, workspace }: ReturnTy
   return results.length > 0 && results.every(one => one === true)
 }
 
+/** Judging the edits of these rows takes several seconds. */
+const EXPENSIVE = ['source-is-not-isolated', 'dns']
+
 it.each(rows)('$id', row => {
   const deployments = (row.deployments ?? []).map(one =>
     one.helm ? { ...one, helm: ROOT + one.helm } : { kustomize: ROOT + one.kustomize },
@@ -114,8 +118,8 @@ it.each(rows)('$id', row => {
     assert.deepEqual(edits, [])
     assert.match(remaining[0]?.reason ?? '', /rule 1 of ClusterNetworkPolicy protect-shop \(Admin tier, priority 20\)/)
   }
-  for (const [i, edit] of edits.slice(0, 3).entries()) {
+  for (const [i, edit] of edits.slice(0, isThorough ? 3 : 1).entries()) {
     judgeText(row, edit, i === 0)
-    judgeMeaning(row, edit, i === 0, deployments)
+    if (isThorough || !EXPENSIVE.includes(row.id)) judgeMeaning(row, edit, i === 0, deployments)
   }
 })

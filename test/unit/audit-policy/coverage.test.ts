@@ -11,6 +11,7 @@ import type { AuditOutcome } from '../../../server/src/api/explanation.ts'
 import { check, coverage, diff, type Problem } from '../../../server/src/index.ts'
 import { toApiRequest } from '../../../server/src/request/normalize.ts'
 import { parseFile } from '../../../server/src/yaml/open-file.ts'
+import { runsOf } from '../../amount.ts'
 import { withEdits } from '../ranges.ts'
 
 const table = (name: string) =>
@@ -163,7 +164,7 @@ it('outcomeChanges finds every pair of rules that record a random request differ
         }
       },
     ),
-    { numRuns: 150, seed: 1 },
+    { numRuns: runsOf(150), seed: 1 },
   )
 })
 

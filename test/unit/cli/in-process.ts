@@ -7,7 +7,7 @@ import { run } from '../../../server/src/cli/run.ts'
 import { DISK } from '../../../server/src/node/files/tree.ts'
 
 /** Runs the command line in this process. */
-export async function runIn(cwd: string, args: string[]) {
+export async function runIn(cwd: string, args: string[], progress: (text: string) => void = () => {}) {
   const result = { stdout: '', stderr: '', hasFailed: false }
   const err = (line: string, details = '') => {
     result.stderr += `${line}\n${details}`
@@ -26,7 +26,7 @@ export async function runIn(cwd: string, args: string[]) {
     },
     hasFailed: () => result.hasFailed,
     isClosed: () => false,
-    progress() {},
+    progress,
     stdin: Readable.from([]),
   })
   return { stdout: result.stdout, stderr: result.stderr, status }

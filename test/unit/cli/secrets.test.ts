@@ -48,3 +48,14 @@ test.each([
   assert.match(stdout + stderr, /shop|values: /)
   assert.doesNotMatch(stdout + stderr, /canary/i)
 })
+
+test('a message of "fail" that quotes a Secret is not shown', async () => {
+  const files = {
+    'Chart.yaml': FILES['charts/web/Chart.yaml'],
+    'templates/secret.yaml': FILES['charts/web/templates/secret.yaml'],
+    'templates/fail.yaml': '{{ fail (include "web/templates/secret.yaml" . | toJson) }}',
+  }
+  const { stdout, stderr } = await runIn(folderWith(files), ['deployments'])
+  assert.match(stdout + stderr, /its message contains a Secret/)
+  assert.doesNotMatch(stdout + stderr, /canary/i)
+})

@@ -59,7 +59,7 @@ test('the list has more files than the limit, so that the server can tell that s
 
 test('a file that is too large for a manifest is an error', async () => {
   const files = openFiles(access({ 'big.json': ' '.repeat(INPUT_LIMITS.foundFileBytes + 1) }))
-  await assert.rejects(files.read('a:/big.json'), /larger than 1 MB/)
+  await assert.rejects(files.read('a:/big.json'), /larger than 50 MB/)
 })
 
 test('a folder that cannot be read does not hide the others', async () => {

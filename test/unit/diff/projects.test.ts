@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { expect, it } from 'vitest'
 import { diff } from '../../../server/src/index.ts'
 import { blocksOf, totalsOf } from '../../../server/src/output/diff/plan.ts'
+import { isThorough } from '../../amount.ts'
 import { APPLICATIONS, CHANGED } from '../../bench/diff.ts'
 import { diffAfter, type Files, linesOf } from './project.ts'
 
@@ -149,7 +150,9 @@ const OBJECTS = [
   'apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: { name: a }\nspec: {}\n',
 ]
 
-it.each(Object.entries(HOSTILE))('%s in each kind of object', (_, extra) => {
+const hostileInputs = Object.entries(HOSTILE).filter(([name]) => isThorough || !name.includes('nesting'))
+
+it.each(hostileInputs)('%s in each kind of object', (_, extra) => {
   const filesWith = (end: string) => Object.fromEntries(OBJECTS.map((text, i) => [`${i}.yaml`, text + end]))
   const plain = { ...filesWith(''), 'binding.yaml': binding() }
   diffAfter(plain, filesWith(extra))
@@ -188,8 +191,9 @@ it('lists what opens before what closes, in plain words', () => {
   )
 })
 
-it('one changed policy among 1,000 fits on a screen', () => {
-  const found = diff(CHANGED['one policy'], APPLICATIONS)
+it('one changed policy among many fits on a screen', () => {
+  const count = isThorough ? APPLICATIONS.length : 100
+  const found = diff(CHANGED['one policy'].slice(0, count), APPLICATIONS.slice(0, count))
   expect(
     blocksOf(found).flatMap(({ titles, lines }) => [...titles, ...lines.map(({ sign, text }) => `${sign} ${text}`)]),
   ).toEqual([

@@ -1,9 +1,11 @@
 /** Each request that explain answers differently is covered by an entry, and each entry covers such a request. */
+
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { it } from 'vitest'
 import { type ApiRequest, type ConnectionChange, diff } from '../../../server/src/index.ts'
 import { VERSIONS, type Version } from '../../../server/src/objects/changes.ts'
+import { runsOf } from '../../amount.ts'
 import { POD_IPS, policies, workloads } from '../network-policy/reach/random-manifests.ts'
 import { NAMED_ENDS, OTHER_KINDS } from '../network-policy/reach/random-other-kinds.ts'
 import { binding, different, documents, role } from '../rbac/random-roles.ts'
@@ -69,7 +71,7 @@ it('permissions', () => {
       }
     },
   )
-  fc.assert(property, { numRuns: 40 })
+  fc.assert(property, { numRuns: runsOf(40) })
 })
 
 const namesIn = ({ from, to }: ConnectionChange) =>
@@ -142,5 +144,5 @@ it.each<[string, fc.Arbitrary<readonly [readonly Manifest[], readonly Manifest[]
       assert.deepEqual(listed, [old && !now, now && !old], JSON.stringify(one))
     }
   })
-  fc.assert(property, { numRuns: 40 })
+  fc.assert(property, { numRuns: runsOf(40) })
 })

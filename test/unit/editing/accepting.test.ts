@@ -5,6 +5,7 @@ import { parse } from 'yaml'
 import { guardedRoleExample } from '../../../server/src/analyzers/rbac/sdewan/examples.ts'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { indentFollowingLines } from '../../../server/src/features/editor/completion/snippet.ts'
+import { isThorough, sampleOf } from '../../amount.ts'
 import { randomFrom } from '../../random.ts'
 import { withEdits } from '../ranges.ts'
 import { completions } from './completing.ts'
@@ -65,7 +66,7 @@ describe('accepting a suggestion in the examples', () => {
   function check(places: (text: string) => string[], replaces: number): void {
     const faults: string[] = []
     let count = 0
-    for (const original of documents) {
+    for (const original of sampleOf(documents, 4)) {
       for (const marked of places(original)) {
         const { text, found } = completions(marked)
         for (const one of found.filter(({ kind }, i) => kind !== 'snippet' && (i === 0 || random(found.length) < 2))) {
@@ -78,7 +79,7 @@ describe('accepting a suggestion in the examples', () => {
       }
     }
     assert.equal(faults.join('\n\n'), '')
-    assert.ok(count > 100, String(count))
+    assert.ok(count > (isThorough ? 100 : 20), String(count))
   }
 
   const insertions = (text: string, where: RegExp, typed: () => string): string[] =>

@@ -246,7 +246,7 @@ it('If the values cannot be read, the answer names the place and does not use th
   assert.deepEqual([allowed, trace], ['depends', []])
   assert.match(
     verdict,
-    /^Depends: It would be allowed, but chart shop, which cannot be rendered \(values\.yaml:\d: invalid YAML/,
+    /^Depends: These files have nothing about .* chart shop, which cannot be rendered \(values\.yaml:\d: invalid YAML/,
   )
 })
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
+import { isThorough } from '../../amount.ts'
 
 /** The errors and warnings of the files, with the file and rule of each. */
 const worst = (files: Record<string, string>): string[] =>
@@ -104,7 +105,7 @@ describe('The namespace of a kustomization', () => {
     assert.deepEqual(worst(files), [])
     const request = 'list pods -n web --as system:serviceaccount:storage:operator'
     assert.equal(isAllowed(files, request), true)
-    assert.equal(isAllowed(files, request.replace('storage', 'other')), false)
+    assert.equal(isAllowed(files, request.replace('storage', 'other')), 'depends')
   })
   it('replaces the namespace in files, also in the subjects of bindings', () => {
     const system = OPERATOR.replaceAll('name: operator }', 'name: operator, namespace: system }')
@@ -115,13 +116,13 @@ describe('The namespace of a kustomization', () => {
     }
     assert.deepEqual(worst(files), [])
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:storage:operator'), true)
-    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:system:operator'), false)
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:system:operator'), 'depends')
   })
   it('does not replace the namespace of service accounts that it does not take in', () => {
     const other = OPERATOR.replace(ACCOUNT, '').replace('name: operator }]', 'name: operator, namespace: ci }]')
     const files = { 'base.yaml': other, 'kustomization.yaml': 'namespace: storage\nresources: [base.yaml]\n' }
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:ci:operator'), true)
-    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:storage:operator'), false)
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:storage:operator'), 'depends')
   })
   it('makes a service account the one that a binding names', () => {
     const gateway = `apiVersion: v1
@@ -163,7 +164,7 @@ subjects: [{ kind: ServiceAccount, name: gateway, namespace: sandbox }]
     assert.deepEqual(worst(files), [])
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:one:operator'), true)
     assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:two:operator'), true)
-    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:three:operator'), false)
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:three:operator'), 'depends')
   })
   it('is that of the outermost kustomization, and none if they take in each other', () => {
     const files = {
@@ -266,7 +267,8 @@ spec:
   assert.deepEqual(found('labels: [{ pairs: { env: prod } }]'), [])
 })
 
-describe('Hostile kustomizations are read without hanging', () => {
+// These take long because they reach the limits. limits.test.ts has a fast check of the limit on depth.
+describe.runIf(isThorough)('Hostile kustomizations are read without hanging', () => {
   const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1)
   const folders = (count: number, name: string, write: (i: number) => string) =>
     Object.fromEntries(numbers(count).map(i => [`${name}${i}/kustomization.yaml`, write(i)]))

@@ -1,8 +1,10 @@
 /** Answers about files that kustomizations take in are those about what the real kustomize builds from them. */
+
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, explain, openWorkspace, type Problem, type SourceText } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
+import { sampleOf } from '../../amount.ts'
 import { readRecording } from '../../recordings.ts'
 import {
   OPEN,
@@ -28,8 +30,8 @@ const REQUESTS = ['system', 'prod'].flatMap(namespace =>
 )
 
 /** kustomize sorts labels, so their order can differ. */
-const answers = (texts: SourceText[], request: string) =>
-  explain(texts, request).map(({ outcome, verdict }) => [
+const answers = (texts: SourceText[], request: string, deployment?: string) =>
+  explain(texts, request, { deployment }).map(({ outcome, verdict }) => [
     'allowed' in outcome && outcome.allowed,
     verdict.replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
   ])
@@ -40,11 +42,13 @@ const readBuilt = (project: OverlayProject, overlay: string) => [readRecording(r
 
 function assertSameAnswers(project: OverlayProject, requests: readonly string[]): void {
   const built = readBuilt(project, 'prod')
-  for (const request of requests) assert.deepEqual(answers(project.texts, request), answers(built, request), request)
+  // The output is one file, which always gets a verdict. So does an overlay that is selected.
+  for (const request of requests)
+    assert.deepEqual(answers(project.texts, request, 'prod'), answers(built, request), request)
 }
 
 describe('Answers about the files are those about what kustomize builds with', () => {
-  for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, REQUESTS))
+  for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, sampleOf(REQUESTS, 5)))
 })
 
 describe('The files have the problems of what kustomize builds with', () => {
@@ -80,7 +84,7 @@ it('A question about the namespace of an overlay gets the answer of that overlay
 })
 
 describe('An answer about the files depends if the one about what kustomize builds differs because of', () => {
-  for (const project of OPEN) {
+  for (const project of sampleOf(OPEN, 3)) {
     it(project.title, () => {
       const built = project.overlays.map(overlay => readBuilt(project, overlay))
       let open = 0

@@ -67,7 +67,7 @@ spec:
 `
 
 /** Kustomizations take in the base, unless they say otherwise. */
-function withBase(title: string, files: Record<string, string>): OverlayProject {
+export function withBase(title: string, files: Record<string, string>): OverlayProject {
   const all = { 'base/all.yaml': BASE, 'base/kustomization.yaml': 'resources: [all.yaml]\n', ...files }
   const texts = Object.entries(all).map(([uri, text]) =>
     uri.endsWith('kustomization.yaml') && !/^(?:resources|kind):/.test(text)
@@ -106,7 +106,7 @@ export const SHARED_WITH_ANOTHER = withBase('a base that another overlay also ha
   'ops/all.yaml': BASE.replaceAll('system', 'ops').replaceAll('name: nodes', 'name: all-nodes'),
 })
 
-const ROLE = `kind: Role
+export const ROLE = `kind: Role
 apiVersion: rbac.authorization.k8s.io/v1
 metadata: { name: leader, namespace: system }
 rules: []`
@@ -115,7 +115,7 @@ apiVersion: networking.k8s.io/v1
 metadata: { name: manager, namespace: system }
 spec: { ingress: [], egress: [{}] }`
 
-const inline = (patch: string, target = '') =>
+export const inline = (patch: string, target = '') =>
   `patches: [{ ${target && `target: { ${target} }, `}patch: ${JSON.stringify(patch)} }]`
 
 const PATCHES: Record<string, Record<string, string>> = {

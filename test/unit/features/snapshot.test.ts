@@ -6,6 +6,7 @@ import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { editedFile } from '../../../server/src/workspace/source-file.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { isThorough } from '../../amount.ts'
 import { randomFrom } from '../../random.ts'
 import { editStream, streamText } from '../../stream.ts'
 
@@ -65,11 +66,13 @@ const saidInEditor = (editor: ReturnType<typeof openEditor>, streams: ReadonlyMa
 const saidAfresh = (streams: ReadonlyMap<string, YamlStream>) =>
   said(check([...streams].map(([uri, stream]) => ({ uri, text: streamText(stream) }))))
 
+const ROUNDS = isThorough ? 150 : 40
+
 test('After any changes of any texts, the problems are the same as when all files are read again', () => {
   const random = randomFrom(7)
   const editor = openEditor()
   const streams = new Map<string, YamlStream>()
-  for (let round = 0; round < 150; round++) {
+  for (let round = 0; round < ROUNDS; round++) {
     const uri = `file:///${random(4)}.yaml`
     const text = Array.from({ length: random(4) }, () => DOCUMENTS[random(DOCUMENTS.length)]).join('---\n')
     const stream = text === '' ? undefined : parseStream(text)
@@ -86,7 +89,7 @@ test('The same holds for files that kustomizations take in', () => {
   const editor = openEditor()
   const streams = new Map<string, YamlStream>()
   const documents = [...DOCUMENTS, ...BOUND, ...BOUND, ...BOUND]
-  for (let round = 0; round < 150; round++) {
+  for (let round = 0; round < ROUNDS; round++) {
     const isOther = random(4) === 0
     const uri = `file:///${isOther ? 'kustomization' : random(3)}.yaml`
     const texts = isOther ? KUSTOMIZATIONS : documents
@@ -105,7 +108,7 @@ test('As long as the state of a document stays the same, the same is said about 
   for (const [uri, stream] of streams) editor.put(uri, stream)
   const before = new Map<YamlDocument, { state: number; said: string[] }>()
   let kept = 0
-  for (let round = 0; round < 150; round++) {
+  for (let round = 0; round < ROUNDS; round++) {
     const uri = 'abc'[random(3)] ?? ''
     const text = DOCUMENTS[random(DOCUMENTS.length)] ?? ''
     const old = streams.get(uri) ?? parseStream('')
@@ -129,7 +132,7 @@ test('As long as the state of a document stays the same, the same is said about 
       }
     }
   }
-  assert.ok(kept > 100)
+  assert.ok(kept > ROUNDS * (2 / 3))
 })
 
 test('A comment or other formatting does not change the state of related documents, and a value does', () => {

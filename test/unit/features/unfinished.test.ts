@@ -4,6 +4,7 @@ import type { Problem } from '../../../server/src/api/problem.ts'
 import { flatMapTask, runSync } from '../../../server/src/base/task.ts'
 import { finishedProblems } from '../../../server/src/features/check/unfinished.ts'
 import { check } from '../../../server/src/index.ts'
+import { sampleOf } from '../../amount.ts'
 
 const AUDIT = `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -155,7 +156,7 @@ describe('no problem appears while someone writes', () => {
       ),
     ],
   ]
-  for (const [what, parts] of rows) it(what, () => assert.deepEqual(appearances(...parts), []))
+  for (const [what, parts] of sampleOf(rows, 5)) it(what, () => assert.deepEqual(appearances(...parts), []))
 })
 
 describe('what is finished is reported while someone writes', () => {

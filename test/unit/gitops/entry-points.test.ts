@@ -1,14 +1,17 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Flux
+
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { runSync } from '../../../server/src/base/task.ts'
 import { textOfField } from '../../../server/src/objects/changed-tree.ts'
 import { readerOf } from '../../../server/src/objects/struct-reader.ts'
+import { type Deployment, isEntryPoint, isSwitchedOn } from '../../../server/src/workspace/deployment.ts'
 import { nameOf } from '../../../server/src/workspace/kustomize/resource.ts'
 import { createSnapshot, type SnapshotSettings } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
 import { displayText } from '../../../server/src/yaml/placeholder.ts'
+import { isThorough } from '../../amount.ts'
 import {
   applicationSet,
   argo,
@@ -27,6 +30,12 @@ import {
   URL,
 } from './files.ts'
 
+/** The entry points that are switched on, or all deployments if there are none. */
+function deployedIn(built: readonly Deployment[]): readonly Deployment[] {
+  const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
+  return entryPoints.length > 0 ? entryPoints : built
+}
+
 const snapshotOf = (files: Files, settings?: SnapshotSettings) =>
   createSnapshot(
     textsOf(files).map(one => fileOfText(one)),
@@ -35,7 +44,7 @@ const snapshotOf = (files: Files, settings?: SnapshotSettings) =>
 
 /** For each entry point: its bindings with their roles, and its gaps. */
 function describe(files: Files, settings?: SnapshotSettings): string[] {
-  const { deployed } = runSync(snapshotOf(files, settings).deployments())
+  const deployed = deployedIn(runSync(snapshotOf(files, settings).deployments()).built)
   return deployed.flatMap(({ source, path, resources, gaps }) => {
     const bindings = resources.flatMap(({ object, optional }) => {
       const { namespace, name } = nameOf(object)
@@ -416,8 +425,8 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   ],
   [
     'Other generators are gaps',
-    set(`${FOLDERS}, {clusters: {}}`, '{{path.basename}}', '{{path}}'),
-    'home: a/ada=view, b/ada=view, the objects of ApplicationSet teams (the generator "clusters" cannot be computed from these files)',
+    set(`${FOLDERS}, {pullRequest: {}}`, '{{path.basename}}', '{{path}}'),
+    'home: a/ada=view, b/ada=view, the objects of ApplicationSet teams (the generator "pullRequest" cannot be computed from these files)',
   ],
 
   [
@@ -547,12 +556,15 @@ test('A definition follows the entry point of a folder without a kustomization',
   ])
 })
 
-test('Endless names and huge fan-out end in a gap', () => {
+test('Endless names end in a gap', () => {
   const endless = {
     'home/kustomization.yaml': 'resources: [sync.yaml]',
     'home/sync.yaml': flux('"a${v}"', './home', 'postBuild:\n  substitute:\n    v: x${v}'),
   }
   assert.match(describe(endless).join(), /too many to follow/)
+})
+
+test.runIf(isThorough)('Huge fan-out ends in a gap', () => {
   const many = (level: number) =>
     join(
       ...Array.from({ length: 30 }, (_, i) =>
@@ -640,7 +652,7 @@ test('An edit builds and renders nothing that it does not touch', () => {
     'b/binding.yaml': binding(),
   })
   const objectsOf = (snapshot: typeof before) =>
-    runSync(snapshot.deployments()).deployed.flatMap(({ resources }) => resources.map(({ object }) => object))
+    deployedIn(runSync(snapshot.deployments()).built).flatMap(({ resources }) => resources.map(({ object }) => object))
   const known = new Set(objectsOf(before))
   const after = before.withFiles([['a/one.yaml', fileOfText({ uri: 'a/one.yaml', text: binding('renamed') })]])
   assert.deepEqual(

@@ -4,6 +4,7 @@ import { argo, binding, CHART, type Files, flux, helmRelease, join, object, open
 
 const NOTES = helmRelease('notes', 'notes', 'notes')
 const DENY = (namespace: string, type = 'Ingress') => policy('deny', `policyTypes: [${type}]`, namespace)
+const WEB_ACCOUNT = object('v1', 'ServiceAccount', 'web', '', 'namespace: shop')
 const PODS = join(pod('web'), pod('db', 'notes'))
 const ACCOUNT = 'system:serviceaccount:notes:notes'
 const generating = (kind: string, rest = '') =>
@@ -21,7 +22,7 @@ const CASES: [title: string, objects: string[], request: string, expected: boole
   ['A chart can grant its accounts anything', [NOTES], `get nodes --as ${ACCOUNT}`, /HelmRelease notes\/notes/],
   ['And anyone something in its namespace', [NOTES], 'get pods -n notes --as ada', /HelmRelease/],
   ['But not elsewhere', [NOTES], 'get pods -n shop --as ada', false],
-  ['Nor to other accounts', [NOTES], 'get nodes --as system:serviceaccount:shop:web', false],
+  ['Nor to other accounts', [NOTES, WEB_ACCOUNT], 'get nodes --as system:serviceaccount:shop:web', false],
   [
     'Unless its values list them',
     [helmRelease('notes', 'notes', 'notes', 'values: {subjects: [{name: ada}]}')],
@@ -53,7 +54,12 @@ const CASES: [title: string, objects: string[], request: string, expected: boole
     `get nodes --as ${ACCOUNT}`,
     /Kustomization flux-system\/a/,
   ],
-  ['A remote Application is not one for others', [argo('a', 'path: else'), PODS], `get nodes --as ${ACCOUNT}`, false],
+  [
+    'A remote Application is not one for others',
+    [argo('a', 'path: else'), WEB_ACCOUNT.replace('shop', 'blog')],
+    'get nodes --as system:serviceaccount:blog:web',
+    false,
+  ],
   ['A chart can isolate the destination', [NOTES, PODS], CONNECTION, /HelmRelease/],
   ['And the source', [NOTES, PODS], 'notes/db -> 192.0.2.1 80', /HelmRelease/],
   ['Without any pod or policy, there is still an answer', [NOTES], 'shop/(app=a) -> notes/(app=b) 80', /HelmRelease/],

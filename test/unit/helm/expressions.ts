@@ -312,6 +312,19 @@ export const FUNCTIONS: readonly Expression[] = [
     '{{ urlquery "a b/é*" }} {{ urlParse "https://u:p@example.com:8443/a?b=c#d" | toJson }}',
     'a+b%2F%C3%A9%2A {"fragment":"d","host":"example.com:8443","hostname":"example.com","opaque":"","path":"/a","query":"b=c","scheme":"https","userinfo":"u:p"}',
   ],
+  [
+    '{{ urlParse "https://u:p@example.com:8443/a?b=c#d" | urlJoin }} {{ urlJoin (dict "path" "/metrics") }} {{ urlJoin dict }}.',
+    'https://u:p@example.com:8443/a?b=c#d /metrics .',
+  ],
+  [
+    '{{ urlJoin (dict "host" "é [a]" "path" "a b?%*é:@" "query" "a b" "fragment" "#?(*) " "userinfo" "a@!:b:$") }}',
+    '//a%40%21:b%3A$@%C3%A9%20[a]/a%20b%3F%25%2A%C3%A9:@?a b#%23?(*)%20',
+  ],
+  [
+    '{{ range list (dict "scheme" "a") (dict "scheme" "a" "path" "b") (dict "path" "a:b") (dict "path" "*") (dict "scheme" "a" "opaque" "b c" "host" "d") }}{{ urlJoin . }} {{ end }}',
+    'a: a://b ./a:b * a:b c ',
+  ],
+  ['{{ urlJoin (dict "host" 1) }}'],
   ['{{ lookup "v1" "Secret" "a" "b" }} {{ randAlphaNum 10 | len }} {{ randAlpha 4 | b64enc | len }}', 'map[] 10 8'],
   [
     '{{ with semver "v1.2-rc.1+x" }}{{ . }} {{ .Major }} {{ .Patch }} {{ .Prerelease }} {{ .Compare (semver "1.2.0") }}{{ end }}',

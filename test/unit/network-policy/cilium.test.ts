@@ -385,14 +385,14 @@ describe('The answer under Cilium', () => {
     )
   })
 
-  it('counts the policies of another deployment, also if both define the namespace', () => {
+  it('counts the policies of another deployment, also if both define the same namespace', () => {
     const files = Object.entries({
       'apps/kustomization.yaml': 'resources: [pods.yaml]',
       'apps/pods.yaml': withPods(),
       'policies/kustomization.yaml': 'resources: [closed.yaml]',
-      'policies/closed.yaml': `${CLOSED}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: shop}}`,
+      'policies/closed.yaml': `${CLOSED}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {team: sales}}}`,
     }).map(([uri, text]) => ({ uri, text }))
-    assert.match(explain(files, OUT)[0]?.verdict ?? '', /^Depends: .*Denied in policies/)
+    assert.match(explain(files, OUT)[0]?.verdict ?? '', /^Denied/)
   })
 
   it('lists the ports that are certain next to those that are open, and a pod once', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, it } from 'vitest'
+import { sampleOf } from '../../amount.ts'
 import { outcomeOf } from './policy-texts.ts'
 
 type Allowed = boolean | 'depends'
@@ -17,13 +18,13 @@ interface CaseSet {
 const shared = new URL('../../../../shared/cases/network-policy/', import.meta.url)
 const own = new URL('../../cases/network-policy/', import.meta.url)
 
-function runs(title: string, file: URL, count: number): void {
+function runs(title: string, file: URL, count: number, nth = 10): void {
   const bytes = readFileSync(file)
   const table = JSON.parse(String(file.pathname.endsWith('.gz') ? gunzipSync(bytes) : bytes))
   const sets: CaseSet[] = table.cases ?? table
   describe(title, () => {
     it(`has ${count} connections`, () => assert.equal(sets.flatMap(({ questions }) => questions).length, count))
-    for (const { id, yaml, questions } of sets) {
+    for (const { id, yaml, questions } of sampleOf(sets, nth)) {
       it(id, () => {
         const wrong = questions.flatMap(({ from, to, protocol, port, allowed }) => {
           const request = `${from} -> ${to} ${protocol} ${port}`
@@ -38,7 +39,7 @@ function runs(title: string, file: URL, count: number): void {
   })
 }
 
-runs('what the API for administrators leaves open', new URL('admin/admin-written.json', own), 72)
+runs('what the API for administrators leaves open', new URL('admin/admin-written.json', own), 72, 1)
 
 if (existsSync(shared)) {
   runs('published cases of policies for administrators', new URL('admin/admin-cases.json.gz', shared), 1451)

@@ -13,10 +13,10 @@ const error = (user: string, namespace = 'shop') =>
 
 const rows: [title: string, group: string, request: string, verdict: RegExp][] = [
   [
-    'a person depends on the groups',
+    'a person is denied, and names the group that would allow it',
     'dev',
     error('alice'),
-    /^Depends: The error does not say whether alice is in the group dev\. In dev: ClusterRole view allows it, through RoleBinding shop\/b/,
+    /^Denied: .* The error does not say whether alice is in the group dev\. In dev: ClusterRole view allows it, through RoleBinding shop\/b/,
   ],
   ['another namespace is denied', 'dev', error('alice', 'db'), /^Denied/],
   ['a service account is denied', 'dev', error('system:serviceaccount:shop:web'), /^Denied/],

@@ -6,11 +6,12 @@ import { applyEdits, editsFor } from '../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import type { Path } from '../../../server/src/yaml/path.ts'
 import { toValue } from '../../../server/src/yaml/value.ts'
+import { runsOf } from '../../amount.ts'
 import { drawChange, isBelow, touchedBy } from './edit/changes.ts'
 import { changed } from './edit/model.ts'
 import { json, type Written, writeJson, writeYaml } from './edit/written.ts'
 
-const RUNS = { numRuns: 1500, seed: 20261129, includeErrorInReport: true }
+const RUNS = { numRuns: runsOf(1500), seed: 20261129, includeErrorInReport: true }
 
 const root = json.filter(value => typeof value === 'object' && value !== null && Object.keys(value).length > 0)
 

@@ -15,6 +15,7 @@ import { rejectionOf } from './loading/load.ts'
 import { rejectedBefore } from './loading/rejections.ts'
 import { validateFile } from './loading/validate-file.ts'
 import type { AuditPolicy } from './model.ts'
+import { plainBranchesOf } from './plain-branches.ts'
 import { policyRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { withUnknownNamespace } from './unknown-namespace.ts'
@@ -33,7 +34,8 @@ export default defineAnalyzer<AuditPolicy>({
     const analysis = validateFile(object, version)
     const findings = findingsOf(object, analysis)
     const policy = object.isStrictlyAudited ? { ...analysis.policy, isStrict: true } : analysis.policy
-    return { model: policy, findings: isVersionAssumed ? [...findings, ...rejectedBefore(policy, version)] : findings }
+    const model = policy.incomplete ? { ...policy, plainBranches: plainBranchesOf(object, policy) } : policy
+    return { model, findings: isVersionAssumed ? [...findings, ...rejectedBefore(policy, version)] : findings }
   },
   risks: (before, after, { version }) => policyRisks(before, after, version),
   diff: compared => taskOf(auditChanges(compared)),

@@ -24,6 +24,8 @@ export interface AuditPolicy {
   rules: AuditRule[]
   /** A template may add or remove rules, or a part is unreadable: report nothing about the whole policy. */
   incomplete: boolean
+  /** For an incomplete policy, the rules that each branch of its template starts with. They keep their indexes. */
+  plainBranches?: readonly AuditPolicy[]
 }
 
 /** Does not compile without each field of the schema. */

@@ -12,9 +12,8 @@ import { groupBy } from '../../base/group-by.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { requestTitle } from '../../request/format-request.ts'
-import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { renewBudget } from '../../workspace/snapshot.ts'
+import { renewBudget, snapshotFor } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
@@ -187,7 +186,7 @@ function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, 
 function* attemptsWith(remedy: Remedy, obstacle: FoundObstacle, current: Attempt): Generator<Attempt> {
   const { snapshot } = current
   const remedies = [...current.remedies, { ...remedy, subject: senderOf(obstacle.requests[0]) }]
-  for (const { edits, isInBase } of placements(remedy.edits, snapshot, obstacle)) {
+  for (const { edits, isInBase } of obstacle.hasPlace ? placements(remedy.edits, snapshot, obstacle) : []) {
     const texts = textsAfter(edits, snapshot)
     const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
     const lines = current.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0)
@@ -246,7 +245,9 @@ function* stillDenied(
   const denied = new Map(reasons)
   for (const request of requests.filter(one => !reasons.has(one))) {
     if (attempt.printed.length > 0 && !(yield* firstObstacle(attempt, [request], options))) continue
-    const answers = yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] })
+    // An error is about the cluster before the edit.
+    const asked = 'verb' in request && edited.has(request) ? { ...request, wasDenied: false } : request
+    const answers = yield* answersTo(asked, attempt.snapshot, { ...options, auditPolicies: [] })
     if (answers.length === 0) denied.set(request, 'The files have no objects that decide it')
     for (const answer of answers) {
       const { outcome } = answer

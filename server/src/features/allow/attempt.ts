@@ -1,17 +1,20 @@
 /** A snapshot with some edits, and what is still denied in it. */
+
 import { analyzerById } from '../../analyzers/index.ts'
 import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
 import type { Diff } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
+import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/candidate.ts'
+import { chooseClusters } from '../../workspace/choice/clusters.ts'
+import { hasTarget, mayHaveTarget } from '../../workspace/choice/question.ts'
+import { type QueryTarget, targetsOf } from '../../workspace/choice/targets.ts'
+import { policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
-import { versionsOf } from '../../workspace/options.ts'
-import { chosenBy, type Selection, select, selectionsFor } from '../../workspace/scenarios/selections.ts'
-import { latestObjects, storedIn } from '../../workspace/scenarios/stored.ts'
-import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
 import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
@@ -41,12 +44,14 @@ export interface Attempt {
 export type Question = readonly [Request, ...Request[]]
 
 export const questionKey = (request: Request): string =>
-  JSON.stringify([analyzersFor(request), subjectsOf(request), namespacesIn(request)])
+  JSON.stringify([analyzersFor(request), targetsOf(request), namespacesIn(request)])
 
 interface AskedCluster {
-  selection: Selection
+  selection: ClusterCandidate
   /** The one that objects without a namespace are applied to. */
   namespace: string
+  selected: readonly Deployment[]
+  hasPlace: boolean
 }
 
 function* clustersOf(
@@ -54,22 +59,34 @@ function* clustersOf(
   [request]: Question,
   options: ExplainOptions,
 ): Task<AskedCluster[]> {
-  const subjects = subjectsOf(request)
+  const targets = targetsOf(request)
   const given = options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
   const resources = fileOfText({ uri: '', text: printed.join('---\n') })
     .objects()
     .map(toResource)
   const applied: Deployment = { source: 'output', path: '', files: new Set(), resources, gaps: [], assumptions: [] }
-  return (yield* selectionsFor(snapshot, subjects, options)).map(found => ({
-    selection: printed.length > 0 ? select(snapshot, [...found.deployments, applied], found.parts) : found,
-    namespace: given ?? (targetNamespaces(found, subjects, namespacesIn(request))[0] as string),
+  const analyzer = analyzersFor(request).at(-1) ?? 'rbac'
+  const { clusters, selected, isEmpty } = yield* chooseClusters(snapshot, { analyzer, targets, request }, options)
+  return clusters.map(cluster => ({
+    selection:
+      printed.length > 0 ? clusterCandidate(snapshot, [...cluster.deployments, applied], cluster.parts) : cluster,
+    namespace: given ?? (targetNamespaces(cluster, targets, namespacesIn(request))[0] as string),
+    selected,
+    hasPlace: !isEmpty && targets.every(target => target.type !== 'account' || isAccountOf(cluster, target)),
   }))
 }
+
+/** Every namespace has the account "default". */
+const isAccountOf = ({ deployments }: ClusterCandidate, account: QueryTarget): boolean =>
+  account.name === 'default' ||
+  deployments.some(deployment => hasTarget(deployment, account) || mayHaveTarget(deployment, account))
 
 export interface FoundObstacle extends Obstacle {
   deployments: readonly Deployment[]
   /** Those of them that the user has named. */
   chosen: readonly Deployment[]
+  /** False if the files have nothing about the requests, or lack their account. New objects are then only printed. */
+  hasPlace: boolean
 }
 
 /** If deployments are alternatives, a request has to be allowed in each. */
@@ -79,17 +96,16 @@ export function* firstObstacle(
   options: ExplainOptions,
 ): Task<FoundObstacle | undefined> {
   const analyzer = analyzerById(analyzersFor(question[0]).at(-1) ?? 'rbac')
-  const { kubernetesVersion, featureGates: gates = {}, bucketPermission } = options
-  const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
-  for (const [i, { selection, namespace }] of (yield* clustersOf(attempt, question, options)).entries()) {
-    const cluster = storedIn(selection.cluster(), analyzer, server).accepted.appliedTo(namespace)
-    const found = analyzer.obstacle?.(cluster.memo(latestObjects), { ...server, cluster: cluster.manifests }, question)
-    if (found) {
-      const { snapshot } = attempt
-      const named = { ...options, openFile: undefined }
-      const chosen = yield* chosenBy(snapshot, yield* snapshot.deployments(), subjectsOf(question[0]), named)
-      return { ...found, key: `${i} ${found.key}`, deployments: selection.deployments, chosen }
-    }
+  const server = serverSettingsOf(options)
+  for (const [i, { selection, namespace, selected, hasPlace }] of (yield* clustersOf(
+    attempt,
+    question,
+    options,
+  )).entries()) {
+    const cluster = admittedPolicies(selection.cluster(), analyzer, server).accepted.appliedTo(namespace)
+    const found = analyzer.obstacle?.(cluster.memo(policyObjects), { ...server, cluster: cluster.manifests }, question)
+    if (found)
+      return { ...found, key: `${i} ${found.key}`, deployments: selection.deployments, chosen: selected, hasPlace }
     yield
   }
   return undefined

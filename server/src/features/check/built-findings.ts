@@ -1,4 +1,6 @@
 /** Runs the rules on what each deployment builds from a document, and leads their findings back to its text. */
+
+import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
 import { joined } from '../../analyzers/quoting.ts'
 import type { CheckOptions } from '../../api/problem.ts'
@@ -8,6 +10,7 @@ import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
 import { withSeverity } from '../../rules/severity.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
+import { admittedPolicies, serverSettingsOf, validatePolicies } from '../../workspace/choice/admitted.ts'
 import { type Cluster, inNamespace } from '../../workspace/cluster.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -23,7 +26,7 @@ import {
   type SourceFinding,
   workloadFindings,
 } from './object-findings.ts'
-import { inOutput } from './rendered-findings.ts'
+import { inOutput, isAboutUnsetValue } from './rendered-findings.ts'
 
 export interface BuiltSettings extends CheckOptions {
   snapshot: Snapshot
@@ -49,6 +52,7 @@ export function* builtFindings(
       if (policy && settings.limit.isReached()) return []
       const own = yield* findingsOf(build, settings)
       return (policy ? settings.limit.add(policy, own) : own)
+        .filter(({ finding }) => !isAboutUnsetValue(finding, build))
         .map(one => (build.object.rendered ? { ...one, finding: inOutput(one.finding, build) } : one))
         .map(one => toSource(one, inNamespace(build.object, settings.namespace)))
         .filter(({ object }) => object.outer === document)
@@ -78,15 +82,22 @@ function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
         lookUp &&
         (() => {
           hasLookedUp = true
-          return lookUp(cluster())
+          return lookUp(withAdmitted(cluster(), build.object, analyzer, settings))
         }),
     })
+  if (lookUp) yield* validatePolicies(build.own(), analyzer, serverSettingsOf(settings))
   const own = findIn(build.own)
   if (!own.some(({ finding }) => withSeverity(finding, settings).length > 0)) return [...own, ...ofWorkload]
   const places = new Set(own.map(placeKeyOf))
   const wider = hasLookedUp ? yield* build.withCharts() : undefined
   const found = wider && wider !== build.own() ? findIn(() => wider).filter(one => places.has(placeKeyOf(one))) : own
   return [...withWrittenNames(found, build, settings), ...ofWorkload]
+}
+
+/** Rules see the policies that answers see. One that is rejected or replaced itself is still checked, next to all others. */
+function withAdmitted(cluster: Cluster, object: KubernetesObject, analyzer: Analyzer, settings: CheckOptions): Cluster {
+  const { accepted, leftOut } = admittedPolicies(cluster, analyzer, serverSettingsOf(settings))
+  return leftOut.size === 0 || leftOut.has(object) ? cluster : accepted
 }
 
 /** If kustomize renames objects, messages and fixes still need the names in the files. */

@@ -4,6 +4,7 @@ import type { Finding } from '../../analyzers/finding.ts'
 import { objectsOf } from '../../analyzers/objects.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { Position } from '../../api/text.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { mayHoldWorkloads } from '../../cluster/pod-places.ts'
@@ -15,12 +16,13 @@ import { createBaseline, type FindOld } from '../../workspace/baseline.ts'
 import { builtFrom } from '../../workspace/built-objects.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { unknownDefinitions } from '../../workspace/deployments.ts'
-import { snapshotFor } from '../../workspace/scenarios/selections.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { snapshotFor } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { withStrictMode } from '../../workspace/strict-mode.ts'
-import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
+import { mayBeManifest, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFile } from '../../yaml/open-file.ts'
 import { createRiskFinder } from '../fix/fix-safety.ts'
@@ -57,6 +59,9 @@ export function checkSnapshot(all: Snapshot, given: CheckOptions = {}, isChecked
 
 /** With `as`, the first document is read literally, like kube-apiserver's file. The other documents are still checked. */
 function documentsOf(file: SourceFile, { as }: CheckOptions): readonly StreamDocument[] {
+  const text = file.text()
+  // A large file that cannot matter has not counted for the limit on what is parsed.
+  if (!as && text.length > INPUT_LIMITS.smallFileBytes && !mayBeManifest({ uri: file.uri, text })) return []
   const { documents } = file.stream()
   return as ? [parseFile(documents.map(({ document }) => document.text).join('')), ...documents.slice(1)] : documents
 }
@@ -75,6 +80,7 @@ export interface CheckSettings extends CheckOptions {
 /** The problems of one document. */
 export function* checkTask(uri: string, document: StreamDocument, settings: CheckSettings): Task<Problem[]> {
   const { snapshot, isIncomplete, onLookUp, ...options } = settings
+  if (snapshot?.project().isAssertion(pathOf(uri))) return []
   const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
   const all = () => snapshot?.written().policies ?? []
   const supported = written.map(one => withStrictMode(withServerVersion(one, all), all))

@@ -1,5 +1,6 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { CheckContext } from '../../analyzers/context.ts'
+import type { DeployedObjects } from '../../analyzers/deployed-objects.ts'
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
@@ -7,6 +8,7 @@ import { groupBy } from '../../base/group-by.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
+import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
 import { type Cluster, partOf } from '../../workspace/cluster.ts'
 import { formatMinors, minorsOf, versionsOf } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -96,10 +98,15 @@ export function workloadFindings(
     analyzers.flatMap(analyzer => {
       // After a syntax error the content is partly guessed.
       const own = object.document.problems.length > 0 ? [] : analyzer.checkWorkloadAlone?.(workload, version)
-      const related = cluster && analyzer.checkWorkload?.(workload, cluster().deployed(analyzer), version)
+      const related = cluster && analyzer.checkWorkload?.(workload, admittedIn(cluster(), analyzer, options), version)
       return [...(own ?? []), ...(related ?? [])].map(finding => ({ analyzer, finding }))
     }),
   )
+}
+
+function admittedIn(cluster: Cluster, analyzer: Analyzer, options: CheckOptions): DeployedObjects {
+  const { accepted, leftOut } = admittedPolicies(cluster, analyzer, serverSettingsOf(options))
+  return (leftOut.size === 0 ? cluster : accepted).deployed(analyzer)
 }
 
 /** The same for a finding about the same thing, even if its message has other names. */

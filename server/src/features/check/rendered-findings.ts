@@ -9,7 +9,7 @@ import { branchesBefore } from '../../workspace/scenarios/conditions.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import { spanOf } from '../../yaml/locate.ts'
+import { nodeAt, spanOf } from '../../yaml/locate.ts'
 import { atValue } from '../../yaml/path.ts'
 import { branchesIn } from '../../yaml/template/branches.ts'
 import { findParts } from '../../yaml/template/find-parts.ts'
@@ -29,6 +29,12 @@ export function inOutput(finding: Finding, { object, release }: BuiltObject): Fi
   const isUnsure = finding.severity === 'error' && (isRepeated || switches.length > 0)
   const severity = isUnset ? 'information' : isUnsure ? 'warning' : finding.severity
   return { ...finding, severity, message: [finding.message, ...notes].join(' ') }
+}
+
+/** Advice about a single value is premature while the chart leaves a part of it for its user to fill in. */
+export function isAboutUnsetValue(finding: Finding, { object, release }: BuiltObject): boolean {
+  if (finding.apiServer || !object.rendered || !release?.hasDefaultValues) return false
+  return nodeAt(object.document.root, finding.at.path)?.type === 'scalar' && hasEmptyOutput(object, finding)
 }
 
 /** Whether a line of the value comes from one with actions that all print nothing. */

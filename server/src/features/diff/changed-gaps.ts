@@ -14,6 +14,7 @@ import {
   type Versions,
 } from '../../objects/changes.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
 import { isKustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { allGapsOf } from '../query/deployments.ts'
@@ -70,8 +71,8 @@ export function changedGaps(
 /** If there are entry points, changed policies that they do not reach. */
 export function* notDeployed(snapshots: Versions<Snapshot>): Task<string[]> {
   const { after } = snapshots
-  const { deployed } = yield* after.deployments()
-  if (!deployed.some(({ source }) => source === 'entry point')) return []
+  const deployed = (yield* after.deployments()).built.filter(isSwitchedOn).filter(isEntryPoint)
+  if (deployed.length === 0) return []
   const paths = [...after.files.values()]
     .filter(({ path }) => !deployed.some(({ files }) => files.has(path)) && !isUnchanged(path, snapshots))
     .filter(file => file.objects().some(object => after.reader.policyOf(object)?.analyzer.applyDefaults))

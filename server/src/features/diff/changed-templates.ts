@@ -1,11 +1,12 @@
 /** The values of a chart can hide a change of a template. */
+
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Task } from '../../base/task.ts'
 import type { Versions } from '../../objects/changes.ts'
 import type { ChartDeployment } from '../../workspace/charts/chart-deployment.ts'
+import { isChart } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
-import { isChart } from '../../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { isUnchanged } from './cluster-pairs.ts'
 

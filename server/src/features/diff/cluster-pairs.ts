@@ -4,9 +4,10 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { forVersions, objectTitle, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { choiceOf, type InstallableChart } from '../../workspace/charts/chart-deployment.ts'
+import { choiceOf, type InstallableChart, isChart } from '../../workspace/charts/chart-deployment.ts'
+import { chooseClusters } from '../../workspace/choice/clusters.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
-import { chosenBy, selectionsFor } from '../../workspace/scenarios/selections.ts'
+import { isSwitchedOn } from '../../workspace/deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
 
@@ -51,14 +52,18 @@ function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deploymen
 /** A chart that the user has not named is a cluster of its own, and is only rendered if one of its files has changed. */
 function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
   const snapshot = snapshots[version]
-  const found = yield* snapshot.deployments()
-  if (options.deployment !== undefined && (yield* chosenBy(snapshot, found, [], options)).length === 0) return []
-  if (options.deployment !== undefined || found.charts().some(({ isNamed }) => isNamed))
-    return (yield* selectionsFor(snapshot, [], options)).map(({ deployments }) => deployments)
-  if (found.deployed.some(({ source }) => source === 'entry point')) return found.deployed.map(one => [one])
-  const others = (yield* snapshots[otherVersion(version)].deployments()).charts()
-  const changed = found.charts().filter(chart => !others.some(other => hasSameFiles(chart, other, snapshots)))
-  return [...found.sets, ...(yield* mapTask(changed, chart => chart.deploy(choiceOf(options)))).map(one => [one])]
+  const { charts, cover } = yield* snapshot.deployments()
+  if (options.deployment !== undefined || charts.some(({ isNamed }) => isNamed)) {
+    const { clusters, selected } = yield* chooseClusters(snapshot, { targets: [] }, options)
+    const groups = clusters.map(({ deployments }) => deployments)
+    if (options.deployment === undefined) return groups
+    // A chart is a cluster of its own, as it is without a selection.
+    return selected.some(isChart) || selected.length === 0 ? selected.map(deployment => [deployment]) : groups
+  }
+  const others = (yield* snapshots[otherVersion(version)].deployments()).charts
+  const changed = charts.filter(chart => !others.some(other => hasSameFiles(chart, other, snapshots)))
+  const releases = yield* mapTask(changed, chart => chart.deploy(choiceOf(options)))
+  return [...(yield* cover()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]
 }
 
 function hasSameFiles(a: InstallableChart, b: InstallableChart, snapshots: Versions<Snapshot>): boolean {

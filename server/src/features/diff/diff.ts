@@ -7,30 +7,35 @@ import type { Diff, DiffEntry, DiffLocation, DiffOptions } from '../../api/diff.
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import { EMPTY_CLUSTER } from '../../cluster/cluster.ts'
+import { EMPTY_CLUSTER, EMPTY_PART } from '../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import {
   type Cause,
   createObjectChanges,
   forVersions,
   objectTitle,
+  otherVersion,
   VERSIONS,
   type Versions,
 } from '../../objects/changes.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
-import { inNamespace } from '../../workspace/cluster.ts'
+import { isChart } from '../../workspace/charts/chart-deployment.ts'
+import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
+import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/candidate.ts'
+import { policyKindsOf } from '../../workspace/choice/contents.ts'
+import { inNamespace, partOf, policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { sourcesOf } from '../../workspace/scenarios/alternatives.ts'
-import { type Selection, select, snapshotFor } from '../../workspace/scenarios/selections.ts'
-import { latestObjects, storedIn } from '../../workspace/scenarios/stored.ts'
-import { isChart } from '../../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { snapshotFor } from '../../workspace/snapshot.ts'
+import { isSameFile } from '../../workspace/source-file.ts'
 import { changedGaps, invalidFiles, notDeployed, withFailures } from './changed-gaps.ts'
 import { changedTemplates } from './changed-templates.ts'
 import { clusterPairs } from './cluster-pairs.ts'
+import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 
 export interface DiffSettings extends DiffOptions {
@@ -40,6 +45,15 @@ export interface DiffSettings extends DiffOptions {
 /** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = forVersions(version => snapshotFor(given[version], settings))
+  if (!hasChanges(snapshots)) return joinDiffs([])
+  return yield* diffEverything(
+    settings.deployment === undefined ? withoutOtherNamespaces(snapshots, settings) : snapshots,
+    settings,
+  )
+}
+
+/** Compares each cluster of these files that has a changed deployment. */
+export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const pairs = (yield* clusterPairs(snapshots, settings)).filter(pair => !isSame(pair))
   return joinDiffs([
     yield* diffClusters(snapshots, pairs, settings),
@@ -48,6 +62,14 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
     { notCompared: invalidFiles(snapshots) },
     { notes: settings.deployment === undefined ? yield* notDeployed(snapshots) : [] },
   ])
+}
+
+export function hasChanges({ before, after }: Versions<Snapshot>): boolean {
+  if (JSON.stringify(before.settings.deployments) !== JSON.stringify(after.settings.deployments)) return true
+  return (
+    before.files.size !== after.files.size ||
+    [...after.files].some(([uri, file]) => !isSameFile(file, before.files.get(uri)))
+  )
 }
 
 /** The deployments of one cluster in both versions. */
@@ -91,7 +113,7 @@ const dangerFirst = <T extends DiffEntry>(all: readonly T[]): T[] =>
   all.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
 
 function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<Partial<Diff>> {
-  const selections = forVersions(version => select(snapshots[version], pair[version], pair.parts ?? []))
+  const selections = forVersions(version => clusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
   const given =
     pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
@@ -100,7 +122,7 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
     Array.from(selections[version].sources.keys(), one => inNamespace(one, namespace)),
   )
   const changes = createObjectChanges(objects)
-  const compared = yield* mapTask(analyzers, analyzer =>
+  const compared = yield* mapTask(affectedAnalyzers(selections, snapshots.after), analyzer =>
     compare(analyzer, selections, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
   )
   const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
@@ -130,19 +152,40 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
   }
 }
 
+/** A changed binding cannot change a connection, and comparing all connections of a large cluster takes seconds. */
+function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Snapshot): readonly Analyzer[] {
+  const gaps = forVersions(version =>
+    clusters[version].deployments.flatMap(deployment => deployment.gaps.map(({ reason }) => reason)).join(),
+  )
+  if (gaps.before !== gaps.after) return analyzers
+  const objects = forVersions(version => {
+    const { sources, deployments } = clusters[version]
+    return new Set([...sources.keys(), ...deployments.flatMap(({ embedded = [] }) => embedded)])
+  })
+  const changed = VERSIONS.flatMap(version =>
+    [...objects[version]].filter(object => !objects[otherVersion(version)].has(object)),
+  )
+  const canAffect = (analyzer: Analyzer, object: KubernetesObject) => {
+    const owner = reader.policyOf(object)?.analyzer
+    if (owner === undefined) return partOf(object) !== EMPTY_PART
+    return owner === analyzer || policyKindsOf(analyzer.id).includes(object.kind ?? '')
+  }
+  return analyzers.filter(analyzer => changed.some(object => canAffect(analyzer, object)))
+}
+
 function* compare(
   analyzer: Analyzer,
-  selections: Versions<Selection>,
+  selections: Versions<ClusterCandidate>,
   settings: DiffSettings & { namespace: string },
   common: Pick<Compared, 'changes' | 'except'>,
 ) {
   if (!analyzer.diff || !analyzer.applyDefaults) return { draft: {}, rejected: [] }
-  const { kubernetesVersion, featureGates: gates = {}, bucketPermission, namespace } = settings
-  const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
-  const stored = forVersions(version => storedIn(selections[version].cluster(), analyzer, server))
+  const { namespace } = settings
+  const server = serverSettingsOf(settings)
+  const stored = forVersions(version => admittedPolicies(selections[version].cluster(), analyzer, server))
   const versions = forVersions(version => {
     const cluster = stored[version].accepted.appliedTo(namespace)
-    return { objects: cluster.memo(latestObjects), context: { ...server, cluster: cluster.manifests } }
+    return { objects: cluster.memo(policyObjects), context: { ...server, cluster: cluster.manifests } }
   })
   return { draft: yield* analyzer.diff({ ...versions, ...common }), rejected: stored.after.rejected }
 }
@@ -187,7 +230,7 @@ export function* diffStandalone(
 }
 
 /** Gives drafts their deployments and ranges. */
-function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Selection>, settings: DiffSettings) {
+function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<ClusterCandidate>, settings: DiffSettings) {
   const paths = new Set<string>()
   const deploymentOf = memoize((object: KubernetesObject) => {
     const [path = selections.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>

@@ -1,7 +1,8 @@
 /** The objects of a deployment that come from a place in a file. */
+
 import type { Position } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { OpenDeployment } from '../../workspace/scenarios/open-deployment.ts'
+import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { spotAt } from '../../yaml/spot.ts'

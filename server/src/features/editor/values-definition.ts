@@ -1,12 +1,13 @@
 /** Leads from ".Values.web.port" in a template to the values files. */
+
 import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { Position } from '../../api/text.ts'
 import { prefixOf } from '../../workspace/charts/find-charts.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import { writtenSpanOf } from '../../workspace/charts/rendered-objects.ts'
+import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import type { Project } from '../../workspace/kustomize/project.ts'
-import type { OpenDeployment } from '../../workspace/scenarios/open-deployment.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt, spanOf } from '../../yaml/locate.ts'

@@ -10,14 +10,13 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
-import { mapTask, type Task, taskOf } from '../../base/task.ts'
+import { flatMapTask, mapTask, type Task, taskOf } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type Cluster, createCluster } from '../../workspace/cluster.ts'
+import { targetsOf } from '../../workspace/choice/targets.ts'
+import { type Cluster, createCluster, partOf, policyObjects } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
-import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
-import { latestObjects } from '../../workspace/scenarios/stored.ts'
-import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
+import { askSnapshot, type SnapshotAnswer, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -31,6 +30,7 @@ import {
   withoutPolicies,
   withRejection,
 } from './conditional-answers.ts'
+import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
 import { answerInWords, verdictOf } from './verdict.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
@@ -66,19 +66,33 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
   const { about, rejected } = answer
-  // If nothing can be built, the files are all that is known. The text of a chart says nothing about its objects.
-  const isUnbuilt = answer.value.length === 0 && answer.assumptions.length > 0
-  const written = isUnbuilt && (yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options))
-  const hasCharts = snapshot.project().charts.folders.size > 0
-  const value = written ? written.flatMap(one => (hasCharts ? withoutPolicies(one) : one)) : answer.value
+  const value =
+    answer.value.length > 0 ? answer.value : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)
+  const withAbout = (drafts: readonly ExplanationDraft[]) => drafts.map(draft => ({ ...draft, about }))
+  if (question.isObserved) return withAbout(value.map(draft => withEvidence(draft, answer, snapshot)))
+  if (answer.hasNoDeployment && !question.isFinal?.(value))
+    return withAbout(value.map(draft => withoutVerdict(draft, question.targets, answer, snapshot)))
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
-  const drafts = shown.flatMap(({ value, assumptions }) => value.map(one => underAssumptions(one, assumptions)))
+  const drafts = shown.flatMap(({ value, assumptions }) => value.map(draft => underAssumptions(draft, assumptions)))
   const { wordFor } = question
-  const named = drafts.map(one => ({
-    ...one,
-    reason: () => (wordFor && reasonByName(answer.byName(), wordFor)) ?? one.reason(),
+  const named = drafts.map(draft => ({
+    ...draft,
+    reason: () => (wordFor && reasonByName(answer.byName(), wordFor)) ?? draft.reason(),
   }))
-  return (rejected ? withRejection(named, rejected) : named).map(one => ({ ...one, about }))
+  return withAbout(rejected ? withRejection(named, rejected) : named)
+}
+
+/** If nothing can be built, the files are all that is known. The text of a chart says nothing about its objects. */
+function* answerWithoutObjects(
+  request: Request,
+  analyzer: Analyzer,
+  snapshot: Snapshot,
+  { assumptions, hasNoDeployment }: SnapshotAnswer<unknown>,
+  options: AnswerOptions,
+): Task<ExplanationDraft[]> {
+  if (assumptions.length === 0 && !hasNoDeployment) return []
+  const written = yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
+  return snapshot.project().charts.folders.size > 0 ? written.flatMap(withoutPolicies) : written
 }
 
 function createQuestion(
@@ -89,7 +103,7 @@ function createQuestion(
   const common = {
     analyzer,
     request,
-    subjects: subjectsOf(request),
+    targets: targetsOf(request),
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
     namespaces: namespacesIn(request),
     decidingObjects: (all: ExplanationDraft[]) =>
@@ -114,6 +128,7 @@ function createQuestion(
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Further roles and bindings take no permission away.
     isFinal: all => !byDefault && resultOf(all) === true,
+    isObserved: 'verb' in request && request.wasDenied ? all => resultOf(all) !== true : undefined,
   }
 }
 
@@ -130,6 +145,9 @@ const matchingObjects = (steps: readonly StepDraft[]): KubernetesObject[] =>
 function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const { auditPolicies } = options
   if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []
+  yield
+  // Reading all objects in one step would block other requests.
+  yield* flatMapTask(snapshot.writtenObjects(), object => [partOf(object), snapshot.reader.policyOf(object)])
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
@@ -190,7 +208,7 @@ const createExplainers = (cluster: Cluster) =>
       const { kubernetesVersion, ...context } = JSON.parse(settings)
       // Policies for different clusters can be in one folder, and each answers by the version of its own.
       const versionOf = (object?: KubernetesObject) => versionsOf(kubernetesVersion, object).to
-      const groups = groupBy(latestObjects(cluster), versionOf)
+      const groups = groupBy(policyObjects(cluster), versionOf)
       const explainers = Array.from(groups.size > 0 ? groups : [[versionOf(), []] as const], ([version, objects]) =>
         analyzer.explain(objects, { ...context, version, cluster: cluster.manifests, anyPolicy: cluster.anyPolicy }),
       )

@@ -14,9 +14,11 @@ import { schemaAt } from '../../objects/schema-terms.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
-import type { StreamDocument } from '../../yaml/document.ts'
+import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { rangeOf } from '../../yaml/lines.ts'
+import { parseWholeDocument } from '../../yaml/parse-document.ts'
 import { atEntry, formatPath, type Path, type Place } from '../../yaml/path.ts'
+import { findSchemas } from '../../yaml/schemas.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import { toValue } from '../../yaml/value.ts'
 import { syntaxFindings } from '../check/syntax.ts'
@@ -56,14 +58,21 @@ export function serveBuilt(objects: readonly KubernetesObject[], options: CheckO
   const serve = createServer(options)
   return split(
     objects.flatMap(object => {
-      if (object.document.problems.length > 0)
-        return syntaxFindings(object.document).map(({ at, message }) => rejectionOf(object, at, message))
+      const document = withSchemaErrors(object)
+      if (document.problems.length > 0)
+        return syntaxFindings(document).map(({ at, message }) => rejectionOf(object, at, message))
       const analyzer = findAnalyzer(object, STORED, options)
       if (analyzer && hasKnownFields({ object, analyzer })) return serve({ object, analyzer })
       return withoutSecretData(toValue(object.root) as ServedObject['object'])
     }),
   )
 }
+
+/** The errors in a large schema are only known after it is parsed. */
+const withSchemaErrors = ({ kind, document }: KubernetesObject): YamlDocument =>
+  kind === 'CustomResourceDefinition' && document.problems.length === 0 && findSchemas(document.text).length > 0
+    ? parseWholeDocument(document.text, { templates: document.template })
+    : document
 
 const SECRET_FIELDS = ['data', 'stringData']
 

@@ -8,13 +8,13 @@ import { pathOf, titleOf } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** All deployments, those that are deployed first. Charts have their default release, and are left out if `options` name another. */
+/** All deployments, the entry points first. Charts have their default release, and are left out if `options` name another. */
 export function* allDeployments(snapshot: Snapshot, options: ExplainOptions): Task<Deployment[]> {
-  const { all, deployed, charts } = yield* snapshot.deployments()
+  const { built, charts } = yield* snapshot.deployments()
   const { deployment: name } = options
-  const wanted = charts().filter(({ path }) => typeof name !== 'string' || snapshot.nameOf(path) === name)
+  const wanted = charts.filter(({ path }) => typeof name !== 'string' || snapshot.nameOf(path) === name)
   const rendered = yield* mapTask(wanted, chart => chart.deploy(choiceOf(options)))
-  return [...new Set([...deployed, ...all, ...rendered])]
+  return [...built, ...rendered]
 }
 
 /** Each gap once, and the changes to policies that only kustomize itself can make. */

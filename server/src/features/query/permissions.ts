@@ -15,16 +15,17 @@ import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
 import { meantUser } from '../../workspace/account-names.ts'
+import { type QueryTarget, targetsOf } from '../../workspace/choice/targets.ts'
+import { policyObjects } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import type { NamedValue } from '../../workspace/scenarios/alternatives.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
-import { snapshotFor } from '../../workspace/scenarios/selections.ts'
-import { latestObjects } from '../../workspace/scenarios/stored.ts'
-import { type Subject, subjectsOf } from '../../workspace/scenarios/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { snapshotFor } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { listReasons } from './conditional-answers.ts'
 import { readInput } from './explain.ts'
+import { NOT_IN_FILES } from './unfounded-answers.ts'
 
 type Settings = ExplainOptions & { locate?: Locate }
 
@@ -42,7 +43,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       ...asWritten(),
       notes: [doubt],
     }
-  const { rows, ...rest } = yield* widestList(snapshot, settings, subjectsOf({ verb: '', user }), (rbac, ...given) => {
+  const { rows, ...rest } = yield* widestList(snapshot, settings, targetsOf({ verb: '', user }), (rbac, ...given) => {
     const found = rbac.permissions?.(...given, { user, groups })
     return found && { ...found, rows: found.permissions }
   })
@@ -51,8 +52,8 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 
 /** Who can send a request, whatever its user is. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
-  const subjects = [{ type: 'account' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
-  const { rows, ...rest } = yield* widestList(snapshot, settings, subjects, (rbac, ...given) => {
+  const targets = [{ type: 'namespace' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
+  const { rows, ...rest } = yield* widestList(snapshot, settings, targets, (rbac, ...given) => {
     const found = rbac.holders?.(...given, request)
     return found && { ...found, rows: found.holders }
   })
@@ -98,7 +99,7 @@ type AskList<R extends Row, Default> = (
 function* widestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
-  subjects: readonly Subject[],
+  targets: readonly QueryTarget[],
   ask: AskList<R, Default>,
 ) {
   const analyzer = analyzerById('rbac')
@@ -108,11 +109,11 @@ function* widestList<R extends Row, Default>(
     snapshot,
     {
       analyzer,
-      subjects,
-      namespaces: subjects.flatMap(({ namespace }) => namespace || []),
+      targets,
+      namespaces: targets.flatMap(({ namespace }) => namespace || []),
       *ask(cluster) {
         yield
-        const list = ask(analyzer, cluster.memo(latestObjects), { ...context, cluster: cluster.manifests })
+        const list = ask(analyzer, cluster.memo(policyObjects), { ...context, cluster: cluster.manifests })
         return toCompared(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
       },
       isSame: (a, b) => a.grants() === b.grants() || (a.namespace !== b.namespace && a.places() === b.places()),
@@ -130,7 +131,10 @@ function* widestList<R extends Row, Default>(
   return {
     rows: withDeployments(rows, answer.byName()).map(createRangeAdder(locate)),
     byDefault,
-    dependsOn: listReasons(answer.assumptions, dependsOn),
+    dependsOn: listReasons(answer.assumptions, [
+      ...(answer.hasNoDeployment && snapshot.files.size > 0 ? [NOT_IN_FILES] : []),
+      ...dependsOn,
+    ]),
     ...about,
     notes: [...notes, ...about.notes],
   }

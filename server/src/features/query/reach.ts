@@ -10,13 +10,15 @@ import type { Workload } from '../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
+import { mergeCandidates } from '../../workspace/choice/candidate.ts'
+import { chooseClusters } from '../../workspace/choice/clusters.ts'
+import type { QueryTarget } from '../../workspace/choice/targets.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
+import { policyObjects } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
-import { selectionsFor, selectTogether, snapshotFor } from '../../workspace/scenarios/selections.ts'
-import { latestObjects } from '../../workspace/scenarios/stored.ts'
-import type { Subject } from '../../workspace/scenarios/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { snapshotFor } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import { listReasons } from './conditional-answers.ts'
 import { parseScope, scopeOf } from './reach-scope.ts'
@@ -24,7 +26,10 @@ import { parseScope, scopeOf } from './reach-scope.ts'
 /** The workloads of the deployments that are asked, which can be the scope. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
   const snapshot = snapshotFor(given, options)
-  const all = selectTogether(snapshot, runSync(selectionsFor(snapshot, [], options)))
+  const all = mergeCandidates(
+    snapshot,
+    runSync(chooseClusters(snapshot, { analyzer: 'network-policy', targets: [] }, options)).clusters,
+  )
   return all.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
 }
 
@@ -49,14 +54,14 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     mostConnections = Infinity,
   } = settings
   const analyzer = analyzerById('network-policy')
-  const subjects = subjectsIn(settings)
+  const targets = targetsIn(settings)
   const objectsIn = (cluster: Cluster) => cluster.memo(networkObjects)
   const answer = yield* askSnapshot<Cluster>(
     snapshot,
     {
       analyzer,
-      subjects,
-      isOverview: subjects.length === 0,
+      targets,
+      isOverview: targets.length === 0,
       namespaces: [],
       *ask(cluster) {
         yield
@@ -70,7 +75,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     settings,
   )
   const context = { version: versionsOf(kubernetesVersion).to, gates, cluster: answer.value.manifests }
-  const found = analyzer.reach?.(latestObjects(answer.value), context, {
+  const found = analyzer.reach?.(policyObjects(answer.value), context, {
     ...scopeOf(settings.workload, context.cluster),
     mostConnections,
   })
@@ -82,7 +87,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     ...withRanges(yield* found, locate),
     dependsOn: listReasons(answer.assumptions),
     ...about,
-    notes: answer.alternatives.length > 0 ? [note] : [],
+    notes: [...(answer.alternatives.length > 0 ? [note] : []), ...about.notes],
   }
 }
 
@@ -135,7 +140,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   }
 }
 
-function subjectsIn({ workload }: Pick<ReachOptions, 'workload'>): Subject[] {
+function targetsIn({ workload }: Pick<ReachOptions, 'workload'>): QueryTarget[] {
   if (workload === undefined) return []
   const { namespace, name } = parseScope(workload)
   return [{ type: 'pods', namespace, name }]

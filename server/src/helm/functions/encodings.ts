@@ -3,7 +3,7 @@ import { sha1 } from '@noble/hashes/legacy.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { RenderError, spend, unsupported } from '../failure.ts'
+import { RenderError, spend } from '../failure.ts'
 import { hex, toJson } from '../format.ts'
 import { readYaml } from '../read-values.ts'
 import { toYaml } from '../to-yaml.ts'
@@ -88,15 +88,6 @@ const parseList = (format: 'yaml' | 'json') =>
 const escapeHtml = (json: string): string =>
   json.replace(/[<>&\u2028\u2029]/g, char => `\\u${hex(char.charCodeAt(0), 4)}`)
 
-function parseUrl(url: string): Value {
-  const parts =
-    /^(?:([a-z][a-z\d+.-]*):(?=\/\/))?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s.exec(url)
-  const [, scheme = '', userinfo = '', host = '', path = '', query = '', fragment = ''] = parts ?? []
-  if (/[%\s]/.test(url) || /^[^/]*:/.test(path)) unsupported(`urlParse of "${url}"`)
-  const hostname = host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1')
-  return dictOf({ scheme, host, hostname, path, query, opaque: '', fragment, userinfo })
-}
-
 const each = (names: string, value: Functions[string]): Functions =>
   Object.fromEntries(names.split(' ').map(name => [name, value]))
 
@@ -122,7 +113,6 @@ export const ENCODING_FUNCTIONS: Functions = {
   sha256sum: checksum(sha256, 64),
   sha512sum: checksum(sha512, 128),
   adler32sum: define('s', adler32),
-  urlParse: define('s', parseUrl),
   // Like `helm template`, which has no cluster and no DNS.
   lookup: define('ssss', () => new Map()),
   getHostByName: define('s', () => ''),

@@ -12,6 +12,7 @@ import { NUMBER_FUNCTIONS } from './numbers.ts'
 import { PATTERN_FUNCTIONS } from './patterns.ts'
 import { define, type Functions, type TemplateFunction } from './signature.ts'
 import { baseName, STRING_FUNCTIONS } from './strings.ts'
+import { URL_FUNCTIONS } from './urls.ts'
 
 const versionOf = (text: string) => parseVersion(text) ?? fail(`"${text}" is not a semantic version`)
 
@@ -36,6 +37,7 @@ const ALL: Functions = {
   ...COLLECTION_FUNCTIONS,
   ...NUMBER_FUNCTIONS,
   ...ENCODING_FUNCTIONS,
+  ...URL_FUNCTIONS,
   semver: define('s', semver),
   semverCompare: define('ss', semverCompare),
 }

@@ -26,7 +26,8 @@ function isLess(a: Value, b: Value): boolean {
 
 function steps(start: number, stop: number, step: number): bigint[] {
   const length = step === 0 ? 0 : Math.max(0, Math.ceil((stop - start) / step))
-  spend(length)
+  // Each item takes far more memory than a character.
+  spend(16 * length)
   return Array.from({ length }, (_, i) => BigInt(start + i * step))
 }
 

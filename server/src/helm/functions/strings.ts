@@ -168,8 +168,16 @@ export const STRING_FUNCTIONS: Functions = {
   split: define('ss', (separator, text) => numbered(split(separator, text))),
   splitn: define('sis', (separator, count, text) => numbered(split(separator, text, count))),
   base: define('s', baseName),
-  dir: define('s', path => cleanPath(path.slice(0, path.lastIndexOf('/') + 1))),
+  dir: define('s', folderName),
+  // Helm's result depends on the system that it runs on. These are those of Linux and macOS.
+  osBase: define('s', baseName),
+  osDir: define('s', folderName),
+  osClean: define('s', cleanPath),
   clean: define('s', cleanPath),
   ext: define('s', path => /\.[^./]*$/.exec(path)?.[0] ?? ''),
   isAbs: define('s', path => path.startsWith('/')),
+}
+
+function folderName(path: string): string {
+  return cleanPath(path.slice(0, path.lastIndexOf('/') + 1))
 }

@@ -1,6 +1,6 @@
 /** The files of charts on disk. Most are never needed, such as pictures and READMEs, so each is read when a template asks for it. */
 
-import { posix, relative, resolve } from 'node:path'
+import { posix, resolve } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { type Chart, loadChart } from '../../helm/chart.ts'
@@ -13,7 +13,7 @@ import { withSlashes } from './configuration.ts'
 import { decodeText } from './decode.ts'
 import { systemReason } from './read-file.ts'
 import type { FileTree } from './tree.ts'
-import { filesBelow, isFileAt } from './walk.ts'
+import { filesBelow, isFileAt, pathBelow } from './walk.ts'
 
 /** Paths are relative to one folder, or absolute, with "/". */
 export interface ChartReader {
@@ -54,7 +54,7 @@ export function createChartReader(
   const filesIn = memoize((folder: string): SourceFile[] => {
     const top = resolve(cwd, folder)
     return filesBelow(tree, top, checkPath).map(({ path, problem }) => {
-      const uri = posix.join(folder, withSlashes(relative(top, path)))
+      const uri = posix.join(folder, withSlashes(pathBelow(top, path)))
       return problem === undefined ? fileAt(uri) : skip(uri, problem)
     })
   })

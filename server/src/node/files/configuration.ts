@@ -63,7 +63,7 @@ export function configurationFinder(
 }
 
 function readConfigFile(tree: FileTree, path: string, uri: string): Omit<ConfigFile, 'checkPath'> {
-  const { text } = decodeText(tree.read(path, INPUT_LIMITS.foundFileBytes))
+  const { text } = decodeText(tree.read(path, INPUT_LIMITS.smallFileBytes))
   const { config, problems } = readConfig({ uri, text }, ruleIds)
   const isIgnored = compileIgnore(config.ignore ?? [])
   const folder = dirname(path)

@@ -1,3 +1,6 @@
+import { isUtf8 } from 'node:buffer'
+import { memoizeByObject } from '../../base/memoize.ts'
+
 export interface DecodedText {
   /** Without the byte order mark. */
   text: string
@@ -9,7 +12,7 @@ export interface DecodedText {
 export const BYTE_ORDER_MARK = '\ufeff'
 
 /** UTF-8, or UTF-16 if a byte order mark says so, like go-yaml. */
-export function decodeText(bytes: Buffer): DecodedText {
+export const decodeText = memoizeByObject((bytes: Buffer): DecodedText => {
   const utf16 =
     bytes[0] === 0xff && bytes[1] === 0xfe
       ? 'utf-16le'
@@ -18,8 +21,8 @@ export function decodeText(bytes: Buffer): DecodedText {
         : undefined
   if (utf16) return { ...unmark(new TextDecoder(utf16, { ignoreBOM: true }).decode(bytes)), writable: false }
   const whole = bytes.toString('utf8')
-  return { ...unmark(whole), writable: Buffer.from(whole, 'utf8').equals(bytes) }
-}
+  return { ...unmark(whole), writable: isUtf8(bytes) }
+})
 
 function unmark(whole: string): Omit<DecodedText, 'writable'> {
   const byteOrderMark = whole.startsWith(BYTE_ORDER_MARK)

@@ -37,7 +37,7 @@ export function readFile(path: string, limit: number): Buffer {
     const chunks: Buffer[] = []
     let length = 0
     for (;;) {
-      const chunk = Buffer.allocUnsafe(Math.max(size + 1 - length, 64 * 1024))
+      const chunk = Buffer.allocUnsafe(length > size ? 64 * 1024 : size + 1 - length)
       const read = readSync(descriptor, chunk)
       if (read === 0) return chunks.length === 1 && chunks[0] ? chunks[0] : Buffer.concat(chunks)
       length += read

@@ -1,5 +1,6 @@
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs'
-import { readFile } from './read-file.ts'
+import { memoize } from '../../base/memoize.ts'
+import { readFile, TooLargeError } from './read-file.ts'
 
 export type FileType = 'file' | 'folder' | 'other'
 
@@ -25,10 +26,27 @@ const NOTHING_THERE: ReadonlySet<string | undefined> = new Set(['ENOENT', 'ENOTD
 /** undefined if there is no such file, or a broken link. */
 function typeAt(path: string): FileType | undefined {
   try {
-    const stats = statSync(path)
+    // Most lookups are for a kustomization or a chart that is not there, and an exception is slow.
+    const stats = statSync(path, { throwIfNoEntry: false })
+    if (!stats) return undefined
     return stats.isDirectory() ? 'folder' : stats.isFile() ? 'file' : 'other'
   } catch (error) {
     if (NOTHING_THERE.has((error as NodeJS.ErrnoException).code)) return undefined
     throw error
+  }
+}
+
+/** For a command that reads the files twice, because the baseline takes the unchanged ones from the disk. */
+export function readingOnce(tree: FileTree): FileTree {
+  const contents = new Map<string, Buffer>()
+  return {
+    ...tree,
+    entries: memoize(tree.entries),
+    read(path, limit) {
+      const content = contents.get(path) ?? tree.read(path, limit)
+      contents.set(path, content)
+      if (content.length > limit) throw new TooLargeError(limit)
+      return content
+    },
   }
 }

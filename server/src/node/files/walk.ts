@@ -1,4 +1,4 @@
-import { join } from 'node:path'
+import { sep } from 'node:path'
 import type { CheckPath } from './boundary.ts'
 import type { FileTree, FileType, FolderEntry } from './tree.ts'
 
@@ -18,29 +18,37 @@ export interface FoundFile {
  */
 export function filesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
   const entered = new Set<string>()
-  const below = (folder: string): FoundFile[] => {
+  /** `known` is the real path, if no link leads there. */
+  const below = (folder: string, known?: string): FoundFile[] => {
     try {
-      const real = tree.realPath(folder)
+      const real = known ?? tree.realPath(folder)
       if (entered.has(real)) return []
       entered.add(real)
       const entries = tree.entries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
-      return entries.flatMap(entry => at(entry, join(folder, entry.name)))
+      return entries.flatMap(entry => at(entry, childOf(folder, entry.name), real))
     } catch (problem) {
       return [{ path: folder, isFile: false, problem }]
     }
   }
-  const at = (entry: FolderEntry, path: string): FoundFile[] => {
+  const at = (entry: FolderEntry, path: string, realFolder: string): FoundFile[] => {
     const type = typeOf(tree, entry, path)
     if (typeof type === 'object') return [{ path, isFile: false, ...type }]
     const isFile = type === 'file'
     if (!isFile && (type !== 'folder' || SKIPPED_FOLDERS.has(entry.name))) return []
     const problem = entry.isFile() || entry.isDirectory() ? undefined : checkPath(path)
     if (problem) return [{ path, isFile, problem }]
-    return isFile ? [{ path, isFile }] : below(path)
+    if (isFile) return [{ path, isFile }]
+    return below(path, entry.isDirectory() ? childOf(realFolder, entry.name) : undefined)
   }
   const problem = checkPath(top)
   return problem ? [{ path: top, isFile: false, problem }] : below(top)
 }
+
+/** `join` without normalizing, which takes longer than listing a folder. */
+export const childOf = (folder: string, name: string): string => (folder.endsWith(sep) ? folder : folder + sep) + name
+
+/** The path of what `filesBelow` has found, from its top. */
+export const pathBelow = (top: string, path: string): string => path.slice(childOf(top, '').length)
 
 /** False also if its type cannot be determined. */
 export function isFileAt(tree: FileTree, path: string): boolean {

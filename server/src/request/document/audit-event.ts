@@ -27,7 +27,8 @@ export function auditedRequest(event: JsonObject): ApiRequest | Misread {
   const acting = fieldsIn(event, 'impersonatedUser')
   const name = textIn(acting, 'username')
   const actingAs = name === '' ? {} : { actingAs: { name, groups: textsIn(acting, 'groups') } }
-  return { ...user, ...actingAs, verb, path, ...target, ...(labels && { labels }) }
+  const wasDenied = textIn(fieldsIn(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
+  return { ...user, ...actingAs, verb, path, ...target, ...(labels && { labels }), ...(wasDenied && { wasDenied }) }
 }
 
 /** A patch contains only the labels that it changes, a create or update all of them. */

@@ -13,7 +13,7 @@ import { folderPath, pathOf } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { versionsOf } from '../options.ts'
 import { prefixOf, relativePath } from './find-charts.ts'
-import { install } from './install.ts'
+import { type Installation, install } from './install.ts'
 
 /** What the definition of a chart may leave open. What it has comes first. */
 export interface ReleaseChoice {
@@ -36,8 +36,11 @@ export const choiceOf = ({
 
 export interface ChartDeployment extends Deployment {
   source: 'chart'
+  chart: Chart
   release: string
   namespace: string
+  /** The user has set the namespace, so it is not up to a question. */
+  hasOwnNamespace: boolean
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
   /** The same with further arguments of --set. */
@@ -46,13 +49,17 @@ export interface ChartDeployment extends Deployment {
   withTemplate(template: ChartFile): Task<{ set: readonly string[]; deployment: ChartDeployment } | undefined>
 }
 
+export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
+
 export interface InstallableChart {
   chart: Chart
   definition: DeploymentDefinition
-  /** The user has named it, so every question is about it. */
+  /** An option or .whichrule.yaml defines it. */
   isNamed: boolean
   /** That of its deployments. */
   path: string
+  /** The paths of its own files, of those of its dependencies, and of its values. */
+  files: ReadonlySet<string>
   deploy(choice: ReleaseChoice): Task<ChartDeployment>
 }
 
@@ -79,7 +86,7 @@ export function installableChart(
 }
 
 function createInstallable(
-  { chart, definition, isNamed, path }: Omit<InstallableChart, 'deploy'>,
+  { chart, definition, isNamed, path }: Omit<InstallableChart, 'deploy' | 'files'>,
   valuesFiles: readonly (ChartFile | string)[],
   files: ReadonlyMap<string, ReturnType<Project['fileAt']>>,
 ): InstallableChart {
@@ -91,13 +98,13 @@ function createInstallable(
   )
   const paths = layers.map(({ file }) => file.path)
 
-  function* deployOnce(choice: ReleaseChoice): Task<ChartDeployment> {
+  function* deployOnce(choice: ReleaseChoice, base?: Installation): Task<ChartDeployment> {
     const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
     const set = [...(definition.set ?? []), ...added]
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
-    const built = yield* install(chart, release, path => files.get(path))
+    const built = yield* install(chart, release, path => files.get(path), { base })
     const switched = memoize((more: string) =>
-      onceTask(() => deployOnce({ ...choice, set: [...added, ...JSON.parse(more)] })),
+      onceTask(() => deployOnce({ ...choice, set: [...added, ...JSON.parse(more)] }, built)),
     )
     const withValues = (more: readonly string[]) => switched(JSON.stringify(more))()
     const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
@@ -106,8 +113,10 @@ function createInstallable(
       source: 'chart',
       path,
       files: new Set(files.keys()),
+      chart,
       release: name,
       namespace,
+      hasOwnNamespace: definition.namespace !== undefined,
       gaps: [...gaps, ...built.gaps],
       assumptions: [assumptionOf(chart, paths, set, release), ...built.assumptions],
       withValues,
@@ -124,7 +133,7 @@ function createInstallable(
     const namespace = definition.namespace ?? open.namespace ?? 'default'
     return deployments(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
   }
-  return { chart, definition, isNamed, path, deploy }
+  return { chart, definition, isNamed, path, files: new Set(files.keys()), deploy }
 }
 
 const shortPath = (path: string, { folder }: Chart): string =>

@@ -3,6 +3,7 @@
 import { isManifest } from '../../base/file-names.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
+import { flatMapTask, type Task } from '../../base/task.ts'
 import { type Chart, loadChart } from '../../helm/chart.ts'
 import type { ChartFiles } from '../../helm/load.ts'
 import { createRepositoryBudget, type RepositoryBudget } from '../../helm/repository-budget.ts'
@@ -36,11 +37,13 @@ export function relativePath(folder: string, path: string): string {
 }
 
 /** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */
-export const chartFoldersAround = (path: string): string[] =>
-  [...new Set(['', ...withFolders(path)])].filter(folder => {
+export function chartFoldersAround(path: string): string[] {
+  if (!/templates\/|crds\/|(?:Chart|values)\.yaml$/.test(path)) return []
+  return [...new Set(['', ...withFolders(path)])].filter(folder => {
     const inner = path.slice(prefixOf(folder).length)
     return OF_CHART.test(inner.replace(/^(?:charts\/[^/]+\/)+/, ''))
   })
+}
 
 export function findCharts(files: ReadonlyMap<string, SourceFile>, reuse: Reuse): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
@@ -103,7 +106,7 @@ function indexOf(paths: readonly string[]) {
 }
 
 /** The folders of the charts that can be installed, and that no other one takes in. */
-export function topCharts({ folders, at }: Charts): string[] {
-  const taken = new Set([...folders].flatMap(folder => at(folder)?.subchartFolders ?? []))
+export function* topCharts({ folders, at }: Charts): Task<string[]> {
+  const taken = new Set(yield* flatMapTask(folders, folder => at(folder)?.subchartFolders ?? []))
   return [...folders].filter(folder => !taken.has(folder) && at(folder)?.isLibrary === false)
 }

@@ -1,17 +1,19 @@
 /** What Helm installs for a release of a chart. */
 
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import { OVER_BUDGET } from '../../helm/repository-budget.ts'
-import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
+import type { ChartFile, Origin, Output, Release, RenderingGap } from '../../helm/types.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
-import { type Build, gapsOfUnread, toResource } from '../kustomize/resource.ts'
+import { type Build, gapsOfUnread, type Resource, toResource } from '../kustomize/resource.ts'
 import { chartFoldersAround, prefixOf } from './find-charts.ts'
 import { type FileAt, renderedObjects } from './rendered-objects.ts'
 
@@ -20,6 +22,14 @@ export interface Installation extends Build {
   assumptions: readonly string[]
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
+  /** By the template. */
+  printed: ReadonlyMap<ChartFile, readonly PrintedObjects[]>
+}
+
+interface PrintedObjects extends Pick<Output, 'origin' | 'text'> {
+  /** undefined if the budget was too small for them. */
+  objects: readonly KubernetesObject[] | undefined
+  resources: readonly Resource[]
 }
 
 export interface InstalledChart {
@@ -33,16 +43,42 @@ const installedCharts = new WeakMap<Rendered, InstalledChart>()
 export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart | undefined =>
   rendered && installedCharts.get(rendered)
 
-/** Objects without a namespace get that of the release. */
-export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<Installation> {
-  const { outputs, borrowed, silent, asked, ...rendering } = yield* renderChart(chart, release)
-  const gaps = [...rendering.gaps]
-  const parsed = yield* flatMapTask(outputs, output => [renderedObjects(output, fileAt, chart.budget)])
-  const objects = parsed.flatMap(some => some ?? [])
-  const unparsed = outputs.find((_, i) => !parsed[i])
-  if (unparsed) gaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
+interface InstallSettings {
+  /** Objects without a namespace do not get that of the release, as in `helm template`. */
+  keepsNamespaces?: boolean
+  /** The same release before a template was switched on. It has the output of all files that no answer reads. */
+  base?: Installation | undefined
+}
+
+export function* install(
+  chart: Chart,
+  release: Release,
+  fileAt: FileAt,
+  settings: InstallSettings = {},
+): Task<Installation> {
+  const { keepsNamespaces = false, base } = settings
+  const { outputs, borrowed, silent, asked, ...rendering } = yield* renderChart(chart, {
+    ...release,
+    ...(base && { skips: isBallast }),
+  })
   const installed = { chart, release }
-  for (const { rendered } of objects) if (rendered) installedCharts.set(rendered, installed)
+  const read = (output: Output): PrintedObjects => {
+    const known = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
+    if (known) return known
+    const objects = renderedObjects(output, fileAt, chart.budget)
+    for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installed)
+    const valid = (objects ?? []).filter(({ document }) => document.problems.length === 0)
+    const resources = valid.map(object =>
+      toResource(keepsNamespaces ? object : inDefaultNamespace(object, release.namespace)),
+    )
+    return { origin: output.origin, text: output.text, objects, resources }
+  }
+  const skipped = [...(base?.printed ?? [])].flatMap(([file, printed]) => (isBallast(file) ? printed : []))
+  const printed = [...skipped, ...(yield* flatMapTask(outputs, output => [read(output)]))]
+  const objects = printed.flatMap(output => output.objects ?? [])
+  const unparsed = printed.find(output => !output.objects)
+  const gaps = [...rendering.gaps]
+  if (unparsed) gaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
   // kubectl cannot read such an object, and what error recovery makes of it is a guess.
   const broken = objects.flatMap(({ uri, document, rendered, kind }): Gap[] => {
     const [problem] = document.problems
@@ -62,9 +98,8 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
   const lacking = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
   const addOns = asked.flatMap(({ file, apis }) => (POLICY_KIND.test(file.text()) ? apis.filter(isOfAddOn) : []))
   return {
-    resources: objects
-      .filter(({ document }) => document.problems.length === 0)
-      .map(object => toResource(inDefaultNamespace(object, release.namespace))),
+    resources: printed.flatMap(({ resources }) => resources),
+    printed: groupBy(printed, ({ origin }) => origin.file),
     gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken, ...unreadIn(chart, release)],
     assumptions: [
       ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
@@ -83,11 +118,31 @@ export const outputFor = ({ chart, release }: InstalledChart, name: string): str
 
 /** A template, CRD or file of values that was skipped. Other files are rarely read, such as a link to a license. */
 function unreadIn(chart: Chart, { values, defaults = [] }: Release): Gap[] {
-  const own = chart.files.filter(
+  const ownFiles = chart.files.filter(
     ({ path, unreadReason }) => unreadReason && [path, `${path}/`].flatMap(chartFoldersAround).length > 0,
   )
-  return [...own, ...defaults, ...values.flatMap(layer => ('file' in layer ? layer.file : []))].flatMap(gapsOfUnread)
+  return [...ownFiles, ...defaults, ...values.flatMap(layer => ('file' in layer ? layer.file : []))].flatMap(
+    gapsOfUnread,
+  )
 }
+
+/**
+ * Whether a file only prints CRDs, dashboards and the like. They are most of a large chart, and a policy that is switched on
+ * does not change what they mean for an answer. The outputs of an archive cannot be told apart, so it has no such files.
+ */
+const isBallast = memoizeByObject((file: ChartFile): boolean => {
+  if (file.path.includes('.tgz/')) return false
+  if (/(?:^|\/)crds\/[^/]*$/.test(file.path) && !file.path.includes('templates/')) return true
+  const kinds = file.path.includes('templates/') ? kindsIn(file.text()) : undefined
+  // A template can also change the values for later ones.
+  return (
+    kinds?.every(kind => BALLAST_KINDS.includes(kind)) === true &&
+    !file.text().includes('audit.k8s.io') &&
+    !/\b(?:set|unset|merge\w*) +\(?\$?\.Values\b/.test(file.text())
+  )
+})
+
+const BALLAST_KINDS = ['CustomResourceDefinition', 'ConfigMap', 'Secret', 'PrometheusRule']
 
 const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
 
@@ -99,7 +154,11 @@ const inChart = (path: string, { folder }: Chart): string =>
 const placeOf = ({ file, start }: Origin, chart: Chart): string =>
   `${inChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
 
-function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Chart, { namespace }: Release): Gap {
+function toGap(
+  { origin, reason, template, dependency, printsNothing }: RenderingGap,
+  chart: Chart,
+  { namespace }: Release,
+): Gap {
   const place = placeOf(origin, chart)
   if (dependency !== undefined)
     return {
@@ -108,7 +167,8 @@ function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Ch
       dependency,
     }
   const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
-  const kinds = template === undefined ? undefined : kindsIn(template)
+  const written = template === undefined ? undefined : kindsIn(template)
+  const kinds = printsNothing ? [] : written
   return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true }
 }
 

@@ -1,13 +1,14 @@
 /** Reads the objects in the output of a template. Each of their values leads back to the text that it comes from. */
 
 import { objectsOf } from '../../analyzers/objects.ts'
-import { memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
+import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { RepositoryBudget } from '../../helm/repository-budget.ts'
-import type { Origin, Output } from '../../helm/types.ts'
+import type { ChartFile, Origin, Output } from '../../helm/types.ts'
 import { createObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { textObject } from '../../objects/text-object.ts'
 import { cutDocuments } from '../../yaml/cut.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { SourceFile } from '../source-file.ts'
@@ -29,10 +30,13 @@ export function renderedObjects(
     .map(({ start, end }) => ({ start, text: output.text.slice(start, end) }))
     .filter(({ text }) => isWhole || mayBeManifest({ uri: '', text }))
   if (!documents.every(({ text }) => budget.charge('output', estimateValues(text)))) return undefined
+  const earlier = lastDocuments.get(output.origin.file)
+  const parsed = new Map(documents.map(({ text }) => [text, earlier?.get(text) ?? parseDocument(text)]))
+  lastDocuments.set(output.origin.file, parsed)
   return documents.flatMap(({ start, text }) => {
     const toWritten = (span: Span) =>
       writtenSpanOf(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return objectsIn(text, toWritten, output.origin, fileAt)
+    return objectsIn(parsed.get(text) as YamlDocument, toWritten, output.origin, fileAt)
   })
 }
 
@@ -44,13 +48,13 @@ function estimateValues(text: string): number {
   return count
 }
 
-/** Most documents stay the same after a keystroke, and when a value is switched on. */
-const parseOutput = memoizeLast(parseDocument, 200)
+/** What each template has printed last. Most documents stay the same after a keystroke in another file. */
+const lastDocuments = new WeakMap<ChartFile, ReadonlyMap<string, YamlDocument>>()
 
 type ToWritten = (span: Span) => WrittenSpan | undefined
 
-function objectsIn(text: string, toWritten: ToWritten, template: Origin, fileAt: FileAt): KubernetesObject[] {
-  const document = parseOutput(text)
+function objectsIn(document: YamlDocument, toWritten: ToWritten, template: Origin, fileAt: FileAt): KubernetesObject[] {
+  const { text } = document
   const whole = { start: 0, end: text.length }
   const all = once(() => linesIn(text, whole).flatMap(line => toWritten(line) ?? []))
   const [first] = linesIn(text, document.root ?? whole)

@@ -1,4 +1,5 @@
 /** ApplicationSets of Argo CD 3.1: applicationset/generators and applicationset/utils. */
+import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { attempt, fail, RenderError, spend, spendCharacters } from '../../helm/failure.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
@@ -22,19 +23,22 @@ import { joinPath, literalPart } from './repository.ts'
 interface Generating extends Reading {
   object: KubernetesObject
   isGo: boolean
+  /** Generators add what they take for granted. */
+  assumptions: Set<string>
 }
 
 export function readApplicationSet(object: KubernetesObject, reading: Reading): Application[] {
   const spec = specOf(object)
-  const set = { object, isGo: spec.bool('goTemplate') === true, ...reading }
+  const set = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
   const title = titleOfObject(object)
   const { budget, repository } = reading
-  return spec.items('generators').flatMap(({ node }, i) => {
+  return spec.items('generators').flatMap(({ node }, i): Application | Application[] => {
     const found = attempt(budget, () => {
       if (spec.given('templatePatch')) fail('templatePatch is not supported')
       return generate(node, set).flatMap(parameters => readArgoApplication(filledIn(parameters, set), repository))
     })
-    if (!(found instanceof RenderError)) return found
+    if (!(found instanceof RenderError))
+      return found.map(application => ({ ...application, assumptions: [...set.assumptions] }))
     const namespace = knownNamespace(structAt(spec, 'template', 'spec', 'destination').text('namespace'))
     const gap = {
       reason: `the objects of ${title} (${budget.steps < 0 ? 'too many to follow' : found.message})`,
@@ -63,7 +67,8 @@ function filledIn(parameters: Dict, set: Generating) {
 }
 
 /** Each string is a template of its own. `texts` gets the results. */
-function fillIn(node: Node, parameters: Dict, { isGo }: Generating, texts: string[] = []): Node {
+function fillIn(node: Node, parameters: Dict, set: Generating, texts: string[] = []): Node {
+  const { isGo } = set
   const flat = new Map(isGo ? [] : flatten(parameters, ''))
   return replaceScalars(node, old => {
     spend(10)
@@ -74,6 +79,8 @@ function fillIn(node: Node, parameters: Dict, { isGo }: Generating, texts: strin
           spendCharacters(flat.get(name.trim())?.length ?? 0)
           return flat.get(name.trim()) ?? all
         })
+    if (set.assumptions.size > 0 && /<no value>|\{\{ *metadata\./.test(text))
+      fail('it needs a label or an annotation of a cluster')
     texts.push(text)
     return scalar(text, old)
   })
@@ -100,10 +107,13 @@ function generate(node: Node, set: Generating): Dict[] {
     key => key !== 'selector',
   )
   const own = structAt(generator, kind)
-  if (!['list', 'git', 'matrix'].includes(kind)) fail(`the generator "${kind}" cannot be computed from these files`)
+  if (!['list', 'git', 'matrix', 'merge', 'clusters'].includes(kind))
+    fail(`the generator "${kind}" cannot be computed from these files`)
   if (generator.given('selector') || own.given('elementsYaml') || !structAt(own, 'template', 'spec').empty)
     fail('a selector, template or elementsYaml of a generator is not supported')
   if (kind === 'git') return generateFromGit(own, set)
+  if (kind === 'clusters') return [assumeCluster(own, set)]
+  if (kind === 'merge') return mergeGenerators(own, set)
   if (kind === 'list') return own.items('elements').flatMap(one => dictsIn(readNode(one.node, () => NOWHERE)))
   const [first, second] = own.items('generators')
   if (!first || !second) fail('a matrix needs two generators')
@@ -114,6 +124,32 @@ function generate(node: Node, set: Generating): Dict[] {
     spend(100 * inner.length)
     return inner.map(one => mergeLayers(one, outer))
   })
+}
+
+/** The clusters are registered in Argo CD, and are in no file. Each gets the same applications, so one that matches is assumed. */
+function assumeCluster(clusters: StructReader, set: Generating): Dict {
+  set.assumptions.add('one cluster for each ApplicationSet with the generator "clusters"')
+  const labels = dictOf(Object.fromEntries(structAt(clusters, 'selector').textMap('matchLabels')))
+  const cluster = {
+    name: 'in-cluster',
+    nameNormalized: 'in-cluster',
+    server: 'https://kubernetes.default.svc',
+    project: '',
+  }
+  return withValues(dictOf({ ...cluster, metadata: dictOf({ labels, annotations: dictOf({}) }) }), clusters, set)
+}
+
+/** The later generators override those parameters of the first one that have the same values for the keys. */
+function mergeGenerators(merge: StructReader, set: Generating): Dict[] {
+  const [base = [], ...overrides] = merge.items('generators').map(({ node }) => generate(node, set))
+  const keyOf = (parameters: Dict) => {
+    const flat = new Map(flatten(parameters, ''))
+    return JSON.stringify(merge.texts('mergeKeys').map(key => flat.get(key)))
+  }
+  const byKey = groupBy(overrides.flat(), keyOf)
+  return base.map(parameters =>
+    (byKey.get(keyOf(parameters)) ?? []).reduce((merged, override) => mergeLayers(merged, override), parameters),
+  )
 }
 
 const dictsIn = (value: Value): Dict[] => (isList(value) ? value.map(item => item.value) : [value]).filter(isDict)
@@ -169,8 +205,8 @@ function describePath(path: string, isFile: boolean, git: StructReader, { isGo }
   return prefix === '' ? own : dictOf({ [prefix]: own })
 }
 
-function withValues(parameters: Dict, git: StructReader, set: Generating): Dict {
-  const values = Array.from(git.textMap('values'), ([key, text]) => {
+function withValues(parameters: Dict, generator: StructReader, set: Generating): Dict {
+  const values = Array.from(generator.textMap('values'), ([key, text]) => {
     const filled = fillIn(scalar(text), parameters, set)
     return [key, filled.type === 'scalar' ? filled.text : ''] as const
   })

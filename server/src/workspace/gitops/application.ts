@@ -4,16 +4,13 @@ import { onceTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { Budget } from '../../helm/failure.ts'
-import type { ChartFile, Release, ValuesLayer } from '../../helm/types.ts'
+import type { ChartFile, Release } from '../../helm/types.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
-import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
-import { spanOf } from '../../yaml/locate.ts'
-import { atValue, type Path } from '../../yaml/path.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { Node } from '../../yaml/tree.ts'
 import { install } from '../charts/install.ts'
-import { emptyKustomization, type Kustomization, pathOf } from '../kustomize/kustomization.ts'
+import { emptyKustomization, type Kustomization } from '../kustomize/kustomization.ts'
 import { type Project, pathsOf } from '../kustomize/project.ts'
 import { type Build, nameOf, withUnknownChange } from '../kustomize/resource.ts'
 import type { Repository } from './repository.ts'
@@ -35,12 +32,13 @@ export interface Application {
   prepare?(context: Context): Task<Applied>
   apply(context: Context): Task<Applied>
   gap?: Gap
+  /** What the generator that has made it takes for granted. */
+  assumptions?: readonly string[]
 }
 
 export interface Applied extends Build {
   /** The paths of the files that it reads. */
   files: readonly string[]
-  assumptions?: readonly string[]
 }
 
 /** What is needed to read the applications of an object. */
@@ -109,20 +107,6 @@ export function buildEdited(folder: string, edit: Edit, { project, build, reuse 
       return { ...(yield* build(edited)), files: pathsOf(inputs.slice(written ? 0 : 1)) }
     }),
   )()
-}
-
-/** The values below a path of an object. If they are parsed from a string there, all lead to that string. */
-export function valuesIn(object: KubernetesObject, path: Path, root: Node, { fileAt }: Project): ValuesLayer {
-  return {
-    root,
-    originOf(below) {
-      const { object: written, at } = sourceOf(object, atValue([...path, ...below]))
-      const file = fileAt(pathOf(written.uri))
-      const offset = file?.stream().documents.find(({ document }) => document === written.outer)?.offset
-      const { start, end } = at.span ?? spanOf(written.outer.root, at)
-      return file && offset !== undefined ? { file, start: offset + start, end: offset + end } : undefined
-    },
-  }
 }
 
 interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {

@@ -14,6 +14,7 @@ import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { isChartFile, prefixOf } from '../charts/find-charts.ts'
+import { valuesIn } from '../charts/inline-values.ts'
 import { isKustomization } from '../kustomize/kustomization.ts'
 import { gapsOfUnread, nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
@@ -27,7 +28,6 @@ import {
   knownNamespace,
   titleOf,
   titleOfObject,
-  valuesIn,
 } from './application.ts'
 import { specOf, structAt } from './kinds.ts'
 import { joinPath, type Repository } from './repository.ts'

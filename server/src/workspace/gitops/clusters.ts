@@ -1,7 +1,8 @@
 /** Decides which entry points share a cluster. */
+
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { combine } from '../combinations.ts'
+import { combine } from '../choice/alternatives.ts'
 import { type Part, resourcesOf } from './follow.ts'
 import { foldersAround, isInside } from './repository.ts'
 import type { Start } from './starts.ts'
@@ -66,11 +67,12 @@ function isNextTo(entry: Entry, { path, root = '' }: Entry): boolean {
 
 /** The sets of groups that define no common object. The first one has the first group. */
 function* setsOf(groups: readonly Group[], most: number): Task<Group[][]> {
-  const units = groups.map(({ path, entries }) => ({
-    path,
-    resources: entries.flatMap(({ parts }) => parts.flatMap(resourcesOf)),
+  const units = groups.map(group => ({
+    group,
+    path: group.path,
+    resources: group.entries.flatMap(({ parts }) => parts.flatMap(resourcesOf)),
   }))
-  return (yield* combine(units, most)).sets.map(set => set.flatMap(index => groups[index] ?? []))
+  return (yield* combine(units, { mostSets: most })).sets.map(set => set.map(({ group }) => group))
 }
 
 const sizeOf = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)

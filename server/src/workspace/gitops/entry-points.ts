@@ -1,52 +1,61 @@
 /** Finds the objects of Flux and Argo CD that no other one reaches, and makes a deployment of each cluster that they fill. */
+
 import type { DeploymentDefinition } from '../../api/deployment.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoizeByObject, once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { createBudget } from '../../helm/failure.ts'
-import { formatMinor } from '../../kubernetes/version.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
-import { identityOf } from '../combinations.ts'
+import { identityOf } from '../choice/alternatives.ts'
 import type { Deployment } from '../deployment.ts'
+import { embeddedInFiles } from '../deployment.ts'
 import { createBuilder } from '../kustomize/build.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import { asLiteral, type Project } from '../kustomize/project.ts'
 import { type Resource, withRoot } from '../kustomize/resource.ts'
-import { versionsOf } from '../options.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { follow, type Part, resourcesOf, type Tools } from './follow.ts'
 import type { Repository } from './repository.ts'
-import { findStarts, type Start } from './starts.ts'
+import { readRepository } from './repository.ts'
+import { findChartStarts, findStarts, type Start } from './starts.ts'
 
 interface EntryPoints {
-  /** One for each cluster. */
-  deployed: readonly Deployment[]
-  /** Next to a cluster that applies itself, the applications that it does not reach. */
-  unused: readonly Deployment[]
+  /** One for each cluster, and then the applications that a cluster which applies itself does not reach. */
+  entryPoints: readonly Deployment[]
+  repository(): Repository
 }
 
-export function* findEntryPoints(
-  written: Project,
-  repository: () => Repository,
-  settings: { deployments?: readonly DeploymentDefinition[] | undefined; kubernetesVersion?: string | undefined },
-  reuse: Reuse,
-): Task<EntryPoints> {
-  if (written.entryFiles().length === 0) return { deployed: [], unused: [] }
+export interface EntrySettings {
+  definitions: readonly DeploymentDefinition[] | undefined
+  /** "1.34" */
+  kubernetesVersion: string
+  /** The same as long as no object is added, removed or renamed. */
+  structure: object
+}
+
+export function* findEntryPoints(written: Project, settings: EntrySettings, reuse: Reuse): Task<EntryPoints> {
+  const { definitions, kubernetesVersion, structure } = settings
+  yield
+  const chartStarts = definitions ? [] : yield* findChartStarts(written, kubernetesVersion, structure, reuse)
+  const printed = chartStarts.flatMap(({ printed }) => printed)
+  const repository = once(() => reuse('repository', [structure, ...printed], () => readRepository(written, printed)))
+  if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], repository }
   const project = asLiteral(written)
   const tools: Tools = {
     project,
     repository: repository(),
-    kubernetesVersion: formatMinor(versionsOf(settings.kubernetesVersion).to),
-    build: createBuilder(project, reuse('literal', [], createReuse)),
+    kubernetesVersion,
+    build: createBuilder(project, kubernetesVersion, reuse('literal', [], createReuse)),
     budget: createBudget(),
     room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
   }
+  yield
   let entries: Entry[] = []
   const isReachedBy = (start: Start) => (other: Entry) =>
     !start.definition && other.start !== start && start.files.every(path => other.reached.has(path))
-  for (const start of findStarts(tools, settings.deployments)) {
+  for (const start of [...findStarts(tools, definitions), ...chartStarts]) {
     if (entries.some(isReachedBy(start))) continue
     const own = reuse(`start ${start.definition?.name ?? start.path}`, [], createReuse)
     const entry = toEntry(start, yield* follow(yield* start.build(own), tools, own))
@@ -54,8 +63,9 @@ export function* findEntryPoints(
   }
   const names = new Set<string>()
   const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
-  const deploy = (group: Group) => toDeployments(group, names, reuse)
-  return { deployed: yield* flatMapTask(groups, deploy), unused: yield* flatMapTask(unused, deploy) }
+  const deploy = (group: Group) =>
+    toDeployments(group, { names, project, isSwitchedOff: unused.includes(group) }, reuse)
+  return { entryPoints: yield* flatMapTask([...groups, ...unused], deploy), repository }
 }
 
 function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {
@@ -76,16 +86,20 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
     path: definition ? (definition.name ?? start.path) : (own?.folder ?? start.path),
     parts: [first, ...others],
     reached: new Set(others.flatMap(({ applied }) => applied.files)),
-    root: followed[0]?.application?.root,
+    root: followed[0]?.application?.root ?? start.root,
     isCluster: definition ? followed.length > 0 : own !== undefined && further.length > 0,
     isLeaf: further.every(({ depth }) => depth === 1),
   }
 }
 
-const ENTRY_KINDS = /^(?:Kustomization|Application)/
+const ENTRY_KINDS = /^(?:Kustomization|FluxInstance|Application)/
 
 /** Applications can name other clusters. If all name the same one, it is the one of the entry point. */
-function toDeployments({ path, entries }: Group, names: Set<string>, reuse: Reuse): Deployment[] {
+function toDeployments(
+  { path, entries }: Group,
+  { names, project, isSwitchedOff }: { names: Set<string>; project: Project; isSwitchedOff: boolean },
+  reuse: Reuse,
+): Deployment[] {
   const all = entries.flatMap(({ parts }) => parts)
   const targets = new Set(
     all.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
@@ -101,7 +115,10 @@ function toDeployments({ path, entries }: Group, names: Set<string>, reuse: Reus
     if (parts.every(({ optional }) => optional !== undefined)) return []
     const name = cluster === '' ? base : `${base || '.'}@${cluster}`
     const inputs = parts.flatMap(({ applied, optional }) => [applied, optional])
-    return reuse(`cluster ${name}`, inputs, () => joinParts(name, parts, namespace))
+    return reuse(`cluster ${name}`, [...inputs, isSwitchedOff], (): Deployment => {
+      const deployment = joinParts(name, parts, namespace)
+      return { ...deployment, isSwitchedOff, embedded: embeddedInFiles(deployment.files, project) }
+    })
   })
 }
 
@@ -123,7 +140,13 @@ function joinParts(path: string, parts: readonly Part[], namespace: string | und
     resources: namespace === undefined ? resources : resources.map(placed),
     gaps: active.flatMap(({ applied }) => applied.gaps),
     files: new Set(parts.flatMap(({ applied }) => applied.files)),
-    assumptions: [...new Set(active.flatMap(({ applied }) => applied.assumptions ?? []))],
+    assumptions: [
+      ...new Set(
+        active.flatMap(({ applied, application }) =>
+          [applied.assumptions ?? [], application?.assumptions ?? []].flat(),
+        ),
+      ),
+    ],
   }
 }
 

@@ -1,6 +1,8 @@
 /** Kustomizations of Flux 2.7: kustomize-controller and pkg/kustomize/kustomize_generator.go. */
+
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
+import { flatMapTask, onceTask } from '../../base/task.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
@@ -20,7 +22,7 @@ import {
   titleOfObject,
 } from './application.ts'
 import { specOf, structAt } from './kinds.ts'
-import { foldersAround, joinPath, type Repository } from './repository.ts'
+import { foldersAround, joinPath, type Repository, type Source } from './repository.ts'
 import { substituted, type Variables } from './substitute.ts'
 
 /** With "kubeConfig", the objects go to another cluster. */
@@ -31,9 +33,24 @@ export function clusterOf(spec: StructReader): string {
 
 export function readFluxKustomization(object: KubernetesObject, repository: Repository): Application {
   const spec = specOf(object)
+  return readKustomizationSpec(object, spec, structAt(spec, 'sourceRef'), repository)
+}
+
+/** The Flux Operator makes the first Kustomization from "sync", in place of the file that "flux bootstrap" writes. */
+export function readFluxInstance(object: KubernetesObject, repository: Repository): Application[] {
+  const sync = structAt(specOf(object), 'sync')
+  return sync.given('path') ? [readKustomizationSpec(object, sync, sync.text('url'), repository)] : []
+}
+
+function readKustomizationSpec(
+  object: KubernetesObject,
+  spec: StructReader,
+  source: Source,
+  repository: Repository,
+): Application {
   const [path, namespace] = [spec.text('path'), spec.text('targetNamespace')]
   const common = { object, title: titleOfObject(object), cluster: clusterOf(spec) }
-  const root = repository.rootOf(object, structAt(spec, 'sourceRef'), path)
+  const root = repository.rootOf(object, source, path)
   const folder = root === undefined ? undefined : joinPath(root, path)
   if (folder === undefined || !repository.list(folder))
     return asGap(common, {
@@ -59,20 +76,24 @@ export function readFluxKustomization(object: KubernetesObject, repository: Repo
   }
   function* apply(context: Context): Task<Applied> {
     const variables = variablesOf(spec, needs.map(context.find))
-    return withVariables(yield* prepare(context), variables, context)
+    return yield* withVariables(yield* prepare(context), variables, context)
   }
   return { ...common, folder, root, needs, prepare, apply }
 }
 
-export function withVariables(built: Applied, variables: Variables | undefined, { reuse }: Pick<Context, 'reuse'>) {
+export function withVariables(
+  built: Applied,
+  variables: Variables | undefined,
+  { reuse }: Pick<Context, 'reuse'>,
+): Task<Applied> {
   const change = reuse('variables', [variables && JSON.stringify([...variables.values]), variables?.isComplete], () =>
     memoizeByObject((resource: Resource) => substituted(resource, variables)),
   )
-  return reuse(
-    'substituted',
-    [built, change],
-    (): Applied => ({ ...built, resources: built.resources.map(change), generated: built.generated?.map(change) }),
-  )
+  const substitute = function* (): Task<Applied> {
+    const resources = yield* flatMapTask(built.resources, resource => [change(resource)])
+    return { ...built, resources, generated: built.generated?.map(change) }
+  }
+  return reuse('substituted', [built, change], () => onceTask(substitute))()
 }
 
 /** An item of "substituteFrom" or "valuesFrom" names an object in the same namespace. */

@@ -1,4 +1,5 @@
 /** Follows the applications among some objects, and those that they apply in turn. */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
@@ -6,6 +7,7 @@ import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { pathOf, titleOf } from '../kustomize/kustomization.ts'
+import { type Project, pathsOf } from '../kustomize/project.ts'
 import { nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
 import { type Application, type Applied, type Context, titleOfObject } from './application.ts'
 import { dataOf } from './flux.ts'
@@ -44,7 +46,7 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     find: title => generatedIn(one.parent, title) ?? known.get(`${one.cluster} ${title}`),
   })
 
-  function add(part: Part): void {
+  function* add(part: Part): Task<void> {
     parts.push(part)
     const { applied, cluster, depth } = part
     for (const { object, optional = part.optional } of withNamedData(applied)) {
@@ -55,17 +57,18 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
         waiting = waiting.filter(one => one.depth > 1 || one.application.object.outer !== object.outer)
       for (const application of found)
         waiting.push({ application, cluster, optional, depth: depth + 1, parent: applied })
+      if (found.length > 0) yield
     }
   }
 
   /** Those that can apply the start come first, and those that lack a ConfigMap or Secret last. */
   function rankOf({ application: { object, folder, needs = [], prepare }, cluster, optional, depth }: Waiting): number {
     if (optional !== undefined) return 4
-    if (depth === 1 && folder !== undefined && isInside(pathOf(object.uri), folder)) return 0
+    if (depth === 1 && folder !== undefined && isBuiltFrom(pathOf(object.uri), folder, tools.project)) return 0
     return needs.every(title => known.has(`${cluster} ${title}`)) ? 1 : prepare ? 2 : 3
   }
 
-  add({ applied: start, cluster: '', depth: 0 })
+  yield* add({ applied: start, cluster: '', depth: 0 })
   while (waiting.length > 0) {
     const best = waiting.reduce((least, one) => Math.min(least, rankOf(one)), 4)
     const next = waiting.filter(one => rankOf(one) === best)
@@ -79,11 +82,17 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     }
     for (const one of fresh) {
       const applied = yield* applyOne(one, contextOf(one), tools)
-      add({ ...one, applied, cluster: one.application.cluster || one.cluster })
+      yield* add({ ...one, applied, cluster: one.application.cluster || one.cluster })
       yield
     }
   }
   return parts
+}
+
+/** Whether a file is in a folder, or in a base of its kustomization. */
+function isBuiltFrom(path: string, folder: string, { kustomizationAt, filesFor }: Project): boolean {
+  const kustomization = kustomizationAt(folder)
+  return isInside(path, folder) || (kustomization !== undefined && pathsOf(filesFor(kustomization)).includes(path))
 }
 
 const isData = ({ kind }: KubernetesObject): boolean => kind === 'ConfigMap' || kind === 'Secret'

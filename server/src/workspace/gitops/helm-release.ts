@@ -1,4 +1,5 @@
 /** HelmReleases of Flux 2.7: helm-controller and pkg/chartutil/values.go. */
+
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
@@ -7,6 +8,7 @@ import type { StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { valuesIn } from '../charts/inline-values.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import { patched, readPatches } from '../kustomize/patches.ts'
 import type { Project } from '../kustomize/project.ts'
@@ -20,7 +22,6 @@ import {
   knownNamespace,
   type Reading,
   titleOfObject,
-  valuesIn,
 } from './application.ts'
 import { clusterOf, dataOf, titleOfSource } from './flux.ts'
 import { specOf, structAt } from './kinds.ts'

@@ -4,6 +4,7 @@ import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 
 const GROUPS = {
   Kustomization: 'kustomize.toolkit.fluxcd.io',
+  FluxInstance: 'fluxcd.controlplane.io',
   HelmRelease: 'helm.toolkit.fluxcd.io',
   Application: 'argoproj.io',
   ApplicationSet: 'argoproj.io',
@@ -16,9 +17,10 @@ export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject
     : undefined
 }
 
-/** A quick search for Kustomizations of Flux, Applications and ApplicationSets. */
+/** A quick search for Kustomizations and instances of Flux, Applications and ApplicationSets. */
 export const mayHaveEntryPoint = (text: string): boolean =>
   text.includes('kustomize.toolkit.fluxcd.io/v') ||
+  (text.includes('fluxcd.controlplane.io/v') && text.includes('FluxInstance')) ||
   (text.includes('argoproj.io/v') && /kind["']?: *["']?Application/.test(text))
 
 /** The same for all objects that decide what is applied: also HelmReleases, sources and rules that generate objects. */

@@ -1,20 +1,26 @@
+import { isUnreadList } from '../../analyzers/objects.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { RBAC_KINDS } from '../combinations.ts'
+import { RBAC_KINDS } from '../choice/alternatives.ts'
 import type { Deployment } from '../deployment.ts'
+import { pathOf } from '../kustomize/kustomization.ts'
 import { nameOf } from '../kustomize/resource.ts'
+import { accountsOfOperator } from '../operator-bundles.ts'
 import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
 import { asWritten, readArgoApplication } from './argo.ts'
-import { readFluxKustomization } from './flux.ts'
+import { readFluxInstance, readFluxKustomization } from './flux.ts'
 import { readHelmRelease } from './helm-release.ts'
 import { deployerKindOf, specOf, structAt } from './kinds.ts'
 import type { Repository } from './repository.ts'
 
 const hasApplications = (object: KubernetesObject): boolean =>
-  deployerKindOf(object) !== undefined || object.apiVersion?.startsWith('kyverno.io/') === true
+  deployerKindOf(object) !== undefined ||
+  object.apiVersion?.startsWith('kyverno.io/') === true ||
+  object.kind === 'ClusterServiceVersion' ||
+  isUnreadList(object)
 
 /** What controllers apply because an object is in a cluster. */
 export function readApplications(object: KubernetesObject, reading: Reading): Application[] {
@@ -28,12 +34,16 @@ function readByKind(object: KubernetesObject, reading: Reading): Application[] {
   switch (deployerKindOf(object)) {
     case 'HelmRelease':
       return [readHelmRelease(object, reading)]
+    case 'FluxInstance':
+      return readFluxInstance(object, reading.repository)
     case 'Kustomization':
     case 'Application':
       return readerFor(reading.repository)(object)
     case 'ApplicationSet':
       return readApplicationSet(object, reading)
     default:
+      if (isUnreadList(object)) return object.memo(readDeepList)
+      if (object.kind === 'ClusterServiceVersion') return object.memo(readOperatorBundle)
       return hasApplications(object) ? object.memo(readKyvernoRules) : []
   }
 }
@@ -64,6 +74,23 @@ const askingIn = memoizeByObject(({ resources }: Deployment) =>
   resources.flatMap(({ object, optional }) => (optional === undefined && hasApplications(object) ? object : [])),
 )
 
+function readDeepList(object: KubernetesObject): Application[] {
+  const title = `a List in ${pathOf(object.uri).split('/').at(-1)}`
+  return [
+    asGap(
+      { object, title, cluster: '' },
+      { reason: `the objects of ${title} (nested too deeply)`, isClusterWide: true, isForAll: true },
+    ),
+  ]
+}
+
+function readOperatorBundle(object: KubernetesObject): Application[] {
+  const accounts = accountsOfOperator(object)
+  const title = `ClusterServiceVersion ${nameOf(object).name}`
+  const gap = { reason: `the permissions in ${title} (not evaluated)`, kinds: RBAC_KINDS, accounts }
+  return accounts.length === 0 ? [] : [asGap({ object, title, cluster: '' }, gap)]
+}
+
 const GENERATED = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
 
 /** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
@@ -86,6 +113,7 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
         kinds,
         policyTypes: types.length > 0 ? types : undefined,
         isClusterWide: true,
+        isForAll: true,
       }
       return kinds.length === 0
         ? []

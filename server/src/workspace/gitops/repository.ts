@@ -44,9 +44,11 @@ function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
   const kind = deployerKindOf(object)
   const spec = kind === 'ApplicationSet' ? structAt(specOf(object), 'template', 'spec') : specOf(object)
   if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
+  const sync = structAt(spec, 'sync')
+  if (kind === 'FluxInstance') return sync.given('path') ? [{ source: sync.text('url'), path: sync.text('path') }] : []
   const generated = specOf(object)
     .structs('generators')
-    .flatMap(one => [one, ...structAt(one, 'matrix').structs('generators')])
+    .flatMap(withNestedGenerators)
     .map(one => structAt(one, 'git'))
     .flatMap(git => git.structs('directories').map(one => ({ source: git.text('repoURL'), path: one.text('path') })))
   const written = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(one =>
@@ -54,6 +56,11 @@ function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
   )
   return [...written, ...generated]
 }
+
+const withNestedGenerators = (generator: StructReader): StructReader[] => [
+  generator,
+  ...['matrix', 'merge'].flatMap(kind => structAt(generator, kind).structs('generators')).flatMap(withNestedGenerators),
+]
 
 export function literalPart(path: string): string {
   const steps = joinPath('', path).split('/')
@@ -80,7 +87,8 @@ const hasSource = memoizeByObject(
     /kind["']?: *["']?GitRepository/.test(file.text()) && file.text().includes('source.toolkit.fluxcd.io/'),
 )
 
-export function readRepository(project: Project): Repository {
+/** `printed` are the applications in the output of charts. */
+export function readRepository(project: Project, printed: readonly KubernetesObject[]): Repository {
   const folders = listFolders(project.files.map(({ path }) => path))
   const sources = project.files.flatMap(file =>
     hasSource(file) && !project.charts.isOfChart(file.path) ? file.path : [],
@@ -88,6 +96,7 @@ export function readRepository(project: Project): Repository {
   const objects = [...new Set([...project.entryFiles(), ...sources])]
     .flatMap(project.resourcesAt)
     .map(({ object }) => object)
+    .concat(printed)
   const defined = groupBy(
     objects.filter(({ kind }) => kind === 'GitRepository'),
     one => nameOf(one).name,

@@ -3,15 +3,21 @@
 import type { DeploymentDefinition } from '../../api/deployment.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
-import { mapTask, onceTask, runSync, type Task } from '../../base/task.ts'
-import { combine } from '../combinations.ts'
+import { mapTask, onceTask, runSync, type Task, taskOf } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { assumptionOf } from '../charts/chart-deployment.ts'
+import { topCharts } from '../charts/find-charts.ts'
+import { install } from '../charts/install.ts'
+import { combine } from '../choice/alternatives.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
-import { type Project, pathsOf } from '../kustomize/project.ts'
+import { isEntryFile, type Project, pathsOf } from '../kustomize/project.ts'
 import type { Build } from '../kustomize/resource.ts'
 import { gapsOfUnread } from '../kustomize/resource.ts'
 import type { Applied } from './application.ts'
 import { manifestsBelow, withVariables } from './flux.ts'
 import { type Tools, withPlacedGaps } from './follow.ts'
+import { deployerKindOf } from './kinds.ts'
+import { isInside } from './repository.ts'
 
 export interface Start {
   path: string
@@ -20,6 +26,8 @@ export interface Start {
   /** It is a file next to a kustomization that does not take it in. */
   isLeftOut: boolean
   definition?: DeploymentDefinition
+  /** Set if it is an entry point even when all of its applications are in other repositories. */
+  root?: string
   build(reuse: Reuse): Task<Applied>
 }
 
@@ -59,6 +67,32 @@ export function findStarts(tools: Tools, definitions: readonly DeploymentDefinit
   return starts.sort((a, b) => rankOf(a) - rankOf(b) || a.path.length - b.path.length)
 }
 
+/** The charts that print Applications or Kustomizations of Flux with their default values. `printed` are these objects. */
+export function* findChartStarts(project: Project, kubernetesVersion: string, structure: object, reuse: Reuse) {
+  const { charts, files, fileAt } = project
+  const templates = files.filter(
+    file => charts.isOfChart(file.path) && file.path.includes('templates/') && isEntryFile(file),
+  )
+  if (templates.length === 0) return []
+  const folders = yield* reuse('charts', [structure], () => onceTask(() => topCharts(charts)))()
+  const starts: (Start & { printed: KubernetesObject[] })[] = []
+  for (const chart of folders.flatMap(folder => charts.at(folder) ?? [])) {
+    const paths = templates.flatMap(({ path }) => (isInside(path, chart.folder) ? path : []))
+    if (paths.length === 0) continue
+    const release = { name: chart.name, namespace: 'default', kubernetesVersion, values: [] }
+    const installOnce = function* (): Task<Applied> {
+      const { resources, gaps, assumptions } = yield* install(chart, release, fileAt)
+      const assumed = [assumptionOf(chart, [], [], release), ...assumptions]
+      return withPlacedGaps({ resources, gaps, assumptions: assumed, files: chart.files.map(({ path }) => path) })
+    }
+    const applied = yield* reuse(`chart start ${chart.folder}`, [chart], () => onceTask(installOnce))()
+    const printed = applied.resources.flatMap(({ object }) => (deployerKindOf(object) ? object : []))
+    const start = { path: chart.folder, root: chart.folder, files: paths, isLeftOut: false, printed }
+    if (printed.length > 0) starts.push({ ...start, build: () => taskOf(applied) })
+  }
+  return starts
+}
+
 /** Without what is switched off. */
 function filesAt(path: string, project: Project): string[] {
   const paths = new Set([path])
@@ -73,7 +107,7 @@ function filesAt(path: string, project: Project): string[] {
 export function groupFiles(folder: string, all: readonly string[], { resourcesAt, fileAt }: Project) {
   const files = all.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
   const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
-  const areTogether = files.length > 1 && runSync(combine(alone, 1)).isComplete
+  const areTogether = files.length > 1 && runSync(combine(alone, { mostSets: 1 })).isComplete
   return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
 }
 
@@ -94,5 +128,5 @@ function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: R
       return { resources, gaps, generated: builds.flatMap(one => one.generated ?? []), files: pathsOf(inputs) }
     }),
   )()
-  return withPlacedGaps(withVariables(all, undefined, { reuse }))
+  return withPlacedGaps(yield* withVariables(all, undefined, { reuse }))
 }

@@ -3,20 +3,32 @@
  * `changedBy` of an object. Each step keeps its result for each resource, so after an edit only the edited objects are new.
  */
 
+import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
+import { identityOf } from '../choice/alternatives.ts'
 import { withGenerated } from './generators.ts'
+import { inflateCharts } from './helm-charts.ts'
 import { type Kustomization, pathOf, titleOf } from './kustomization.ts'
 import { renamed } from './names.ts'
 import { toOutput } from './output.ts'
-import { patched, patchedSilently, readPatches } from './patches.ts'
+import { missingTargetOf, type Patch, patched, patchedSilently, readPatches, withWordsAsStrings } from './patches.ts'
 import type { Project } from './project.ts'
-import { type Build, gapsOfUnread, objectsFrom, type Resource, withUnknownChange } from './resource.ts'
-import { configured, replaced, transformed } from './transformers.ts'
+import { applyReplacements } from './replacements.ts'
+import {
+  type Build,
+  gapsOfUnread,
+  nameOf,
+  objectsFrom,
+  type Resource,
+  withRoot,
+  withUnknownChange,
+} from './resource.ts'
+import { configured, transformed } from './transformers.ts'
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
 const BEFORE_NAMES = {
@@ -25,11 +37,24 @@ const BEFORE_NAMES = {
   configurations: configured,
   labels: configured,
 }
-const AFTER_NAMES = { patchesJson6902: patchedSilently, replacements: replaced, transformers: transformed }
+const AFTER_NAMES = { patchesJson6902: patchedSilently }
+const AFTER_REPLACEMENTS = { transformers: transformed }
 
-/** The changes that a kustomization makes to each resource, in order. undefined deletes the resource. */
-interface Changes {
+/** Changes of one resource at a time. */
+interface Stage {
+  /** undefined deletes the resource. */
   steps: readonly ((resource: Resource) => Resource | undefined)[]
+  /** The result of all steps for a resource, once it is known. */
+  results: WeakMap<Resource, readonly Resource[]>
+}
+
+/** The changes that a kustomization makes, in order. A replacement needs all resources. */
+interface Changes {
+  first: Stage
+  replacements: readonly Patch[]
+  last: Stage
+  /** Those that must find their object by its name. */
+  mergePatches: readonly Patch[]
   hasUnreadPatch: boolean
 }
 
@@ -47,12 +72,72 @@ function readChanges(by: Kustomization, project: Project): Changes {
         return (resource: Resource) => apply(resource, patch, by.folder)
       }),
     )
-  const steps = [...stepsOf(BEFORE_NAMES), (resource: Resource) => renamed(resource, by), ...stepsOf(AFTER_NAMES)]
-  return { steps, hasUnreadPatch }
+  const first = [...stepsOf(BEFORE_NAMES), (resource: Resource) => renamed(resource, by), ...stepsOf(AFTER_NAMES)]
+  const last = stepsOf(AFTER_REPLACEMENTS)
+  return {
+    first: { steps: first, results: new WeakMap() },
+    replacements: [...patchesOf(by, 'replacements', project)],
+    last: { steps: last, results: new WeakMap() },
+    mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...patchesOf(by, key, project)]),
+    hasUnreadPatch,
+  }
 }
 
-/** The result of all changes for a resource, once it is known. */
-const resultsOf = memoizeByObject((_: Changes) => new WeakMap<Resource, readonly Resource[]>())
+function* runStage({ steps, results }: Stage, resources: readonly Resource[]): Task<readonly Resource[]> {
+  if (steps.length === 0) return resources
+  for (const resource of resources) {
+    if (results.has(resource)) continue
+    const changed = steps.reduce<Resource | undefined>((before, apply) => before && apply(before), resource)
+    results.set(resource, changed ? [changed] : [])
+    yield
+  }
+  return resources.flatMap(resource => results.get(resource) ?? [])
+}
+
+/** The first object that a patch does not find. An earlier patch can give an object the name. */
+function findMissingTarget(
+  patches: readonly Patch[],
+  resources: readonly Resource[],
+  folder: string,
+): string | undefined {
+  if (patches.every(patch => missingTargetOf(patch, resources) === undefined)) return undefined
+  let changed = resources
+  for (const patch of patches) {
+    const missing = missingTargetOf(patch, changed)
+    if (missing !== undefined) return missing
+    changed = changed.flatMap(resource => patched(resource, patch, folder) ?? [])
+  }
+  return undefined
+}
+
+/** The mistakes for which kustomize builds nothing. With a gap among the resources, the object of a patch can be in it. */
+function failuresOf(
+  by: Kustomization,
+  { resources, gaps }: Build,
+  after: readonly Resource[],
+  mergePatches: readonly Patch[],
+): Gap[] {
+  const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, by.folder)
+  const applied = after.filter(({ optional }) => optional === undefined)
+  const repeated = [...groupBy(applied, ({ object }) => object.memo(identityOf))].flatMap(
+    ([identity, [first, second]]) =>
+      identity !== undefined && first && second ? `${first.object.kind} ${nameOf(first.object).name}` : [],
+  )
+  const causes = [
+    ...(missing === undefined ? [] : [`a patch is for ${missing}, which it does not have`]),
+    ...repeated.map(title => `it has ${title} twice`),
+  ]
+  return causes
+    .slice(0, 1)
+    .map(cause => ({ ...objectsFrom(`${titleOf(by.folder)}, which kustomize rejects (${cause})`), isError: true }))
+}
+
+const asKustomizeReads = memoizeByObject((resource: Resource): Resource => {
+  const { root, document } = resource.object
+  if (!/[\s[{,](?:y|n|yes|no|on|off)[ \t]*(?:$|[,:#\]}])/im.test(document.text)) return resource
+  return withRoot(resource, withWordsAsStrings(root))
+})
+
 const optionalIn = memoizeByObject((resource: Resource) => ({ last: resource }))
 
 function asOptional(resource: Resource, optional: string): Resource {
@@ -78,12 +163,16 @@ const distinct = (gaps: readonly Gap[]): Gap[] => [
 ]
 
 /** Builds each kustomization only once. */
-export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomization) => Task<Build> {
+export function createBuilder(
+  project: Project,
+  kubernetesVersion: string,
+  reuse: Reuse,
+): (overlay: Kustomization) => Task<Build> {
   const known = new Map<Kustomization, Build>()
   let room: number = INPUT_LIMITS.builtObjects
 
   function* build(by: Kustomization, parents: readonly string[]): Task<Build> {
-    const built = known.get(by) ?? (yield* addTo({ resources: [], gaps: [] }, by, parents))
+    const built = known.get(by) ?? (yield* addTo({ resources: [], gaps: [] }, by, parents, { isAlone: by.isComponent }))
     known.set(by, built)
     return built
   }
@@ -92,19 +181,27 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, parents)
     const gaps = project.has(path) ? gapsOfUnread(project.fileAt(path)) : [missingAt(path)]
-    return { resources: project.resourcesAt(path), gaps }
+    return { resources: project.resourcesAt(path).map(asKustomizeReads), gaps }
   }
 
   /** A component gets the resources that were taken in before it. */
-  function* addTo(before: Build, by: Kustomization, parents: readonly string[]): Task<Build> {
+  function* addTo(before: Build, by: Kustomization, parents: readonly string[], { isAlone = false } = {}): Task<Build> {
     // kustomize fails for a kustomization that takes in itself.
     if (parents.includes(by.folder)) return lacking(before, `${titleOf(by.folder)} (which takes in itself)`)
     const error = syntaxErrorOf(by, project)
     if (error) return { ...before, gaps: [...before.gaps, error] }
-    const tooLarge = lacking(before, `${titleOf(by.folder)} (too large to build)`)
+    const limitGap = {
+      ...objectsFrom(`${titleOf(by.folder)} (too large to build)`),
+      isClusterWide: true,
+      isForAll: true,
+    }
+    const tooLarge = { ...before, gaps: [...before.gaps, limitGap] }
     if (parents.length > INPUT_LIMITS.kustomizationDepth || --room < 0) return tooLarge
     const way = [...parents, by.folder]
-    const taken = [before, ...(yield* mapTask(by.resources, path => take(path, way)))]
+    const inflated = project.kustomizationAt(by.folder)
+      ? yield* inflateCharts(by, project, kubernetesVersion, by.edit?.reuse ?? reuse)
+      : []
+    const taken = [before, ...(yield* mapTask(by.resources, path => take(path, way))), ...inflated]
     const optional = yield* mapTask(project.optionalFor(by), function* (path) {
       return (yield* take(path, way)).resources.map(one => asOptional(one, path))
     })
@@ -114,28 +211,26 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
       resources: withGenerated([...taken.flatMap(one => one.resources), ...optional.flat()], by, project.fileAt),
       hasVars: by.hasVars || taken.some(one => one.hasVars),
       gaps: distinct([...by.remote, ...taken.flatMap(one => one.gaps)]),
+      assumptions: taken.flatMap(({ assumptions = [] }) => assumptions),
       unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
       all = component ? yield* addTo(all, component, way) : { ...all, gaps: [...all.gaps, missingAt(path)] }
     }
-    return yield* change(all, by)
+    return yield* change(all, by, isAlone)
   }
 
-  function* change(before: Build, by: Kustomization): Task<Build> {
+  /** `isAlone` is for a component without the resources that its patches are for. */
+  function* change(before: Build, by: Kustomization, isAlone: boolean): Task<Build> {
     const inputs = [by, ...by.patches.flatMap(project.documentsAt)]
     const changes = (by.edit?.reuse ?? reuse)(`changes ${by.folder}`, inputs, () => readChanges(by, project))
-    const results = resultsOf(changes)
-    for (const resource of before.resources) {
-      if (results.has(resource)) continue
-      const changed = changes.steps.reduce<Resource | undefined>((one, apply) => one && apply(one), resource)
-      results.set(resource, changed ? [changed] : [])
-      yield
-    }
-    const resources = before.resources.flatMap(one => results.get(one) ?? [])
+    const patched = yield* runStage(changes.first, before.resources)
+    const replaced = changes.replacements.reduce((some, patch) => applyReplacements(some, patch, by.folder), patched)
+    const resources = yield* runStage(changes.last, replaced)
     const namespace = isDns1123Label(by.namespace) ? by.namespace : undefined
-    const gaps = by.namespace === '' ? before.gaps : before.gaps.map(gap => ({ ...gap, namespace }))
+    const all = [...before.gaps, ...failuresOf(by, before, resources, isAlone ? [] : changes.mergePatches)]
+    const gaps = by.namespace === '' ? all : all.map(gap => ({ ...gap, namespace }))
     return { ...before, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: by.folder }) }
   }
 

@@ -11,8 +11,8 @@ import { type FindKustomizeUse, type KustomizeUse, kustomized } from './kustomiz
 import { withLabels } from './labels.ts'
 import type { Project } from './project.ts'
 
-export function findKustomizeUses(project: Project, { all }: Deployments): FindKustomizeUse {
-  const ways = all.flatMap(({ source, resources }) => {
+export function findKustomizeUses(project: Project, { built }: Deployments): FindKustomizeUse {
+  const ways = built.flatMap(({ source, resources }) => {
     if (source === 'files') return []
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],

@@ -4,7 +4,7 @@ import type { Path } from '../../yaml/path.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
 
 /** No field of an object is further down. */
-const MAX_PATH_LENGTH = 50
+export const MAX_PATH_LENGTH = 50
 
 export interface PatchResult {
   root: MappingNode

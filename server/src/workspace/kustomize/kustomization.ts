@@ -26,7 +26,7 @@ export interface Kustomization {
   commented: readonly string[]
   /** The files with patches and other changes. */
   patches: readonly string[]
-  /** The URLs, Git repositories, Helm charts and generators from which it gets more resources. */
+  /** The URLs, Git repositories and generators from which it gets more resources. */
   remote: readonly Gap[]
   isComponent: boolean
   object: KubernetesObject
@@ -64,12 +64,6 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
       return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
     })
   const taken = RESOURCES.flatMap(key => listOf(field(key)).map(textOf))
-  const charts = listOf(written.helmCharts)
-    .map(fieldsOf)
-    .map(({ name, namespace }) => ({
-      ...objectsFrom(`the chart ${textOf(name)}`),
-      namespace: textOf(namespace) || undefined,
-    }))
   const generators = listOf(written.generators).map(() => objectsFrom(`the generators of ${titleOf(folder)}`))
   const commented = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return {
@@ -86,7 +80,6 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
     patches: [...new Set(PATCHES.flatMap(pathsIn))],
     remote: [
       ...taken.filter(path => REMOTE.test(path)).map(url => objectsFrom(url.replace(/\?.*/, ''))),
-      ...charts,
       ...generators,
     ].map(gap => ({ ...gap, object })),
     isComponent: written.kind === 'Component',
@@ -140,6 +133,11 @@ const textOf = (value: unknown): string => (typeof value === 'string' ? value : 
 
 /** The path of a URI, without encoding, or of a file relative to it: "overlays/prod" and "../../base" to "base". */
 export function pathOf(uri: string, relative = ''): string {
+  // This runs several times for each file of a repository, and most paths have nothing to resolve.
+  if (!NEEDS_RESOLVING.test(uri)) {
+    if (relative === '') return uri
+    if (relative === '..' && uri !== '') return uri.slice(0, Math.max(uri.lastIndexOf('/'), 0))
+  }
   const path: string[] = []
   for (const step of [...decoded(uri).split(/[/\\]/), ...relative.split('/').filter(one => one !== '')]) {
     if (step === '..' && path.length > 0 && path.at(-1) !== '..') path.pop()
@@ -148,6 +146,8 @@ export function pathOf(uri: string, relative = ''): string {
   // macOS can list a name with its accents as characters of their own.
   return path.join('/').normalize()
 }
+
+const NEEDS_RESOLVING = /[^ -$&-[\]-~]|(?:^|\/)\.\.?(?:\/|$)/
 
 /** The same for a folder, which can end with a slash. The top of a file system is "file://". */
 export const folderPath = (uri: string): string => pathOf(uri.replace(/(?<!:\/)\/$/, ''))
@@ -161,5 +161,8 @@ function decoded(uri: string): string {
 }
 
 /** "a/b" to "a" and "a/b". */
-export const withFolders = (path: string): string[] =>
-  path.split('/').map((_, i, steps) => steps.slice(0, i + 1).join('/'))
+export function withFolders(path: string): string[] {
+  const folders: string[] = []
+  for (let end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) folders.push(path.slice(0, end))
+  return [...folders, path]
+}

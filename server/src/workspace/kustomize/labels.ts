@@ -40,3 +40,14 @@ export const withMetadata = (root: MappingNode, key: string, added: AddedLabels[
   added.length === 0
     ? root
     : changedAt(root, ['metadata', key], old => withTexts(old?.type === 'mapping' ? old : undefined, added))
+
+/**
+ * Whether a label gets a new value in fewer places than it was added to. kustomize 5.8 then changes the other places too, but
+ * only those that share a node with the first, which depends on the order of its work.
+ */
+export const overridesInPart = (earlier: readonly AddedLabels[], later: readonly AddedLabels[]): boolean =>
+  later.some(({ to, added }) =>
+    earlier
+      .filter(labels => LEVELS.indexOf(labels.to) > LEVELS.indexOf(to))
+      .some(labels => labels.added.some(([key, value]) => added.some(pair => pair[0] === key && pair[1] !== value))),
+  )

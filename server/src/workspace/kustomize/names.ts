@@ -10,8 +10,8 @@ import {
 import { createObject } from '../../objects/object.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import type { Kustomization } from './kustomization.ts'
-import { withLabels, withMetadata } from './labels.ts'
-import { type ObjectName, type Resource, withNameKept, withRoot } from './resource.ts'
+import { overridesInPart, withLabels, withMetadata } from './labels.ts'
+import { type ObjectName, type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
 
 /** kustomize 5.7, plugin/builtin/prefixtransformer */
 const WITH_SAME_NAME = ['CustomResourceDefinition', 'APIService', 'Namespace']
@@ -19,7 +19,7 @@ const WITH_SAME_NAME = ['CustomResourceDefinition', 'APIService', 'Namespace']
 /** The resource with the namespace, prefix, suffix, labels and annotations of a kustomization. */
 export function renamed(
   resource: Resource,
-  { namespace, prefix, suffix, labels, annotations }: Kustomization,
+  { folder, namespace, prefix, suffix, labels, annotations }: Kustomization,
 ): Resource {
   const { kind = '' } = resource.object
   let { root } = resource.object
@@ -38,9 +38,8 @@ export function renamed(
   const allLabels = [...resource.labels, ...labels]
   const content = withRoot(resource, withMetadata(withLabels(root, kind, labels), 'annotations', annotations))
   const isNoted = labels.length === 0 && resource.object.addedLabels !== undefined
-  const changed = isNoted
-    ? content
-    : { ...content, object: createObject({ ...content.object, addedLabels: allLabels }) }
+  const noted = isNoted ? content : { ...content, object: createObject({ ...content.object, addedLabels: allLabels }) }
+  const changed = overridesInPart(resource.labels, labels) ? withUnknownChange(noted, folder) : noted
   return {
     ...(namespace === '' ? changed : withNameKept(resource, changed)),
     prefixes: resource.prefixes + (prefix && `/${prefix}`),

@@ -1,19 +1,27 @@
+import { memoizeByObject } from '../../base/memoize.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import { textOfField } from '../../objects/changed-tree.ts'
+import { textOfField, withText } from '../../objects/changed-tree.ts'
 import { type KubernetesObject, type PatchedValue, sourceOf } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { textObject } from '../../objects/text-object.ts'
+import type { Json } from '../../yaml/change.ts'
 import { isDeep } from '../../yaml/deep.ts'
-import { deref } from '../../yaml/fields.ts'
+import { isSameJson } from '../../yaml/edit/difference.ts'
+import { deref, fieldOf } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
+import type { MappingNode, Node, ScalarNode, SequenceNode } from '../../yaml/tree.ts'
+import { toValue } from '../../yaml/value.ts'
+import { isReadKind } from '../choice/alternatives.ts'
+import { structAt } from '../gitops/kinds.ts'
 import { withoutPlaceholders } from '../gitops/literal.ts'
+import { replaceScalars } from '../gitops/replace-scalars.ts'
 import { jsonPatch } from './json-patch.ts'
 import { type Kustomization, pathOf } from './kustomization.ts'
 import { directiveOf, mergePatch } from './merge-patch.ts'
 import type { Project } from './project.ts'
-import { type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
+import { type Resource, withNameForgotten, withNameKept, withRoot, withUnknownChange } from './resource.ts'
 import { isTarget } from './target.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
@@ -70,6 +78,13 @@ export function* readPatches(
   }
 }
 
+const isOldBoolean = ({ value, text }: ScalarNode) => typeof value === 'boolean' && !/^(?:true|false)$/i.test(text)
+
+/** kustomize reads YAML 1.2, in which "yes", "no", "on" and "off" are strings, and prints them in quotes. */
+export const withWordsAsStrings = memoizeByObject((root: MappingNode) =>
+  replaceScalars(root, node => (isOldBoolean(node) ? { ...node, value: node.text } : node)),
+)
+
 /** The resource after a patch; undefined if the patch deletes it. */
 export function patched(resource: Resource, patch: Patch, folder: string): Resource | undefined {
   const { root, item } = patch
@@ -79,19 +94,46 @@ export function patched(resource: Resource, patch: Patch, folder: string): Resou
   if (isSelected && directiveOf(root) === 'delete') return undefined
   if (isSelected && root?.type === 'sequence')
     return withOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
-  const isMerge = isSelected && root?.type === 'mapping' && !item.given('options') && directiveOf(root) === ''
+  const isMerge = isSelected && root?.type === 'mapping' && directiveOf(root) === ''
   if (!isMerge) return withUnknownChange(resource, folder)
-  const merged = mergePatch(resource.object.root, root)
+  const merged = mergePatch(resource.object.root, withWordsAsStrings(root))
   if (!merged) return withUnknownChange(resource, folder)
   const values = merged.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
-  return withValues(resource, merged.root, values)
+  return withValues(resource, withIdentityOf(root, merged.root, structAt(item, 'options')), values)
+}
+
+/** The kind and the name of a patch only replace those of the object if its options say so. */
+function withIdentityOf(patch: MappingNode, root: MappingNode, options: StructReader): MappingNode {
+  const fields = readerOf(patch, [])
+  const withKind = options.bool('allowKindChange') ? withText(root, ['kind'], fields.text('kind')) : root
+  return options.bool('allowNameChange')
+    ? withText(withKind, ['metadata', 'name'], structAt(fields, 'metadata').text('name'))
+    : withKind
+}
+
+/** kustomize fails if a field does not have the value that a patch tests. */
+function passesTest(root: MappingNode, operation: MappingNode): boolean {
+  const steps = textOfField(operation, 'path').split('/').slice(1)
+  const path = steps.map(step => (/^\d+$/.test(step) ? Number(step) : step.replaceAll('~1', '/').replaceAll('~0', '~')))
+  const [actual, expected] = [nodeAt(root, path), fieldOf(operation, 'value')?.value].map(node =>
+    node ? toValue(node) : null,
+  )
+  return isSameJson(actual as Json, expected as Json)
+}
+
+/** The object that a patch without a target is for, if the build has none of this name. kustomize then fails. */
+export function missingTargetOf({ root, item }: Patch, resources: readonly Resource[]): string | undefined {
+  if (item.given('target') || root?.type !== 'mapping' || resources.some(resource => isNamedBy(root, resource)))
+    return undefined
+  const kind = textOfField(root, 'kind')
+  // Objects of other kinds are not read, so they may be there.
+  return isReadKind(kind) ? `${kind} ${structAt(readerOf(root, []), 'metadata').text('name')}` : undefined
 }
 
 /** After "patchesJson6902", kustomize does not remember the name before, so references to it stay as they are. */
 export function patchedSilently(resource: Resource, patch: Patch, folder: string): Resource | undefined {
   const after = patched(resource, patch, folder)
-  if (!after || after === resource) return after
-  return { ...after, names: [...resource.names.slice(0, -1), ...after.names.slice(-1)] }
+  return after && withNameForgotten(resource, after)
 }
 
 /** Without a target, a patch is for the object that has or had its kind and name. */
@@ -110,8 +152,11 @@ function withOperations(resource: Resource, { items }: SequenceNode, { object, a
   let values = resource.object.patches ?? []
   for (const [i, item] of items.entries()) {
     const operation = deref(item.value)
-    if (operation?.type !== 'mapping' || textOfField(operation, 'path') === '/kind') return undefined
-    if (textOfField(operation, 'op') === 'test') continue
+    if (operation?.type !== 'mapping') return undefined
+    if (textOfField(operation, 'op') === 'test') {
+      if (passesTest(root, operation)) continue
+      return undefined
+    }
     const result = jsonPatch(root, operation)
     if (!result && !canMatter(resource, textOfField(operation, 'path'))) continue
     if (!result) return undefined

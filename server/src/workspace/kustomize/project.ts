@@ -4,12 +4,14 @@ import type { Reuse } from '../../base/reuse.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
+import { findAssertionFiles } from '../assertion-files.ts'
 import { type Charts, findCharts } from '../charts/find-charts.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../gitops/kinds.ts'
 import { literalDocument, literalObject } from '../gitops/literal.ts'
 import type { SourceFile } from '../source-file.ts'
 import { hasDirective } from './directives.ts'
 import { generatorFilesOf } from './generators.ts'
+import { helmChartFilesOf } from './helm-charts.ts'
 import {
   filesOf,
   folderPath,
@@ -47,6 +49,8 @@ export interface Project {
   isLeftOut(path: string): boolean
   isTaken(path: string): boolean
   isPatch(path: string): boolean
+  /** A test of Chainsaw compares objects with it. */
+  isAssertion(path: string): boolean
 }
 
 const kustomizationsIn = memoizeByObject((file: SourceFile) =>
@@ -77,7 +81,9 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
   const patches = new Set(kustomizations.flatMap(one => one.patches))
   const commented = new Set(kustomizations.flatMap(one => one.commented))
   const charts = findCharts(files, reuse)
+  const assertions = findAssertionFiles(all)
   const others = all
+    .filter(({ path }) => !assertions.has(path))
     .filter(({ path, outputOf }) => !outputOf && !taken.has(path) && !charts.isOfChart(path))
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
   const othersIn = once(() => groupBy(others, folderOf))
@@ -113,15 +119,25 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
       const at = (path: string) => (path === overlay.folder ? overlay : byFolder.get(path))
       for (const path of paths) {
         const by = at(path)
-        for (const inner of by ? [...filesOf(by), ...optionalFor(by), ...generatorFilesOf(by)] : []) paths.add(inner)
+        for (const inner of by
+          ? [
+              ...filesOf(by),
+              ...optionalFor(by),
+              ...generatorFilesOf(by),
+              ...(byFolder.has(by.folder) ? helmChartFilesOf(by, charts) : []),
+            ]
+          : [])
+          paths.add(inner)
       }
       return Array.from(paths, path => at(path) ?? files.get(path) ?? path)
     },
     has: path => files.has(path),
     isPlain: path => plain.has(path),
-    isLeftOut: path => files.has(path) && !plain.has(path) && !taken.has(path) && !commented.has(path),
+    isLeftOut: path =>
+      files.has(path) && !assertions.has(path) && !plain.has(path) && !taken.has(path) && !commented.has(path),
     isTaken: path => taken.has(path),
     isPatch: path => patches.has(path),
+    isAssertion: path => assertions.has(path),
   }
 }
 

@@ -35,7 +35,11 @@ export function createReferenceUpdater(
 ): (resource: Resource) => Resource {
   const earlier = resources.flatMap(one => {
     const names = one.object.changedBy === undefined ? one.names.slice(0, -1) : one.names
-    return Array.from(new Set(names.map(({ name }) => name)), name => ({ one, key: `${one.object.kind} ${name}` }))
+    // Any earlier kind counts with any earlier name.
+    const kinds = [...new Set(names.map(({ kind }) => kind))]
+    return [...new Set(names.map(({ name }) => name))].flatMap(name =>
+      kinds.map(kind => ({ one, key: `${kind} ${name}` })),
+    )
   })
   if (earlier.length === 0) return resource => resource
   const byName = groupBy(earlier, ({ key }) => key)

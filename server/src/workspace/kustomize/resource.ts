@@ -1,8 +1,9 @@
+import { isManifest } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
-import { createObject } from '../../objects/object.ts'
+import { createObject, isFinal } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 
@@ -10,7 +11,7 @@ import type { MappingNode } from '../../yaml/tree.ts'
 export interface Resource {
   object: KubernetesObject
   /** The name in its file, and each that it got since. Patches and references can use any of them. */
-  names: readonly ObjectName[]
+  names: readonly (ObjectName & { kind: string | undefined })[]
   /** The namespace that a kustomization has set last; "" if none has. */
   namespace: string
   labels: readonly AddedLabels[]
@@ -33,6 +34,8 @@ export interface Build {
   unreadPatchIn?: string | undefined
   /** Texts such as $(NAME) may be replaced. */
   hasVars?: boolean
+  /** What the charts of "helmCharts" take for granted. */
+  assumptions?: readonly string[]
 }
 
 export const objectsFrom = (source: string): Gap => ({ reason: `the objects from ${source}` })
@@ -44,7 +47,7 @@ export interface ObjectName {
 
 export const toResource = (object: KubernetesObject): Resource => ({
   object,
-  names: [nameOf(object)],
+  names: [nameAndKindOf(object)],
   namespace: '',
   labels: [],
   prefixes: '',
@@ -52,6 +55,8 @@ export const toResource = (object: KubernetesObject): Resource => ({
 })
 
 export const nameOf = (object: KubernetesObject): ObjectName => object.memo(readName)
+
+const nameAndKindOf = (object: KubernetesObject) => ({ ...nameOf(object), kind: object.kind })
 
 function readName({ root, path }: KubernetesObject): ObjectName {
   const metadata = readerOf(root, path).struct('metadata')
@@ -61,10 +66,12 @@ function readName({ root, path }: KubernetesObject): ObjectName {
 /** The resource with other content. */
 export function withRoot(resource: Resource, root: MappingNode, patches = resource.object.patches): Resource {
   if (root === resource.object.root) return resource
-  const object = createObject({ ...resource.object, root, patches })
+  const kind = readerOf(root, []).text('kind') || resource.object.kind
+  const object = createObject({ ...resource.object, root, patches, ...(isFinal(resource.object) && { kind }) })
   const [before, now] = [nameOf(resource.object), nameOf(object)]
-  const isRenamed = before.name !== now.name || before.namespace !== now.namespace
-  return { ...resource, object, names: isRenamed ? [...resource.names, now] : resource.names }
+  const isRenamed =
+    before.name !== now.name || before.namespace !== now.namespace || object.kind !== resource.object.kind
+  return { ...resource, object, names: isRenamed ? [...resource.names, nameAndKindOf(object)] : resource.names }
 }
 
 /** The resource after a change whose result only kustomize knows. */
@@ -75,7 +82,11 @@ export const withUnknownChange = (resource: Resource, folder: string): Resource 
 
 /** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
 export const withNameKept = (before: Resource, after: Resource): Resource =>
-  after.names === before.names ? { ...after, names: [...after.names, nameOf(after.object)] } : after
+  after.names === before.names ? { ...after, names: [...after.names, nameAndKindOf(after.object)] } : after
+
+/** After other changes, kustomize does not remember the name before, so references to it stay as they are. */
+export const withNameForgotten = (before: Resource, after: Resource): Resource =>
+  after.names === before.names ? after : { ...after, names: [...before.names.slice(0, -1), ...after.names.slice(-1)] }
 
 /** None if the file was read. */
 export const gapsOfUnread = (file: ChartFile | undefined): Gap[] =>
@@ -85,5 +96,7 @@ const unreadGap = memoizeByObject(
   ({ path, unreadReason }: ChartFile): Gap => ({
     reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
     isUnread: true,
+    // A link to a folder is rather one to the output of a build than to manifests.
+    ...(isManifest(path) && { isClusterWide: true, isForAll: true }),
   }),
 )

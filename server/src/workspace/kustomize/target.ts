@@ -5,10 +5,14 @@ import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Resource } from './resource.ts'
 
 /** Whether the target of a patch selects a resource; undefined if only kustomize knows. kustomize 5.7, api/resmap: Select. */
-export function isTarget(target: StructReader, { object, names }: Resource): boolean | undefined {
+export function isTarget(
+  target: StructReader,
+  { object, names }: Resource,
+  { byAnyName = false } = {},
+): boolean | undefined {
   if (matches(target.text('kind'), [object.kind ?? '']) === false) return false
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
-  const firstAndLast = [...names.slice(0, 1), ...names.slice(-1)]
+  const selectable = byAnyName ? names : [...names.slice(0, 1), ...names.slice(-1)]
   const metadata = readerOf(object.root, []).struct('metadata')
   const answers = [
     matches(target.text('kind'), [object.kind ?? '']),
@@ -16,11 +20,11 @@ export function isTarget(target: StructReader, { object, names }: Resource): boo
     matches(target.text('version'), [version]),
     matches(
       target.text('name'),
-      firstAndLast.map(one => one.name),
+      selectable.map(id => id.name),
     ),
     matches(
       target.text('namespace'),
-      firstAndLast.map(one => (isNamespaced(object) ? one.namespace || 'default' : '_non_namespaceable_')),
+      selectable.map(id => (isNamespaced(object) ? id.namespace || 'default' : '_non_namespaceable_')),
     ),
     hasPairs(target.text('labelSelector'), metadata?.textMap('labels')),
     hasPairs(target.text('annotationSelector'), metadata?.textMap('annotations')),

@@ -4,24 +4,6 @@ import { canMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 import { isTarget } from './target.ts'
 
-/** The resource after an item of "replacements". Only which fields it changes is read. */
-export function replaced(resource: Resource, { root }: Patch, folder: string): Resource {
-  const replacements = root?.type === 'sequence' ? root.items.map(({ value }) => value) : [root]
-  const isChanged = replacements
-    .flatMap(one => readerOf(one, []).items('targets'))
-    .some(({ node }) => {
-      const target = readerOf(node, [])
-      const [select, paths] = [target.struct('select'), target.texts('fieldPaths')]
-      // Without paths, the name is replaced.
-      return (
-        select &&
-        isTarget(select, resource) !== false &&
-        (paths.length === 0 || paths.some(path => canMatter(resource, path)))
-      )
-    })
-  return isChanged || !root ? withUnknownChange(resource, folder) : resource
-}
-
 const HARMLESS = ['ImageTagTransformer', 'ReplicaCountTransformer', 'HashTransformer']
 const METADATA = new Map([
   ['LabelTransformer', 'labels'],

@@ -1,18 +1,21 @@
 /** Says which deployments an answer is about, and what it takes for granted. */
+
 import type { AboutDeployments } from '../../api/deployment.ts'
+import { otherToolOf } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { ClusterCandidate } from '../choice/candidate.ts'
+import { deploymentsContaining, isNamed, membersFor, type QueryTarget } from '../choice/targets.ts'
 import type { Deployment } from '../deployment.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { storedClusterOf } from '../source-file.ts'
 import { originsOf, sourcesOf } from './alternatives.ts'
-import type { Selection } from './selections.ts'
-import { homesOf, isNamed, membersFor, type Subject } from './subjects.ts'
 
 interface AskedSelection {
-  selection: Selection
+  candidate: ClusterCandidate
   deciding: readonly KubernetesObject[]
   /** Those that were tried for its objects without a namespace; none if the user has named one. */
   namespaces: readonly string[]
@@ -21,16 +24,14 @@ interface AskedSelection {
 export function* describeDeployments(
   snapshot: Snapshot,
   cases: readonly AskedSelection[],
-  subjects: readonly Subject[],
+  targets: readonly QueryTarget[],
 ): Task<Omit<AboutDeployments, 'notes'>> {
-  const found = yield* snapshot.deployments()
-  const isAsWritten =
-    cases.every(({ selection }) => selection.deployments.every(({ source }) => source === 'files')) &&
-    found.sets.length <= 1
-  const concerned = cases.flatMap(one => concernedIn(one, subjects))
+  const { built, charts } = yield* snapshot.deployments()
+  const isAsWritten = cases.length === 1 && charts.length === 0 && built.every(({ source }) => source === 'files')
+  const concerned = cases.flatMap(askedCase => concernedIn(askedCase, targets))
   const assumptions = [
     ...concerned.flatMap(one => one.assumptions),
-    ...cases.flatMap(one => assumedIn(one, subjects, snapshot)),
+    ...cases.flatMap(askedCase => assumedIn(askedCase, targets, snapshot)),
   ]
   const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(storedClusterOf)) || {}
   return {
@@ -40,30 +41,39 @@ export function* describeDeployments(
   }
 }
 
-/** The deployments that contain a subject or an object that decides. If there are none, the only one that is built. */
-function concernedIn({ selection, deciding }: AskedSelection, subjects: readonly Subject[]): Deployment[] {
-  const { deployments } = selection
-  const paths = new Set(sourcesOf(deciding, selection))
-  const homes = subjects.filter(one => isNamed(one) || one.type === 'pods').flatMap(one => homesOf(one, deployments))
+/** The deployments that contain a target or an object that decides. If there are none, the only one that is built. */
+function concernedIn({ candidate, deciding }: AskedSelection, targets: readonly QueryTarget[]): Deployment[] {
+  const { deployments } = candidate
+  const paths = new Set(sourcesOf(deciding, candidate))
+  const homes = targets
+    .filter(target => isNamed(target) || target.type === 'pods')
+    .flatMap(target => deploymentsContaining(target, deployments))
   const concerned = deployments.filter(one => paths.has(one.path) || homes.includes(one))
+  if (concerned.length > 0) return concerned
   const built = deployments.filter(({ source }) => source !== 'files')
-  return concerned.length > 0 ? concerned : built.length === 1 ? built : []
+  return [built, deployments].find(({ length }) => length === 1)?.slice() ?? []
 }
 
 function assumedIn(
-  { selection, deciding, namespaces }: AskedSelection,
-  subjects: readonly Subject[],
+  { candidate, deciding, namespaces }: AskedSelection,
+  targets: readonly QueryTarget[],
   { nameOf }: Snapshot,
 ): string[] {
   const [namespace = FILES_NAMESPACE, ...others] = namespaces
-  const members = subjects.flatMap(subject => selection.deployments.flatMap(one => membersFor(subject, one)))
+  const members = targets.flatMap(target => candidate.deployments.flatMap(deployment => membersFor(target, deployment)))
   const isUsed =
     members.some(one => one.namespace === '' && ['account', 'pods'].includes(one.type)) ||
-    originsOf(deciding, selection).some(dependsOnTargetNamespace)
+    originsOf(deciding, candidate).some(dependsOnTargetNamespace)
   const isTold = namespace !== FILES_NAMESPACE && others.length === 0 && isUsed
   return [
-    ...selection.parts.map(part => `${nameOf(part)} is applied`),
+    ...candidate.parts.map(part => `${nameOf(part)} is applied`),
     ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(pathOf(uri))} as written` : [])),
     ...(isTold ? [`namespace ${namespace}`] : []),
   ]
+}
+
+/** For an answer without a deployment: the files that may have what it is about. */
+export function notesOnUnread({ files }: Snapshot): string[] {
+  const tools = new Set([...files.keys()].flatMap(uri => otherToolOf(uri) ?? []))
+  return tools.size > 0 ? [`The files of ${listAnd([...tools])} are not read`] : []
 }

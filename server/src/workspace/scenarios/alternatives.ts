@@ -1,37 +1,41 @@
-/** Names the deployments in which the selections of a question differ. */
+/** Names the deployments in which the candidates of a question differ. */
+
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import type { ClusterCandidate } from '../choice/candidate.ts'
+import { deploymentsContaining, isNamed, type QueryTarget } from '../choice/targets.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Answer, Question } from './across.ts'
 import type { Assumption } from './scenario.ts'
-import type { Selection } from './selections.ts'
-import { homesOf, isNamed, type Subject } from './subjects.ts'
 
-const objectsByDocument = memoizeByObject(({ sources }: Selection) => groupBy(sources.keys(), ({ outer }) => outer))
+const objectsByDocument = memoizeByObject(({ sources }: ClusterCandidate) =>
+  groupBy(sources.keys(), ({ outer }) => outer),
+)
 
-/** The objects in a selection that these ones are made from. Overlays can build several from the same text. */
-export const originsOf = (objects: readonly KubernetesObject[], selection: Selection): KubernetesObject[] =>
+/** The objects in a candidate that these ones are made from. Overlays can build several from the same text. */
+export const originsOf = (objects: readonly KubernetesObject[], candidate: ClusterCandidate): KubernetesObject[] =>
   objects.flatMap(object =>
-    (objectsByDocument(selection).get(object.outer) ?? []).filter(one => {
+    (objectsByDocument(candidate).get(object.outer) ?? []).filter(one => {
       const [own, other] = [nameOf(object), nameOf(one)]
       return isSameObject(one, object) && own.name === other.name && ['', own.namespace].includes(other.namespace)
     }),
   )
 
 /** The paths of the deployments or optional parts that have these objects. */
-export const sourcesOf = (objects: readonly KubernetesObject[], selection: Selection): string[] =>
-  originsOf(objects, selection).flatMap(one => selection.sources.get(one) ?? [])
+export const sourcesOf = (objects: readonly KubernetesObject[], candidate: ClusterCandidate): string[] =>
+  originsOf(objects, candidate).flatMap(origin => candidate.sources.get(origin) ?? [])
 
-/** Names what is applied in one selection and not in the other, if possible the source of an object that decides. */
+/** Names what is applied in one candidate and not in the other, if possible the source of an object that decides. */
 export function describeDifference(
   snapshot: Snapshot,
-  own: Selection,
-  other: Selection,
+  own: ClusterCandidate,
+  other: ClusterCandidate,
   deciding: readonly KubernetesObject[],
 ): Assumption {
-  const onlyIn = (a: Selection, b: Selection) => [...a.sources].filter(([object]) => !b.sources.has(object))
+  const onlyIn = (a: ClusterCandidate, b: ClusterCandidate) =>
+    [...a.sources].filter(([object]) => !b.sources.has(object))
   const [more, fewer] = [onlyIn(own, other), onlyIn(other, own)]
   const decisive = originsOf(deciding, own).find(one => !other.sources.has(one))
   const title = titleOfDeployment(
@@ -52,9 +56,9 @@ export interface NamedValue<T> {
 /** The different values, each with the deployments that lead to it. */
 export function valuesByName<T>(
   snapshot: Snapshot,
-  asked: readonly Selection[],
+  asked: readonly ClusterCandidate[],
   { cases, alternatives }: Answer<T>,
-  { subjects, isSame, decidingObjects }: Question<T> & { subjects: readonly Subject[] },
+  { targets, isSame, decidingObjects }: Question<T> & { targets: readonly QueryTarget[] },
 ): NamedValue<T>[] {
   if (alternatives.length === 0) return []
   const values: NamedValue<T>[] = []
@@ -63,11 +67,14 @@ export function valuesByName<T>(
     one => one,
   )
   for (const [i, { value, assumptions }] of cases.entries()) {
-    const selection = asked[i] as Selection
-    const own = selection.deployments.filter(one => counts.get(one)?.length !== asked.length)
-    const deciding = sourcesOf(decidingObjects(value), selection)
-    const homes = subjects.filter(isNamed).flatMap(one => homesOf(one, own))
-    const telling = own.length === 1 ? own : own.filter(one => deciding.includes(one.path) || homes.includes(one))
+    const candidate = asked[i] as ClusterCandidate
+    const distinctive = candidate.deployments.filter(deployment => counts.get(deployment)?.length !== asked.length)
+    const deciding = sourcesOf(decidingObjects(value), candidate)
+    const homes = targets.filter(isNamed).flatMap(target => deploymentsContaining(target, distinctive))
+    const telling =
+      distinctive.length === 1
+        ? distinctive
+        : distinctive.filter(one => deciding.includes(one.path) || homes.includes(one))
     const isDefinite = assumptions.length === 0
     const same = values.find(one => one.isDefinite === isDefinite && isSame(one.value, value))
     const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
@@ -77,5 +84,9 @@ export function valuesByName<T>(
   // With independent choices, one deployment can be a part of different results.
   const all = values.flatMap(({ names }) => names)
   const isClear = new Set(all).size === all.length && values.filter(({ names }) => names.length === 0).length < 2
-  return isClear ? values.sort((a, b) => Number(a.names.length === 0) - Number(b.names.length === 0)) : []
+  return isClear ? values.sort(byFirstName) : []
 }
+
+/** Those without a name come last. */
+const byFirstName = ({ names: [a] }: NamedValue<unknown>, { names: [b] }: NamedValue<unknown>): number =>
+  b === undefined || (a !== undefined && a < b) ? -1 : 1

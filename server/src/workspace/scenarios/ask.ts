@@ -2,33 +2,40 @@
  * Answers a question about a snapshot. The scenario is a choice of deployments, and then of the namespace that the files are
  * applied to. Gaps and rejected objects are added to the result.
  */
+
 import type { Analyzer } from '../../analyzers/analyzer.ts'
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { asWritten } from '../../api/answer-notes.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { capital } from '../../base/wording.ts'
+import { canHaveKind, type Gap } from '../../cluster/gap.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { admittedPolicies, serverSettingsOf, validatePolicies } from '../choice/admitted.ts'
+import { type ClusterCandidate, mergeCandidates } from '../choice/candidate.ts'
+import { type ClusterChoice, chooseClusters } from '../choice/clusters.ts'
+import { policyKindsOf } from '../choice/contents.ts'
+import type { QueryTarget } from '../choice/targets.ts'
 import type { Cluster } from '../cluster.ts'
 import { nameOf } from '../kustomize/resource.ts'
-import { versionsOf } from '../options.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { describeDeployments } from './about.ts'
+import { snapshotFor } from '../snapshot.ts'
+import { describeDeployments, notesOnUnread } from './about.ts'
 import { type Answer, across, type Question } from './across.ts'
-import { describeDifference, type NamedValue, valuesByName } from './alternatives.ts'
+import { describeDifference, type NamedValue, titleOfDeployment, valuesByName } from './alternatives.ts'
 import { WITH_CONDITIONS, withoutConditions } from './conditions.ts'
-import { gapsOf, policyKindsOf } from './gaps.ts'
+import { gapsOf } from './gaps.ts'
 import type { Assumption, Scenario } from './scenario.ts'
-import { type Selection, selectionsFor, selectTogether, snapshotFor } from './selections.ts'
-import { storedIn } from './stored.ts'
-import type { Subject } from './subjects.ts'
 import { type Switch, switchesOf } from './switches.ts'
 import { namespaceChoice, targetNamespaces } from './target-namespaces.ts'
 
 export interface SnapshotQuestion<T> extends Question<T> {
   analyzer: Analyzer
-  subjects: readonly Subject[]
+  targets: readonly QueryTarget[]
   /** Those that the question names, the most likely one for the files first. */
   namespaces: readonly string[]
   /** Further objects cannot change this answer, as for a request that is granted. */
@@ -38,6 +45,8 @@ export interface SnapshotQuestion<T> extends Question<T> {
   connectionOf?(value: T): ConnectionOutcome | undefined
   /** A value in one word: "denied". Without it, what is switched off is not tried. */
   wordFor?(value: T): string
+  /** For a request that has happened: whether a value agrees with that. Of alternatives, only those that do are asked. */
+  isObserved?: ((value: T) => boolean) | undefined
   /** All deployments at once are also asked, even those that exclude each other. */
   isOverview?: boolean
 }
@@ -46,6 +55,10 @@ export interface SnapshotAnswer<T> extends Answer<T> {
   /** The different values of deployments that are alternatives; empty if they agree, or names cannot tell them apart. */
   byName(): NamedValue<T>[]
   about(): Task<AboutDeployments>
+  /** Nothing in the files is about the question, so the value is not a verdict. */
+  hasNoDeployment: boolean
+  /** All gaps of the clusters that can have a kind which the answer reads. */
+  gaps: readonly Gap[]
   /** An object that kube-apiserver rejects, and the answer if it did not. */
   rejected?: { object: KubernetesObject; value: T; isSame?: boolean } | undefined
 }
@@ -54,10 +67,10 @@ export interface SnapshotAnswer<T> extends Answer<T> {
 interface Asking<T> {
   snapshot: Snapshot
   question: SnapshotQuestion<T>
-  storedFor(selection: Selection): ReturnType<typeof storedIn>
-  namespacesFor(selection: Selection): string[]
+  storedFor(candidate: ClusterCandidate): ReturnType<typeof admittedPolicies>
+  namespacesFor(candidate: ClusterCandidate): string[]
   /** Default: each cluster has the objects that kube-apiserver accepts. */
-  ask(asked: readonly Selection[], clusterOf?: (selection: Selection) => Cluster): Task<Answer<T>>
+  ask(asked: readonly ClusterCandidate[], clusterOf?: (candidate: ClusterCandidate) => Cluster): Task<Answer<T>>
 }
 
 export function* askSnapshot<T>(
@@ -66,61 +79,119 @@ export function* askSnapshot<T>(
   options: ExplainOptions,
 ): Task<SnapshotAnswer<T>> {
   const snapshot = snapshotFor(given, options)
-  const alternatives = yield* selectionsFor(snapshot, question.subjects, options)
-  const isOverview = question.isOverview && alternatives.length > 1
-  const asked = isOverview ? [selectTogether(snapshot, alternatives), ...alternatives] : alternatives
+  const choice = yield* chooseClusters(snapshot, { ...question, analyzer: question.analyzer.id }, options)
   const asking = createAsking(snapshot, question, options)
+  const asked = yield* clustersToAsk(asking, choice.clusters)
   const answer = yield* asking.ask(asked)
-  const shown = asked[answer.cases.findIndex(({ value }) => value === answer.value)] as Selection
-  const gaps = yield* gapsOf(snapshot, asked, answer, question)
-  const withGaps = answer.cases.map((one, i) => ({ ...one, assumptions: [...one.assumptions, ...(gaps[i] ?? [])] }))
+  const shown = asked[answer.cases.findIndex(({ value }) => value === answer.value)] as ClusterCandidate
+  const gaps = gapsOf({ ...choice, clusters: asked }, answer, question)
+  const withGaps = answer.cases.map((result, i) => ({
+    ...result,
+    assumptions: [...result.assumptions, ...(gaps[i] ?? [])],
+  }))
   const byName = once(() => valuesByName(snapshot, asked, { ...answer, cases: withGaps }, question))
   const gap = [gaps[asked.indexOf(shown)] ?? [], ...gaps].flat().slice(0, 1)
   const unknown = [...(yield* conditionsOf(asking, asked, answer)), ...gap]
+  const allGaps = asked.flatMap(({ deployments }) => deployments.flatMap(deployment => deployment.gaps))
+
+  function* about(): Task<AboutDeployments> {
+    const cases = asked.map((candidate, i) => ({
+      candidate,
+      deciding: question.decidingObjects((answer.cases[i] ?? answer).value),
+      namespaces: options.namespace === undefined ? asking.namespacesFor(candidate) : [],
+    }))
+    if (choice.isEmpty && !question.isFinal?.(answer.value))
+      return { ...asWritten(), notes: question.request ? [] : notesOnUnread(snapshot) }
+    const { deployments, ...described } = yield* describeDeployments(snapshot, cases, question.targets)
+    const names = [...new Set([...deployments, ...byName().flatMap(result => result.names)])].sort()
+    // A list shows the reason instead of the condition.
+    const reasons = question.request ? gap.flatMap(({ note }) => (note ? capital(note) : [])) : []
+    const notes = [
+      ...reasons,
+      ...(answer.assumptions.length > 0 ? [] : yield* notesOnSwitches(asking, shown, answer)),
+      ...(yield* notesOnOutranked(asking, choice, answer)),
+      ...(choice.isUnreached ? ['No entry point of Flux or Argo CD reaches this'] : []),
+    ]
+    return { deployments: names, ...described, notes }
+  }
+
   return {
     ...answer,
     assumptions: [...answer.assumptions, ...unknown],
     rejected: yield* findRejected(asking, asked, answer),
+    hasNoDeployment: choice.isEmpty,
+    gaps: allGaps.filter(candidate => canHaveKind(candidate, policyKindsOf(question.analyzer.id))),
     byName,
-    *about() {
-      const cases = asked.map((selection, i) => ({
-        selection,
-        deciding: question.decidingObjects((answer.cases[i] ?? answer).value),
-        namespaces: options.namespace === undefined ? asking.namespacesFor(selection) : [],
-      }))
-      const { deployments, ...about } = yield* describeDeployments(snapshot, cases, question.subjects)
-      // A list shows the reason instead of the condition.
-      const reasons = question.request ? gap.flatMap(({ note }) => (note ? capital(note) : [])) : []
-      return {
-        deployments: [...new Set([...deployments, ...byName().flatMap(({ names }) => names)])].sort(),
-        ...about,
-        notes: [...reasons, ...(answer.assumptions.length > 0 ? [] : yield* notesOn(asking, shown, answer))],
-      }
-    },
+    about,
   }
 }
 
+function* clustersToAsk<T>(
+  { snapshot, question, ask }: Asking<T>,
+  clusters: readonly ClusterCandidate[],
+): Task<readonly ClusterCandidate[]> {
+  if (clusters.length < 2) return clusters
+  if (question.isOverview) return [mergeCandidates(snapshot, clusters), ...clusters]
+  const { isObserved } = question
+  if (!isObserved) return clusters
+  const { cases } = yield* ask(clusters)
+  const fitting = clusters.filter((_, i) => cases[i]?.values.some(isObserved))
+  return fitting.length > 0 ? fitting : clusters
+}
+
+/** What has lost never changes the verdict, but whoever has applied it should know. */
+function* notesOnOutranked<T>(
+  { snapshot, question, ask }: Asking<T>,
+  choice: ClusterChoice,
+  answer: Answer<T>,
+): Task<string[]> {
+  const { wordFor, isSame } = question
+  if (!wordFor) return []
+  const differing: { name: string; word: string }[] = []
+  for (const { deployment, cluster } of yield* choice.outranked()) {
+    const { value } = yield* ask([cluster])
+    const isNew = wordFor(value) !== 'depends' && !answer.values.some(known => isSame(known, value))
+    if (isNew) differing.push({ name: titleOfDeployment(snapshot.nameOf(deployment.path)), word: wordFor(value) })
+  }
+  return Array.from(
+    groupBy(differing, ({ word }) => word),
+    ([word, same]) =>
+      `With ${formatShortList(
+        same.map(({ name }) => name),
+        identity,
+      )} instead: ${word}`,
+  )
+}
+
 function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, options: ExplainOptions): Asking<T> {
-  const { kubernetesVersion, featureGates: gates = {}, bucketPermission, deployment } = options
-  const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
-  const storedFor = (selection: Selection) => storedIn(selection.cluster(), question.analyzer, server)
+  const { deployment } = options
+  const server = serverSettingsOf(options)
+  const storedFor = (candidate: ClusterCandidate) => admittedPolicies(candidate.cluster(), question.analyzer, server)
   const given = options.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
-  const namespacesFor = (selection: Selection) =>
-    given === undefined ? targetNamespaces(selection, question.subjects, question.namespaces) : [given]
-  const ask: Asking<T>['ask'] = (asked, clusterOf = one => storedFor(one).accepted) => {
+  const namespacesFor = (candidate: ClusterCandidate) =>
+    given === undefined ? targetNamespaces(candidate, question.targets, question.namespaces) : [given]
+  const ask: Asking<T>['ask'] = function* (asked, clusterOf = candidate => storedFor(candidate).accepted) {
+    for (const candidate of asked) {
+      yield
+      yield* validatePolicies(candidate.cluster(), question.analyzer, server)
+    }
     const scenario: Scenario = {
       isRanked: true,
-      cases: asked.map(selection => ({
-        scenario: () => namespaceChoice(clusterOf(selection), namespacesFor(selection)),
-        assume: (other, deciding) => describeDifference(snapshot, selection, asked[other] ?? selection, deciding()),
+      cases: asked.map(candidate => ({
+        scenario: () => namespaceChoice(clusterOf(candidate), namespacesFor(candidate)),
+        assume: (other, deciding) => describeDifference(snapshot, candidate, asked[other] ?? candidate, deciding()),
       })),
     }
-    return across(scenario, question)
+    return yield* across(scenario, question)
   }
   return { snapshot, question, storedFor, namespacesFor, ask }
 }
 
-function* findRejected<T>({ question, storedFor, ask }: Asking<T>, asked: readonly Selection[], answer: Answer<T>) {
+function* findRejected<T>(
+  { question, storedFor, ask }: Asking<T>,
+  asked: readonly ClusterCandidate[],
+  answer: Answer<T>,
+) {
   const rejected = asked.flatMap(one => storedFor(one).rejected)
   const [first] = rejected
   if (!first) return undefined
@@ -142,9 +213,13 @@ function isNameOf(policy: string, object: KubernetesObject): boolean {
 }
 
 /** Whether the answer depends on the conditions of a template that is not rendered. */
-function* conditionsOf<T>(asking: Asking<T>, asked: readonly Selection[], answer: Answer<T>): Task<Assumption[]> {
+function* conditionsOf<T>(
+  asking: Asking<T>,
+  asked: readonly ClusterCandidate[],
+  answer: Answer<T>,
+): Task<Assumption[]> {
   const { snapshot, question, storedFor, ask } = asking
-  const restOf = (selection: Selection) => withoutConditions(storedFor(selection).accepted, snapshot)
+  const restOf = (candidate: ClusterCandidate) => withoutConditions(storedFor(candidate).accepted, snapshot)
   const rests = asked.flatMap(one => restOf(one) ?? [])
   // The answer about a mount has its own words for a template.
   if (rests.length === 0 || question.analyzer.id === 'csi-driver') return []
@@ -157,12 +232,16 @@ function* conditionsOf<T>(asking: Asking<T>, asked: readonly Selection[], answer
 }
 
 /** What is switched off, and would change the answer. */
-function* notesOn<T>({ snapshot, question, ask }: Asking<T>, shown: Selection, answer: Answer<T>): Task<string[]> {
+function* notesOnSwitches<T>(
+  { snapshot, question, ask }: Asking<T>,
+  shown: ClusterCandidate,
+  answer: Answer<T>,
+): Task<string[]> {
   const { wordFor, analyzer } = question
   if (!wordFor || question.isFinal?.(answer.value)) return []
   const { switches, together, untried } = yield* switchesOf(snapshot, shown, policyKindsOf(analyzer.id))
-  const noteOn = function* ({ title, selection }: Switch) {
-    const { value } = yield* ask([selection])
+  const noteOn = function* ({ title, candidate }: Switch) {
+    const { value } = yield* ask([candidate])
     const isOther = !question.isSame(value, answer.value) && wordFor(value) !== 'depends'
     return isOther ? [`With ${title}: ${wordFor(value)}`] : []
   }

@@ -7,27 +7,27 @@ import { canHaveKind, type Gap } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { deploymentsContaining, isNamed, membersFor, membersOf, type QueryTarget, targetAt } from '../choice/targets.ts'
 import type { Deployment } from '../deployment.ts'
 import { nameOf } from '../kustomize/resource.ts'
-import { homesOf, isNamed, membersFor, membersOf, type Subject, subjectAt } from './subjects.ts'
 
 export interface Asked {
   analyzer: AnalyzerId
-  subjects: readonly Subject[]
+  targets: readonly QueryTarget[]
   /** Absent for a list. */
   request?: Request | undefined
   /** The answer without the gaps. */
   connection?: ConnectionOutcome | undefined
 }
 
-/** Those whose name is in that of a subject come first. `kinds`: those that can matter. */
+/** Those whose name is in that of a target come first. `kinds`: those that can matter. */
 export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly string[], asked: Asked): Gap[] {
-  const { analyzer, subjects, request } = asked
+  const { analyzer, targets, request } = asked
   if (deployments.every(({ gaps }) => gaps.length === 0)) return []
-  const gaps = gapsAround(deployments, subjects).filter(
-    gap => canHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, subjects, deployments)),
+  const gaps = gapsAround(deployments, targets).filter(
+    gap => canHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, targets, deployments)),
   )
-  const places = subjects.flatMap(one => namespacesOf(one, deployments))
+  const places = targets.flatMap(target => namespacesOf(target, deployments))
   // A list of connections has the pods of all namespaces, and the policies of their side count too.
   const isList = analyzer === 'network-policy' && request === undefined
   const peers = isList ? deployments.flatMap(membersOf).flatMap(one => (one.type === 'pods' ? one.namespace : [])) : []
@@ -36,27 +36,26 @@ export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly
       ? gaps.filter(gap => canGrant(gap, asked))
       : request && 'from' in request
         ? gapsOfConnection(gaps, request, asked.connection, deployments)
-        : gaps.filter(gap => subjects.length === 0 || isIn(gap, [...places, ...peers.filter(Boolean)]))
-  const isLikely = ({ object }: Gap) =>
-    object && subjects.some(({ name }) => name?.includes(nameOf(object).name || '/'))
+        : gaps.filter(gap => targets.length === 0 || isIn(gap, [...places, ...peers.filter(Boolean)]))
+  const isLikely = ({ object }: Gap) => object && targets.some(({ name }) => name?.includes(nameOf(object).name || '/'))
   return [...found.filter(isLikely), ...found.filter(gap => !isLikely(gap))]
 }
 
-/** Unknown values are a gap of their release. Beyond that, its objects only count where the question is, or if they name a subject. */
+/** Unknown values are a gap of their release. Beyond that, its objects only count where the question is, or if they name a target. */
 export function isAround(object: KubernetesObject, deployments: readonly Deployment[], asked: Asked): boolean {
-  const { subjects, request } = asked
+  const { targets, request } = asked
   const namespace = nameOf(object)[object.kind === 'Namespace' ? 'name' : 'namespace']
-  if (subjects.length === 0) return true
-  if (namespace === '') return subjects.some(({ name }) => name && object.document.text.includes(name))
+  if (targets.length === 0) return true
+  if (namespace === '') return targets.some(({ name }) => name && object.document.text.includes(name))
   if (request && 'verb' in request) return namespace === request.namespace
-  return subjects.some(one => isIn({ namespace }, namespacesOf(one, deployments)))
+  return targets.some(target => isIn({ namespace }, namespacesOf(target, deployments)))
 }
 
 /** "" means any namespace. */
-function namespacesOf(subject: Subject, deployments: readonly Deployment[]): string[] {
-  if (subject.namespace) return [subject.namespace]
-  const found = deployments.flatMap(one => membersFor(subject, one)).map(({ namespace }) => namespace)
-  return found.length > 0 ? found : ['']
+function namespacesOf(target: QueryTarget, deployments: readonly Deployment[]): string[] {
+  if (target.namespace) return [target.namespace]
+  const namespaces = deployments.flatMap(deployment => membersFor(target, deployment)).map(({ namespace }) => namespace)
+  return namespaces.length > 0 ? namespaces : ['']
 }
 
 const isIn = ({ namespace, outside }: Pick<Gap, 'namespace' | 'outside'>, places: readonly string[]): boolean =>
@@ -65,20 +64,25 @@ const isIn = ({ namespace, outside }: Pick<Gap, 'namespace' | 'outside'>, places
     : namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
 
 /** A missing dependency of a chart is only a gap for its own workloads and accounts, which no file shows. */
-function canHaveSubject(gap: Gap, subjects: readonly Subject[], deployments: readonly Deployment[]): boolean {
-  const named = subjects.filter(isNamed)
-  const isUnknown = (subject: Subject) => deployments.every(one => membersFor(subject, one).length === 0)
+function canHaveSubject(gap: Gap, targets: readonly QueryTarget[], deployments: readonly Deployment[]): boolean {
+  const named = targets.filter(isNamed)
+  const isUnknown = (target: QueryTarget) =>
+    deployments.every(deployment => membersFor(target, deployment).length === 0)
   return (
     named.length === 0 ||
     named.some(one => ['account', 'pods'].includes(one.type) && isIn(gap, [one.namespace ?? '']) && isUnknown(one))
   )
 }
 
-/** A gap without a namespace can contain anything. If the files have all subjects, only those that come with them count. */
-function gapsAround(deployments: readonly Deployment[], subjects: readonly Subject[]): Gap[] {
-  const homes = subjects.filter(one => one.namespace || isNamed(one)).map(one => homesOf(one, deployments))
+/** A gap without a namespace can contain anything. If the files have all targets, only those that come with them count. */
+function gapsAround(deployments: readonly Deployment[], targets: readonly QueryTarget[]): Gap[] {
+  const homes = targets
+    .filter(target => target.namespace || isNamed(target))
+    .map(target => deploymentsContaining(target, deployments))
   const isKnown = homes.length > 0 && homes.every(some => some.length > 0)
-  const places = subjects.flatMap(one => (one.type === 'pods' ? namespacesOf(one, deployments) : (one.namespace ?? [])))
+  const places = targets.flatMap(target =>
+    target.type === 'pods' ? namespacesOf(target, deployments) : (target.namespace ?? []),
+  )
   return deployments.flatMap(deployment =>
     deployment.gaps.filter(({ namespace, isClusterWide, near }) => {
       if (!isKnown || namespace !== undefined || isClusterWide) return true
@@ -88,16 +92,19 @@ function gapsAround(deployments: readonly Deployment[], subjects: readonly Subje
 }
 
 /** A chart binds its accounts anywhere, anyone in its namespace, and the subjects that its values list. */
-function canGrant(gap: Gap, { subjects, request }: Asked): boolean {
-  const own = request && 'verb' in request ? request.namespace : subjects.find(one => !isNamed(one))?.namespace
+function canGrant(gap: Gap, { targets, request }: Asked): boolean {
+  const askedNamespace =
+    request && 'verb' in request ? request.namespace : targets.find(target => !isNamed(target))?.namespace
   if (!canHaveKind(gap, ['ClusterRole', 'ClusterRoleBinding']) && gap.isClusterWide)
-    return own ? isIn(gap, [own]) : request === undefined
-  const named = subjects.filter(isNamed)
+    return askedNamespace ? isIn(gap, [askedNamespace]) : request === undefined
+  const named = targets.filter(isNamed)
   // Its accounts can be among all who have a permission.
   if (request === undefined && named.length === 0) return true
+  if (gap.accounts) return named.some(({ type, name = '' }) => type === 'account' && gap.accounts?.includes(name))
   const text = gap.object?.document.text ?? ''
   const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
-  const places = [own, ...named.map(({ namespace }) => namespace)].flatMap(one => one || [])
+  const places = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(one => one || [])
+  // The values are not rendered, so this is only a search for the name in their text.
   return isIn(gap, places) || named.some(({ name = '' }) => words.includes(name))
 }
 
@@ -116,8 +123,8 @@ function gapsOfConnection(
 ): Gap[] {
   const ends = [['egress', from] as const, ['ingress', to] as const]
   const sides = ends.flatMap(([direction, end]) => {
-    if ('ip' in end || outcome?.hosts?.includes(subjectAt(end).name ?? '')) return []
-    const places = namespacesOf(subjectAt(end), deployments)
+    if ('ip' in end || outcome?.hosts?.includes(targetAt(end).name ?? '')) return []
+    const places = namespacesOf(targetAt(end), deployments)
     const hasType = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
     const isFinal = outcome?.byPolicies.some(one => one.direction === direction && isFinalRule(one))
     const own = gaps.filter(gap => !isFinal && canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places))

@@ -4,61 +4,41 @@ import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { Task } from '../../base/task.ts'
-import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { RBAC_KINDS } from '../combinations.ts'
+import type { ClusterCandidate } from '../choice/candidate.ts'
+import type { ClusterChoice } from '../choice/clusters.ts'
+import { KINDS_READ, policyKindsOf } from '../choice/contents.ts'
 import { titleOf } from '../kustomize/kustomization.ts'
 import { nameOf } from '../kustomize/resource.ts'
-import type { Snapshot } from '../snapshot.ts'
 import { describeUnlisted } from '../unlisted.ts'
 import type { Answer, Question } from './across.ts'
 import { type Asked, decisiveGaps, isAround } from './decisive-gaps.ts'
 import type { Assumption } from './scenario.ts'
-import type { Selection } from './selections.ts'
 
-/** The kinds that can always matter to the answers of an analyzer, and the objects that only do if the question names them. */
-const KINDS: Partial<Record<AnalyzerId, { always: readonly string[]; named(object: KubernetesObject): boolean }>> = {
-  rbac: { always: RBAC_KINDS, named: ({ kind }) => kind === 'ServiceAccount' },
-  'network-policy': {
-    always: [...NETWORK_POLICY_KINDS, 'Namespace'],
-    named: object => object.kind === 'Service' || isWorkload(object),
-  },
-  'csi-driver': {
-    always: ['CSIDriver', 'ServiceAccount', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim'],
-    named: isWorkload,
-  },
-}
-
-const allChanged = memoizeByObject(({ sources }: Selection) =>
-  [...sources.keys()].filter(one => one.changedBy !== undefined),
+const allChanged = memoizeByObject(({ sources }: ClusterCandidate) =>
+  [...sources.keys()].filter(object => object.changedBy !== undefined),
 )
 
 /** The objects with changes that only kustomize knows, as far as they can matter to the answers of an analyzer. */
-function changedIn(selection: Selection, { analyzer, subjects, request }: Asked): KubernetesObject[] {
-  if (allChanged(selection).length === 0) return []
+function changedIn(candidate: ClusterCandidate, { analyzer, targets, request }: Asked): KubernetesObject[] {
+  if (allChanged(candidate).length === 0) return []
   // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
-  const services = subjects.flatMap(({ type, name }) => {
-    const named = type === 'pods' ? [...selection.sources.keys()].filter(one => nameOf(one).name === name) : []
+  const services = targets.flatMap(({ type, name }) => {
+    const named = type === 'pods' ? [...candidate.sources.keys()].filter(object => nameOf(object).name === name) : []
     return named.some(isWorkload) ? [] : named.filter(({ kind }) => kind === 'Service')
   })
   const isSubject = (object: KubernetesObject) =>
-    subjects.length === 0 ||
-    subjects.some(({ name }) => name?.includes(nameOf(object).name)) ||
+    targets.length === 0 ||
+    targets.some(({ name }) => name?.includes(nameOf(object).name)) ||
     (object.kind !== 'Service' && services.some(one => nameOf(one).namespace === nameOf(object).namespace))
-  const { always = [], named } = KINDS[analyzer] ?? {}
+  const { always = [], named } = KINDS_READ[analyzer] ?? {}
   const isElsewhere = (one: KubernetesObject) =>
-    one.kind === 'Namespace' &&
-    request &&
-    subjects.every(({ namespace }) => namespace && namespace !== nameOf(one).name)
-  return allChanged(selection).filter(
+    one.kind === 'Namespace' && request && targets.every(({ namespace }) => namespace && namespace !== nameOf(one).name)
+  return allChanged(candidate).filter(
     one => (always.includes(one.kind ?? '') && !isElsewhere(one)) || (named?.(one) && isSubject(one)),
   )
 }
-
-/** The kinds whose objects can always matter to the answers of an analyzer. */
-export const policyKindsOf = (analyzer: AnalyzerId): readonly string[] => KINDS[analyzer]?.always ?? []
 
 interface GapQuestion<T> extends Pick<Question<T>, 'decidingObjects'>, Omit<Asked, 'analyzer' | 'connection'> {
   analyzer: { id: AnalyzerId }
@@ -66,30 +46,32 @@ interface GapQuestion<T> extends Pick<Question<T>, 'decidingObjects'>, Omit<Aske
   connectionOf?(value: T): ConnectionOutcome | undefined
 }
 
-/** For each selection, what is unknown and can change its answer. */
-export function* gapsOf<T>(
-  snapshot: Snapshot,
-  asked: readonly Selection[],
+/** For each candidate, what is unknown and can change its answer. */
+export function gapsOf<T>(
+  { clusters: asked, isComplete }: Pick<ClusterChoice, 'clusters' | 'isComplete'>,
   answer: Answer<T>,
-  { analyzer, subjects, request, isFinal, connectionOf, decidingObjects }: GapQuestion<T>,
-): Task<Assumption[][]> {
-  const { isComplete } = yield* snapshot.deployments()
-  return asked.map((selection, i) => {
+  { analyzer, targets, request, isFinal, connectionOf, decidingObjects }: GapQuestion<T>,
+): Assumption[][] {
+  return asked.map((candidate, i) => {
     const { value, values } = answer.cases[i] ?? answer
     const connection = connectionOf?.(value)
-    const pods = subjects.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
-    const question = { analyzer: analyzer.id, subjects: pods, request, connection }
-    const changed = changedIn(selection, question).filter(one => canApplyTo(one, request))
+    const pods = targets.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
+    const question = { analyzer: analyzer.id, targets: pods, request, connection }
+    const changed = changedIn(candidate, question).filter(object => canApplyTo(object, request))
+    if (!isComplete) return [{ reason: 'further combinations of deployments (too many to try)' }]
     if (isFinal?.(value)) return describeGap(changed.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
-    if (!isComplete) return describeGap(changed, 'the objects from further overlays')
-    const gaps = decisiveGaps(selection.deployments, policyKindsOf(analyzer.id), question)
+    const gaps = decisiveGaps(candidate.deployments, policyKindsOf(analyzer.id), question)
     const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
     if (changed.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
     const [first, ...others] = new Set(gaps.map(({ reason }) => reason))
     const more = others.length === 1 ? others[0] : `${others.length} more gaps`
-    const unknown = new Set(selection.deployments.flatMap(one => one.gaps.flatMap(gap => gap.values ?? [])))
+    const unknown = new Set(
+      candidate.deployments.flatMap(deployment => deployment.gaps.flatMap(gap => gap.values ?? [])),
+    )
     const own = changed.filter(
-      one => !unknown.has(one.changedBy ?? '') || (gaps.length === 0 && isAround(one, selection.deployments, question)),
+      object =>
+        !unknown.has(object.changedBy ?? '') ||
+        (gaps.length === 0 && isAround(object, candidate.deployments, question)),
     )
     return describeGap(own, others.length > 0 ? `${first} and ${more}` : first)
   })

@@ -1,21 +1,20 @@
 /** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
+
 import { joined } from '../../analyzers/quoting.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
-import type { ChartDeployment } from '../charts/chart-deployment.ts'
+import { isChart } from '../charts/chart-deployment.ts'
 import { kindsIn } from '../charts/install.ts'
-import type { Deployment } from '../deployment.ts'
+import { type ClusterCandidate, clusterCandidate } from '../choice/candidate.ts'
+import { isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { type Selection, select } from './selections.ts'
 
-/** A selection with one more thing switched on. */
+/** A candidate with one more thing switched on. */
 export interface Switch {
   /** "networkPolicy.enabled=true", "base/network-policy.yaml" */
   title: string
-  selection: Selection
+  candidate: ClusterCandidate
 }
-
-export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
 
 interface Switches {
   switches: Switch[]
@@ -28,9 +27,12 @@ interface Switches {
 /** Those that add objects of these kinds. */
 export function* switchesOf(
   snapshot: Snapshot,
-  { deployments, parts }: Selection,
+  { deployments: asked, parts }: ClusterCandidate,
   kinds: readonly string[],
 ): Task<Switches> {
+  const { built } = yield* snapshot.deployments()
+  const components = built.filter(deployment => !isSwitchedOn(deployment) && !isEntryPoint(deployment))
+  const deployments = asked.some(isEntryPoint) ? asked : [...new Set([...asked, ...components])]
   const optional = new Set(
     deployments.flatMap(({ resources }) =>
       resources.flatMap(({ object, optional }) =>
@@ -48,7 +50,7 @@ export function* switchesOf(
     )
   const switches = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
     title: snapshot.nameOf(part),
-    selection: select(snapshot, deployments, [...parts, part]),
+    candidate: clusterCandidate(snapshot, deployments, [...parts, part]),
   }))
   for (const { chart, template } of templates.slice(0, INPUT_LIMITS.alternatives)) {
     const changed = yield* chart.withTemplate(template)
@@ -56,11 +58,13 @@ export function* switchesOf(
     if (!changed || title === undefined || changed.deployment.gaps.length > chart.gaps.length) continue
     if (switches.some(one => one.title === title)) continue
     const others = deployments.map(one => (one === chart ? changed.deployment : one))
-    switches.push({ title, selection: select(snapshot, others, parts) })
+    switches.push({ title, candidate: clusterCandidate(snapshot, others, parts) })
   }
   const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
   const title = joined([...optional], 'and', snapshot.nameOf)
   const together =
-    optional.size > 1 ? { title, selection: select(snapshot, deployments, [...parts, ...optional]) } : undefined
+    optional.size > 1
+      ? { title, candidate: clusterCandidate(snapshot, deployments, [...parts, ...optional]) }
+      : undefined
   return { switches, together, untried: over(optional.size) + over(templates.length) }
 }

@@ -1,12 +1,13 @@
 /** Objects without a namespace get the one that their files are applied to. A question can tell it. */
+
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
+import { isChart } from '../charts/chart-deployment.ts'
+import type { ClusterCandidate } from '../choice/candidate.ts'
+import { membersFor, type QueryTarget, targetsOf } from '../choice/targets.ts'
 import type { Cluster } from '../cluster.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import type { Scenario } from './scenario.ts'
-import type { Selection } from './selections.ts'
-import { membersFor, type Subject, subjectsOf } from './subjects.ts'
-import { isChart } from './switches.ts'
 
 export const namespaceChoice = (cluster: Cluster, namespaces: readonly string[]): Scenario => ({
   cases: namespaces.map(namespace => ({
@@ -20,21 +21,23 @@ export const namespaceChoice = (cluster: Cluster, namespaces: readonly string[])
  * `named`: all that the question has.
  */
 export function targetNamespaces(
-  selection: Selection,
-  subjects: readonly Subject[],
+  candidate: ClusterCandidate,
+  targets: readonly QueryTarget[],
   named: readonly string[],
 ): string[] {
-  const cluster = selection.cluster()
-  const chart = selection.deployments.find(isChart)
+  const cluster = candidate.cluster()
+  const chart = candidate.deployments.find(isChart)
   if (!hasObjectWithoutNamespace(cluster)) return [chart?.namespace ?? FILES_NAMESPACE]
-  const told = subjects.flatMap(subject => {
-    const own = selection.deployments.flatMap(one => membersFor(subject, one)).map(({ namespace }) => namespace)
-    if (subject.namespace) return own.includes('') ? subject.namespace : []
-    return subject.type === 'pods' && new Set(own).size === 1 && own[0] !== '' ? own : []
+  const told = targets.flatMap(target => {
+    const ofMembers = candidate.deployments
+      .flatMap(deployment => membersFor(target, deployment))
+      .map(({ namespace }) => namespace)
+    if (target.namespace) return ofMembers.includes('') ? target.namespace : []
+    return target.type === 'pods' && new Set(ofMembers).size === 1 && ofMembers[0] !== '' ? ofMembers : []
   })
   if (told.length > 0) return [...new Set(told)]
   // An end without a namespace can be in any that the policies name.
-  const isOpen = subjects.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
+  const isOpen = targets.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
   const ofPolicies = isOpen ? cluster.policies.map(({ object }) => nameOf(object).namespace) : []
   const all = [...new Set([...named, ...ofPolicies])].filter(name => name !== '')
   if (isOpen) return all.includes('default') ? all : [...all, FILES_NAMESPACE]
@@ -50,6 +53,6 @@ const isOpenCluster = ({ policies, manifests }: Cluster): boolean =>
 
 /** The namespaces that a request names, the most likely one for the files first. */
 export const namespacesIn = (request: Request): string[] =>
-  ['verb' in request ? request.namespace : undefined, ...subjectsOf(request).map(one => one.namespace)].flatMap(
+  ['verb' in request ? request.namespace : undefined, ...targetsOf(request).map(target => target.namespace)].flatMap(
     name => name || [],
   )

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import type { Connection, End, Reach, ReachWorkload, SourceText } from '../../../../server/src/index.ts'
 import { openWorkspace, reach } from '../../../../server/src/index.ts'
+import { runsOf, sampleOf } from '../../../amount.ts'
 import { effective } from '../../diff/random-requests.ts'
 import { allows, policiesOn, rulesOn, tellingAddresses, tellingPorts, verdictOn } from './lookup.ts'
 import { POD_IPS, policies, workloads } from './random-manifests.ts'
@@ -112,8 +113,10 @@ const endOf = ({ kind, namespace, name }: ReachWorkload): End =>
   kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
 
 describe('every cell of the matrix says what explain says', () => {
-  for (const set of scenarioSets().filter((_, i) => i % 3 === 0)) it(set.id, () => assertAgrees(set.texts))
-  for (const set of setsOf(OWN).filter((_, i) => i % 20 === 0)) it(set.id, () => assertAgrees(set.texts))
+  const scenarios = scenarioSets().filter((_, i) => i % 3 === 0)
+  const writtenSets = setsOf(OWN).filter((_, i) => i % 20 === 0)
+  for (const set of sampleOf(scenarios, 6)) it(set.id, () => assertAgrees(set.texts))
+  for (const set of sampleOf(writtenSets, 6)) it(set.id, () => assertAgrees(set.texts))
 
   it('whatever the policies are', () =>
     fc.assert(
@@ -122,7 +125,7 @@ describe('every cell of the matrix says what explain says', () => {
           { uri: 'a.yaml', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...pods, ...rules] }) },
         ])
       }),
-      { numRuns: 30 },
+      { numRuns: runsOf(30) },
     ))
 
   it.each(Object.entries(OTHER_KINDS))('with policies of %s', (_, others) =>
@@ -131,7 +134,7 @@ describe('every cell of the matrix says what explain says', () => {
         const items = [...pods, ...JSON.parse(JSON.stringify(rules.slice(2)), effective), ...more]
         assertFollows([{ uri: 'a.yaml', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }])
       }),
-      { numRuns: 15 },
+      { numRuns: runsOf(15) },
     ),
   )
 })

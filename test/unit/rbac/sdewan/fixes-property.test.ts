@@ -9,6 +9,7 @@ import { editText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import type { Problem } from '../../../../server/src/index.ts'
 import { check } from '../../../../server/src/index.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
+import { runsOf } from '../../../amount.ts'
 
 const OWN = ['mwan3policies', 'mwan3rules']
 
@@ -121,7 +122,7 @@ test('a fix of a label permission leaves JSON, says if it reaches beyond the rul
         }
       }
     }),
-    { numRuns: 300 },
+    { numRuns: runsOf(300) },
   )
 })
 
@@ -140,6 +141,6 @@ test('no annotation causes an exception, and fixes keep everything below it', ()
       for (const { fixes } of checked(text))
         for (const { title, edits } of fixes) assert.match(applied(text, edits), /\nrules:\n {2}- apiGroups/, title)
     }),
-    { numRuns: 500 },
+    { numRuns: runsOf(500) },
   )
 })

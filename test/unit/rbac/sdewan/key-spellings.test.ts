@@ -3,6 +3,7 @@ import { test } from 'vitest'
 import { guardedRoleExample } from '../../../../server/src/analyzers/rbac/sdewan/examples.ts'
 import { editText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import { check, type Problem } from '../../../../server/src/index.ts'
+import { sampleOf } from '../../../amount.ts'
 
 const GROUP = 'batch.sdewan.akraino.org'
 
@@ -47,7 +48,8 @@ function fixed(text: string): string {
 
 for (const [right, names] of Object.entries(NAMES)) {
   test(`every spelling of ${right} is named and fixed in one step, whatever the role's rules are`, () => {
-    for (const key of names.flatMap(spellingsOf).filter(one => one !== right)) {
+    const misspellings = names.flatMap(spellingsOf).filter(spelling => spelling !== right)
+    for (const key of sampleOf(misspellings, 7)) {
       const { message = '' } = keyProblems(role([key]))[0] ?? {}
       assert.ok(message.endsWith(`Use "${right}".`) || message.endsWith('matched literally.'), message)
       for (const resources of [undefined, '["*"]'])

@@ -6,7 +6,7 @@ import type { RelatedPath } from '../../finding.ts'
 import { defineRule } from '../../rule.ts'
 import { isCertain, leakFixes } from '../lint/credentials/credential-fixes.ts'
 import { credentialLeaks, type Leak } from '../lint/credentials/credential-leaks.ts'
-import type { AuditPolicy } from '../model.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/credentials-logged',
@@ -15,7 +15,7 @@ export default defineRule<AuditPolicy>()({
     finds: 'A rule that logs the bodies of Secrets, service account tokens or token reviews.',
     why: 'At level Request the log contains the request body; at RequestResponse, also the response body. Anyone who can read the log can then read Secret data, new service account tokens and the tokens in token reviews, for as long as the log is kept. At level Metadata the log still shows who requested which of them.',
     ignores:
-      'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. Policies partly written by a template. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
+      'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. In a template, rules after text that it fills in; each of up to 64 branches is checked on its own. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
     fixes:
       'Sets the level to Metadata if the rule covers nothing else. Otherwise adds what is missing to an earlier rule that keeps such bodies out of the log, moves a later rule up, or inserts a new one. ConfigMaps are never included automatically.',
     bad: policyExample(
@@ -44,21 +44,32 @@ verbs: ["create", "update", "patch", "delete"]`,
     unchecked: 'This policy distinguishes too many requests to find every rule that logs credentials.',
   },
   check(policy, { report, version }) {
-    if (policy.incomplete) return
-    const { leaks, isComplete } = credentialLeaks(policy, version)
-    if (!isComplete) report('unchecked', atKey([...policy.path, 'rules']), {}, { severity: 'information' })
-    const main = leaks.find(found => found.some(isCertain)) ?? leaks[0] ?? []
-    const [lead, ...more] = [...main.filter(isCertain), ...main.filter(leak => !isCertain(leak))]
-    if (!lead) return
-    const others = more.length === 0 ? '' : `, as do the bodies of ${namesOf(more)}`
-    const data = { request: formatRequest(lead.request), what: lead.credential.what, others }
-    report(lead.part, levelOf(lead), data, {
-      severity: isCertain(lead) ? 'warning' : 'information',
-      related: leaks.flatMap(found => (found === main ? [] : alsoLogged(found))),
-      fixes: leakFixes(policy, leaks),
-    })
+    const policies = policy.incomplete ? (policy.plainBranches ?? []) : [policy]
+    const searches = policies.map(branch => ({ branch, ...credentialLeaks(branch, version) }))
+    if (searches.some(({ isComplete }) => !isComplete))
+      report('unchecked', atKey([...policy.path, 'rules']), {}, { severity: 'information' })
+    const reported = new Set<AuditRule>()
+    for (const { branch, leaks } of searches) {
+      const main = leaks.find(ofRule => ofRule.some(isCertain)) ?? leaks[0] ?? []
+      const [lead, ...more] = [...main.filter(isCertain), ...main.filter(leak => !isCertain(leak))]
+      if (!lead || reported.has(lead.rule)) continue
+      reported.add(lead.rule)
+      const others = more.length === 0 ? '' : `, as do the bodies of ${namesOf(more)}`
+      const data = { request: formatRequest(lead.request), what: lead.credential.what, others }
+      report(lead.part, levelOf(lead), data, {
+        severity: isCertain(lead) ? 'warning' : 'information',
+        related: leaks.flatMap(ofRule => (ofRule === main ? [] : alsoLogged(ofRule))),
+        fixes: leakFixes(policy.incomplete ? withoutLaterRules(branch, leaks) : branch, leaks),
+      })
+    }
   },
 })
+
+/** A fix must not move a later rule up in a template, because other branches could lose it. */
+function withoutLaterRules(policy: AuditPolicy, leaks: readonly Leak[][]): AuditPolicy {
+  const firstIndex = leaks[0]?.[0]?.rule.index ?? 0
+  return { ...policy, rules: policy.rules.filter(({ index }) => index <= firstIndex) }
+}
 
 const namesOf = (found: readonly Leak[]): string => listAnd(found.map(({ credential }) => credential.name))
 

@@ -62,7 +62,8 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
   const needed = except.flatMap(one => missingPermissions(one, indexes.before, context))
   const buckets = except.length > 0 ? missingBuckets(except, objects, indexes.before, context) : []
   const names = bucketNames(compared.after.context.bucketPermission)
-  const permissions = yield* flatMapTask(holders, name => {
+  const changed = [...holders].filter(name => !isSameHoldings(holdings.before.get(name), holdings.after.get(name)))
+  const permissions = yield* flatMapTask(changed, name => {
     const wanted = (namespace: string) =>
       needed.flatMap(one =>
         `User ${one.user}` === name && one.namespace === namespace
@@ -79,6 +80,19 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
     return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
   })
   return { permissions, ...beyondSubjects(indexes, holdings.after, compared) }
+}
+
+/** What a holder gains or loses is in its own holdings, and most holders of a large cluster keep theirs. */
+const isSameHoldings = (before: readonly Holding[] = [], after: readonly Holding[] = []): boolean =>
+  before.length === after.length && before.every((holding, i) => isSameHolding(holding, after[i] as Holding))
+
+function isSameHolding(a: Holding, b: Holding): boolean {
+  const hasSameRules =
+    a.given.rules.length === b.given.rules.length &&
+    a.given.rules.every(({ rule }, i) => rule === b.given.rules[i]?.rule)
+  const hasSameObjects =
+    a.bound?.binding.object === b.bound?.binding.object && a.given.role?.object === b.given.role?.object
+  return hasSameObjects && hasSameRules && a.given.complete === b.given.complete
 }
 
 const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => ruleKey(rule))))

@@ -39,7 +39,7 @@ export function credentialLeaks(policy: AuditPolicy, version: Minor): Credential
 function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): { leaks: Leak[]; isComplete: boolean } {
   const { group, resource, subresource, inRequest, inResponse } = credential
   const leaks = new Map<AuditRule, Leak>()
-  const shield = policy.rules.find(rule => answersAll(rule, credential, version))?.index ?? policy.rules.length
+  const shield = policy.rules.find(rule => answersAll(rule, credential, version))?.index ?? Number.POSITIVE_INFINITY
   const suspects = policy.rules.filter(
     rule => rule.index <= shield && recordsBodies(rule) && (credential.always || !names(rule, credential)),
   )

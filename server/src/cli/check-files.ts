@@ -1,0 +1,28 @@
+import type { Problem } from '../api/problem.ts'
+import { checkSnapshot } from '../features/check/diagnostics.ts'
+import type { OpenGroup } from './group.ts'
+import { BUILDING, runWithProgress } from './progress.ts'
+import type { Terminal } from './terminal.ts'
+
+/** Each batch looks at the list of all files, so their number must not grow with that list. */
+const BATCHES = 100
+
+/** The problems of a group's files. They are checked in batches, so that the terminal can count them. */
+export function checkFiles(opened: OpenGroup, terminal: Pick<Terminal, 'progress'>): Problem[] {
+  const { snapshot, group, options, deployment } = opened
+  const files = [...snapshot.files.values()].filter(file => !group.unchecked.has(file))
+  if (files.length === 0) return []
+  runWithProgress(snapshot.deployments(), BUILDING, terminal)
+  // Each batch would parse the baseline again.
+  const batchSize = options.baseline ? files.length : Math.ceil(files.length / BATCHES)
+  const problemsOfBatches: Problem[][] = []
+  for (let start = 0; start < files.length; start += batchSize) {
+    terminal.progress(`Checking files: ${start + 1} of ${files.length}`)
+    const batch = new Set(files.slice(start, start + batchSize))
+    const problems = checkSnapshot(snapshot, { ...options, deployment }, file => batch.has(file))
+    // Each batch reports the problems of the options at its first file.
+    problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'))
+  }
+  terminal.progress('')
+  return problemsOfBatches.flat()
+}

@@ -1,0 +1,35 @@
+/** Long work on a terminal. Nothing here handles signals, so Ctrl-C ends the process at once, also within a step. */
+
+import type { Task } from '../base/task.ts'
+import type { Terminal } from './terminal.ts'
+
+export const BUILDING = 'Building deployments'
+
+/** `runSync` that shows a title while the task runs. */
+export function runWithProgress<T>(task: Task<T>, title: string, { progress }: Pick<Terminal, 'progress'>): T {
+  try {
+    for (;;) {
+      progress(title)
+      const step = task.next()
+      if (step.done) return step.value
+    }
+  } finally {
+    progress('')
+  }
+}
+
+/** The files in their order, while the terminal counts them. */
+export function* countFiles<T>(
+  files: readonly T[],
+  title: string,
+  { progress }: Pick<Terminal, 'progress'>,
+): Generator<T, void, void> {
+  try {
+    for (const [index, file] of files.entries()) {
+      progress(`${title}: ${index + 1} of ${files.length}`)
+      yield file
+    }
+  } finally {
+    progress('')
+  }
+}

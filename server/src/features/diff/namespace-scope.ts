@@ -1,0 +1,92 @@
+/**
+ * A Role or a RoleBinding only has an effect in its namespace. If nothing else has changed, the plain files of the other
+ * namespaces need not be parsed. A platform can keep thousands of namespaces in one repository.
+ */
+
+import type { DiffOptions } from '../../api/diff.ts'
+import { forVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
+import { isFinal, type KubernetesObject } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { mayHaveDeployer, structAt } from '../../workspace/gitops/kinds.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { createSnapshot, type Snapshot } from '../../workspace/snapshot.ts'
+import { isSameFile, type SourceFile } from '../../workspace/source-file.ts'
+
+/** The same snapshots if the change can reach beyond some namespaces. */
+export function withoutOtherNamespaces(snapshots: Versions<Snapshot>, { namespace }: DiffOptions): Versions<Snapshot> {
+  const changed = VERSIONS.flatMap(version => changedFiles(snapshots, version))
+  const scope = namespace === undefined ? scopeOfChange(snapshots) : undefined
+  // Flux and Argo CD apply plain files too, and can move them into any namespace.
+  const hasEntryPoints = VERSIONS.some(version => snapshots[version].project().entryFiles().length > 0)
+  if (!scope || hasEntryPoints) return snapshots
+
+  // The files of a folder are one deployment, which gives the entries their name.
+  const folders = new Set(changed.map(({ path }) => pathOf(path, '..')))
+  const { after } = snapshots
+  const isLeftOut = (file: SourceFile) =>
+    after.project().isPlain(file.path) && !folders.has(pathOf(file.path, '..')) && !canMatter(scope, file)
+  const leftOut = new Set([...after.files.values()].filter(isLeftOut).map(({ uri }) => uri))
+  if (leftOut.size === 0) return snapshots
+  return forVersions(version => {
+    const { files, settings, nameOf } = snapshots[version]
+    return {
+      ...createSnapshot(
+        [...files.values()].filter(({ uri }) => !leftOut.has(uri)),
+        settings,
+      ),
+      nameOf,
+    }
+  })
+}
+
+/** The files of a version that the other one lacks or has with another content. */
+function changedFiles(snapshots: Versions<Snapshot>, version: Version): SourceFile[] {
+  const other = snapshots[otherVersion(version)].files
+  return [...snapshots[version].files.values()].filter(file => !isSameFile(file, other.get(file.uri)))
+}
+
+interface Scope {
+  namespaces: string[]
+  /** If a role is missing, an entry says that a Role of this name is in another namespace. */
+  roleNames: string[]
+}
+
+/** undefined unless all changed documents are Roles and RoleBindings in plain files, and name their namespace. */
+function scopeOfChange(snapshots: Versions<Snapshot>): Scope | undefined {
+  const objects: KubernetesObject[] = []
+  for (const version of VERSIONS) {
+    for (const file of changedFiles(snapshots, version)) {
+      if (!snapshots[version].project().isPlain(file.path) || file.unreadReason !== undefined) return undefined
+      const counterpart = snapshots[otherVersion(version)].files.get(file.uri)
+      const unchanged = new Set(counterpart?.documents().map(({ document }) => document.document.text))
+      objects.push(...file.objects().filter(({ outer }) => !unchanged.has(outer.text)))
+    }
+  }
+  // Without a changed object, documents were only moved, which can make another one win.
+  if (objects.length === 0 || !objects.every(staysInNamespace)) return undefined
+  return {
+    namespaces: [...new Set(objects.map(object => nameOf(object).namespace))],
+    roleNames: [...new Set(objects.map(roleNameOf))],
+  }
+}
+
+const staysInNamespace = (object: KubernetesObject): boolean =>
+  (object.kind === 'Role' || object.kind === 'RoleBinding') && isFinal(object) && nameOf(object).namespace !== ''
+
+const roleNameOf = (object: KubernetesObject): string =>
+  object.kind === 'Role' ? nameOf(object).name : structAt(readerOf(object.root, object.path), 'roleRef').text('name')
+
+/** A search of the text that errs on the side of "yes". */
+function canMatter({ namespaces, roleNames }: Scope, file: SourceFile): boolean {
+  const text = file.text()
+  if (file.unreadReason !== undefined || mayHaveDeployer(text)) return true
+  if (namespaces.some(namespace => text.includes(namespace)) || VARIABLE_NAMESPACE.test(text)) return true
+  if (!text.includes('Role')) return false
+  const definitions = text.replace(ROLE_REF, '')
+  if (definitions.includes('ClusterRole')) return true
+  return /\bRole\b/.test(definitions) && roleNames.some(name => text.includes(name))
+}
+
+const VARIABLE_NAMESPACE = /namespace["']?: *["']?[{$]/
+const ROLE_REF = /roleRef:(?: *\{[^{}]*\}|\r?\n(?: +(?:apiGroup|name):.*\n){0,2} +kind:.*)/g

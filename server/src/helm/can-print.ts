@@ -1,0 +1,34 @@
+/** Finds the templates that only validate values. If one fails, no object is missing. */
+
+import { type Definitions, hasContent } from './plan.ts'
+import type { Pipeline, Statement } from './template/parse.ts'
+
+/** Whether statements can print more than comments, with any values. */
+export function canPrint(body: readonly Statement[], definitions: Definitions): boolean {
+  const included = new Set<string>()
+  const waiting = [...body]
+  for (const statement of waiting) {
+    if ('body' in statement) waiting.push(...statement.body, ...statement.otherwise)
+    if (statement.type === 'text' && hasContent(statement.text)) return true
+    if (statement.type !== 'template' && statement.type !== 'action') continue
+    if (statement.type === 'action' && isSilent(statement.pipeline)) continue
+    const name = statement.type === 'template' ? statement.name : includedName(statement.pipeline)
+    const definition = name === undefined ? undefined : definitions.get(name)
+    if (name === undefined || !definition) return true
+    if (!included.has(name)) waiting.push(...definition.body)
+    included.add(name)
+  }
+  return false
+}
+
+/** An assignment prints nothing, and "required" at most the value that it checks. */
+function isSilent({ slots, commands }: Pipeline): boolean {
+  const last = commands.at(-1)?.head
+  return slots.length > 0 || (last?.type === 'function' && (last.name === 'fail' || last.name === 'required'))
+}
+
+/** For `include "name" .`, also if functions such as nindent follow. */
+function includedName({ commands: [first] }: Pipeline): string | undefined {
+  const [name] = first?.head.type === 'function' && first.head.name === 'include' ? first.args : []
+  return name?.type === 'constant' && typeof name.value === 'string' ? name.value : undefined
+}

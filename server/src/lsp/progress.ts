@@ -1,0 +1,110 @@
+/** Shows long work in the editor, as the protocol's work-done progress. */
+
+import {
+  type CancellationToken,
+  CancellationTokenSource,
+  type Connection,
+  LSPErrorCodes,
+  ResponseError,
+  type WorkDoneProgressServerReporter,
+} from 'vscode-languageserver'
+import { PROGRESS_DELAY_MS } from '../base/progress.ts'
+import {
+  AllowRequest,
+  DiffRequest,
+  ExplainRequest,
+  HoldersRequest,
+  PermissionsRequest,
+  ReachRequest,
+} from './protocol.ts'
+
+/** A client without the capability gets no messages, which the connection ensures. */
+export interface Progress {
+  /** For work that many requests wait for. It cannot be canceled, and overlapping work with one title is shown once. */
+  ofSharedWork<T>(title: string, work: Promise<T>): Promise<T>
+  /** For requests that a user has started. The token of `answer` is also canceled if the user cancels the progress. */
+  ofRequest<T>(method: string, token: CancellationToken, answer: Answer<T>): T | Promise<T>
+}
+
+type Answer<T> = (token: CancellationToken) => T | Promise<T>
+
+type ProgressWindow = Pick<Connection['window'], 'createWorkDoneProgress'>
+
+const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
+  [ExplainRequest.method, 'Explaining the request'],
+  [AllowRequest.method, 'Looking for the smallest edit'],
+  [DiffRequest.method, 'Comparing the versions'],
+  [ReachRequest.method, 'Listing connections'],
+  [PermissionsRequest.method, 'Listing permissions'],
+  [HoldersRequest.method, 'Listing permissions'],
+])
+
+export function createProgress(window: ProgressWindow): Progress {
+  const running = new Map<string, { count: number; end(): void }>()
+  return {
+    async ofSharedWork(title, work) {
+      const shared = running.get(title) ?? { count: 0, end: showAfterDelay(window, title) }
+      running.set(title, shared)
+      shared.count++
+      try {
+        return await work
+      } finally {
+        shared.count--
+        if (shared.count === 0) {
+          running.delete(title)
+          shared.end()
+        }
+      }
+    },
+    ofRequest(method, token, answer) {
+      const title = REQUEST_TITLES.get(method)
+      return title === undefined ? answer(token) : answerWithProgress(window, title, token, answer)
+    },
+  }
+}
+
+/** If the user cancels the progress, the request ends at once, also while it waits for shared work. */
+async function answerWithProgress<T>(
+  window: ProgressWindow,
+  title: string,
+  requestToken: CancellationToken,
+  answer: Answer<T>,
+): Promise<T> {
+  const work = new CancellationTokenSource()
+  const subscription = requestToken.onCancellationRequested(() => work.cancel())
+  let endProgress = () => {}
+  const canceledByUser = new Promise<never>((_, reject) => {
+    endProgress = showAfterDelay(window, title, () => {
+      work.cancel()
+      reject(new ResponseError(LSPErrorCodes.RequestCancelled, 'The request was canceled.'))
+    })
+  })
+  try {
+    return await Promise.race([answer(work.token), canceledByUser])
+  } finally {
+    subscription.dispose()
+    endProgress()
+  }
+}
+
+/** Returns the function that ends the progress. With `cancel`, the client offers to cancel it. */
+function showAfterDelay(window: ProgressWindow, title: string, cancel?: () => void): () => void {
+  let reporter: Promise<WorkDoneProgressServerReporter> | undefined
+  const begin = async () => {
+    const created = await window.createWorkDoneProgress()
+    if (cancel) created.token.onCancellationRequested(cancel)
+    created.begin('Whichrule', undefined, title, cancel !== undefined)
+    return created
+  }
+  const timer = setTimeout(() => {
+    reporter = begin()
+    reporter.catch(ignoreFailure)
+  }, PROGRESS_DELAY_MS)
+  return () => {
+    clearTimeout(timer)
+    reporter?.then(created => created.done()).catch(ignoreFailure)
+  }
+}
+
+/** The client can reject a progress or close the connection, and the work does not depend on either. */
+function ignoreFailure(): void {}

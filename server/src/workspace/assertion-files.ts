@@ -1,0 +1,42 @@
+/** A test of Chainsaw names files with parts of objects, which it compares with the cluster. They are never applied as they are. */
+
+import { memoizeByObject } from '../base/memoize.ts'
+import { matchesGlob } from '../helm/pattern.ts'
+import { readerOf } from '../objects/struct-reader.ts'
+import { structAt } from './gitops/kinds.ts'
+import { pathOf } from './kustomize/kustomization.ts'
+import type { SourceFile } from './source-file.ts'
+
+/** The paths of the files that a test asserts or patches with, and that none applies. */
+export function findAssertionFiles(files: readonly SourceFile[]): Set<string> {
+  const uses = files.flatMap(file =>
+    /\.ya?ml$/.test(file.path) && !file.path.includes('/templates/') ? filesUsedBy(file) : [],
+  )
+  if (uses.length === 0) return new Set()
+  const pathsOf = (operations: readonly string[]) =>
+    uses.flatMap(({ operation, path }) => {
+      if (!operations.includes(operation)) return []
+      return path.includes('*') ? files.flatMap(file => (matchesGlob(path, file.path) ? file.path : [])) : path
+    })
+  const applied = new Set(pathsOf(APPLYING))
+  return new Set(pathsOf(PARTIAL).filter(path => !applied.has(path)))
+}
+
+const APPLYING = ['apply', 'create', 'update']
+const PARTIAL = ['assert', 'error', 'patch']
+
+const filesUsedBy = memoizeByObject((file: SourceFile) => {
+  if (!file.text().includes('chainsaw.kyverno.io/')) return []
+  const tests = file.documents().map(({ document }) => readerOf(document.document.root, []))
+  const specs = tests
+    .filter(test => test.text('apiVersion').startsWith('chainsaw.kyverno.io/'))
+    .map(test => structAt(test, 'spec'))
+  // A Test has steps, and a StepTemplate is one.
+  const actions = specs.flatMap(spec => [spec, ...spec.structs('steps')]).flatMap(step => step.structs('try'))
+  return actions.flatMap(action =>
+    [...APPLYING, ...PARTIAL].flatMap(operation => {
+      const name = structAt(action, operation).text('file')
+      return name === '' ? [] : { operation, path: pathOf(file.uri, `../${name}`) }
+    }),
+  )
+})

@@ -1,0 +1,132 @@
+/** What kube-apiserver stores of the policies in a cluster. */
+
+import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { CheckContext } from '../../analyzers/context.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import { memoize } from '../../base/memoize.ts'
+import { onceTask, type Task } from '../../base/task.ts'
+import { canDiffer, createObject, type KubernetesObject } from '../../objects/object.ts'
+import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { keyName } from '../../yaml/key.ts'
+import { type Cluster, createCluster } from '../cluster.ts'
+import { versionsOf } from '../options.ts'
+
+export type ServerSettings = Pick<CheckContext, 'version' | 'gates' | 'bucketPermission'>
+
+export const serverSettingsOf = ({
+  kubernetesVersion,
+  featureGates = {},
+  bucketPermission,
+}: Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission'>): ServerSettings => ({
+  version: versionsOf(kubernetesVersion).to,
+  gates: featureGates,
+  bucketPermission,
+})
+
+export interface AdmittedPolicies {
+  /** With the policies of one analyzer that kube-apiserver accepts, and that no later one replaces. */
+  accepted: Cluster
+  /** As if it accepted all. */
+  all: Cluster
+  rejected: readonly KubernetesObject[]
+  /** The rejected and the replaced ones. */
+  leftOut: ReadonlySet<KubernetesObject>
+}
+
+/** Questions, edits, problems and diffs all get their policies from here, so that they agree. */
+export const admittedPolicies = (
+  cluster: Cluster,
+  analyzer: Analyzer,
+  { version, gates, bucketPermission }: ServerSettings,
+): AdmittedPolicies => cluster.memo(createStore)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))
+
+const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
+  memoize((analyzer: Analyzer) =>
+    memoize((settings: string): AdmittedPolicies => {
+      const { objects } = deployed(analyzer)
+      const clusterOf = (policies: readonly KubernetesObject[]) =>
+        createCluster(
+          policies.map(object => ({ object, analyzer })),
+          manifests,
+          anyPolicy,
+        )
+      // The answer about a mount has its own step for a driver that is rejected.
+      const isRejected = (object: KubernetesObject) =>
+        analyzer.id !== 'csi-driver' && !object.isStored && object.memo(rejections)(analyzer)(settings)
+      const rejected = objects.filter(isRejected)
+      const all = clusterOf(latestObjects(objects))
+      const valid =
+        rejected.length > 0
+          ? latestObjects(objects.filter(object => !isRejected(object)))
+          : all.policies.map(({ object }) => object)
+      const isValid = new Set(valid)
+      const validNames = new Set(rejected.length > 0 ? valid.map(object => object.memo(identityInFile)) : [])
+      const leftOut = new Set(objects.filter(object => !isValid.has(object)))
+      const inEffect = (object: KubernetesObject) => {
+        if (isValid.has(object)) return [object]
+        return isRejected(object) && !validNames.has(object.memo(identityInFile) ?? '')
+          ? object.memo(withoutEffect)
+          : []
+      }
+      return { all, rejected, leftOut, accepted: rejected.length > 0 ? clusterOf(objects.flatMap(inEffect)) : all }
+    }),
+  )
+
+/** An unknown field is only dropped, as it is for clients without strict validation. Templates are taken as written. */
+const rejections = (object: KubernetesObject) =>
+  memoize((analyzer: Analyzer) =>
+    memoize(
+      (settings: string) =>
+        !canDiffer(object) &&
+        object.changedBy === undefined &&
+        analyzer
+          .validate(object, JSON.parse(settings))
+          .some(
+            ({ apiServer, at }) =>
+              apiServer?.fatal && apiServer.stage !== 'strict' && !isAtScriptPlaceholder(object, at),
+          ),
+    ),
+  )
+
+/** A role that no file has may be anywhere, but a rejected one is known to grant nothing. */
+function withoutEffect(object: KubernetesObject): KubernetesObject[] {
+  if (object.kind !== 'Role' && object.kind !== 'ClusterRole') return []
+  const entries = object.root.entries.filter(({ key }) => !['rules', 'aggregationRule'].includes(keyName(key)))
+  return [createObject({ ...object, root: { ...object.root, entries } })]
+}
+
+/** If a file has several objects with the same name, kubectl applies the last one over the others. */
+function latestObjects(objects: readonly KubernetesObject[]): KubernetesObject[] {
+  const last = new Map(objects.map(object => [object.memo(identityInFile), object]))
+  return objects.filter(
+    object => object.memo(identityInFile) === undefined || last.get(object.memo(identityInFile)) === object,
+  )
+}
+
+/** undefined if others can be applied next to it: a template can choose between objects with the same name. */
+function identityInFile(object: KubernetesObject): string | undefined {
+  const metadata = readerOf(object.root, object.path).struct('metadata')
+  const name = metadata?.text('name')
+  if (!name || object.outerPath.length > 0 || canDiffer(object)) return undefined
+  return [object.uri, object.kind, metadata?.text('namespace'), name].join(' ')
+}
+
+/** Does the slow part of `admittedPolicies` with pauses. */
+export const validatePolicies = (
+  cluster: Cluster,
+  analyzer: Analyzer,
+  { version, gates, bucketPermission }: ServerSettings,
+): Task<void> => cluster.memo(createValidation)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))()
+
+const createValidation = ({ deployed }: Cluster) =>
+  memoize((analyzer: Analyzer) =>
+    memoize((settings: string) =>
+      onceTask(function* () {
+        for (const [i, object] of deployed(analyzer).objects.entries()) {
+          if (!object.isStored) object.memo(rejections)(analyzer)(settings)
+          if (i % 20 === 19) yield
+        }
+      }),
+    ),
+  )

@@ -1,0 +1,83 @@
+import { memoize, once } from '../../base/memoize.ts'
+import { createReuse } from '../../base/reuse.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Deployment } from '../deployment.ts'
+import type { Resource } from '../kustomize/resource.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { identityOf } from './alternatives.ts'
+
+/** Deployments that share a cluster, with their objects. */
+export interface ClusterCandidate {
+  deployments: readonly Deployment[]
+  /** The optional parts that are switched on. */
+  parts: readonly string[]
+  /** Each object, with the path of the deployment or the optional part that has to be applied to get it. */
+  sources: ReadonlyMap<KubernetesObject, string>
+  cluster(): Cluster
+}
+
+/** It is kept with the snapshot, so that a second question reads no object again. `parts` are switched on. */
+export function clusterCandidate(
+  snapshot: Snapshot,
+  deployments: readonly Deployment[],
+  parts: readonly string[] = [],
+): ClusterCandidate {
+  const { numberOf, reuse } = snapshot.memo(createCandidateStore)
+  return reuse(JSON.stringify([deployments.map(numberOf), parts]), [], () => {
+    const sources = once(() => sourcesIn(deployments, parts))
+    const read = () => {
+      const objects = [...sources().keys(), ...deployments.flatMap(({ embedded = [] }) => embedded)]
+      const gaps = deployments.flatMap(deployment => deployment.gaps)
+      return isAsWritten(snapshot, objects, gaps)
+        ? snapshot.written()
+        : snapshot.reader.read(objects, '', createReuse(), gaps)
+    }
+    return {
+      deployments,
+      parts,
+      get sources() {
+        return sources()
+      },
+      cluster: once(read),
+    }
+  })
+}
+
+/** Whether a cluster has exactly the objects of the files. It then shares what is read from them with the editor's features. */
+export function isAsWritten(snapshot: Snapshot, objects: readonly KubernetesObject[], gaps: readonly Gap[]): boolean {
+  const { plainFiles, files, entryFiles } = snapshot.project()
+  if (gaps.length > 0 || plainFiles.length < files.length || entryFiles().length > 0) return false
+  return objects.length === snapshot.writtenObjects().length
+}
+
+function createCandidateStore(_: Snapshot) {
+  let count = 0
+  return { numberOf: memoize((_: Deployment) => count++), reuse: createReuse() }
+}
+
+/** Everything at once, even deployments that exclude each other. */
+export const mergeCandidates = (snapshot: Snapshot, candidates: readonly ClusterCandidate[]): ClusterCandidate =>
+  clusterCandidate(
+    snapshot,
+    [...new Set(candidates.flatMap(({ deployments }) => deployments))],
+    [...new Set(candidates.flatMap(({ parts }) => parts))],
+  )
+
+/** If several deployments have an object, the first counts, and optional parts come last. */
+function sourcesIn(deployments: readonly Deployment[], parts: readonly string[]): ClusterCandidate['sources'] {
+  const sources = new Map<KubernetesObject, string>()
+  const owners = new Map<string | undefined, string>()
+  const add = ({ object }: Resource, source: string) => {
+    const identity = object.memo(identityOf)
+    if (identity !== undefined && (owners.get(identity) ?? source) !== source) return
+    owners.set(identity, source)
+    sources.set(object, source)
+  }
+  for (const { resources, path } of deployments)
+    for (const resource of resources) if (resource.optional === undefined) add(resource, path)
+  for (const resource of parts.length > 0 ? deployments.flatMap(({ resources }) => resources) : [])
+    if (resource.optional !== undefined && parts.includes(resource.optional)) add(resource, resource.optional)
+  return sources
+}

@@ -1,0 +1,82 @@
+/** Step 1: the deployments that nothing else includes. */
+
+import type { ExplainOptions } from '../../api/explanation.ts'
+import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { type ChartDeployment, choiceOf, isFileOf } from '../charts/chart-deployment.ts'
+import type { Deployment } from '../deployment.ts'
+import { isSwitchedOn } from '../deployment.ts'
+import { folderPath, pathOf } from '../kustomize/kustomization.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { ClusterQuestion } from './question.ts'
+import { renderChartsFor } from './rendered-charts.ts'
+import { readObjects } from './targets.ts'
+
+export interface ListedDeployments {
+  /** All that are built, and a release of each chart that can matter to the question. */
+  deployments: readonly Deployment[]
+  /** Those of an option, of the picker, or of a file that is given alone. */
+  selected: readonly Deployment[]
+  /** The path of the file that is open in an editor. */
+  openFile: string | undefined
+}
+
+export function* listDeploymentsFor(
+  snapshot: Snapshot,
+  question: ClusterQuestion,
+  options: ExplainOptions,
+): Task<ListedDeployments> {
+  const { charts, ...all } = yield* snapshot.deployments()
+  const openFile = options.openFile === undefined ? undefined : pathOf(options.openFile)
+  const built = all.built.map(deployment =>
+    openFile !== undefined && deployment.files.has(openFile) ? withOpenFile(deployment)(openFile) : deployment,
+  )
+  yield* readObjects(all.built)
+  const isSelected = createSelectionTest(snapshot, options)
+  const selectedCharts = charts.filter(chart => isSelected({ source: 'chart', path: chart.path, files: chart.files }))
+  const openCharts = charts.filter(chart => openFile !== undefined && isFileOf(chart, openFile))
+  const hasSelection = selectedCharts.length > 0 || built.some(isSelected)
+  const releases = yield* renderChartsFor(question, choiceOf(options), {
+    charts: selectedCharts.length > 0 ? selectedCharts : charts,
+    built,
+    needed: [...selectedCharts, ...openCharts],
+    isNarrowed: hasSelection || built.some(({ files }) => openFile !== undefined && files.has(openFile)),
+  })
+  const deployments = [...built, ...(yield* mapTask(releases, release => withOpenTemplate(release, openFile)))]
+  return { deployments, selected: deployments.filter(isSelected), openFile }
+}
+
+type SelectionTest = (deployment: Pick<Deployment, 'source' | 'path' | 'files'>) => boolean
+
+function createSelectionTest(snapshot: Snapshot, { deployment }: ExplainOptions): SelectionTest {
+  const name =
+    typeof deployment === 'object' ? (deployment.name ?? deployment.helm ?? deployment.kustomize) : deployment
+  if (name !== undefined) return ({ path }) => path === folderPath(name) || snapshot.nameOf(path) === name
+  const { settings, files } = snapshot
+  if (settings.input === 'options' || [...files.values()].some(({ outputOf }) => outputOf))
+    return ({ source }) => source !== 'files'
+  if (typeof settings.input === 'object') {
+    const path = pathOf(settings.input.file)
+    return deployment => deployment.files.has(path)
+  }
+  return () => settings.input === undefined && files.size === 1
+}
+
+/** Whoever edits a file that is switched off wants answers with it. */
+const withOpenFile = memoizeByObject((deployment: Deployment) =>
+  memoizeLast((path: string): Deployment => {
+    const parts = deployment.resources.flatMap(({ object, optional }) =>
+      optional !== undefined && pathOf(object.uri) === path ? optional : [],
+    )
+    return parts.length === 0 && isSwitchedOn(deployment)
+      ? deployment
+      : { ...deployment, isSwitchedOff: false, openParts: [...new Set(parts)] }
+  }),
+)
+
+/** The same for a template that the values switch off. */
+function* withOpenTemplate(release: ChartDeployment, openFile: string | undefined): Task<Deployment> {
+  const template = release.silent.find(({ path }) => path === openFile)
+  const switched = template && (yield* release.withTemplate(template))
+  return switched?.deployment ?? release
+}

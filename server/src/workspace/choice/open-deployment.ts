@@ -1,0 +1,62 @@
+/** The objects that an editor shows and suggests before there is a question. */
+
+import type { ExplainOptions } from '../../api/explanation.ts'
+import { once } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type Cluster, inNamespace } from '../cluster.ts'
+import type { Deployment } from '../deployment.ts'
+import { pathOf } from '../kustomize/kustomization.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { clusterCandidate } from './candidate.ts'
+import { type ClusterChoice, chooseClusters } from './clusters.ts'
+import type { ClusterQuestion } from './question.ts'
+import { membersIn } from './targets.ts'
+
+export interface OpenDeployment {
+  snapshot: Snapshot
+  /** Those that the user has selected, or that contain the open file. */
+  chosen: readonly Deployment[]
+  /** Their objects, and those of the deployments that can share their cluster. Of equal objects, the first counts. */
+  objects(): readonly KubernetesObject[]
+  cluster(): Cluster
+}
+
+const EVERYTHING: ClusterQuestion = { targets: [] }
+
+/** Renders only the charts that are selected or open, because a repository can have a hundred. */
+export function* openDeployment(snapshot: Snapshot, options: ExplainOptions): Task<OpenDeployment> {
+  return toOpenDeployment(
+    snapshot,
+    yield* chooseClusters(snapshot, { ...EVERYTHING, skipsCharts: true }, options),
+    options,
+  )
+}
+
+/** The same for names to suggest. If only charts have any, as for a question in an audit policy, they are all rendered. */
+export function* deploymentWithNames(snapshot: Snapshot, options: ExplainOptions): Task<OpenDeployment> {
+  const open = yield* openDeployment(snapshot, options)
+  if (open.objects().some(object => object.rendered || object.memo(membersIn).length > 0)) return open
+  const choice = yield* chooseClusters(snapshot, EVERYTHING, { ...options, openFile: undefined })
+  return { ...toOpenDeployment(snapshot, choice, options), chosen: open.chosen }
+}
+
+function toOpenDeployment(
+  snapshot: Snapshot,
+  { clusters, selected }: ClusterChoice,
+  { openFile, namespace }: ExplainOptions,
+): OpenDeployment {
+  const deployments = [...new Set(clusters.flatMap(cluster => cluster.deployments))]
+  const chosen =
+    selected.length > 0
+      ? selected
+      : deployments.filter(({ files }) => openFile !== undefined && files.has(pathOf(openFile)))
+  const parts = [...new Set(clusters.flatMap(cluster => cluster.parts))]
+  const merged = once(() => clusterCandidate(snapshot, [...new Set([...chosen, ...deployments])], parts))
+  return {
+    snapshot,
+    chosen,
+    objects: once(() => Array.from(merged().sources.keys(), object => inNamespace(object, namespace))),
+    cluster: () => (namespace === undefined ? merged().cluster() : merged().cluster().appliedTo(namespace)),
+  }
+}

@@ -1,0 +1,84 @@
+/** Step 3: which of the chosen deployments are asked, and which others can join them. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { compareChartVersions } from '../../helm/chart.ts'
+import { isChart } from '../charts/chart-deployment.ts'
+import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import { createRepetitionTest } from './alternatives.ts'
+import { findJoiners } from './joiners.ts'
+import type { ListedDeployments } from './list.ts'
+import { type ClusterQuestion, hasTarget, mayHaveTarget } from './question.ts'
+import type { QueryTarget } from './targets.ts'
+
+export interface Ranking {
+  /** Each cluster has at least one of them. */
+  winners: readonly Deployment[]
+  /** Chosen ones that never change the verdict. */
+  losers: readonly Deployment[]
+  /** They have not lost, and can join a winner. */
+  bystanders: readonly Deployment[]
+  /** If there are any, each cluster has one of them too. They contain the open file. */
+  required: readonly Deployment[]
+}
+
+export function rankDeployments(
+  listed: ListedDeployments,
+  chosen: readonly Deployment[],
+  question: ClusterQuestion,
+): Ranking {
+  const rest = listed.deployments.filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment))
+  if (listed.selected.length > 0)
+    return { winners: chosen, losers: [], bystanders: without(rest, chosen), required: [] }
+
+  const concerned = [...chosen, ...findJoiners(chosen, without(rest, chosen), question)]
+  const required = concerned.filter(({ files }) => files.has(listed.openFile ?? ''))
+  const lost = new Set([
+    ...outrankedBySource(chosen, required, question),
+    ...without(repeatedFiles(concerned), required),
+    ...without(olderCharts(concerned), required),
+  ])
+  const hasLost = (deployment: Deployment) => lost.has(deployment)
+  return {
+    winners: chosen.filter(deployment => !hasLost(deployment)),
+    losers: chosen.filter(hasLost),
+    bystanders: without(rest, chosen).filter(deployment => !hasLost(deployment)),
+    required,
+  }
+}
+
+const without = (deployments: readonly Deployment[], excluded: readonly Deployment[]): Deployment[] => {
+  const isExcluded = new Set(excluded)
+  return deployments.filter(deployment => !isExcluded.has(deployment))
+}
+
+/** What Flux or Argo CD applies is what runs. The rest only counts if it has something that they cannot have. */
+function outrankedBySource(
+  chosen: readonly Deployment[],
+  required: readonly Deployment[],
+  { targets }: ClusterQuestion,
+): Deployment[] {
+  const entryPoints = chosen.filter(isEntryPoint)
+  const rest = without(chosen, entryPoints)
+  if (entryPoints.length === 0) return []
+  if (required.length > 0) return required.some(isEntryPoint) ? rest : entryPoints
+  const isOnlyInRest = (target: QueryTarget) =>
+    rest.some(deployment => hasTarget(deployment, target)) &&
+    !entryPoints.some(deployment => hasTarget(deployment, target) || mayHaveTarget(deployment, target))
+  return targets.some(isOnlyInRest) ? [] : rest
+}
+
+/** Plain files with the objects of a kustomization or chart are usually its output, or a test of it. */
+function repeatedFiles(concerned: readonly Deployment[]): Deployment[] {
+  const sources = concerned.filter(({ source }) => source === 'kustomization' || source === 'chart')
+  if (sources.length === 0) return []
+  const repeats = createRepetitionTest(sources)
+  return concerned.filter(deployment => deployment.source === 'files' && repeats(deployment))
+}
+
+/** Some repositories keep a folder for each release of their chart. */
+function olderCharts(concerned: readonly Deployment[]): Deployment[] {
+  const byName = groupBy(concerned.filter(isChart), ({ chart }) => chart.name)
+  return [...byName.values()].flatMap(releases =>
+    releases.filter(({ chart }) => releases.some(newer => compareChartVersions(newer.chart, chart) > 0)),
+  )
+}

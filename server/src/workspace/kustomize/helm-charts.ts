@@ -1,0 +1,89 @@
+/** "helmCharts" of a kustomization: kustomize 5.8, plugin/builtin/helmchartinflationgenerator. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import { mapTask, onceTask, type Task, taskOf } from '../../base/task.ts'
+import type { ValuesLayer } from '../../helm/types.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Charts } from '../charts/find-charts.ts'
+import { valuesIn } from '../charts/inline-values.ts'
+import { install } from '../charts/install.ts'
+import type { FileAt } from '../charts/rendered-objects.ts'
+import { structAt } from '../gitops/kinds.ts'
+import type { SourceFile } from '../source-file.ts'
+import { type Kustomization, pathOf } from './kustomization.ts'
+import { type Build, objectsFrom } from './resource.ts'
+
+interface HelmChartItem {
+  item: StructReader
+  /** kustomize takes the chart from here, and only downloads it if it is missing. */
+  folder: string
+  valuesFiles: readonly string[]
+}
+
+export const helmChartsOf = memoizeByObject(({ object }: Kustomization): HelmChartItem[] => {
+  const written = readerOf(object.root, [])
+  const inFolder = (path: string) => pathOf(object.uri, `../${path}`)
+  const home = structAt(written, 'helmGlobals').text('chartHome') || 'charts'
+  return written.structs('helmCharts').map(item => {
+    const [name, version] = [item.text('name'), item.text('version')]
+    const below = version !== '' && item.text('repo') !== '' ? `${name}-${version}/${name}` : name
+    const valuesFiles = [item.text('valuesFile'), ...item.texts('additionalValuesFiles')].filter(Boolean)
+    return { item, folder: inFolder(`${home}/${below}`), valuesFiles: valuesFiles.map(inFolder) }
+  })
+})
+
+/** The files of the charts that are in the repository, and their values. */
+export const helmChartFilesOf = (by: Kustomization, charts: Charts): string[] =>
+  helmChartsOf(by).flatMap(({ folder, valuesFiles }) => {
+    const chart = charts.at(folder)
+    return chart ? [...chart.files.map(({ path }) => path), ...valuesFiles] : []
+  })
+
+type Files = { charts: Charts; fileAt: FileAt }
+
+export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion: string, reuse: Reuse): Task<Build[]> {
+  return mapTask(helmChartsOf(by).entries(), ([index, { item, folder, valuesFiles }]) => {
+    const name = item.text('name')
+    const namespace = item.text('namespace') || undefined
+    const asGap = (cause = '') =>
+      taskOf<Build>({
+        resources: [],
+        gaps: [{ ...objectsFrom(`the chart ${name}${cause}`), namespace, object: by.object }],
+      })
+    const chart = files.charts.at(folder)
+    if (!chart) return asGap()
+    const layers = valuesFiles.flatMap(path => files.fileAt(path) ?? [])
+    if (layers.length < valuesFiles.length) return asGap(' (its values are not in these files)')
+    if (!['', 'override'].includes(item.text('valuesMerge'))) return asGap(' (valuesMerge is not supported)')
+    const release = {
+      name: item.text('releaseName') || 'release-name',
+      namespace: namespace ?? (by.namespace || 'default'),
+      kubernetesVersion,
+      values: valuesOf(item, layers, by, files.fileAt),
+    }
+    const inflate = function* (): Task<Build> {
+      const { resources, gaps, assumptions } = yield* install(chart, release, files.fileAt, { keepsNamespaces: true })
+      return { resources, gaps, assumptions }
+    }
+    return reuse(`helm ${by.folder} ${index} ${release.namespace}`, [chart, by.object, ...layers], () =>
+      onceTask(inflate),
+    )()
+  })
+}
+
+/** "valuesInline" overrides "valuesFile", and "additionalValuesFiles" override both. */
+function valuesOf(
+  item: StructReader,
+  files: readonly SourceFile[],
+  { object }: Kustomization,
+  fileAt: FileAt,
+): ValuesLayer[] {
+  const path = [...item.path, 'valuesInline']
+  const inline = nodeAt(object.root, path)
+  const layers: ValuesLayer[] = files.map(file => ({ file }))
+  return inline
+    ? layers.toSpliced(item.text('valuesFile') === '' ? 0 : 1, 0, valuesIn(object, path, inline, { fileAt }))
+    : layers
+}

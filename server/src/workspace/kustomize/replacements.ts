@@ -1,0 +1,194 @@
+/** "replacements" copy a field of one object into others: kustomize 5.8, api/filters/replacement. */
+
+import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
+import { changedAt, scalar, withTexts } from '../../objects/changed-tree.ts'
+import { isFinal, type PatchedValue } from '../../objects/object.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { deref, fieldOf } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Path } from '../../yaml/path.ts'
+import { resolvePlain } from '../../yaml/resolve.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { toValue } from '../../yaml/value.ts'
+import { structAt } from '../gitops/kinds.ts'
+import { MAX_PATH_LENGTH } from './json-patch.ts'
+import { canMatter, type Patch } from './patches.ts'
+import { type Resource, withNameForgotten, withRoot, withUnknownChange } from './resource.ts'
+import { isTarget } from './target.ts'
+
+/** The resources after an item of "replacements". `folder` is that of the kustomization. */
+export function applyReplacements(resources: readonly Resource[], patch: Patch, folder: string): readonly Resource[] {
+  const { root } = patch
+  if (!root) return resources.map(resource => withUnknownChange(resource, folder))
+  const replacements = root.type === 'sequence' ? root.items.map(({ value }) => value) : [root]
+  return replacements.reduce((before, node) => {
+    const value = readSource(readerOf(node, []), before)
+    const replace = changesOf(node)(value?.key ?? '')
+    return before.map(resource => {
+      const changed =
+        replace.get(resource) ?? replaceTargets(resource, readerOf(node, []), value?.node, { patch, folder })
+      replace.set(resource, changed)
+      return changed
+    })
+  }, resources)
+}
+
+/** The results of a replacement for each value, so that an edit of another object builds nothing again. */
+const changesOf = memoizeByObject((_: Node) => memoizeLast(() => new WeakMap<Resource, Resource>()))
+
+/** undefined if it is not known: kustomize fails, or the source is an object that is not read, remote, or a Secret. */
+function readSource(
+  replacement: StructReader,
+  resources: readonly Resource[],
+): { node: Node; key: string } | undefined {
+  const given = replacement.optionalText('sourceValue')
+  if (given !== undefined) return { node: scalar(given), key: JSON.stringify(given) }
+  const source = structAt(replacement, 'source')
+  const [match, ...others] = resources.filter(resource => resource.optional === undefined && hasId(resource, source))
+  if (!match || others.length > 0 || match.object.kind === 'Secret' || !isFinal(match.object)) return undefined
+  const field = fieldAt(match.object.root, splitPath(source.text('fieldPath') || 'metadata.name'))
+  const node = field && partOfField(field, structAt(source, 'options'))
+  return node && { node, key: JSON.stringify(toValue(node)) }
+}
+
+/** A source is selected by exact names, also by those that it had before. */
+function hasId({ object, names }: Resource, source: StructReader): boolean {
+  const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
+  const fits = (key: string, value: string | undefined) => source.text(key) === '' || source.text(key) === value
+  return (
+    fits('kind', object.kind) &&
+    fits('group', group) &&
+    fits('version', version) &&
+    names.some(({ name, namespace }) => fits('name', name) && fits('namespace', namespace || 'default'))
+  )
+}
+
+function partOfField(field: Node, options: StructReader): Node | undefined {
+  const delimiter = options.text('delimiter')
+  if (delimiter === '') return field
+  const part = field.type === 'scalar' ? field.text.split(delimiter)[indexIn(options)] : undefined
+  return part === undefined ? undefined : scalar(part)
+}
+
+const indexIn = (options: StructReader): number => options.integer('index') ?? 0
+
+/** "a.[name=x.y].[b.c].d\.e" to "a", "[name=x.y]", "b.c" and "d.e". */
+function splitPath(path: string): string[] {
+  const steps = path.match(/\[[^\]]*\]|(?:\\\.|[^.])+/g) ?? []
+  return steps.map(step => (/^\[[^=]*\]$/.test(step) ? step.slice(1, -1) : step.replaceAll('\\.', '.')))
+}
+
+/** Whether a step such as "0", "*" or "[name=web]" selects an item of a list. In a target, "web" is a regular expression. */
+function selectsItem(step: string, item: Node | undefined, index: number, { isPattern = false } = {}): boolean {
+  const [, key, wanted = ''] = /^\[([^=]*)=(.*)\]$/.exec(step) ?? []
+  if (key === undefined) return step === '*' || step === String(index)
+  const field = key === '' ? item : deref(nodeAt(item, [key]))
+  return field?.type === 'scalar' && (isPattern ? containsMatch(wanted, field.text) : field.text === wanted)
+}
+
+/** Only words and anchors are understood. Another pattern selects nothing, so the change is unknown. */
+function containsMatch(pattern: string, text: string): boolean {
+  return /^\^?[\w.:/-]*\$?$/.test(pattern) && `^${text}$`.includes(pattern)
+}
+
+function fieldAt(start: Node, steps: readonly string[]): Node | undefined {
+  let node = deref(start)
+  for (const step of steps) {
+    const item =
+      node?.type === 'sequence' ? node.items.find(({ value }, i) => selectsItem(step, deref(value), i)) : undefined
+    node = deref(item ? item.value : nodeAt(node, [step]))
+  }
+  return node
+}
+
+interface Origin {
+  patch: Patch
+  folder: string
+}
+
+function replaceTargets(
+  resource: Resource,
+  replacement: StructReader,
+  value: Node | undefined,
+  origin: Origin,
+): Resource {
+  let changed = resource
+  for (const target of replacement.structs('targets')) {
+    const isSelected = isSelectedBy(target, changed)
+    if (isSelected === false) continue
+    const paths = target.given('fieldPaths') ? target.texts('fieldPaths') : ['metadata.name']
+    for (const path of paths) {
+      const written =
+        isSelected && value
+          ? withField(changed, splitPath(path), value, structAt(target, 'options'), origin)
+          : undefined
+      changed = written ?? (canMatter(changed, path) ? withUnknownChange(changed, origin.folder) : changed)
+    }
+  }
+  return changed
+}
+
+/** undefined if only kustomize knows. */
+function isSelectedBy(target: StructReader, resource: Resource): boolean | undefined {
+  const select = target.struct('select')
+  const isSelected = select ? isTarget(select, resource, { byAnyName: true }) : false
+  const rejections = target.structs('reject').map(reject => isTarget(reject, resource, { byAnyName: true }))
+  if (isSelected === false || rejections.includes(true)) return false
+  return rejections.includes(undefined) ? undefined : isSelected
+}
+
+/** undefined where kustomize fails, or creates an item of a list. */
+function withField(
+  resource: Resource,
+  steps: readonly string[],
+  value: Node,
+  options: StructReader,
+  { patch }: Origin,
+): Resource | undefined {
+  const written: PatchedValue[] = []
+  const canCreate = options.bool('create') === true
+
+  function write(node: Node | undefined, [step, ...rest]: readonly string[], path: Path): Node | undefined {
+    if (node === undefined && !canCreate) return undefined
+    if (step === undefined) {
+      written.push({ path, object: patch.object, at: patch.at })
+      return newValue(node, value, options)
+    }
+    if (node?.type === 'sequence') {
+      const values = node.items.map((item, i) =>
+        selectsItem(step, deref(item.value), i, { isPattern: true })
+          ? write(deref(item.value), rest, [...path, i])
+          : item.value,
+      )
+      const isWritten = !values.includes(undefined) && values.some((inner, i) => inner !== node.items[i]?.value)
+      return isWritten
+        ? { ...node, items: node.items.map((item, i) => ({ ...item, value: values[i] ?? item.value })) }
+        : undefined
+    }
+    const mapping = node ?? withTexts(undefined, [])
+    if (mapping.type !== 'mapping' || /^(?:\[|\*$|\d+$)/.test(step)) return undefined
+    const inner = write(deref(fieldOf(mapping, step)?.value), rest, [...path, step])
+    return inner && changedAt(mapping, [step], () => inner)
+  }
+
+  const root = steps.length <= MAX_PATH_LENGTH ? write(resource.object.root, steps, []) : undefined
+  return root?.type === 'mapping'
+    ? withNameForgotten(resource, withRoot(resource, root, [...(resource.object.patches ?? []), ...written]))
+    : undefined
+}
+
+/** A scalar keeps its type, and a new one gets that of its text. */
+function newValue(old: Node | undefined, value: Node, options: StructReader): Node | undefined {
+  if (value.type !== 'scalar') return old?.type === 'scalar' || options.text('delimiter') !== '' ? undefined : value
+  if (old !== undefined && old.type !== 'scalar') return undefined
+  const text = withPart(old?.text ?? '', value.text, options)
+  return typeof old?.value === 'string' ? scalar(text, old) : { ...scalar(text, old), value: resolvePlain(text) }
+}
+
+/** An index outside of the parts adds one at that end. */
+function withPart(old: string, part: string, options: StructReader): string {
+  const delimiter = options.text('delimiter')
+  if (delimiter === '') return part
+  const [parts, index] = [old.split(delimiter), indexIn(options)]
+  return (index < 0 ? [part, ...parts] : parts.toSpliced(index, 1, part)).join(delimiter)
+}

@@ -1,0 +1,114 @@
+/**
+ * The schemas of CustomResourceDefinitions are most of the text of many repositories, and no answer reads them. A large one
+ * is only parsed when its entries are used, so syntax errors in it are not among the problems of its document.
+ */
+import { once } from '../base/memoize.ts'
+import type { YamlDocument } from './document.ts'
+import { fieldOf } from './fields.ts'
+import { lineStartsOf } from './lines.ts'
+import { findParts } from './template/find-parts.ts'
+import type { MappingNode, Node, Span } from './tree.ts'
+
+type Parse = (text: string) => YamlDocument
+
+const KEY = 'openAPIV3Schema'
+
+/** A shorter schema is parsed at once, because little would be saved. */
+const MIN_LENGTH = 2_000
+
+/** An anchor in a schema could be the target. */
+const ALIAS = /[\s,[{]\*[\w-]/
+
+/** The content of the lines from `from` on that are indented by more than `column`, without comments at its ends. */
+function blockAt(text: string, from: number, column: number): Span {
+  const firstLine = /^( *)[^\s#]/gm
+  const lineOutside = new RegExp(`\\n {0,${column}}[^\\s#]`, 'g')
+  firstLine.lastIndex = lineOutside.lastIndex = from
+  const first = firstLine.exec(text)
+  const indentation = first?.[1]?.length ?? 0
+  if (!first || indentation <= column) return { start: from, end: from }
+  let end = lineOutside.exec(text)?.index ?? text.length
+  for (;;) {
+    const start = text.lastIndexOf('\n', end - 1) + 1
+    const line = text.slice(start, end)
+    if (/^ *[^\s#]/.test(line)) return { start: first.index + indentation, end: start + line.trimEnd().length }
+    end = start - 1
+  }
+}
+
+/** The large blocks that look like schemas. Only the tree shows whether they are. */
+export function findSchemas(text: string): Span[] {
+  if (!text.includes(KEY)) return []
+  const keyLine = /^( +)openAPIV3Schema: *$/gm
+  const schemas: Span[] = []
+  for (let match = keyLine.exec(text); match; match = keyLine.exec(text)) {
+    const block = blockAt(text, keyLine.lastIndex, match[0].indexOf(KEY))
+    // A block that starts with anything else, such as an anchor or a dash, may not be a plain mapping.
+    const startsWithKey = /^[\w$-]+:\s/.test(text.slice(block.start, block.start + 100))
+    if (startsWithKey && block.end - block.start >= MIN_LENGTH) schemas.push(block)
+    keyLine.lastIndex = block.end
+  }
+  return schemas
+}
+
+/** An empty mapping of the same length replaces each schema, so that all offsets stay the same. */
+function withEmptySchemas(text: string, schemas: readonly Span[]): string {
+  const pieces = schemas.map(
+    ({ start, end }, i) => `${text.slice(schemas[i - 1]?.end ?? 0, start)}{${' '.repeat(end - start - 2)}}`,
+  )
+  return pieces.join('') + text.slice(schemas.at(-1)?.end)
+}
+
+const valueAt = (node: Node | undefined, key: string): Node | undefined =>
+  node?.type === 'mapping' ? fieldOf(node, key)?.value : undefined
+
+const itemsIn = (node: Node | undefined): Node[] =>
+  node?.type === 'sequence' ? node.items.map(({ value }) => value) : []
+
+function isDefinition(object: Node | undefined): boolean {
+  const kind = valueAt(object, 'kind')
+  return kind?.type === 'scalar' && kind.value === 'CustomResourceDefinition'
+}
+
+/** The schemas of a definition, or of those in a List, by their offsets. In v1beta1, all versions can share one. */
+function schemasIn(root: Node | undefined): Map<number, MappingNode> {
+  const specs = [root, ...itemsIn(valueAt(root, 'items'))].filter(isDefinition).map(object => valueAt(object, 'spec'))
+  const owners = specs.flatMap(spec => [
+    valueAt(spec, 'validation'),
+    ...itemsIn(valueAt(spec, 'versions')).map(version => valueAt(version, 'schema')),
+  ])
+  const mappings = owners.map(owner => valueAt(owner, KEY)).filter(schema => schema?.type === 'mapping')
+  return new Map(mappings.map(schema => [schema.start, schema]))
+}
+
+/** Whether the text around the schemas is certain to mean the same without them. */
+function isIndependent({ text, problems, unread, guessedFrom, template }: YamlDocument): boolean {
+  if (problems.length > 0 || unread || guessedFrom !== undefined || ALIAS.test(text)) return false
+  return !template || findParts(text).every(({ kind }) => kind === 'output')
+}
+
+function defer(schema: MappingNode, parsedSchemas: () => Map<number, MappingNode>): void {
+  schema.flow = false
+  Object.defineProperty(schema, 'entries', { get: () => parsedSchemas().get(schema.start)?.entries ?? [] })
+}
+
+/** undefined if the text has no large schemas, or has to be parsed as a whole. */
+export function parseAroundSchemas(text: string, parse: Parse): YamlDocument | undefined {
+  const blocks = findSchemas(text)
+  if (blocks.length === 0) return undefined
+  const outline = parse(withEmptySchemas(text, blocks))
+  const schemaAt = schemasIn(outline.root)
+  const schemas = blocks.flatMap(({ start }) => schemaAt.get(start) ?? [])
+  if (schemas.length < blocks.length || !isIndependent(outline)) return undefined
+  const parsedSchemas = once(() => schemasIn(parse(text).root))
+  for (const schema of schemas) defer(schema, parsedSchemas)
+  return { ...outline, text, lineStarts: lineStartsOf(text) }
+}
+
+/** The same document with the shortest schemas that are still deferred, to try quickly whether that works. */
+export function withShortSchemas(text: string, schemas: readonly Span[]): string {
+  const pieces = schemas.map(
+    ({ start }, i) => `${text.slice(schemas[i - 1]?.end ?? 0, start)}a: ${'a'.repeat(MIN_LENGTH)}`,
+  )
+  return pieces.join('') + text.slice(schemas.at(-1)?.end)
+}

@@ -1,0 +1,65 @@
+/** The tree of a template has the items of all branches. This finds the lists that the template can really print. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { lastBefore } from '../../base/search.ts'
+import type { Entry, Item } from '../tree.ts'
+import { type Branch, branchesIn } from './branches.ts'
+import { createExclusionTest } from './exclusion.ts'
+import { findParts } from './find-parts.ts'
+
+/** An item, or without an index, output of the template that can be any items. */
+interface Piece {
+  start: number
+  branch: Branch
+  index?: number
+}
+
+/**
+ * For each branch in the list of an entry, the indexes of the items that are printed with it if other conditions are false.
+ * Each list ends before the first output of the template, because the items from there on are unknown.
+ */
+export function plainItemLists(text: string, { key, value }: Entry): number[][] {
+  if (value.type !== 'sequence') return []
+  const pieces = piecesIn(text, key.end, value.items)
+  const branches = [...new Map(pieces.map(({ branch }) => [branch.join(), branch])).values()]
+  const conditions = [...new Set(branches.flat())]
+  if (Math.max(branches.length, conditions.length) > INPUT_LIMITS.alternatives) return []
+  const excludes = createExclusionTest()
+  const lists = branches.map(taken => {
+    const assumed = assumeOthersFalse(taken, conditions, excludes)
+    const printed = new Set(branches.filter(branch => !assumed.some(other => excludes(other, branch))).map(String))
+    return indexesBeforeOutput(pieces.filter(({ branch }) => printed.has(branch.join())))
+  })
+  return [...new Map(lists.map(list => [list.join(), list])).values()]
+}
+
+function piecesIn(text: string, from: number, items: readonly Item[]): Piece[] {
+  const branchAt = branchesIn(text, [])
+  const isInItem = (offset: number) => offset < (items[lastBefore(items, offset)]?.end ?? 0)
+  const end = items.at(-1)?.end ?? from
+  const outputs = findParts(text).filter(
+    ({ kind, start }) => kind === 'output' && start >= from && start < end && !isInItem(start),
+  )
+  return [
+    ...items.map(({ start }, index) => ({ start, index, branch: branchAt(start) })),
+    ...outputs.map(({ start }) => ({ start, branch: branchAt(start) })),
+  ].sort((a, b) => a.start - b.start)
+}
+
+/** The branch, and the "else" of each condition that can be false together with those before it. */
+function assumeOthersFalse(
+  taken: Branch,
+  conditions: readonly string[],
+  excludes: (a: Branch, b: Branch) => boolean,
+): Branch[] {
+  const assumed = [taken]
+  for (const condition of conditions.filter(text => !text.endsWith('\nelse'))) {
+    const opposite = [`${condition}\nelse`]
+    if (!assumed.some(branch => excludes(branch, opposite))) assumed.push(opposite)
+  }
+  return assumed
+}
+
+function indexesBeforeOutput(pieces: readonly Piece[]): number[] {
+  const output = pieces.findIndex(({ index }) => index === undefined)
+  return pieces.slice(0, output < 0 ? undefined : output).flatMap(({ index }) => index ?? [])
+}

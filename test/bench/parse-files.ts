@@ -1,0 +1,13 @@
+/** The yardstick for a repository: a program that only parses its YAML and JSON files. It prints its ms of CPU for that. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseStream } from '../../server/src/yaml/stream.ts'
+
+const [folder = '.'] = process.argv.slice(2)
+const before = process.cpuUsage()
+for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+  if (!/\.(?:yaml|json)$/.test(name)) continue
+  parseStream(readFileSync(join(folder, name), 'utf8'))
+}
+const { user, system } = process.cpuUsage(before)
+console.log((user + system) / 1000)

@@ -1,0 +1,98 @@
+/** What the commands and the editor cost in a whole repository, next to parsing its files. */
+import assert from 'node:assert/strict'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { root } from '../../scripts/paths.ts'
+import { ENVIRONMENT } from '../cli/run-scenario.ts'
+import { median, SERVERS, toggle } from './keystrokes.ts'
+import { COMMAND, cpuTimeOfPrograms } from './programs.ts'
+import { chartCollection, fluxTree, type Repository } from './repository-files.ts'
+import { startServer } from './server.ts'
+
+export interface RepositoryFigure {
+  repository: string
+  work: string
+  milliseconds: number
+  /** Milliseconds of CPU for parsing all files of the repository. */
+  parsing: number
+}
+
+/** Milliseconds, by the name of the work. */
+type Times = Record<string, number>
+
+const KEYSTROKES = 6
+
+export async function repositoryFigures(): Promise<RepositoryFigure[]> {
+  const figures: RepositoryFigure[] = []
+  for (const repository of [chartCollection(30), fluxTree(200)]) figures.push(...(await measureRepository(repository)))
+  return figures
+}
+
+async function measureRepository(repository: Repository): Promise<RepositoryFigure[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'whichrule-bench-'))
+  try {
+    commitFiles(folder, repository.files)
+    const parsing = measureParsing(folder)
+    const inEditor = await measureEditor(folder, repository)
+    const times = { parse: parsing, ...measureCommands(folder, repository), ...inEditor }
+    const name = `${repository.name} (${Object.keys(repository.files).length} files)`
+    return Object.entries(times).map(([work, milliseconds]) => ({ repository: name, work, milliseconds, parsing }))
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
+function commitFiles(folder: string, files: Repository['files']): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true })
+    writeFileSync(join(folder, path), text)
+  }
+  for (const args of [['init'], ['add', '.'], ['commit', '--message', 'Add the files']])
+    execFileSync('git', args, { cwd: folder, env: ENVIRONMENT, stdio: 'ignore' })
+}
+
+function measureParsing(folder: string): number {
+  const args = ['--import', 'tsx', 'test/bench/parse-files.ts', folder]
+  return Number(execFileSync(process.execPath, args, { cwd: root, encoding: 'utf8' }))
+}
+
+/** Leaves the edit in the folder. */
+function measureCommands(folder: string, { files, request, edit }: Repository): Times {
+  const check = measureCommand(folder, ['check'], /\b0 errors|no problems/i)
+  const explain = measureCommand(folder, ['explain', request], /Allowed/)
+  writeFileSync(join(folder, edit.file), toggle(files[edit.file] ?? '', edit.from, edit.to, false).after)
+  const diff = measureCommand(folder, ['diff'], new RegExp(`TCP ${edit.to}`))
+  return { check, explain, 'diff of one line': diff }
+}
+
+/** The output is checked, because a command that fails early would look fast. */
+function measureCommand(cwd: string, args: readonly string[], expected: RegExp): number {
+  const before = cpuTimeOfPrograms()
+  const { stdout, stderr } = spawnSync(process.execPath, [COMMAND, ...args], { cwd, encoding: 'utf8' })
+  assert.match(stdout + stderr, expected)
+  return cpuTimeOfPrograms() - before
+}
+
+async function measureEditor(folder: string, { files, edit: { file, from, to } }: Repository): Promise<Times> {
+  const uri = pathToFileURL(join(folder, file)).href
+  const text = files[file] ?? ''
+  const server = await startServer(SERVERS.whichrule, folder)
+  await server.open(uri, text)
+  const keystrokes: number[] = []
+  const hoverWaits: number[] = []
+  for (let index = 0; index < KEYSTROKES; index++) {
+    const { edit, after } = toggle(text, from, to, index % 2 === 1)
+    keystrokes.push(await server.edit(uri, edit, after))
+  }
+  for (let index = 0; index < KEYSTROKES; index++) {
+    const { edit, after } = toggle(text, from, to, index % 2 === 1)
+    const checked = server.edit(uri, edit, after)
+    hoverWaits.push(await server.waitFor('textDocument/hover', { textDocument: { uri }, position: edit }))
+    await checked
+  }
+  await server.stop()
+  return { keystroke: median(keystrokes), 'longest wait for a hover after it (elapsed)': Math.max(...hoverWaits) }
+}

@@ -1,0 +1,25 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    home: shop
+  name: my-web
+  namespace: shop
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: my-shop
+rules:
+- apiGroups:
+  - ""
+  resourceNames:
+  - chart
+  - chart
+  - chart
+  - chart
+  resources:
+  - pods
+  verbs:
+  - get
+  - list

@@ -1,0 +1,157 @@
+import assert from 'node:assert/strict'
+import { afterEach, beforeEach, test, vi } from 'vitest'
+import {
+  CancellationToken,
+  CancellationTokenSource,
+  type ClientCapabilities,
+  LSPErrorCodes,
+  type ProgressToken,
+  WorkDoneProgress,
+  WorkDoneProgressCancelNotification,
+  WorkDoneProgressCreateRequest,
+} from 'vscode-languageserver'
+import { PROGRESS_DELAY_MS } from '../../server/src/base/progress.ts'
+import type { Task } from '../../server/src/base/task.ts'
+import { createProgress } from '../../server/src/lsp/progress.ts'
+import { nextTurn, runCancellable } from '../../server/src/lsp/turn.ts'
+import { startClient, URI, VSCODE } from './client.ts'
+
+const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'
+const WITH_PROGRESS: ClientCapabilities = { ...VSCODE, window: { workDoneProgress: true } }
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
+afterEach(() => void vi.useRealTimers())
+
+interface Shown {
+  token: ProgressToken
+  message?: string | undefined
+  cancellable?: boolean | undefined
+  hasEnded: boolean
+}
+
+async function until(isTrue: () => boolean): Promise<void> {
+  while (!isTrue()) await nextTurn()
+}
+
+/** A client whose workspace is being read until the test calls `finishReading`. */
+async function startReading(capabilities: ClientCapabilities) {
+  let finishReading = () => {}
+  const listed = new Promise<string[]>(resolve => {
+    finishReading = () => resolve([])
+  })
+  const shown: Shown[] = []
+  const host = { files: { list: () => listed, read: async () => '' } }
+  const client = await startClient({ capabilities, host, workspaceFolders: ['file:///work'] }, connection => {
+    connection.onRequest(WorkDoneProgressCreateRequest.type, ({ token }) => {
+      const progress: Shown = { token, hasEnded: false }
+      shown.push(progress)
+      connection.onProgress(WorkDoneProgress.type, token, value => {
+        Object.assign(progress, value.kind === 'end' ? { hasEnded: true } : value)
+      })
+    })
+  })
+  client.open(POLICY)
+  const explain = () =>
+    client.connection.sendRequest('whichrule/explain', { textDocument: { uri: URI }, request: 'get pods' })
+  /** The server has then handled all earlier messages. */
+  const roundTrip = () => client.connection.sendRequest('textDocument/foldingRange', { textDocument: { uri: URI } })
+  return { client, shown, finishReading, explain, roundTrip }
+}
+
+test('Reading for long is shown until it ends, and cannot be canceled', async () => {
+  const { shown, finishReading, roundTrip } = await startReading(WITH_PROGRESS)
+  await roundTrip()
+  vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+  await until(() => shown[0]?.message !== undefined)
+  assert.deepEqual(
+    shown.map(({ message, cancellable, hasEnded }) => [message, cancellable, hasEnded]),
+    [['Reading files', false, false]],
+  )
+  finishReading()
+  await until(() => shown.every(({ hasEnded }) => hasEnded))
+})
+
+test('Short work is not shown', async () => {
+  const { shown, finishReading, explain, roundTrip } = await startReading(WITH_PROGRESS)
+  finishReading()
+  await explain()
+  vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+  await roundTrip()
+  assert.deepEqual(shown, [])
+})
+
+test('A client without the capability gets no progress', async () => {
+  const { shown, finishReading, explain, roundTrip } = await startReading(VSCODE)
+  const answer = explain()
+  await roundTrip()
+  vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+  finishReading()
+  assert.ok(await answer)
+  assert.deepEqual(shown, [])
+})
+
+test('Canceling the progress of a request ends the request, also while files are read', async () => {
+  const { client, shown, explain, roundTrip } = await startReading(WITH_PROGRESS)
+  const answer = explain()
+  await roundTrip()
+  vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+  await until(() => shown.some(({ cancellable }) => cancellable))
+  const progress = shown.find(({ cancellable }) => cancellable) ?? assert.fail()
+  assert.equal(progress.message, 'Explaining the request')
+  await client.connection.sendNotification(WorkDoneProgressCancelNotification.type, { token: progress.token })
+  await assert.rejects(answer, { code: LSPErrorCodes.RequestCancelled })
+  await until(() => progress.hasEnded)
+})
+
+/** A window whose user cancels each progress that allows it. */
+function impatientWindow() {
+  const events: string[] = []
+  const user = new CancellationTokenSource()
+  const createWorkDoneProgress = async () => ({
+    token: user.token,
+    begin() {
+      events.push('begin')
+      user.cancel()
+    },
+    report() {},
+    done: () => void events.push('end'),
+  })
+  return { events, createWorkDoneProgress }
+}
+
+function* endlessTask(): Task<never> {
+  for (;;) yield
+}
+
+test("Canceling the progress stops the request's task", async () => {
+  let hasStopped = false
+  const answer = createProgress(impatientWindow()).ofRequest('whichrule/reach', CancellationToken.None, async token => {
+    await runCancellable(endlessTask(), () => token.isCancellationRequested)
+    hasStopped = true
+  })
+  const rejection = assert.rejects(Promise.resolve(answer), { code: LSPErrorCodes.RequestCancelled })
+  await vi.runAllTimersAsync()
+  await rejection
+  await until(() => hasStopped)
+})
+
+test('Overlapping builds are shown once, until the last one ends', async () => {
+  const window = impatientWindow()
+  const progress = createProgress(window)
+  const buildFor = (delays: number) =>
+    progress.ofSharedWork('Building', new Promise(resolve => setTimeout(resolve, delays * PROGRESS_DELAY_MS)))
+  const builds = Promise.all([buildFor(2), buildFor(4)])
+  await vi.advanceTimersByTimeAsync(3 * PROGRESS_DELAY_MS)
+  assert.deepEqual(window.events, ['begin'])
+  await vi.runAllTimersAsync()
+  await builds
+  assert.deepEqual(window.events, ['begin', 'end'])
+})
+
+test('Hover, completion and the outline are answered while files are read', async () => {
+  const { client, finishReading } = await startReading(VSCODE)
+  const params = { textDocument: { uri: URI }, position: { line: 3, character: 4 } }
+  for (const method of ['hover', 'completion', 'documentSymbol'])
+    assert.ok(await client.connection.sendRequest(`textDocument/${method}`, params), method)
+  finishReading()
+})

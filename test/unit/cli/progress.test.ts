@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict'
+import { afterEach, beforeEach, describe, it, vi } from 'vitest'
+import { PROGRESS_DELAY_MS } from '../../../server/src/base/progress.ts'
+import { checkFiles } from '../../../server/src/cli/check-files.ts'
+import { openGroup } from '../../../server/src/cli/group.ts'
+import { createProgressLine } from '../../../server/src/cli/progress-line.ts'
+import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
+import { decodeText } from '../../../server/src/node/files/decode.ts'
+import { folderWith, runIn } from './in-process.ts'
+
+const ERASE = '\r\u001b[K'
+
+function openLine({ isTTY = true, columns = 80, env = {} } = {}) {
+  const written: string[] = []
+  return { written, line: createProgressLine({ isTTY, columns, write: text => written.push(text) }, env) }
+}
+
+describe('The progress line', () => {
+  beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
+  afterEach(() => void vi.useRealTimers())
+
+  it('appears after the delay, and is not redrawn for each file', () => {
+    const { line, written } = openLine()
+    line.show('1 of 9')
+    vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+    line.show('2 of 9')
+    line.show('3 of 9')
+    vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+    line.show('4 of 9')
+    line.show('')
+    assert.deepEqual(written, [`${ERASE}2 of 9`, `${ERASE}4 of 9`, ERASE])
+  })
+
+  it('is erased for other output, and then waits again', () => {
+    const { line, written } = openLine()
+    vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+    line.show('Explaining')
+    line.makeRoom()
+    line.show('Explaining')
+    assert.deepEqual(written, [`${ERASE}Explaining`, ERASE])
+  })
+
+  it.each([
+    ['is not written to a pipe', { isTTY: false }, []],
+    ['is not written to a terminal that cannot erase it', { env: { TERM: 'dumb' } }, []],
+    ['does not wrap', { columns: 5 }, [`${ERASE}Read`]],
+  ])('%s', (_, screen, expected) => {
+    const { line, written } = openLine(screen)
+    vi.advanceTimersByTime(PROGRESS_DELAY_MS)
+    line.show('Reading')
+    assert.deepEqual(written, expected)
+  })
+})
+
+const pod = (name: string) => `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}, namespace: shop }\n`
+const POLICY =
+  'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: a, namespace: shop }\nspec: { podSelector: {} }\n'
+const FILES = { 'web.yaml': pod('web'), 'db.yaml': pod('db'), 'policy.yaml': POLICY }
+
+it.each([
+  [['check'], 'Checking files: 3 of 3'],
+  [['explain', 'shop/web -> shop/db 80'], 'Explaining the request'],
+  [['allow', 'shop/web -> shop/db 80'], 'Looking for the smallest edit'],
+  [['diff', '--baseline', '.'], 'Comparing the versions'],
+  [['reach'], 'Listing connections'],
+  [['permissions', '--as', 'alice'], 'Listing permissions'],
+  [['permissions', 'get pods'], 'Listing permissions'],
+  [['deployments'], 'Building deployments'],
+  [['served'], 'Checking files: 3 of 3'],
+])('%s says what it is doing, and erases that at the end', async (args, title) => {
+  const shown: string[] = []
+  await runIn(folderWith(FILES), args, text => shown.push(text))
+  for (const expected of ['Reading files: 3 of 3', title]) assert.ok(shown.includes(expected), expected)
+  assert.equal(shown.at(-1), '')
+})
+
+it('A problem of the options is reported once, however many batches are checked', () => {
+  const files = Object.entries(FILES).map(([uri, text]) => ({ uri, ...decodeText(Buffer.from(text)), path: undefined }))
+  const group = { config: undefined, files, around: [], unchecked: new Set<never>(), definitions: undefined }
+  const opened = openGroup(group, {})
+  const options = { ...opened.options, rules: { 'no/such-rule': 'off' as const } }
+  const problems = checkFiles({ ...opened, options }, { progress() {} })
+  assert.deepEqual(problems, checkSnapshot(opened.snapshot, options))
+  assert.equal(problems.filter(({ kind }) => kind === 'config').length, 1)
+})

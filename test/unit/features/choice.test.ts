@@ -1,0 +1,102 @@
+/** Answers without a deployment, remarks about those that lose, and errors as evidence. */
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { allow, explain } from '../../../server/src/index.ts'
+
+type Files = Record<string, string>
+
+const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
+const WEB = 'system:serviceaccount:shop:web'
+const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web, namespace: shop}'
+const granting = (verb: string) => `${ACCOUNT}
+---
+${RBAC}
+kind: Role
+metadata: {name: web, namespace: shop}
+rules: [{apiGroups: [""], resources: [pods], verbs: [${verb}]}]
+---
+${RBAC}
+kind: RoleBinding
+metadata: {name: web, namespace: shop}
+roleRef: {kind: Role, name: web}
+subjects: [{kind: ServiceAccount, name: web}]`
+const overlay = (folder: string, text: string): Files => ({
+  [`${folder}/all.yaml`]: text,
+  [`${folder}/kustomization.yaml`]: 'resources: [all.yaml]',
+})
+const RELEASE =
+  'apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web, namespace: shop}\nspec: {chart: {spec: {chart: web}}}'
+const ERROR = `pods is forbidden: User "${WEB}" cannot list resource "pods" in API group "" in the namespace "shop"`
+const LIST = `list pods -n shop --as ${WEB}`
+
+const textsOf = (files: Files) => Object.entries(files).map(([uri, text]) => ({ uri, text }))
+
+function ask(files: Files, request: string) {
+  const [answer] = explain(textsOf(files), request)
+  assert.ok(answer)
+  return answer
+}
+
+const ELSEWHERE = overlay('blog', granting('list').replaceAll('shop', 'blog'))
+
+test('there is no verdict if the files have nothing about the question, and the answer names what was not read', () => {
+  const { verdict, deployments } = ask({ ...ELSEWHERE, 'main.tf': '' }, LIST)
+  assert.match(
+    verdict,
+    /^Depends: These files have nothing about ServiceAccount shop\/web\. Did you mean blog\/web\? The files of Terraform are not read/,
+  )
+  assert.deepEqual(deployments, [])
+})
+
+test('what every account can do is still allowed', () =>
+  assert.equal(ask(ELSEWHERE, `get /version --as ${WEB}`).word, 'Allowed'))
+
+test('a file that is given alone always gets a verdict', () =>
+  assert.equal(ask({ 'a.yaml': granting('list').replaceAll('shop', 'blog') }, LIST).word, 'Denied'))
+
+test('the edit for an account that no file shows is only printed', () => {
+  const [edit] = allow(textsOf(overlay('shop', granting('get'))), LIST.replace(':web', ':importer')).edits
+  assert.deepEqual(edit?.files, [])
+  assert.match(edit?.objects ?? '', /name: importer/)
+})
+
+test('plain files that repeat a kustomization are a remark', () => {
+  const { word, notes } = ask({ ...overlay('config', granting('list')), 'old.yaml': granting('get') }, LIST)
+  assert.deepEqual([word, notes], ['Allowed', ['With old.yaml instead: denied']])
+})
+
+test('the highest version of a chart wins', () => {
+  const chart = (version: string, verb: string) => ({
+    [`${version}/Chart.yaml`]: `apiVersion: v2\nname: web\nversion: ${version}`,
+    [`${version}/templates/all.yaml`]: granting(verb),
+  })
+  const { word, deployments } = ask({ ...chart('1.10.0', 'list'), ...chart('1.9.0', 'get') }, LIST)
+  assert.deepEqual([word, deployments], ['Allowed', ['1.10.0']])
+})
+
+test('an answer about something that no entry point reaches says so', () => {
+  const sync =
+    'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: a, namespace: flux-system}\nspec: {path: blog}'
+  const { word, notes } = ask({ ...ELSEWHERE, 'cluster/sync.yaml': sync, ...overlay('shop', granting('list')) }, LIST)
+  assert.deepEqual([word, notes], ['Allowed', ['No entry point of Flux or Argo CD reaches this']])
+})
+
+test('an error is denied whatever a gap has', () => {
+  const files = overlay('shop', `${granting('get')}\n---\n${RELEASE}`)
+  assert.equal(ask(files, LIST).word, 'Depends')
+  assert.match(ask(files, ERROR).verdict, /^Denied: .*whatever is in the chart of HelmRelease shop\/web/)
+  assert.equal(ask(ELSEWHERE, ERROR).word, 'Denied')
+})
+
+test('of alternatives, an error is about those that deny', () => {
+  const files = { ...overlay('dev', granting('list')), ...overlay('prod', granting('get')) }
+  assert.equal(ask(files, LIST).reason, 'Allowed in dev. Denied in prod')
+  const { word, deployments } = ask(files, ERROR)
+  assert.deepEqual([word, deployments], ['Denied', ['prod']])
+})
+
+test('if the files allow what an error denies, the cluster must differ from them', () =>
+  assert.match(
+    ask(overlay('shop', granting('list')), ERROR).verdict,
+    /^Allowed: .*the cluster must differ from these files/,
+  ))
