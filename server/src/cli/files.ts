@@ -89,6 +89,7 @@ function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   if (found.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
   return found.map(file => {
     const below = withSlashes(pathBelow(path, file.path))
+    if (below === '') return inputOf(withSlashes(word), file)
     return { ...inputOf(prefix === '.' ? below : `${prefix}/${below}`, file), depth: below.split('/').length }
   })
 }

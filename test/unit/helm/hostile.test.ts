@@ -37,7 +37,7 @@ const TEMPLATES: [template: string, reason: RegExp][] = [
   ['{{ $d := dict }}{{ set $d "a" $d | toJson }}', DEEP],
   [`{{ ${'('.repeat(100_000)} }}`, DEEP],
   ['{{ regexMatch (repeat 3000 "a") "" }}', /regular expression of this length/],
-  [`a: {{ repeat ${64 * INPUT_LIMITS.charts.output.base + 1} "a" }}`, /too much text/],
+  [`${LONG}{{ range ${INPUT_LIMITS.charts.output.base / 10_000} }}{{ $s }}{{ end }}`, /too much text/],
 ]
 
 const reasonsOf = (texts: Texts, values?: string[]): string =>
