@@ -5,7 +5,6 @@ import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cove
 import { firstCovering } from '../../../server/src/analyzers/audit-policy/cover/first-covering.ts'
 import { ruleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
-import { runsOf } from '../../amount.ts'
 import { anyPolicy, anyRequest, anyRule, RUNS } from './arbitraries.ts'
 import { policyOf, type RuleLiteral, ruleOf } from './policy-of.ts'
 
@@ -113,8 +112,8 @@ test('a rule that is covered matches no request that the other does not', () => 
       }
     },
   )
-  fc.assert(property, { ...RUNS, numRuns: runsOf(2000) })
-  assert(covered > runsOf(2000) / 50, `${covered} pairs`)
+  fc.assert(property, { ...RUNS, numRuns: 2000 })
+  assert(covered > 100, `${covered} pairs`)
 })
 
 test('the first rule that covers another is the one that comparing all pairs gives', () => {
