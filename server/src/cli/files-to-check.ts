@@ -62,8 +62,8 @@ export async function readFilesToCheck(
   const listed = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
   const isOfOtherTool = ({ uri, depth }: InputFile) =>
     Boolean(depth) && !isManifest(uri) && otherToolOf(uri) !== undefined
-  const found = listed.filter(file => !isOfOtherTool(file))
-  const wanted = found.filter(file => !configOf(file)?.ignores(file))
+  const inputFiles = listed.filter(file => !isOfOtherTool(file))
+  const wanted = inputFiles.filter(file => !configOf(file)?.ignores(file))
   const { read, unread } = await readFiles(wanted, terminal)
   for (const { uri } of unread) reported.add(uri)
 
@@ -91,14 +91,14 @@ export async function readFilesToCheck(
       all.length > external.length || values.external
         ? withNamed({ config, files }, namedBy.get(config) ?? [])
         : await withConfigured(withFound({ config, files }, inputs.get(config) ?? [], reader, cwd), reader, terminal)
-    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, found, all) })
+    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, all) })
   }
   noteNewerVersions(
     groups.map(group => versionOf(group, given)),
     terminal,
   )
   const uris = new Set(read.map(({ uri }) => uri))
-  return { groups, ignored: found.length - wanted.length, unread: wanted.filter(({ uri }) => !uris.has(uri)) }
+  return { groups, ignored: inputFiles.length - wanted.length, unread: wanted.filter(({ uri }) => !uris.has(uri)) }
 }
 
 function inputOf(

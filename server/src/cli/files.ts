@@ -83,11 +83,11 @@ function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   const all = filesInNamed(tree, path, cwd)
   // One file of each other tool is enough to say that its files are not read.
   const samples = new Set(new Map(all.map(file => [otherToolOf(file.path), file])).values())
-  const found = all.filter(
+  const wanted = all.filter(
     file => !file.isFile || isManifest(file.path) || (samples.has(file) && otherToolOf(file.path)),
   )
-  if (found.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
-  return found.map(file => {
+  if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
+  return wanted.map(file => {
     const below = withSlashes(pathBelow(path, file.path))
     if (below === '') return inputOf(withSlashes(word), file)
     return { ...inputOf(prefix === '.' ? below : `${prefix}/${below}`, file), depth: below.split('/').length }

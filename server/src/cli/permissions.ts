@@ -84,9 +84,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const view = { ...terminal, nameObject: objectNames(groups) }
   if (request !== undefined) return tellHolders(request, snapshot, options, format, view)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
-  const found = runWithProgress(listPermissions(who, snapshot, options), 'Listing permissions', terminal)
-  await terminal.out(format === 'json' ? jsonText(found, view) : permissionsText(found, view), format)
-  return found.permissions.length > 0 ? 0 : 1
+  const listing = runWithProgress(listPermissions(who, snapshot, options), 'Listing permissions', terminal)
+  await terminal.out(format === 'json' ? jsonText(listing, view) : permissionsText(listing, view), format)
+  return listing.permissions.length > 0 ? 0 : 1
 }
 
 async function tellHolders(
@@ -105,7 +105,7 @@ async function tellHolders(
   if ('problem' in parsed) throw new CommandError(parsed.problem.message)
   const request = mainRequest(parsed)
   if (!request) throw new CommandError('this is not a request to the API server.')
-  const found = runWithProgress(listHolders(request, snapshot, options), 'Listing permissions', terminal)
-  await terminal.out(format === 'json' ? jsonText(found, terminal) : holdersText(found, request, terminal), format)
-  return found.holders.length > 0 ? 0 : 1
+  const listing = runWithProgress(listHolders(request, snapshot, options), 'Listing permissions', terminal)
+  await terminal.out(format === 'json' ? jsonText(listing, terminal) : holdersText(listing, request, terminal), format)
+  return listing.holders.length > 0 ? 0 : 1
 }

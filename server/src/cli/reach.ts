@@ -90,13 +90,13 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   reportMissingBases([opened], terminal)
   const { snapshot, options: settings } = opened
   const mostConnections = format === 'json' ? undefined : READABLE
-  const found = runWithProgress(
+  const listing = runWithProgress(
     listConnections(snapshot, { ...settings, workload, mostConnections }),
     'Listing connections',
     terminal,
   )
-  if (workload !== undefined) rejectAmbiguous(found, workload)
-  if (found.inScope === 0) {
+  if (workload !== undefined) rejectAmbiguous(listing, workload)
+  if (listing.inScope === 0) {
     reportOtherGaps([opened], terminal)
     const source = searchedBy(groups, 'Pod')
     if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload, source)
@@ -106,7 +106,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const nameObject = objectNames(groups)
   const { dim } = paintFor(terminal.color)
   await terminal.out(
-    format === 'json' ? jsonText(found, { nameObject }) : formatReach(found, format, dim, nameObject),
+    format === 'json' ? jsonText(listing, { nameObject }) : formatReach(listing, format, dim, nameObject),
     format,
   )
   return 0

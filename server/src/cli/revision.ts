@@ -75,9 +75,9 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
   /** A link that leads back to itself stays, and has no type. */
   function realPath(path: string): string {
     if (path === dirname(path) || known.has(path)) return known.get(path) ?? path
-    const own = childOf(realPath(dirname(path)), basename(path))
-    known.set(path, own)
-    const real = own === path ? follow(own) : realPath(own)
+    const inRealFolder = childOf(realPath(dirname(path)), basename(path))
+    known.set(path, inRealFolder)
+    const real = inRealFolder === path ? follow(inRealFolder) : realPath(inRealFolder)
     known.set(path, real)
     return real
   }

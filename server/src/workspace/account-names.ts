@@ -56,8 +56,8 @@ function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))
   const choice = choiceOf({})
-  const releases = yield* mapTask(likely, one =>
-    isSpelled(one) ? releaseFor(one, [target], choice) : one.deploy(choice),
+  const releases = yield* mapTask(likely, chart =>
+    isSpelled(chart) ? releaseFor(chart, [target], choice) : chart.deploy(choice),
   )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>

@@ -103,10 +103,10 @@ function* searchEdits(
       const current = best[0] ?? start
       const obstacle = yield* firstObstacle(current, open as Question, options)
       if (!obstacle) break
-      const found = yield* remove(obstacle, current, open as Question, { start, questions, options, isPasted })
-      if (found.length > 0) best = current === start ? found : found.slice(0, 1)
+      const removals = yield* remove(obstacle, current, open as Question, { start, questions, options, isPasted })
+      if (removals.length > 0) best = current === start ? removals : removals.slice(0, 1)
       else open = open.filter(one => !obstacle.requests.includes(one))
-      if (found.length > 0) for (const one of obstacle.requests) edited.add(one)
+      if (removals.length > 0) for (const one of obstacle.requests) edited.add(one)
       else if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
     }
   }

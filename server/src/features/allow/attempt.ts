@@ -103,9 +103,19 @@ export function* firstObstacle(
     options,
   )).entries()) {
     const cluster = admittedPolicies(selection.cluster(), analyzer, server).accepted.appliedTo(namespace)
-    const found = analyzer.obstacle?.(cluster.memo(policyObjects), { ...server, cluster: cluster.manifests }, question)
-    if (found)
-      return { ...found, key: `${i} ${found.key}`, deployments: selection.deployments, chosen: selected, hasPlace }
+    const obstacle = analyzer.obstacle?.(
+      cluster.memo(policyObjects),
+      { ...server, cluster: cluster.manifests },
+      question,
+    )
+    if (obstacle)
+      return {
+        ...obstacle,
+        key: `${i} ${obstacle.key}`,
+        deployments: selection.deployments,
+        chosen: selected,
+        hasPlace,
+      }
     yield
   }
   return undefined

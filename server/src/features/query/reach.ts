@@ -75,16 +75,16 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     settings,
   )
   const context = { version: versionsOf(kubernetesVersion).to, gates, cluster: answer.value.manifests }
-  const found = analyzer.reach?.(policyObjects(answer.value), context, {
+  const connections = analyzer.reach?.(policyObjects(answer.value), context, {
     ...scopeOf(settings.workload, context.cluster),
     mostConnections,
   })
-  if (!found) return NOTHING
+  if (!connections) return NOTHING
   const about = yield* answer.about()
   const names = answer.byName().find(({ value }) => value === answer.value)?.names ?? []
   const note = `This list is for ${names.length > 0 ? `${listAnd(names)} only` : 'the deployments together'}. To see one of them, select it.`
   return {
-    ...withRanges(yield* found, locate),
+    ...withRanges(yield* connections, locate),
     dependsOn: listReasons(answer.assumptions),
     ...about,
     notes: [...(answer.alternatives.length > 0 ? [note] : []), ...about.notes],

@@ -78,15 +78,18 @@ export function* releaseFor(
   const named = targets.filter(isOfRelease)
   if (chart.definition.release !== undefined || countIn(best, named) === named.length) return best
   const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE })
-  const scoreOf = (one: ChartDeployment) =>
-    named.reduce((sum, target) => sum + (countIn(one, [target]) || (hasLabelOf(one, target, probe) ? 0.25 : 0)), 0)
+  const scoreOf = (release: ChartDeployment) =>
+    named.reduce(
+      (sum, target) => sum + (countIn(release, [target]) || (hasLabelOf(release, target, probe) ? 0.25 : 0)),
+      0,
+    )
   const candidates = named.map(target => candidatesFor(target, probe, chart))
   const votesFor = (release: string) => candidates.filter(some => some.includes(release)).length
   // "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not.
   const names = membersOf(best).map(({ name }) => name)
   const isMisspelled = ({ name }: QueryTarget) => name !== undefined && (names.includes(name) || nearest(name, names))
   const likely = named.flatMap(
-    (one, i) => candidates[i]?.filter(release => votesFor(release) > 1 || !isMisspelled(one)) ?? [],
+    (target, i) => candidates[i]?.filter(release => votesFor(release) > 1 || !isMisspelled(target)) ?? [],
   )
   const ranked = [...new Set(likely)].sort((a, b) => votesFor(b) - votesFor(a) || a.length - b.length)
   const fixed = named.filter(target => membersLike(target, probe).length > 0).length

@@ -17,9 +17,9 @@ const objectsByDocument = memoizeByObject(({ sources }: ClusterCandidate) =>
 /** The objects in a candidate that these ones are made from. Overlays can build several from the same text. */
 export const originsOf = (objects: readonly KubernetesObject[], candidate: ClusterCandidate): KubernetesObject[] =>
   objects.flatMap(object =>
-    (objectsByDocument(candidate).get(object.outer) ?? []).filter(one => {
-      const [own, other] = [nameOf(object), nameOf(one)]
-      return isSameObject(one, object) && own.name === other.name && ['', own.namespace].includes(other.namespace)
+    (objectsByDocument(candidate).get(object.outer) ?? []).filter(built => {
+      const [own, other] = [nameOf(object), nameOf(built)]
+      return isSameObject(built, object) && own.name === other.name && ['', own.namespace].includes(other.namespace)
     }),
   )
 
@@ -74,7 +74,7 @@ export function valuesByName<T>(
     const telling =
       distinctive.length === 1
         ? distinctive
-        : distinctive.filter(one => deciding.includes(one.path) || homes.includes(one))
+        : distinctive.filter(deployment => deciding.includes(deployment.path) || homes.includes(deployment))
     const isDefinite = assumptions.length === 0
     const same = values.find(one => one.isDefinite === isDefinite && isSame(one.value, value))
     const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]

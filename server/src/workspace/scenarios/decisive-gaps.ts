@@ -103,7 +103,7 @@ function canGrant(gap: Gap, { targets, request }: Asked): boolean {
   if (gap.accounts) return named.some(({ type, name = '' }) => type === 'account' && gap.accounts?.includes(name))
   const text = gap.object?.document.text ?? ''
   const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
-  const places = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(one => one || [])
+  const places = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(namespace => namespace || [])
   // The values are not rendered, so this is only a search for the name in their text.
   return isIn(gap, places) || named.some(({ name = '' }) => words.includes(name))
 }

@@ -33,8 +33,10 @@ function changedIn(candidate: ClusterCandidate, { analyzer, targets, request }: 
     targets.some(({ name }) => name?.includes(nameOf(object).name)) ||
     (object.kind !== 'Service' && services.some(one => nameOf(one).namespace === nameOf(object).namespace))
   const { always = [], named } = KINDS_READ[analyzer] ?? {}
-  const isElsewhere = (one: KubernetesObject) =>
-    one.kind === 'Namespace' && request && targets.every(({ namespace }) => namespace && namespace !== nameOf(one).name)
+  const isElsewhere = (object: KubernetesObject) =>
+    object.kind === 'Namespace' &&
+    request &&
+    targets.every(({ namespace }) => namespace && namespace !== nameOf(object).name)
   return allChanged(candidate).filter(
     one => (always.includes(one.kind ?? '') && !isElsewhere(one)) || (named?.(one) && isSubject(one)),
   )
