@@ -1,10 +1,12 @@
 /** What is read next to the files that PATH names, because their objects cannot be understood without it. */
 
 import { posix, resolve } from 'node:path'
+import { distinctBy } from '../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
+import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround, isChartFile } from '../workspace/charts/find-charts.ts'
 import { KUSTOMIZATION_FILES, pathOf } from '../workspace/kustomize/kustomization.ts'
@@ -22,7 +24,7 @@ export function kustomizationsAround(reader: ChartReader, files: readonly TextFi
   const folders = new Set(uris.map(uri => posix.dirname(uri)))
   for (const folder of folders) if (!isTop(folder)) folders.add(posix.dirname(folder))
   return [...folders]
-    .flatMap(folder => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)))
+    .flatMap(folder => kustomizationNamesIn(reader.tree, resolve(cwd, folder)).map(name => posix.join(folder, name)))
     .filter(uri => !known.has(uri))
     .flatMap(uri => {
       try {
@@ -37,6 +39,15 @@ export function kustomizationsAround(reader: ChartReader, files: readonly TextFi
     })
 }
 
+function kustomizationNamesIn(tree: FileTree, folder: string): string[] {
+  try {
+    return tree.entries(folder).flatMap(({ name }) => (KUSTOMIZATION_FILES.includes(name) ? name : []))
+  } catch {
+    // A folder can allow reading its files, but not listing them.
+    return KUSTOMIZATION_FILES
+  }
+}
+
 const isTop = (folder: string): boolean => folder === '.' || posix.basename(folder) === '..' || posix.isAbsolute(folder)
 
 /** All files of the charts that these belong to. `inPath` are those of the charts in a folder that PATH names. */
@@ -44,7 +55,9 @@ export function chartsAround(files: readonly InputFile[], reader: ChartReader, c
   const isChart = memoize((folder: string) => isFileAt(reader.tree, resolve(cwd, folder, CHART_FILE)))
   const onDisk = files.filter(({ path }) => path !== undefined)
   const inPath = onDisk.flatMap(({ uri, depth = 0 }) => (isChartFile(uri) && depth > 0 ? pathOf(uri, '..') : []))
-  const around = onDisk.flatMap(({ uri }) => chartFoldersAround(pathOf(uri)).filter(isChart))
+  // The templates of one folder all belong to the same charts.
+  const samples = distinctBy(onDisk, ({ uri }) => (/(?:Chart|values)\.yaml$/.test(uri) ? uri : pathOf(uri, '..')))
+  const around = samples.flatMap(({ uri }) => chartFoldersAround(pathOf(uri)).filter(isChart))
   return {
     all: [...new Set([...inPath, ...around])].flatMap(reader.filesIn),
     inPath: inPath.flatMap(reader.filesIn),

@@ -92,6 +92,10 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
   return {
     realPath,
     isFromDisk: path => isOnDisk(realPath(path)),
+    isShared(path) {
+      const real = realPath(path)
+      return unchangedContent(workTree, real, entryAt(real)?.id ?? '', INPUT_LIMITS.foundFileBytes) !== undefined
+    },
     typeAt(path) {
       const real = realPath(path)
       if (isOnDisk(real)) return DISK.typeAt(real)

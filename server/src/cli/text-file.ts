@@ -48,7 +48,8 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
     const isFound = file.limit === INPUT_LIMITS.foundFileBytes
     try {
       const input = await readInput(file, terminal)
-      const reason = isFound ? whyNoRoom(file.uri, input.text) : undefined
+      const needsRoom = isFound && !terminal.tree.isShared?.(input.path ?? '')
+      const reason = needsRoom ? whyNoRoom(file.uri, input.text) : undefined
       if (reason === undefined) read.push(input)
       else overTotal.push({ uri: file.uri, reason })
     } catch (error) {

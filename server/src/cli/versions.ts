@@ -5,9 +5,10 @@ import type { Diff } from '../api/diff.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { isGlob } from '../config/glob.ts'
-import { diffSnapshots, hasChanges } from '../features/diff/diff.ts'
+import { diffSnapshots, hasChanges, joinDiffs } from '../features/diff/diff.ts'
 import { readingOnce } from '../node/files/tree.ts'
 import { withAllFiles } from '../workspace/snapshot.ts'
+import { isSameFile } from '../workspace/source-file.ts'
 import { type Baseline, isTree, openBaseline, readBaselineFiles } from './baseline.ts'
 import { CommandError, type OnMissing } from './command.ts'
 import { chooseDeployment, type DeploymentValues, isExternal, pathsOrDefault, withDeployment } from './deployment.ts'
@@ -71,6 +72,7 @@ async function compareFiles(comparison: Comparison, terminal: Terminal): Promise
 }
 
 function compare(old: FileGroup[], groups: FileGroup[], { values, given }: Comparison, terminal: Terminal): Diff {
+  if (values.deployment === undefined && isSameGroups(old, groups)) return joinDiffs([])
   const [was, now] = [openTogether(old, given), openTogether(groups, given)]
   // Both versions share equal files, except those whose objects only one of them has read.
   const isAround = new Set(was.group.around.map(({ uri }) => uri))
@@ -87,6 +89,19 @@ function compare(old: FileGroup[], groups: FileGroup[], { values, given }: Compa
     diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment }),
     'Comparing the versions',
     terminal,
+  )
+}
+
+function isSameGroups(before: readonly FileGroup[], after: readonly FileGroup[]): boolean {
+  const isSameList = <T>(a: readonly T[], b: readonly T[], isSame: (a: T, b: T) => boolean) =>
+    a.length === b.length && a.every((item, i) => isSame(item, b[i] as T))
+  return isSameList(
+    before,
+    after,
+    (a, b) =>
+      JSON.stringify(a.definitions) === JSON.stringify(b.definitions) &&
+      isSameList(a.files, b.files, (was, now) => was.uri === now.uri && was.text === now.text) &&
+      isSameList(a.around, b.around, (was, now) => was.uri === now.uri && isSameFile(was, now)),
   )
 }
 

@@ -10,6 +10,22 @@ export const nextTurn = (): Promise<void> =>
 /** Working this long without checking for new messages is not noticeable. */
 const BREATH_MS = 10
 
+/** vscode-jsonrpc needs a turn of the event loop each to read a message, to queue it, to handle it, and to write the answer. */
+const TURNS_OF_A_REQUEST = typeof setImmediate === 'function' ? 8 : 1
+
+let lastInLine: Promise<void> = Promise.resolve()
+
+/**
+ * Long work goes on after a quick request could be answered. It waits in one line, because a hover would otherwise wait for a
+ * step of each running task in each of its turns.
+ */
+export function waitInLine(): Promise<void> {
+  lastInLine = lastInLine.then(async () => {
+    for (let turn = 0; turn < TURNS_OF_A_REQUEST; turn++) await nextTurn()
+  })
+  return lastInLine
+}
+
 /**
  * Does work that may take long, and handles messages meanwhile. Returns undefined as soon as the answer is no longer
  * needed.
@@ -20,7 +36,7 @@ export async function runCancellable<T>(steps: Task<T>, isStale: () => boolean):
     const step = steps.next()
     if (step.done) return step.value
     if (performance.now() - begun < BREATH_MS) continue
-    await nextTurn()
+    await waitInLine()
     if (isStale()) return undefined
     begun = performance.now()
   }

@@ -1,5 +1,6 @@
 import type { Task } from '../base/task.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { readWritten } from '../workspace/snapshot.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
@@ -7,7 +8,7 @@ import { isChartYaml } from './file-kinds.ts'
 import type { ListedFiles, ListFiles } from './file-source.ts'
 import { createStore, type FileStore } from './file-store.ts'
 import type { Progress } from './progress.ts'
-import { nextTurn, runCancellable } from './turn.ts'
+import { runCancellable, waitInLine } from './turn.ts'
 
 /** The contents of the files related to the open ones. For open files, the editor's content is used. */
 export interface Workspace {
@@ -91,6 +92,8 @@ export function watchWorkspace({ host, list, documents, progress }: WorkspaceSou
     for (;;) {
       const snapshot = snapshotOf(uri)
       yield* (yield* snapshot.deployments()).cover()
+      // The first hover would otherwise have to read all objects. Later ones find most of them read.
+      if (!now.store.groupOf(uri).lastBuilt) yield* readWritten(snapshot)
       if (snapshot !== snapshotOf(uri)) continue
       if (now.isRead) now.store.groupOf(uri).lastBuilt = snapshot
       return true
@@ -122,7 +125,7 @@ export function watchWorkspace({ host, list, documents, progress }: WorkspaceSou
         if (at !== now) return
         await store.read(uri)
         if (performance.now() - begun < BREATH_MS) continue
-        await nextTurn()
+        await waitInLine()
         begun = performance.now()
       }
     }

@@ -9,9 +9,7 @@ import type { SourceFile } from './source-file.ts'
 
 /** The paths of the files that a test asserts or patches with, and that none applies. */
 export function findAssertionFiles(files: readonly SourceFile[]): Set<string> {
-  const uses = files.flatMap(file =>
-    /\.ya?ml$/.test(file.path) && !file.path.includes('/templates/') ? filesUsedBy(file) : [],
-  )
+  const uses = files.flatMap(filesUsedBy)
   if (uses.length === 0) return new Set()
   const pathsOf = (operations: readonly string[]) =>
     uses.flatMap(({ operation, path }) => {
@@ -25,7 +23,8 @@ export function findAssertionFiles(files: readonly SourceFile[]): Set<string> {
 const APPLYING = ['apply', 'create', 'update']
 const PARTIAL = ['assert', 'error', 'patch']
 
-const filesUsedBy = memoizeByObject((file: SourceFile) => {
+export const filesUsedBy = memoizeByObject((file: SourceFile) => {
+  if (!/\.ya?ml$/.test(file.path) || file.path.includes('/templates/')) return []
   if (!file.text().includes('chainsaw.kyverno.io/')) return []
   const tests = file.documents().map(({ document }) => readerOf(document.document.root, []))
   const specs = tests

@@ -7,11 +7,11 @@ import { onceTask, runSync, type Task } from '../base/task.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
-import { type Cluster, type ClusterReader, createClusterReader } from './cluster.ts'
+import { type Cluster, type ClusterReader, createClusterReader, partOf } from './cluster.ts'
 import { createNamer, type DeploymentSettings, type Deployments, findDeployments } from './deployments.ts'
 import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
-import { type Project, readProject } from './kustomize/project.ts'
+import { type Project, readProject, searchFiles } from './kustomize/project.ts'
 import { createRevisionFinder, firstRevisions, type Revisions, revise } from './revisions.ts'
 import { isSameFile, type SourceFile } from './source-file.ts'
 
@@ -32,6 +32,7 @@ export interface Snapshot {
    */
   written(): Cluster
   writtenObjects(): readonly KubernetesObject[]
+  writtenObjectsIn(file: SourceFile): readonly KubernetesObject[]
   findKustomizeUse: FindKustomizeUse
   project(): Project
   /** The name of a deployment, or of a part of one, by its path. */
@@ -93,15 +94,16 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
       reuse: lineage.reuseFor(json),
     }),
   )
-  const deployments = onceTask(() => findDeployments(project(), settings, revisions.structure, reuse))
+  const deployments = onceTask(function* () {
+    yield* searchFiles(files.values())
+    return yield* findDeployments(project(), settings, revisions.structure, reuse)
+  })
   const uses = once(() =>
     reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(deployments()))),
   )
-  const writtenObjects = once(() =>
-    [...files.values()]
-      .filter(({ isForHelm, path }) => !isForHelm || project().isTaken(path))
-      .flatMap(file => withKustomizeUse(file, uses()(file.uri), reuse)),
-  )
+  const writtenObjectsIn = (file: SourceFile) =>
+    !file.isForHelm || project().isTaken(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
+  const writtenObjects = once(() => [...files.values()].flatMap(writtenObjectsIn))
   const namer = once(() =>
     createNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
   )
@@ -116,6 +118,7 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
     deployments,
     written: once(() => reader.read(writtenObjects(), 'written', reuse)),
     writtenObjects,
+    writtenObjectsIn,
     findKustomizeUse: uri => uses()(uri),
     project,
     nameOf: path => namer()(path),
@@ -159,6 +162,18 @@ export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): 
       isSameFile(snapshot.files.get(uri), wanted.get(uri)) ? [] : [[uri, wanted.get(uri)] as const],
     ),
   )
+}
+
+/** Does the slow part of `written` with pauses. */
+export function* readWritten(snapshot: Snapshot): Task<void> {
+  let count = 0
+  for (const file of snapshot.files.values()) {
+    for (const object of snapshot.writtenObjectsIn(file)) {
+      partOf(object)
+      snapshot.reader.policyOf(object)
+    }
+    if (++count % 50 === 0) yield
+  }
 }
 
 /** Each question of the user can need other releases, and a log has many. Questions in comments share the budget of their files. */

@@ -42,7 +42,7 @@ export interface SourceFile {
   /** Why its content is not known: "it is larger than 100 MB". It is a gap of each deployment that has it. */
   unreadReason?: string
   text(): string
-  /** The content of an archive. */
+  /** The content of an archive, or of a file of a chart that is only decoded when it is needed. */
   bytes?: Uint8Array | undefined
   stream(): YamlStream
   documents(): readonly SourceDocument[]
@@ -134,7 +134,11 @@ export const objectsIn = memoizeByObject(({ uri, document }: SourceDocument): re
 /** Whether both have the same content, or both are missing. */
 export function isSameFile(a: SourceFile | undefined, b: SourceFile | undefined): boolean {
   if (a === b || !a || !b) return a === b
-  const [own = [], other = []] = [a.bytes, b.bytes]
   if (a.unreadReason !== b.unreadReason) return false
-  return a.text() === b.text() && own.length === other.length && own.every((byte, i) => byte === other[i])
+  // Two versions share the bytes of an unchanged file, which then need not be decoded.
+  if (a.bytes !== undefined && a.bytes === b.bytes) return true
+  return a.path.endsWith('.tgz') ? isSameBytes(a.bytes, b.bytes) : a.text() === b.text()
 }
+
+const isSameBytes = (a: Uint8Array = new Uint8Array(), b: Uint8Array = new Uint8Array()): boolean =>
+  a.length === b.length && a.every((byte, i) => byte === b[i])

@@ -60,17 +60,65 @@ const inFixedOrder = (result: Diff) => ({
   permissions: result.permissions.map(entry => JSON.stringify(entry)).sort(),
 })
 
+function assertSameAsEverything(before: readonly SourceText[], after: readonly SourceText[]): Diff {
+  // Snapshots that share nothing, so that every object is compared.
+  const snapshots = {
+    before: createSnapshot(before.map(file => fileOfText(file))),
+    after: createSnapshot(after.map(file => fileOfText(file))),
+  }
+  const result = diff(after, before)
+  assert.deepEqual(inFixedOrder(result), inFixedOrder(runSync(diffEverything(snapshots, {}))))
+  return result
+}
+
 test('the diff that starts from the changed files equals the diff of everything', () => {
   fc.assert(
     fc.property(repository, repository, fc.nat(COUNT - 1), (texts, others, changed) => {
-      const [before, after] = [toFiles(texts), toFiles(texts.with(changed, others[changed] ?? ''))]
-      // Snapshots that share nothing, so that every object is compared.
-      const snapshots = {
-        before: createSnapshot(before.map(file => fileOfText(file))),
-        after: createSnapshot(after.map(file => fileOfText(file))),
-      }
-      assert.deepEqual(inFixedOrder(diff(after, before)), inFixedOrder(runSync(diffEverything(snapshots, {}))))
+      assertSameAsEverything(toFiles(texts), toFiles(texts.with(changed, others[changed] ?? '')))
     }),
     { numRuns: 300 },
   )
+})
+
+/** What the folder with a number is. A chart can depend on the next one, by its path or by its name. */
+const layout = fc.array(fc.constantFrom('plain', 'chart', 'chart', 'parent', 'borrower'), {
+  minLength: COUNT,
+  maxLength: COUNT,
+})
+
+function toFolder(kind: string, text: string, i: number): SourceText[] {
+  if (kind === 'plain') return [{ uri: `folder${i}/a.yaml`, text }]
+  if (kind === 'kustomization')
+    return [
+      { uri: `folder${i}/a.yaml`, text },
+      { uri: `folder${i}/kustomization.yaml`, text: 'resources: [a.yaml]' },
+    ]
+  const repository = kind === 'parent' ? `file://../folder${i + 1}` : 'https://charts.example.com'
+  const dependencies =
+    kind === 'chart' ? '' : `dependencies: [{name: chart${i + 1}, version: 1.x, repository: "${repository}"}]`
+  return [
+    { uri: `folder${i}/Chart.yaml`, text: `apiVersion: v2\nname: chart${i}\nversion: 1.0.0\n${dependencies}` },
+    { uri: `folder${i}/templates/a.yaml`, text },
+  ]
+}
+
+test('it also does among charts that depend on each other, and next to a kustomization', () => {
+  let withEntries = 0
+  fc.assert(
+    fc.property(
+      repository,
+      repository,
+      fc.nat(COUNT - 1),
+      layout,
+      fc.nat(COUNT * 3),
+      (texts, others, changed, kinds, overlay) => {
+        const filesOf = (contents: readonly string[]) =>
+          contents.flatMap((text, i) => toFolder(i === overlay ? 'kustomization' : (kinds[i] ?? ''), text, i))
+        const result = assertSameAsEverything(filesOf(texts), filesOf(texts.with(changed, others[changed] ?? '')))
+        if (result.permissions.length > 0) withEntries++
+      },
+    ),
+    { numRuns: 300 },
+  )
+  assert.ok(withEntries > 30)
 })

@@ -1,5 +1,5 @@
 import { groupBy } from '../../base/group-by.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, once } from '../../base/memoize.ts'
 import { type Minor, NEWEST } from '../../kubernetes/version.ts'
 import { titleIn } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -99,10 +99,15 @@ const readPlaced = (object: KubernetesObject): LocatedObject => indexedRbac(obje
 
 /** The default roles are those of the version. */
 export function indexRbac(objects: readonly KubernetesObject[], version: Minor = NEWEST): RbacIndex {
-  const placed = objects.map(object => object.memo(readPlaced))
-  const roles = placed.filter(isIndexedRole)
-  const bound = placed.filter(isIndexedBinding)
-  const bindings = [...bound.filter(({ namespace }) => namespace === ''), ...bound.filter(one => one.namespace !== '')]
+  // A hover only needs the role of its binding, and a platform has thousands of other bindings.
+  const mayBeRole = ({ kind }: KubernetesObject) =>
+    !['RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'].includes(kind ?? '')
+  const roles = objects
+    .filter(mayBeRole)
+    .map(object => object.memo(readPlaced))
+    .filter(isIndexedRole)
+  const placed = once(() => objects.map(object => object.memo(readPlaced)))
+  const bindings = once(() => clusterWideFirst(placed().filter(isIndexedBinding)))
   // If several have the same name, the last one counts, as with kubectl apply.
   const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
   // A cluster lists all objects of these kinds, or none. Its default roles are among them, unless they were deleted.
@@ -118,11 +123,12 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
         () => [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
         role => defaults.get(objectKey(role.kind, namespaceOf(role), role.metadata.name))?.model,
       )
-  const serviceAccounts = placed.filter(isIndexedAccount)
-  const subjects = indexSubjects(bindings)
+  const serviceAccounts = once(() => placed().filter(isIndexedAccount))
+  const subjects = once(() => indexSubjects(bindings()))
+  const order = once(() => new Map(bindings().map((binding, number) => [binding, number])))
   const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
-  const byDocument = groupBy(placed, ({ object }) => object.outer)
-  const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model.roleRef, namespace))
+  const byDocument = once(() => groupBy(placed(), ({ object }) => object.outer))
+  const byRole = once(() => groupBy(bindings(), ({ model, namespace }) => roleKey(model.roleRef, namespace)))
   const resolve = (roleRef: RoleName, namespace: string, isKnown = isComplete): GrantedRole => {
     const key = roleKey(roleRef, namespace)
     const found = given(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
@@ -141,21 +147,37 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
       isComplete ? !model.incomplete : object.isStored === true && model.roleRef.kind === 'Role',
     )
   return {
-    bindings,
-    order: new Map(bindings.map((binding, number) => [binding, number])),
+    get bindings() {
+      return bindings()
+    },
+    get order() {
+      return order()
+    },
     roles,
-    placeOf: object => byDocument.get(object.outer)?.find(one => isSameObject(one.object, object)),
-    serviceAccounts,
+    placeOf: object =>
+      byDocument()
+        .get(object.outer)
+        ?.find(one => isSameObject(one.object, object)),
+    get serviceAccounts() {
+      return serviceAccounts()
+    },
     role: (namespace, name) => byKey.get(objectKey(namespace === '' ? 'ClusterRole' : 'Role', namespace, name)),
     rulesOf: role => aggregate(role.model).rules,
     defaults,
-    bindingsOf: role => byRole.get(keyOfRole(role)) ?? [],
+    bindingsOf: role => byRole().get(keyOfRole(role)) ?? [],
     roleOf,
     resolve,
     grantedRules: binding => (hasPlaceholder(binding.model.roleRef.name) ? [] : roleOf(binding).rules),
-    ...subjects,
+    boundUser: name => subjects().boundUser(name),
+    boundGroup: name => subjects().boundGroup(name),
+    possiblyBound: (user, groups) => subjects().possiblyBound(user, groups),
   }
 }
+
+const clusterWideFirst = (bindings: readonly IndexedBinding[]): IndexedBinding[] => [
+  ...bindings.filter(({ namespace }) => namespace === ''),
+  ...bindings.filter(({ namespace }) => namespace !== ''),
+]
 
 /** The controller has already written the rules of an aggregated role. */
 const storedRules = ({ rules }: AnyRole): AggregatedRules => ({

@@ -29,7 +29,7 @@ export const isInFolder = (uri: string, folder: string): boolean => pathOf(uri).
 export function offsetOf(written: KubernetesObject, built: KubernetesObject, { files }: Snapshot): number | undefined {
   const file = files.get(written.uri)
   const isDependency = installedChartOf(built)?.chart.subchartFolders.some(one => isInFolder(written.uri, one))
-  if (written.embedding || file?.outputOf || file?.bytes || isDependency) return undefined
+  if (written.embedding || file?.outputOf || file?.path.endsWith('.tgz') || isDependency) return undefined
   return file?.stream().documents.find(({ document }) => document === written.outer)?.offset
 }
 

@@ -1,5 +1,7 @@
 /** The file that --audit-policy-file names has to be a policy, even if it would be a valid manifest of another kind. */
+
 import type { Finding } from '../../analyzers/finding.ts'
+import { isManifest } from '../../base/file-names.ts'
 import { isNothing, readerOf } from '../../objects/struct-reader.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
@@ -26,6 +28,7 @@ export function namedPolicyFindings(
   const fault = faultOf(documents, supported.some(isWholePolicy))
   if (!file || fault === undefined) return []
   onLookUp?.()
+  if (!snapshot.project().isPlain(file.path) || !snapshot.memo(mentionsPolicyFlag)) return []
   const { policies } = snapshot.written()
   const servers = policies.flatMap(({ analyzer, object }) => (analyzer.readsAsPolicy?.(object, uri) ? object.uri : []))
   const isOtherPolicy = (one: SupportedObject) =>
@@ -33,7 +36,7 @@ export function namedPolicyFindings(
     (servers.includes(one.object.uri)
       ? one.analyzer.id === 'audit-policy'
       : isWholePolicy(one) && nameOf(one.object.uri) === nameOf(uri))
-  if (servers[0] === undefined || policies.some(isOtherPolicy) || !snapshot.project().isPlain(file.path)) return []
+  if (servers[0] === undefined || policies.some(isOtherPolicy)) return []
   const { start = 0, end = 0 } = documents[0]?.document.root ?? {}
   return [
     {
@@ -45,6 +48,10 @@ export function namedPolicyFindings(
     },
   ]
 }
+
+/** It spares parsing all files because one is empty. */
+const mentionsPolicyFlag = ({ files }: Snapshot): boolean =>
+  [...files.values()].some(file => isManifest(file.path) && file.text().includes('audit-policy-file'))
 
 /** Rules without a header and a ConfigMap without data are of no use as manifests, so they are meant as the policy. */
 function isUseless({ document }: StreamDocument): boolean {

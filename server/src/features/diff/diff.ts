@@ -21,7 +21,7 @@ import {
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
-import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
+import { admittedPolicies, serverSettingsOf, validatePolicies } from '../../workspace/choice/admitted.ts'
 import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/candidate.ts'
 import { policyKindsOf } from '../../workspace/choice/contents.ts'
 import { inNamespace, partOf, policyObjects } from '../../workspace/cluster.ts'
@@ -34,6 +34,7 @@ import { snapshotFor } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
 import { changedGaps, invalidFiles, notDeployed, withFailures } from './changed-gaps.ts'
 import { changedTemplates } from './changed-templates.ts'
+import { withoutOtherCharts } from './chart-scope.ts'
 import { clusterPairs } from './cluster-pairs.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
@@ -46,10 +47,8 @@ export interface DiffSettings extends DiffOptions {
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = forVersions(version => snapshotFor(given[version], settings))
   if (!hasChanges(snapshots)) return joinDiffs([])
-  return yield* diffEverything(
-    settings.deployment === undefined ? withoutOtherNamespaces(snapshots, settings) : snapshots,
-    settings,
-  )
+  if (settings.deployment !== undefined) return yield* diffEverything(snapshots, settings)
+  return yield* diffEverything(yield* withoutOtherNamespaces(withoutOtherCharts(snapshots), settings), settings)
 }
 
 /** Compares each cluster of these files that has a changed deployment. */
@@ -182,7 +181,9 @@ function* compare(
   if (!analyzer.diff || !analyzer.applyDefaults) return { draft: {}, rejected: [] }
   const { namespace } = settings
   const server = serverSettingsOf(settings)
+  for (const version of VERSIONS) yield* validatePolicies(selections[version].cluster(), analyzer, server)
   const stored = forVersions(version => admittedPolicies(selections[version].cluster(), analyzer, server))
+  yield
   const versions = forVersions(version => {
     const cluster = stored[version].accepted.appliedTo(namespace)
     return { objects: cluster.memo(policyObjects), context: { ...server, cluster: cluster.manifests } }

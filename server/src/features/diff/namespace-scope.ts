@@ -4,46 +4,34 @@
  */
 
 import type { DiffOptions } from '../../api/diff.ts'
-import { forVersions, otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
+import { flatMapTask, type Task } from '../../base/task.ts'
+import { otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
 import { isFinal, type KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { mayHaveDeployer, structAt } from '../../workspace/gitops/kinds.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
-import { createSnapshot, type Snapshot } from '../../workspace/snapshot.ts'
-import { isSameFile, type SourceFile } from '../../workspace/source-file.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { changedFiles, withoutFiles } from './changed-files.ts'
 
 /** The same snapshots if the change can reach beyond some namespaces. */
-export function withoutOtherNamespaces(snapshots: Versions<Snapshot>, { namespace }: DiffOptions): Versions<Snapshot> {
+export function* withoutOtherNamespaces(
+  snapshots: Versions<Snapshot>,
+  { namespace }: DiffOptions,
+): Task<Versions<Snapshot>> {
   const changed = VERSIONS.flatMap(version => changedFiles(snapshots, version))
+  yield* flatMapTask(VERSIONS, version => [snapshots[version].project()])
   const scope = namespace === undefined ? scopeOfChange(snapshots) : undefined
   // Flux and Argo CD apply plain files too, and can move them into any namespace.
-  const hasEntryPoints = VERSIONS.some(version => snapshots[version].project().entryFiles().length > 0)
-  if (!scope || hasEntryPoints) return snapshots
+  if (!scope || VERSIONS.some(version => snapshots[version].project().entryFiles().length > 0)) return snapshots
 
   // The files of a folder are one deployment, which gives the entries their name.
   const folders = new Set(changed.map(({ path }) => pathOf(path, '..')))
   const { after } = snapshots
   const isLeftOut = (file: SourceFile) =>
     after.project().isPlain(file.path) && !folders.has(pathOf(file.path, '..')) && !canMatter(scope, file)
-  const leftOut = new Set([...after.files.values()].filter(isLeftOut).map(({ uri }) => uri))
-  if (leftOut.size === 0) return snapshots
-  return forVersions(version => {
-    const { files, settings, nameOf } = snapshots[version]
-    return {
-      ...createSnapshot(
-        [...files.values()].filter(({ uri }) => !leftOut.has(uri)),
-        settings,
-      ),
-      nameOf,
-    }
-  })
-}
-
-/** The files of a version that the other one lacks or has with another content. */
-function changedFiles(snapshots: Versions<Snapshot>, version: Version): SourceFile[] {
-  const other = snapshots[otherVersion(version)].files
-  return [...snapshots[version].files.values()].filter(file => !isSameFile(file, other.get(file.uri)))
+  return withoutFiles(snapshots, yield* flatMapTask(after.files.values(), file => (isLeftOut(file) ? [file] : [])))
 }
 
 interface Scope {

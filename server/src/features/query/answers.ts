@@ -10,16 +10,17 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
-import { flatMapTask, mapTask, type Task, taskOf } from '../../base/task.ts'
+import { mapTask, type Task, taskOf } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { targetsOf } from '../../workspace/choice/targets.ts'
-import { type Cluster, createCluster, partOf, policyObjects } from '../../workspace/cluster.ts'
+import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot, type SnapshotAnswer, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { readWritten } from '../../workspace/snapshot.ts'
 import { storedClusterOf } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import {
@@ -146,8 +147,7 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
   const { auditPolicies } = options
   if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []
   yield
-  // Reading all objects in one step would block other requests.
-  yield* flatMapTask(snapshot.writtenObjects(), object => [partOf(object), snapshot.reader.policyOf(object)])
+  yield* readWritten(snapshot)
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {

@@ -103,7 +103,7 @@ function lazyFile(uri: string, read: () => Buffer): SourceFile {
     path: pathOf(uri),
     text: () => file().text(),
     get bytes() {
-      return isArchive ? content() : undefined
+      return content()
     },
     stream: () => file().stream(),
     documents: () => file().documents(),

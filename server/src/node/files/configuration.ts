@@ -77,4 +77,4 @@ function readConfigFile(tree: FileTree, path: string, uri: string): Omit<ConfigF
   }
 }
 
-export const withSlashes = (path: string): string => path.split(sep).join('/')
+export const withSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))

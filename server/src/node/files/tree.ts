@@ -12,6 +12,8 @@ export interface FileTree {
   realPath(path: string): string
   entries(folder: string): FolderEntry[]
   read(path: string, limit: number): Buffer
+  /** Whether its content is that of another tree, and so needs no memory of its own. */
+  isShared?(path: string): boolean
 }
 
 export const DISK: FileTree = {

@@ -42,6 +42,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const printed = chartStarts.flatMap(({ printed }) => printed)
   const repository = once(() => reuse('repository', [structure, ...printed], () => readRepository(written, printed)))
   if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], repository }
+  yield* flatMapTask(written.entryFiles(), path => [written.resourcesAt(path)])
   const project = asLiteral(written)
   const tools: Tools = {
     project,

@@ -1,10 +1,11 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
+import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { findAssertionFiles } from '../assertion-files.ts'
+import { filesUsedBy, findAssertionFiles } from '../assertion-files.ts'
 import { type Charts, findCharts } from '../charts/find-charts.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../gitops/kinds.ts'
 import { literalDocument, literalObject } from '../gitops/literal.ts'
@@ -66,6 +67,16 @@ const asResource = (object: KubernetesObject): Resource[] =>
   object.outerPath.length === 0 && !hasDirective(object)
     ? [toResource(deployerKindOf(object) ? literalObject(object) : object)]
     : []
+
+/** Does the slow part of `readProject` with pauses: the search in the text of each new file. */
+export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
+  let count = 0
+  for (const file of files) {
+    kustomizationsIn(file)
+    filesUsedBy(file)
+    if (++count % 100 === 0) yield
+  }
+}
 
 /** `chosen`: the folders of the overlays, instead of the kustomizations that no other one takes in. */
 export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: readonly string[]): Project {

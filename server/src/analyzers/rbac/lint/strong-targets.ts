@@ -4,6 +4,7 @@ import { serviceAccountOf } from '../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { namespaceOf } from '../defaults.ts'
+import type { IndexedBinding } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { canGrant, type Escalation, escalatingIn, hasTrait, type LimitToName } from './escalations.ts'
 
@@ -21,36 +22,42 @@ const escalationsOf = memoizeByObject((rules: readonly EffectiveRule[]) =>
   escalatingIn(rules.map(({ rule }) => rule)).map(({ escalation }) => escalation),
 )
 
+const grantOf = (namespace: string, rules: readonly EffectiveRule[]) => ({
+  isClusterWide: namespace === '',
+  escalations: escalationsOf(rules).filter(escalation => canGrant(namespace, escalation)),
+})
+
+const isStrong = ({ name, namespace, escalations }: StrongTarget): boolean =>
+  escalations.length > 0 && !hasPlaceholder(name + namespace)
+
 /** Those of the files and those of every cluster, with one entry for each binding of an identity. */
 const strongTargets = memoizeByObject((index: RbacIndex): StrongTarget[] => {
-  const grant = (namespace: string, rules: readonly EffectiveRule[]) => ({
-    isClusterWide: namespace === '',
-    escalations: escalationsOf(rules).filter(escalation => canGrant(namespace, escalation)),
-  })
-  const defaults = [...index.defaults.values()]
-  const roles = [...index.roles, ...defaults].map(({ model }) => ({
+  const roles = [...index.roles, ...index.defaults.values()].map(({ model }) => ({
     kind: model.kind,
     name: model.metadata.name,
     namespace: '',
-    ...grant(namespaceOf(model), index.rulesOf({ model })),
+    ...grantOf(namespaceOf(model), index.rulesOf({ model })),
   }))
-  const bound = index.bindings.flatMap(binding => {
-    const granted = grant(binding.namespace, index.grantedRules(binding))
+  return [...roles.filter(isStrong), ...strongIdentities(index, index.bindings)]
+})
+
+/** The subjects of these bindings, and of those that every cluster has. */
+function strongIdentities(index: RbacIndex, bindings: readonly IndexedBinding[]): StrongTarget[] {
+  const bound = bindings.flatMap(binding => {
+    const granted = grantOf(binding.namespace, index.grantedRules(binding))
     return binding.model.subjects.map(({ kind, name, namespace }) => ({
       ...identity(kind, name, namespace || binding.namespace),
       ...granted,
     }))
   })
-  const boundByDefault = defaults.flatMap(({ model, subjects }) =>
+  const boundByDefault = [...index.defaults.values()].flatMap(({ model, subjects }) =>
     subjects.map(subject => {
       const [kind = '', name = ''] = subject.split(' ')
-      return { ...identity(kind, name, ''), ...grant(namespaceOf(model), index.rulesOf({ model })) }
+      return { ...identity(kind, name, ''), ...grantOf(namespaceOf(model), index.rulesOf({ model })) }
     }),
   )
-  return [...roles, ...bound, ...boundByDefault].filter(
-    ({ name, namespace, escalations }) => escalations.length > 0 && !hasPlaceholder(name + namespace),
-  )
-})
+  return [...bound, ...boundByDefault].filter(isStrong)
+}
 
 function identity(kind: string, name: string, namespace: string) {
   const account = kind === 'ServiceAccount' ? { name, namespace } : kind === 'User' && serviceAccountOf(name)
@@ -59,7 +66,10 @@ function identity(kind: string, name: string, namespace: string) {
 
 /** The names of the service accounts that have an escalation in all namespaces, by their namespace. */
 export const strongAccounts = memoizeByObject((index: RbacIndex): ReadonlyMap<string, ReadonlySet<string>> => {
-  const accounts = strongTargets(index).filter(({ namespace, isClusterWide }) => namespace !== '' && isClusterWide)
+  const clusterWide = index.bindings.filter(({ namespace }) => namespace === '')
+  const accounts = strongIdentities(index, clusterWide).filter(
+    ({ namespace, isClusterWide }) => namespace !== '' && isClusterWide,
+  )
   const groups = groupBy(accounts, ({ namespace }) => namespace)
   return new Map([...groups].map(([namespace, all]) => [namespace, new Set(all.map(({ name }) => name))]))
 })
