@@ -18,7 +18,7 @@ import { type Resource, withRoot } from '../kustomize/resource.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { follow, type Part, resourcesOf, type Tools } from './follow.ts'
 import type { Repository } from './repository.ts'
-import { readRepository } from './repository.ts'
+import { findRepository } from './repository.ts'
 import { findChartStarts, findStarts, type Start } from './starts.ts'
 
 interface EntryPoints {
@@ -40,7 +40,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   yield
   const chartStarts = definitions ? [] : yield* findChartStarts(written, kubernetesVersion, structure, reuse)
   const printed = chartStarts.flatMap(({ printed }) => printed)
-  const repository = once(() => reuse('repository', [structure, ...printed], () => readRepository(written, printed)))
+  const repository = once(() => findRepository(written, printed, reuse))
   if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], repository }
   yield* flatMapTask(written.entryFiles(), path => [written.resourcesAt(path)])
   const project = asLiteral(written)

@@ -1,6 +1,8 @@
 /** Decides which sources of Flux and Argo CD are this repository. Its URL is often unknown, so their paths decide. */
+
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { prefixOf } from '../charts/find-charts.ts'
@@ -87,16 +89,24 @@ const hasSource = memoizeByObject(
     /kind["']?: *["']?GitRepository/.test(file.text()) && file.text().includes('source.toolkit.fluxcd.io/'),
 )
 
-/** `printed` are the applications in the output of charts. */
-export function readRepository(project: Project, printed: readonly KubernetesObject[]): Repository {
-  const folders = listFolders(project.files.map(({ path }) => path))
+/**
+ * `printed` are the applications in the output of charts. It is the same object as long as the paths of the files, the entry
+ * points and their sources are.
+ */
+export function findRepository(project: Project, printed: readonly KubernetesObject[], reuse: Reuse): Repository {
+  const paths = project.files.map(({ path }) => path)
   const sources = project.files.flatMap(file =>
-    hasSource(file) && !project.charts.isOfChart(file.path) ? file.path : [],
+    !project.charts.isOfChart(file.path) && hasSource(file) ? file.path : [],
   )
   const objects = [...new Set([...project.entryFiles(), ...sources])]
     .flatMap(project.resourcesAt)
     .map(({ object }) => object)
     .concat(printed)
+  return reuse('repository', [...paths, ...objects], () => readRepository(paths, objects))
+}
+
+function readRepository(paths: readonly string[], objects: readonly KubernetesObject[]): Repository {
+  const folders = listFolders(paths)
   const defined = groupBy(
     objects.filter(({ kind }) => kind === 'GitRepository'),
     one => nameOf(one).name,
