@@ -42,4 +42,6 @@ export interface AboutDeployments {
   assumptions: string[]
   /** What is switched off, and would change the answer: "With networkPolicy.enabled=true: denied". */
   notes: string[]
+  /** It has a gap that can matter, and that `whichrule download` can close. */
+  needsDownload?: true
 }

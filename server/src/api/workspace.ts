@@ -1,6 +1,7 @@
 import type { Allowance } from './allow.ts'
 import type { DeploymentDefinition, DeploymentSummary } from './deployment.ts'
 import type { Diff, DiffOptions } from './diff.ts'
+import type { FindDownload } from './download.ts'
 import type { ExplainOptions, Explanations } from './explanation.ts'
 import type { HoldersResult, Permissions, Who } from './permissions.ts'
 import type { CheckOptions, Problem } from './problem.ts'
@@ -14,6 +15,8 @@ export interface WorkspaceOptions extends CheckOptions {
    * else all kustomizations and charts that no other one takes in.
    */
   deployments?: readonly DeploymentDefinition[] | undefined
+  /** Finds remote charts and resources that were downloaded. Without it, each of them is a gap. */
+  findDownload?: FindDownload | undefined
 }
 
 /** The options of one question. They override those of the workspace, whose `bucketPermission` applies to all. */

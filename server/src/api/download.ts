@@ -1,0 +1,34 @@
+/** Something that a deployment gets from a server. The texts are those of the repository, and are not validated. */
+export type RemoteSource = RemoteChart | RemoteResources
+
+export interface RemoteChart {
+  type: 'chart'
+  /** Without the chart's name and a final slash: "https://charts.example.com", "oci://registry.example.com/charts". */
+  repository: string
+  name: string
+  /** A version, a range such as "^1.2", the tag of an OCI artifact, its digest ("sha256:…"), or "" for the newest. */
+  version: string
+}
+
+/** An entry of "resources" in a kustomization that is the URL of a file, or of a folder in a Git repository. */
+export interface RemoteResources {
+  type: 'resources'
+  url: string
+}
+
+/** What `whichrule download` has got for a source: the files of a chart, or one YAML file with what kustomize builds. */
+export interface Download {
+  /** That of its folder, in the same form as the URIs of the other files. */
+  uri: string
+  files: readonly DownloadedFile[]
+}
+
+export interface DownloadedFile {
+  /** Below the folder, with "/": "Chart.yaml", "templates/role.yaml". */
+  path: string
+  /** It is only called if the file is needed, and must not throw. */
+  read(): Uint8Array
+}
+
+/** Looks into the cache. undefined if the source was not downloaded. A workspace asks once for each source. */
+export type FindDownload = (source: RemoteSource) => Download | undefined
