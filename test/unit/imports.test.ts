@@ -12,7 +12,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   base: '',
   yaml: 'api base',
   kubernetes: 'api base yaml',
-  helm: 'base yaml kubernetes @noble fflate re2js',
+  helm: 'api base yaml kubernetes @noble fflate re2js',
   objects: 'api base yaml kubernetes',
   cluster: 'api base yaml kubernetes objects',
   request: 'api base yaml kubernetes',

@@ -5,7 +5,13 @@ import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
 
 /** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
-export const deploymentLines = ({ deployments, context, assumptions, notes }: AboutDeployments): string[] => [
+export const deploymentLines = ({
+  deployments,
+  context,
+  assumptions,
+  notes,
+  needsDownload,
+}: AboutDeployments): string[] => [
   ...(deployments.length > 0
     ? [
         context === undefined
@@ -15,7 +21,10 @@ export const deploymentLines = ({ deployments, context, assumptions, notes }: Ab
     : []),
   ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join('; ')}`] : []),
   ...notes,
+  ...(needsDownload ? [DOWNLOAD_ADVICE] : []),
 ]
+
+export const DOWNLOAD_ADVICE = 'To read the remote charts and resources, run "whichrule download"'
 
 /** Where the objects of an answer are: "no permissions in these files". */
 export const sourceInWords = ({ context }: { context?: string | undefined }): string =>

@@ -30,6 +30,8 @@ export interface DeploymentSummary {
   assumptions: string[]
   /** What it has that is not in the files, or cannot be built. */
   gaps: string[]
+  /** `whichrule download` can close one of the gaps. */
+  needsDownload?: true
 }
 
 /** What every answer says about its deployments. */

@@ -10,6 +10,7 @@ import { runSync } from '../base/task.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { choiceOf } from '../workspace/charts/chart-deployment.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
+import { downloadsOf } from '../workspace/downloads.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
 import { foldersAround } from '../workspace/gitops/repository.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
@@ -34,6 +35,7 @@ export function clusterFiles(definition: DeploymentDefinition, reader: ChartRead
   const files = all.filter(({ path }) => isManifest(path) || foldersAround(path).some(one => charts.has(one)))
   const project = readProject(
     files.map(file => (isManifest(file.path) ? withObjects(file) : file)),
+    downloadsOf(),
     createReuse(),
   )
   const settings = { definitions: [definition], kubernetesVersion: choiceOf({}).kubernetesVersion, structure: {} }

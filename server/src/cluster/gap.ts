@@ -1,3 +1,4 @@
+import type { RemoteSource } from '../api/download.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
@@ -20,6 +21,8 @@ export interface Gap {
   isUnread?: boolean
   /** The name of a dependency that a chart lacks. */
   dependency?: string
+  /** Where `whichrule download` can get it. */
+  remote?: RemoteSource | undefined
   /** A mistake in the files causes it, and not something that is elsewhere. */
   isError?: boolean
   /** For unknown values: the `changedBy` of the objects that are rendered without them. */

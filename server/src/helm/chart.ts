@@ -1,3 +1,4 @@
+import type { RemoteChart } from '../api/download.ts'
 import type { Task } from '../base/task.ts'
 import { compareVersions, parseVersion } from '../kubernetes/helm-constraint.ts'
 import { type ChartFiles, createLoader, type LoadedChart, loadFolder } from './load.ts'
@@ -14,6 +15,8 @@ export interface Chart {
   subchartFolders: readonly string[]
   /** The names and aliases of its dependencies, at any depth. */
   dependencies: readonly string[]
+  /** The dependencies that it lacks and that can be downloaded, also those that its values switch off. */
+  missingSources: readonly RemoteChart[]
   /** Every file that a rendering can read. As long as these are the same, so is the chart. */
   files: readonly ChartFile[]
   loaded: LoadedChart
@@ -40,6 +43,7 @@ export function loadChart(folder: string, files: ChartFiles): Chart | undefined 
       ...new Set(subcharts.flatMap(chart => (chart.isBorrowed || chart.isArchived ? [] : chart.folder))),
     ],
     dependencies: [...new Set(names)],
+    missingSources: all.flatMap(({ missing }) => [...missing.values()].flatMap(({ remote }) => remote ?? [])),
     files: [...loader.read],
     loaded,
     budget: files.budget,

@@ -1,9 +1,11 @@
 /** Finds the files of a chart and of its dependencies, like Helm's chart/v2/loader after `helm dependency build`. */
 
+import type { RemoteChart } from '../api/download.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compareVersions, parseVersion, satisfies } from '../kubernetes/helm-constraint.ts'
 import { unpack } from './archive.ts'
 import { type Dependency, ignoreRulesOf, type Metadata, metadataOf } from './metadata.ts'
+import { remoteChart } from './remote-chart.ts'
 import { OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
 import type { ChartFile, Origin } from './types.ts'
 
@@ -14,7 +16,15 @@ export interface ChartFiles {
   below(folder: string): readonly ChartFile[]
   /** Each Chart.yaml. */
   charts(): readonly ChartFile[]
+  /** The folder of a chart that was downloaded. `at` and `below` then know its files. */
+  downloaded?(source: RemoteChart): string | undefined
   budget: RepositoryBudget
+}
+
+interface MissingChart {
+  reason: string
+  origin: Origin
+  remote?: RemoteChart | undefined
 }
 
 export interface LoadedChart extends Metadata {
@@ -23,7 +33,7 @@ export interface LoadedChart extends Metadata {
   files: ReadonlyMap<string, ChartFile>
   subcharts: readonly LoadedChart[]
   /** Why each dependency is not among the subcharts, by its name or alias. */
-  missing: ReadonlyMap<string, { reason: string; origin: Origin }>
+  missing: ReadonlyMap<string, MissingChart>
   /** The start of Chart.yaml, or in an archive the dependency that it is for. */
   origin: Origin
   isArchived: boolean
@@ -53,7 +63,7 @@ export const createLoader = (repository: ChartFiles): Loader => ({
 const inFolder = (folder: string, path: string): string => (folder === '' ? path : `${folder}/${path}`)
 const folderOf = ({ path }: ChartFile): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
 
-export function hasVersion({ version }: Metadata, constraint: string): boolean {
+export function hasVersion({ version }: Pick<Metadata, 'version'>, constraint: string): boolean {
   const parsed = parseVersion(version)
   return parsed !== undefined && satisfies(parsed, constraint) === true
 }
@@ -116,6 +126,7 @@ function loadDependency(
   loader: Loader,
   folder: string,
   dependency: Dependency,
+  remote: RemoteChart | undefined,
   context: Context,
 ): LoadedChart | string {
   const { name, version, repository } = dependency
@@ -127,8 +138,19 @@ function loadDependency(
     return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${target} is not named ${name}`
   }
   const other = findElsewhere(loader, dependency, parents)
-  if (other === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
-  return loadFolder(loader, other, { parents, isBorrowed: true })
+  if (other !== undefined) return loadFolder(loader, other, { parents, isBorrowed: true })
+  const downloaded = remote && loader.repository.downloaded?.(remote)
+  if (downloaded === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
+  return loadFolder(loader, downloaded, { parents, isBorrowed: false })
+}
+
+/** `helm dependency build` takes the version from the lock file, if that still fits. */
+function sourceOf({ name, version, repository }: Dependency, files: LoadedChart['files']): RemoteChart | undefined {
+  const lockFile = files.get('Chart.lock') ?? files.get('requirements.lock')
+  const locked = (lockFile ? metadataOf(lockFile).dependencies : []).find(
+    entry => entry.name === name && entry.repository === repository && hasVersion(entry, version || '*'),
+  )
+  return remoteChart(repository, name, locked?.version ?? version)
 }
 
 /** A chart's own files, and those of each folder or archive in its charts/. */
@@ -160,7 +182,7 @@ function loadFiles(loader: Loader, folder: string, all: readonly ChartFile[], co
     context.archive ?? (dependency ? { file: dependency.file, ...dependency.span } : origin)
   const inner = { ...context, parents: [...context.parents, folder] }
   const subcharts: LoadedChart[] = []
-  const missing = new Map<string, { reason: string; origin: Origin }>()
+  const missing = new Map<string, MissingChart>()
   for (const [entry, own] of packed) {
     const path = inFolder(folder, `charts/${entry}`)
     const file = own.find(file => file.path === path)
@@ -184,8 +206,9 @@ function loadFiles(loader: Loader, folder: string, all: readonly ChartFile[], co
       subcharts.some(chart => chart.name === name && hasVersion(chart, version))
     )
       continue
-    const chart = loadDependency(loader, folder, dependency, inner)
-    if (typeof chart === 'string') missing.set(key, { reason: chart, origin: originOf(dependency) })
+    const remote = sourceOf(dependency, files)
+    const chart = loadDependency(loader, folder, dependency, remote, inner)
+    if (typeof chart === 'string') missing.set(key, { reason: chart, origin: originOf(dependency), remote })
     else subcharts.push(chart)
   }
   const { isBorrowed, archive } = context

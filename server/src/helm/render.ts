@@ -96,12 +96,29 @@ function crdsOf({ instances }: Plan, { skips }: Release): Output[] {
   )
 }
 
+/** What was asked for, if the chart was downloaded and that does not name its version. */
+function rangeOf({ folder, files, version }: LoadedChart): string | undefined {
+  const download = files.get('Chart.yaml')?.download
+  if (download?.folder !== folder || download.source.type !== 'chart') return undefined
+  const asked = download.source.version
+  const withoutPrefix = (text: string) => text.replace(/^=?v?/, '').replace('_', '+')
+  return asked.startsWith('sha256:') || withoutPrefix(asked) === withoutPrefix(version) ? undefined : asked
+}
+
+function rangesIn({ instances }: Plan): Rendering['ranges'] {
+  return [...new Set(instances.map(({ chart }) => chart))].flatMap(chart => {
+    const range = rangeOf(chart)
+    return range === undefined ? [] : { name: chart.name, range, version: chart.version }
+  })
+}
+
 export function* render(chart: LoadedChart, release: Release, repository: RepositoryBudget): Task<Rendering> {
   const budget = createBudget()
   const failed = (error: RenderError): Rendering => ({
     outputs: [],
     gaps: [gapOf(error, chart.origin)],
     borrowed: [],
+    ranges: [],
     silent: [],
     asked: [],
   })
@@ -152,6 +169,7 @@ export function* render(chart: LoadedChart, release: Release, repository: Reposi
     outputs: [...crdsOf(plan, release), ...outputs.reverse()],
     gaps,
     borrowed: [...borrowed.values()],
+    ranges: rangesIn(plan),
     silent,
     asked,
   }

@@ -3,7 +3,6 @@
  * for thousands of releases.
  */
 import { INPUT_LIMITS } from '../base/limits.ts'
-import { once } from '../base/memoize.ts'
 import { attempt, type Budget, RenderError } from './failure.ts'
 import type { ChartFile } from './types.ts'
 
@@ -17,7 +16,7 @@ export interface RepositoryBudget {
   /** The archives that were paid for. Many charts can take in the same one. */
   unpacked: Set<ChartFile>
   isExceeded(): boolean
-  /** Starts again, for another question. With `measure`, the files have changed; it returns their bytes. */
+  /** Starts again, for another question. With `measure`, the files have changed; it returns their bytes, and is called often. */
   renew(measure?: () => number): void
 }
 
@@ -47,7 +46,7 @@ export function createRepositoryBudget(): RepositoryBudget {
     renew(measure) {
       spent = { steps: 0, output: 0, unpackedBytes: 0 }
       unpacked.clear()
-      if (measure) size = once(measure)
+      if (measure) size = measure
     },
   }
 }

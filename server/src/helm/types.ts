@@ -1,5 +1,6 @@
 /** What goes into the rendering of a chart, and what comes out. Paths are those of a snapshot's files. */
 
+import type { RemoteChart, RemoteSource } from '../api/download.ts'
 import type { Path } from '../yaml/path.ts'
 import type { Node, Span } from '../yaml/tree.ts'
 
@@ -11,6 +12,13 @@ export interface ChartFile {
   unreadReason?: string
   /** The content of an archive. */
   bytes?: Uint8Array | undefined
+  download?: DownloadOrigin
+}
+
+/** The download that a file is part of. */
+export interface DownloadOrigin {
+  folder: string
+  source: RemoteSource
 }
 
 /** Where something is written: offsets in the text of a file. A file in an archive is represented by its dependency in Chart.yaml. */
@@ -68,6 +76,8 @@ export interface RenderingGap {
   printsNothing?: boolean
   /** The name or alias of a missing dependency. */
   dependency?: string
+  /** Where it can be downloaded. */
+  remote?: RemoteChart | undefined
 }
 
 export interface Rendering {
@@ -76,6 +86,8 @@ export interface Rendering {
   gaps: readonly RenderingGap[]
   /** For each dependency that is taken from elsewhere in the repository: its name and that folder. */
   borrowed: readonly { name: string; folder: string }[]
+  /** The downloaded charts whose version was not given exactly, with the version that was got. */
+  ranges: readonly { name: string; range: string; version: string }[]
   /** The templates that print nothing, without those that only define. */
   silent: readonly ChartFile[]
   /** The APIs that each template looks for in .Capabilities. */

@@ -13,6 +13,7 @@ import { isAsWritten } from './choice/candidate.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
 import { isEntryPoint, isSwitchedOn } from './deployment.ts'
+import { askingIn } from './gitops/read-applications.ts'
 import { hasDirective } from './kustomize/directives.ts'
 import { nameOf } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -164,6 +165,7 @@ function createFinder(snapshot: Snapshot) {
     })
     if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
     const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
-    return [...objects.map(object => builtIn(plain, object)), ...rendered]
+    const installed = askingIn(plain).length > 0 ? builtBy(plain).filter(({ object }) => object.rendered) : []
+    return [...objects.map(object => builtIn(plain, object)), ...installed, ...rendered]
   }
 }

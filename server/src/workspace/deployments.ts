@@ -5,10 +5,9 @@
 
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import { groupBy } from '../base/group-by.ts'
-import { memoize, memoizeByObject, once } from '../base/memoize.ts'
+import { memoize, memoizeByObject } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { flatMapTask, mapTask, onceTask, type Task } from '../base/task.ts'
-import { createBudget } from '../helm/failure.ts'
 import { formatMinor } from '../kubernetes/version.ts'
 import { inDefaultNamespace } from '../objects/applied-to.ts'
 import { createObject } from '../objects/object.ts'
@@ -19,7 +18,7 @@ import { readObjects } from './choice/targets.ts'
 import type { Deployment } from './deployment.ts'
 import { embeddedInFiles, isEntryPoint } from './deployment.ts'
 import { type EntrySettings, findEntryPoints } from './gitops/entry-points.ts'
-import { withGaps } from './gitops/read-applications.ts'
+import { withApplications } from './gitops/installed-charts.ts'
 import { isInside } from './gitops/repository.ts'
 import { groupFiles } from './gitops/starts.ts'
 import { createBuilder } from './kustomize/build.ts'
@@ -59,11 +58,7 @@ export function* findDeployments(
 ): Task<Deployments> {
   const { deployments: definitions } = settings
   const kubernetesVersion = formatMinor(versionsOf(settings.kubernetesVersion).to)
-  const { entryPoints, repository } = yield* findEntryPoints(
-    project,
-    { definitions, kubernetesVersion, structure },
-    reuse,
-  )
+  const { entryPoints, tools } = yield* findEntryPoints(project, { definitions, kubernetesVersion, structure }, reuse)
   const isReached = (path: string) => entryPoints.some(({ files }) => files.has(path))
   const overlays = yield* buildOverlays(project, { definitions, kubernetesVersion }, isReached, reuse)
   const rest = [
@@ -72,8 +67,7 @@ export function* findDeployments(
     ...unknownDefinitions(project, definitions).map(unknownDeployment),
     ...(yield* readPlainFiles(project, isReached, structure, reuse)),
   ]
-  const reading = once(() => ({ project, repository: repository(), budget: createBudget() }))
-  const built = [...entryPoints, ...rest.map(deployment => withGaps(deployment, reading, reuse))]
+  const built = [...entryPoints, ...(yield* mapTask(rest, deployment => withApplications(deployment, tools, reuse)))]
   const isIncluded = (path: string) => isReached(path) || overlays.some(({ files }) => files.has(path))
   return {
     built,

@@ -1,5 +1,6 @@
 import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
 import type { DeploymentDefinition } from '../api/deployment.ts'
+import type { FindDownload } from '../api/download.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
 import { createMemo, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
@@ -9,6 +10,7 @@ import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { type Cluster, type ClusterReader, createClusterReader, partOf } from './cluster.ts'
 import { createNamer, type DeploymentSettings, type Deployments, findDeployments } from './deployments.ts'
+import { downloadsOf } from './downloads.ts'
 import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { type Project, readProject, searchFiles } from './kustomize/project.ts'
@@ -23,6 +25,8 @@ export interface Snapshot {
   withFiles(changed: Iterable<readonly [uri: string, file: SourceFile | undefined]>): Snapshot
   /** The same files with these deployments in place of the search, or with the search. It shares what it builds with later snapshots. */
   withDefinitions(definitions: readonly DeploymentDefinition[] | undefined): Snapshot
+  /** The same files with another state of the cache. All deployments are built again. */
+  withDownloads(findDownload: FindDownload | undefined): Snapshot
   settings: SnapshotSettings
   /** What is applied. Problems and answers are about these. */
   deployments(): Task<Deployments>
@@ -48,6 +52,7 @@ export interface Snapshot {
 }
 
 export interface SnapshotSettings extends DetectionSettings, DeploymentSettings {
+  findDownload?: FindDownload | undefined
   /** The path of the folder that names are relative to. Default: the one that all files share. */
   root?: string
   /**
@@ -86,7 +91,7 @@ const sourcesByDocument = memoizeByObject(
 function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse, findRevision } = lineage
   const overlays = settings.deployments?.flatMap(({ kustomize }) => kustomize ?? [])
-  const project = once(() => readProject([...files.values()], reuse, overlays))
+  const project = once(() => readProject([...files.values()], downloadsOf(settings.findDownload), reuse, overlays))
   const defined = memoizeLast(json =>
     snapshotOf(files, revisions, {
       ...lineage,
@@ -114,6 +119,10 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
       const json = JSON.stringify(definitions ?? null)
       return json === JSON.stringify(settings.deployments ?? null) ? snapshot : defined(json)
     },
+    withDownloads: findDownload =>
+      findDownload === settings.findDownload
+        ? snapshot
+        : createSnapshot([...files.values()], { ...settings, findDownload }),
     settings,
     deployments,
     written: once(() => reader.read(writtenObjects(), 'written', reuse)),

@@ -4,6 +4,7 @@ import { objectsOf } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
 import type { Gap } from '../cluster/gap.ts'
+import type { DownloadOrigin } from '../helm/types.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
@@ -41,6 +42,7 @@ export interface SourceFile {
   isForHelm?: boolean
   /** Why its content is not known: "it is larger than 100 MB". It is a gap of each deployment that has it. */
   unreadReason?: string
+  download?: DownloadOrigin
   text(): string
   /** The content of an archive, or of a file of a chart that is only decoded when it is needed. */
   bytes?: Uint8Array | undefined

@@ -25,7 +25,7 @@ export function placements(edits: readonly ObjectEdit[], snapshot: Snapshot, fou
   const all = [...groupBy(edits, one => ('object' in one ? one.object : one)).values()].map(same => {
     const [edit] = same as [ObjectEdit]
     const changes = same.flatMap(one => ('object' in one ? one.changes : []))
-    return ('object' in edit ? [[edit.object]] : neighborsFor(edit, found)).flatMap(near => {
+    return ('object' in edit ? [[edit.object]] : neighborsFor(edit, found, snapshot)).flatMap(near => {
       const [object] = near
       if (!object) return []
       const overlays = kustomizationsAbove(object, snapshot, found.deployments)
@@ -65,17 +65,24 @@ const hasObject = ({ resources }: Deployment, object: KubernetesObject): boolean
   })
 
 /** The last resort is what else is written for the namespace, such as a HelmRelease. */
-function neighborsFor({ values, near }: NewObjects, { deployments, chosen }: FoundObstacle) {
+function neighborsFor({ values, near }: NewObjects, { deployments, chosen }: FoundObstacle, snapshot: Snapshot) {
+  const isOfUser = ({ uri }: KubernetesObject) => !snapshot.project().fileAt(pathOf(uri))?.download
   const namespace = values.map(({ metadata }) => ('namespace' in metadata ? metadata.namespace : undefined))[0]
   const [first] = near
   const writtenIn = (all: readonly Deployment[]) =>
-    all.flatMap(({ resources }) => resources.flatMap(({ object, optional }) => (optional === undefined ? object : [])))
+    all.flatMap(({ resources }) =>
+      resources.flatMap(({ object, optional }) => (optional === undefined && isOfUser(object) ? object : [])),
+    )
   const isElsewhere = namespace === undefined && first && !chosen.some(one => hasObject(one, first))
   const wanted = namespace ?? (first && nameOf(first).namespace)
   const other = writtenIn(deployments.filter(({ source }) => source === 'entry point')).find(
     one => !one.rendered && nameOf(one)[one.kind === 'Namespace' ? 'name' : 'namespace'] === wanted,
   )
-  return [isElsewhere ? writtenIn(chosen).slice(0, 1) : [], near, other && !near.includes(other) ? [other] : []]
+  return [
+    isElsewhere ? writtenIn(chosen).slice(0, 1) : [],
+    near.filter(isOfUser),
+    other && !near.includes(other) ? [other] : [],
+  ]
 }
 
 /** The innermost first. */

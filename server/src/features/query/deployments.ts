@@ -46,6 +46,7 @@ export function* listDeployments(snapshot: Snapshot, options: ExplainOptions): T
       objects: objects.length,
       assumptions: [...assumptions],
       gaps: gaps.map(({ reason }) => reason),
+      ...(gaps.some(({ remote }) => remote) && { needsDownload: true as const }),
     }
   })
 }

@@ -1,12 +1,14 @@
 /** Finds the charts among the files. Nothing is parsed before a chart is needed. */
 
+import type { RemoteChart } from '../../api/download.ts'
 import { isManifest } from '../../base/file-names.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { type Chart, loadChart } from '../../helm/chart.ts'
 import type { ChartFiles } from '../../helm/load.ts'
 import { createRepositoryBudget, type RepositoryBudget } from '../../helm/repository-budget.ts'
+import type { Downloads } from '../downloads.ts'
 import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { SourceFile } from '../source-file.ts'
 
@@ -15,6 +17,8 @@ export interface Charts {
   folders: ReadonlySet<string>
   /** The same object as long as its files are the same. */
   at(folder: string): Chart | undefined
+  /** The same for a chart on a server; undefined if it was not downloaded. */
+  downloaded(source: RemoteChart | undefined): Chart | undefined
   /** Whether only Helm reads the file. Others in the folder of a chart can be applied as they are. */
   isOfChart(path: string): boolean
   budget: RepositoryBudget
@@ -45,39 +49,46 @@ export function chartFoldersAround(path: string): string[] {
   })
 }
 
-export function findCharts(files: ReadonlyMap<string, SourceFile>, reuse: Reuse): Charts {
+export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Downloads, reuse: Reuse): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
   const paths = chartFiles.length > 0 ? [...files.keys()] : []
   const { folders, isOfChart, pathsBelow, loaded } = reuse('paths of charts', [...paths, ...chartFiles], () =>
     indexOf(paths),
   )
-  const budget = budgetFor(files, reuse)
+  const budget = budgetFor(files, downloads, reuse)
   const source: ChartFiles = {
     budget,
-    at: path => files.get(path),
-    below: memoize(folder => pathsBelow(folder).flatMap(path => files.get(path) ?? [])),
+    at: path => files.get(path) ?? downloads.fileAt(path),
+    below: memoize(folder => downloads.filesIn(folder) ?? pathsBelow(folder).flatMap(path => files.get(path) ?? [])),
     charts: () => chartFiles,
+    downloaded: downloads.folderOf,
   }
+  const load = memoize((folder: string) => {
+    const before = loaded.get(folder)
+    if (before?.budget === budget && before.files.every(file => source.at(file.path) === file)) return before
+    const fresh = loadChart(folder, source)
+    const chart = fresh && reuse(`chart ${folder}`, [budget, ...fresh.files], () => fresh)
+    loaded.set(folder, chart)
+    return chart
+  })
   return {
     folders,
-    at: memoize(folder => {
-      const before = loaded.get(folder)
-      if (before?.budget === budget && before.files.every(file => files.get(file.path) === file)) return before
-      const found = folders.has(folder) ? loadChart(folder, source) : undefined
-      const chart = found && reuse(`chart ${folder}`, [budget, ...found.files], () => found)
-      loaded.set(folder, chart)
-      return chart
-    }),
+    at: folder => (folders.has(folder) ? load(folder) : undefined),
+    downloaded(remote) {
+      const folder = remote && downloads.folderOf(remote)
+      return folder === undefined ? undefined : load(folder)
+    },
     isOfChart,
     budget,
   }
 }
 
 /** Charts outlive an edit together with their budget. If it was exceeded, the edit may have removed the cause, so all are loaded again. */
-function budgetFor(files: ReadonlyMap<string, SourceFile>, reuse: Reuse): RepositoryBudget {
+function budgetFor(files: ReadonlyMap<string, SourceFile>, downloads: Downloads, reuse: Reuse): RepositoryBudget {
   const kept = reuse('budget of charts', [], () => ({ budget: createRepositoryBudget() }))
   if (kept.budget.isExceeded()) kept.budget = createRepositoryBudget()
-  kept.budget.renew(() => [...files.values()].reduce((sum, file) => sum + countedBytes(file), 0))
+  const bytesOfFiles = once(() => [...files.values()].reduce((sum, file) => sum + countedBytes(file), 0))
+  kept.budget.renew(() => bytesOfFiles() + downloads.bytesRead())
   return kept.budget
 }
 

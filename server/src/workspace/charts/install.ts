@@ -57,9 +57,9 @@ export function* install(
   settings: InstallSettings = {},
 ): Task<Installation> {
   const { keepsNamespaces = false, base } = settings
-  const { outputs, borrowed, silent, asked, ...rendering } = yield* renderChart(chart, {
+  const { outputs, borrowed, ranges, silent, asked, ...rendering } = yield* renderChart(chart, {
     ...release,
-    ...(base && { skips: isBallast }),
+    skips: file => (base !== undefined || file.download !== undefined) && isBallast(file),
   })
   const installed = { chart, release }
   const read = (output: Output): PrintedObjects => {
@@ -103,6 +103,7 @@ export function* install(
     gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken, ...unreadIn(chart, release)],
     assumptions: [
       ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
+      ...ranges.map(({ name, range, version }) => `version ${version} of chart ${name} for ${range || 'the newest'}`),
       ...new Set(addOns.map(api => `no API ${api}`)),
       ...(lacking.length > 0 ? [`no effect of the missing ${listAnd(lacking)} on other workloads`] : []),
     ],
@@ -132,7 +133,7 @@ function unreadIn(chart: Chart, { values, defaults = [] }: Release): Gap[] {
  */
 const isBallast = memoizeByObject((file: ChartFile): boolean => {
   if (file.path.includes('.tgz/')) return false
-  if (/(?:^|\/)crds\/[^/]*$/.test(file.path) && !file.path.includes('templates/')) return true
+  if (/(?:^|\/)crds\//.test(file.path) && !file.path.includes('templates/')) return true
   const kinds = file.path.includes('templates/') ? kindsIn(file.text()) : undefined
   // A template can also change the values for later ones.
   return (
@@ -155,7 +156,7 @@ const placeOf = ({ file, start }: Origin, chart: Chart): string =>
   `${inChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
 
 function toGap(
-  { origin, reason, template, dependency, printsNothing }: RenderingGap,
+  { origin, reason, template, dependency, remote, printsNothing }: RenderingGap,
   chart: Chart,
   { namespace }: Release,
 ): Gap {
@@ -165,6 +166,7 @@ function toGap(
       reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,
       namespace,
       dependency,
+      remote,
     }
   const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
   const written = template === undefined ? undefined : kindsIn(template)

@@ -31,11 +31,11 @@ export function readApplicationSet(object: KubernetesObject, reading: Reading): 
   const spec = specOf(object)
   const set = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
   const title = titleOfObject(object)
-  const { budget, repository } = reading
+  const { budget } = reading
   return spec.items('generators').flatMap(({ node }, i): Application | Application[] => {
     const found = attempt(budget, () => {
       if (spec.given('templatePatch')) fail('templatePatch is not supported')
-      return generate(node, set).flatMap(parameters => readArgoApplication(filledIn(parameters, set), repository))
+      return generate(node, set).flatMap(parameters => readArgoApplication(filledIn(parameters, set), reading))
     })
     if (!(found instanceof RenderError))
       return found.map(application => ({ ...application, assumptions: [...set.assumptions] }))

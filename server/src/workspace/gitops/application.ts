@@ -22,7 +22,7 @@ export interface Application {
   title: string
   /** "" for the one that contains the object. */
   cluster: string
-  /** Absent for a gap. */
+  /** Absent for a gap, and for a chart from a server. */
   folder?: string
   /** The folder at which the paths of its source start. */
   root?: string | undefined
@@ -32,6 +32,10 @@ export interface Application {
   prepare?(context: Context): Task<Applied>
   apply(context: Context): Task<Applied>
   gap?: Gap
+  /** What it is, once the objects that it needs are known. Before that, it is a gap. */
+  resolve?(context: Context): Application
+  /** All of its objects come from charts that were downloaded. */
+  isDownloaded?: boolean
   /** What the generator that has made it takes for granted. */
   assumptions?: readonly string[]
 }

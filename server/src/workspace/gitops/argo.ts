@@ -1,10 +1,13 @@
 /** Applications of Argo CD 3.1: reposerver/repository/repository.go. */
 
+import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import type { Chart } from '../../helm/chart.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
+import { remoteArtifact, remoteChart } from '../../helm/remote-chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -13,9 +16,9 @@ import { keyName } from '../../yaml/key.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { isChartFile, prefixOf } from '../charts/find-charts.ts'
+import { type Charts, isChartFile, prefixOf } from '../charts/find-charts.ts'
 import { valuesIn } from '../charts/inline-values.ts'
-import { isKustomization } from '../kustomize/kustomization.ts'
+import { isKustomization, pathOf } from '../kustomize/kustomization.ts'
 import { gapsOfUnread, nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
 import {
@@ -26,6 +29,7 @@ import {
   type Context,
   installChart,
   knownNamespace,
+  type Reading,
   titleOf,
   titleOfObject,
 } from './application.ts'
@@ -51,8 +55,11 @@ export const asWritten = (object: KubernetesObject): ArgoApplication => ({
 
 const OWN_CLUSTER = /^(?:in-cluster|kubernetes\.default\.svc(?:\.cluster\.local)?(?::443)?)$/
 
-/** One for the sources that are in the files, and a gap for each of the others. */
-export function readArgoApplication(application: ArgoApplication, repository: Repository): Application[] {
+/** One for the sources that are in the files or were downloaded, and a gap for each of the others. */
+export function readArgoApplication(
+  application: ArgoApplication,
+  { repository, project }: Pick<Reading, 'repository' | 'project'>,
+): Application[] {
   const { object, name, spec } = application
   const destination = structAt(spec, 'destination')
   const cluster = (destination.text('name') || destination.text('server')).replace(/^https?:\/\/|\/$/g, '')
@@ -62,17 +69,20 @@ export function readArgoApplication(application: ArgoApplication, repository: Re
   const namespace = destination.text('namespace')
   const sources = sourcesOf(spec)
     .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
-    .map(source => ({ source, folder: folderOf(source, application, repository) }))
-  const local = sources.flatMap(({ source, folder }) => (typeof folder === 'string' ? { source, folder } : []))
-  const gaps = sources.flatMap(({ folder: gap }, i) =>
-    typeof gap === 'string'
-      ? []
-      : asGap({ ...common, title: `${title} ${i}` }, { ...gap, namespace: knownNamespace(namespace) }),
+    .map(source => ({ source, content: contentOf(source, application, repository, project.charts) }))
+  const known = sources.flatMap(({ source, content }) => ('reason' in content ? [] : { source, ...content }))
+  const gaps = sources.flatMap(({ content }, i) =>
+    'reason' in content
+      ? asGap({ ...common, title: `${title} ${i}` }, { ...content, namespace: knownNamespace(namespace) })
+      : [],
   )
   function* apply(context: Context): Task<Applied> {
-    const parts = yield* mapTask(local.entries(), ([i, { source, folder }]) =>
-      buildSource(source, folder, application, { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }),
-    )
+    const parts = yield* mapTask(known.entries(), ([i, { source, folder, downloaded }]) => {
+      const ofSource = { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }
+      return downloaded
+        ? installChart(downloaded, releaseOf(source, folder, application, ofSource), ofSource)
+        : buildSource(source, folder, application, ofSource)
+    })
     const change = context.reuse('namespace', [namespace], () =>
       memoizeByObject((resource: Resource) => {
         const one = substituted(resource, undefined)
@@ -81,16 +91,42 @@ export function readArgoApplication(application: ArgoApplication, repository: Re
     )
     return context.reuse('sources', [change, ...parts], () => mergeSources(parts, change, namespace))
   }
-  const [first] = local
-  const root = first && repository.rootOf(object, first.source.text('repoURL'), first.source.text('path'))
-  return first ? [{ ...common, folder: first.folder, root, apply }, ...gaps] : gaps
+  if (known.length === 0) return gaps
+  const local = known.find(({ downloaded }) => !downloaded)
+  if (!local) return [{ ...common, isDownloaded: true, apply }, ...gaps]
+  const root = repository.rootOf(object, local.source.text('repoURL'), local.source.text('path'))
+  return [{ ...common, folder: local.folder, root, apply }, ...gaps]
 }
 
 const sourcesOf = (spec: StructReader): StructReader[] =>
   spec.items('sources').length > 0 ? spec.structs('sources') : [structAt(spec, 'source')]
 
+function contentOf(
+  source: StructReader,
+  application: ArgoApplication,
+  repository: Repository,
+  charts: Charts,
+): { folder: string; downloaded?: Chart } | Gap {
+  if (!source.given('chart') && !source.text('repoURL').startsWith('oci://')) {
+    const folder = folderOf(source, application, repository)
+    return typeof folder === 'string' ? { folder } : folder
+  }
+  const remote = remoteChartOf(source)
+  const downloaded = charts.downloaded(remote)
+  if (downloaded) return { folder: downloaded.folder, downloaded }
+  return { reason: `the chart of Application ${application.name} (not in these files)`, remote }
+}
+
+/** A repository of charts without a scheme is an OCI registry. With "oci://", the URL is that of the artifact itself. */
+function remoteChartOf(source: StructReader): RemoteChart | undefined {
+  const [url, name, version] = [source.text('repoURL'), source.text('chart'), source.text('targetRevision')]
+  if (source.given('plugin')) return undefined
+  const isArtifact = url.startsWith('oci://') && (name === '' || url.endsWith(`/${name}`))
+  if (isArtifact) return remoteArtifact(url, version)
+  return remoteChart(url.includes('://') ? url : `oci://${url}`, name, version)
+}
+
 function folderOf(source: StructReader, { object, name }: ArgoApplication, repository: Repository): string | Gap {
-  if (source.given('chart')) return { reason: `the chart of Application ${name} (not in these files)` }
   const path = source.text('path')
   const root = repository.rootOf(object, source.text('repoURL'), path)
   const folder = root === undefined ? undefined : joinPath(root, path)
@@ -186,8 +222,9 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
   const files = helm.texts('valueFiles').flatMap(written => {
     const [, ref, path = written] = /^(?:\$([^/]*))?\/(.*)/.exec(written) ?? []
     const other = ref === undefined ? source : sourcesOf(spec).find(one => one.text('ref') === ref)
-    const start =
-      path === written ? folder : other && repository.rootOf(object, other.text('repoURL'), other.text('path'))
+    const inRepository =
+      other && repository.rootOf(object, other.text('repoURL'), other.text('path') || pathOf(path, '..'))
+    const start = path === written || other?.given('chart') ? folder : inRepository
     const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
     const isSkipped = start !== undefined && !written.includes('://') && helm.bool('ignoreMissingValueFiles')
     return file ?? (isSkipped ? [] : written)

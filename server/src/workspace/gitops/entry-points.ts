@@ -17,14 +17,13 @@ import { asLiteral, type Project } from '../kustomize/project.ts'
 import { type Resource, withRoot } from '../kustomize/resource.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { follow, type Part, resourcesOf, type Tools } from './follow.ts'
-import type { Repository } from './repository.ts'
 import { findRepository } from './repository.ts'
 import { findChartStarts, findStarts, type Start } from './starts.ts'
 
 interface EntryPoints {
   /** One for each cluster, and then the applications that a cluster which applies itself does not reach. */
   entryPoints: readonly Deployment[]
-  repository(): Repository
+  tools(): Tools
 }
 
 export interface EntrySettings {
@@ -40,18 +39,20 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   yield
   const chartStarts = definitions ? [] : yield* findChartStarts(written, kubernetesVersion, structure, reuse)
   const printed = chartStarts.flatMap(({ printed }) => printed)
-  const repository = once(() => findRepository(written, printed, reuse))
-  if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], repository }
-  yield* flatMapTask(written.entryFiles(), path => [written.resourcesAt(path)])
   const project = asLiteral(written)
-  const tools: Tools = {
-    project,
-    repository: repository(),
-    kubernetesVersion,
-    build: createBuilder(project, kubernetesVersion, reuse('literal', [], createReuse)),
-    budget: createBudget(),
-    room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
-  }
+  const createTools = once(
+    (): Tools => ({
+      project,
+      repository: findRepository(written, printed, reuse),
+      kubernetesVersion,
+      build: createBuilder(project, kubernetesVersion, reuse('literal', [], createReuse)),
+      budget: createBudget(),
+      room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
+    }),
+  )
+  if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], tools: createTools }
+  yield* flatMapTask(written.entryFiles(), path => [written.resourcesAt(path)])
+  const tools = createTools()
   yield
   let entries: Entry[] = []
   const isReachedBy = (start: Start) => (other: Entry) =>
@@ -66,7 +67,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
   const deploy = (group: Group) =>
     toDeployments(group, { names, project, isSwitchedOff: unused.includes(group) }, reuse)
-  return { entryPoints: yield* flatMapTask([...groups, ...unused], deploy), repository }
+  return { entryPoints: yield* flatMapTask([...groups, ...unused], deploy), tools: createTools }
 }
 
 function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {

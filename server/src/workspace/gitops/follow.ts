@@ -6,11 +6,13 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { keyOfSource } from '../downloads.ts'
 import { pathOf, titleOf } from '../kustomize/kustomization.ts'
 import { type Project, pathsOf } from '../kustomize/project.ts'
-import { nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
+import { type Build, nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
 import { type Application, type Applied, type Context, titleOfObject } from './application.ts'
 import { dataOf } from './flux.ts'
+import { isChartSource } from './kinds.ts'
 import { readApplications } from './read-applications.ts'
 import { isInside } from './repository.ts'
 
@@ -50,7 +52,8 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     parts.push(part)
     const { applied, cluster, depth } = part
     for (const { object, optional = part.optional } of withNamedData(applied)) {
-      if (isData(object) && optional === undefined) known.set(`${cluster} ${titleOfObject(object)}`, object)
+      if ((isData(object) || isChartSource(object)) && optional === undefined)
+        known.set(`${cluster} ${titleOfObject(object)}`, object)
       const found = readApplications(object, tools)
       // An application that applies the start can change it.
       if (found.length > 0 && depth === 1 && optional === undefined)
@@ -103,7 +106,7 @@ const withNamedData = ({ resources, generated = [] }: Applied): Resource[] => [
 ]
 
 /** Only the objects of the same build can refer to a name with a hash. They can use any name that it had. */
-function generatedIn({ generated = [] }: Applied, title: string): KubernetesObject | undefined {
+export function generatedIn({ generated = [] }: Build, title: string): KubernetesObject | undefined {
   const [first, ...others] = generated.filter(
     ({ object, names, optional }) =>
       optional === undefined &&
@@ -116,13 +119,17 @@ const hasRoom = ({ depth }: Waiting, { room }: Tools): boolean =>
   room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
 
 function* applyOne(one: Waiting, context: Context, tools: Tools): Task<Applied> {
-  const { object, title, gap, apply } = one.application
+  const { object, title, gap, apply } = one.application.resolve?.(context) ?? one.application
   const only = (gap: Gap, near: string[]) =>
-    context.reuse('gap', [gap.reason, gap.namespace, ...near, object.outer], () => ({
-      resources: [],
-      files: [],
-      gaps: [{ ...gap, near }],
-    }))
+    context.reuse(
+      'gap',
+      [gap.reason, gap.namespace, gap.remote && keyOfSource(gap.remote), ...near, object.outer],
+      () => ({
+        resources: [],
+        files: [],
+        gaps: [{ ...gap, near }],
+      }),
+    )
   if (gap) return only(gap, gap.namespace === undefined ? namespacesIn(one.parent) : [])
   if (!hasRoom(one, tools))
     return only({ reason: `the objects of ${title} (too many to follow)`, isClusterWide: true, object }, [])

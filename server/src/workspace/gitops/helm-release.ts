@@ -1,7 +1,9 @@
 /** HelmReleases of Flux 2.7: helm-controller and pkg/chartutil/values.go. */
 
+import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
+import type { Chart } from '../../helm/chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
@@ -23,27 +25,65 @@ import {
   type Reading,
   titleOfObject,
 } from './application.ts'
+import { findChartSource, titleOfChartSource } from './chart-source.ts'
 import { clusterOf, dataOf, titleOfSource } from './flux.ts'
 import { specOf, structAt } from './kinds.ts'
 import { joinPath } from './repository.ts'
 
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
-  const spec = specOf(object)
-  const template = structAt(spec, 'chart', 'spec')
+  const template = structAt(specOf(object), 'chart', 'spec')
   const [path, source] = [template.text('chart'), structAt(template, 'sourceRef')]
-  const common = { object, title: titleOfObject(object), cluster: clusterOf(spec) }
-  const target = spec.text('targetNamespace')
-  const namespace = target || nameOf(object).namespace
   const isPath = ['GitRepository', 'Bucket'].includes(source.text('kind'))
-  const root = isPath ? repository.rootOf(object, source, path) : undefined
+  if (!isPath) return readRemoteRelease(object, project)
+  const root = repository.rootOf(object, source, path)
   const chart = root === undefined ? undefined : project.charts.at(joinPath(root, path))
-  if (root === undefined || !chart)
-    return asGap(common, {
-      reason: `the chart of ${common.title} (not in these files)`,
-      namespace: knownNamespace(namespace),
-    })
+  if (root === undefined || !chart) return withoutChart(object)
+  return { ...withChart(object, { chart, root, template }, project), folder: chart.folder }
+}
+
+/** Its source is another object, which a cluster can patch. So the chart is only known once that is applied. */
+function readRemoteRelease(object: KubernetesObject, project: Project): Application {
+  const resolve = ({ find, repository }: Context): Application => {
+    const { remote, template } = findChartSource(object, title => find(title) ?? repository.chartSourceFor(title))
+    const chart = project.charts.downloaded(remote)
+    if (!chart) return withoutChart(object, remote)
+    return { ...withChart(object, { chart, root: chart.folder, template }, project), isDownloaded: true }
+  }
+  return { ...withoutChart(object), needs: [titleOfChartSource(object), ...valuesSourcesOf(object)], resolve }
+}
+
+const commonOf = (object: KubernetesObject) => ({
+  object,
+  title: titleOfObject(object),
+  cluster: clusterOf(specOf(object)),
+})
+
+const namespaceOf = (object: KubernetesObject): string =>
+  specOf(object).text('targetNamespace') || nameOf(object).namespace
+
+const valuesSourcesOf = (object: KubernetesObject): string[] =>
+  specOf(object)
+    .structs('valuesFrom')
+    .map(item => titleOfSource(item, object))
+
+function withoutChart(object: KubernetesObject, remote?: RemoteChart): Application {
+  const reason = `the chart of ${titleOfObject(object)} (not in these files)`
+  return asGap(commonOf(object), { reason, namespace: knownNamespace(namespaceOf(object)), remote })
+}
+
+/** The paths of "valuesFiles" in `template` start at `root`. */
+interface ReleaseChart {
+  chart: Chart
+  root: string
+  template: StructReader
+}
+
+function withChart(object: KubernetesObject, { chart, root, template }: ReleaseChart, project: Project): Application {
+  const spec = specOf(object)
+  const common = commonOf(object)
+  const [target, namespace] = [spec.text('targetNamespace'), namespaceOf(object)]
   const items = spec.structs('valuesFrom')
-  const needs = items.map(item => titleOfSource(item, object))
+  const needs = valuesSourcesOf(object)
 
   const apply = function* (context: Context): Task<Applied> {
     const sources = needs.map(context.find)
@@ -69,7 +109,7 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
     }
     return postRendered(yield* installChart(chart, settings, context))(object)
   }
-  return { ...common, folder: chart.folder, needs, apply }
+  return { ...common, needs, apply }
 }
 
 /** undefined if the values are missing, encrypted or in a Secret. */

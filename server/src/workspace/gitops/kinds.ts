@@ -34,3 +34,7 @@ export const structAt = (owner: StructReader, ...keys: string[]): StructReader =
   keys.reduce((outer, key) => outer.struct(key) ?? readerOf(undefined, [...outer.path, key]), owner)
 
 export const specOf = ({ root, path }: KubernetesObject): StructReader => structAt(readerOf(root, path), 'spec')
+
+export const isChartSource = ({ apiVersion, kind }: KubernetesObject): boolean =>
+  apiVersion?.startsWith('source.toolkit.fluxcd.io/') === true &&
+  ['HelmRepository', 'OCIRepository', 'HelmChart'].includes(kind ?? '')

@@ -1,12 +1,10 @@
 import { isUnreadList } from '../../analyzers/objects.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { Reuse } from '../../base/reuse.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../choice/alternatives.ts'
-import type { Deployment } from '../deployment.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { type Build, nameOf } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
 import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
@@ -38,7 +36,7 @@ function readByKind(object: KubernetesObject, reading: Reading): Application[] {
       return readFluxInstance(object, reading.repository)
     case 'Kustomization':
     case 'Application':
-      return readerFor(reading.repository)(object)
+      return readWithRepository(object, reading)
     case 'ApplicationSet':
       return readApplicationSet(object, reading)
     default:
@@ -48,29 +46,21 @@ function readByKind(object: KubernetesObject, reading: Reading): Application[] {
   }
 }
 
-/** These depend on no other file, and a repository stays the same during most edits. */
-const readerFor = memoizeByObject((repository: Repository) =>
-  memoizeByObject((object: KubernetesObject) =>
-    object.kind === 'Application'
-      ? readArgoApplication(asWritten(object), repository)
-      : [readFluxKustomization(object, repository)],
-  ),
-)
+const applicationsIn = memoizeByObject((_: Repository) => new WeakMap<KubernetesObject, Application[]>())
 
-/** With the charts, remote applications and generated objects that its objects ask for. */
-export function withGaps(deployment: Deployment, reading: () => Reading, reuse: Reuse): Deployment {
-  const gaps = askingIn(deployment).flatMap(object =>
-    readApplications(object, reading()).flatMap(({ gap, cluster }) => (cluster === '' && gap) || []),
-  )
-  if (gaps.length === 0) return deployment
-  const inputs = [deployment, ...gaps.map(({ reason }) => reason)]
-  return reuse(`gaps ${deployment.source} ${deployment.path}`, inputs, () => ({
-    ...deployment,
-    gaps: [...deployment.gaps, ...gaps],
-  }))
+/** These depend on no other file, and a repository stays the same during most edits. */
+function readWithRepository(object: KubernetesObject, reading: Reading): Application[] {
+  const known = applicationsIn(reading.repository)
+  const read = () =>
+    object.kind === 'Application'
+      ? readArgoApplication(asWritten(object), reading)
+      : [readFluxKustomization(object, reading.repository)]
+  const applications = known.get(object) ?? read()
+  known.set(object, applications)
+  return applications
 }
 
-const askingIn = memoizeByObject(({ resources }: Deployment) =>
+export const askingIn = memoizeByObject(({ resources }: Build) =>
   resources.flatMap(({ object, optional }) => (optional === undefined && hasApplications(object) ? object : [])),
 )
 

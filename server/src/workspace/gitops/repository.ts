@@ -1,5 +1,6 @@
 /** Decides which sources of Flux and Argo CD are this repository. Its URL is often unknown, so their paths decide. */
 
+import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -10,7 +11,7 @@ import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
-import { deployerKindOf, specOf, structAt } from './kinds.ts'
+import { deployerKindOf, isChartSource, specOf, structAt } from './kinds.ts'
 
 /** A URL of Argo CD, or a "sourceRef" of Flux. */
 export type Source = string | StructReader
@@ -24,6 +25,8 @@ export interface Repository {
   lackOf(object: KubernetesObject, path: string): string
   /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
   isTarget(folder: string): boolean
+  /** For a source that the deployment lacks: one of that kind and name in any file, if all of these agree. */
+  chartSourceFor(title: string): KubernetesObject | undefined
 }
 
 export const joinPath = (root: string, path: string): string =>
@@ -56,7 +59,18 @@ function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
   const written = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(one =>
     one.given('path') ? { source: one.text('repoURL'), path: one.text('path') } : [],
   )
-  return [...written, ...generated]
+  return [...written, ...generated, ...valuesFoldersOf(kind ? spec.structs('sources') : [])]
+}
+
+/** Argo CD takes "$values/apps/shop.yaml" from the source with `ref: values`, which has no path of its own. */
+function valuesFoldersOf(sources: readonly StructReader[]): { source: Source; path: string }[] {
+  return sources
+    .flatMap(source => structAt(source, 'helm').texts('valueFiles'))
+    .flatMap(file => {
+      const [, ref, path] = /^\$([^/]+)\/(.+)\/[^/]+$/.exec(file) ?? []
+      const named = sources.find(source => source.text('ref') === ref)
+      return named && path !== undefined ? { source: named.text('repoURL'), path } : []
+    })
 }
 
 const withNestedGenerators = (generator: StructReader): StructReader[] => [
@@ -86,7 +100,8 @@ function listFolders(files: Iterable<string>): Map<string, string[]> {
 
 const hasSource = memoizeByObject(
   (file: SourceFile) =>
-    /kind["']?: *["']?GitRepository/.test(file.text()) && file.text().includes('source.toolkit.fluxcd.io/'),
+    file.text().includes('source.toolkit.fluxcd.io/') &&
+    /kind["']?: *["']?(?:\w+Repository|HelmChart)/.test(file.text()),
 )
 
 /**
@@ -101,8 +116,14 @@ export function findRepository(project: Project, printed: readonly KubernetesObj
   const objects = [...new Set([...project.entryFiles(), ...sources])]
     .flatMap(project.resourcesAt)
     .map(({ object }) => object)
+    .filter(({ kind }) => kind !== 'HelmRelease')
     .concat(printed)
   return reuse('repository', [...paths, ...objects], () => readRepository(paths, objects))
+}
+
+const locationOf = (source: KubernetesObject): string => {
+  const spec = specOf(source)
+  return JSON.stringify([...['url', 'chart', 'version'].map(key => spec.text(key)), [...spec.textMap('ref')]])
 }
 
 function readRepository(paths: readonly string[], objects: readonly KubernetesObject[]): Repository {
@@ -164,7 +185,12 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
     uses.flatMap(({ id, file, targets }) => (votesFor(id) ? targets.map(target => ({ target, file })) : [])),
     ({ target }) => target,
   )
+  const chartSources = groupBy(objects.filter(isChartSource), source => `${source.kind} ${nameOf(source).name}`)
   return {
+    chartSourceFor(title) {
+      const candidates = chartSources.get(title.replace(/ .*\//, ' ')) ?? []
+      return distinctBy(candidates, locationOf).length === 1 ? candidates[0] : undefined
+    },
     list: folder => folders.get(folder),
     rootOf({ uri }, source, written) {
       const [votes, path] = [votesFor(idOf(source)), literalPart(written)]

@@ -11,6 +11,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { identityOf } from '../choice/alternatives.ts'
+import { keyOfSource } from '../downloads.ts'
 import { withGenerated } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
 import { type Kustomization, pathOf, titleOf } from './kustomization.ts'
@@ -159,7 +160,9 @@ function syntaxErrorOf({ folder, object }: Kustomization, project: Project): Gap
 const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
 
 const distinct = (gaps: readonly Gap[]): Gap[] => [
-  ...new Map(gaps.map(gap => [`${gap.namespace} ${gap.reason}`, gap])).values(),
+  ...new Map(
+    gaps.map(gap => [`${gap.namespace} ${gap.reason} ${gap.remote && keyOfSource(gap.remote)}`, gap]),
+  ).values(),
 ]
 
 /** Builds each kustomization only once. */
@@ -184,6 +187,12 @@ export function createBuilder(
     return { resources: project.resourcesAt(path).map(asKustomizeReads), gaps }
   }
 
+  function takeRemote(gap: Gap): Build {
+    const files = project.downloadedFiles(gap.remote)
+    if (!files) return { resources: [], gaps: [gap] }
+    return { resources: files.flatMap(({ path }) => project.resourcesAt(path)).map(asKustomizeReads), gaps: [] }
+  }
+
   /** A component gets the resources that were taken in before it. */
   function* addTo(before: Build, by: Kustomization, parents: readonly string[], { isAlone = false } = {}): Task<Build> {
     // kustomize fails for a kustomization that takes in itself.
@@ -201,7 +210,12 @@ export function createBuilder(
     const inflated = project.kustomizationAt(by.folder)
       ? yield* inflateCharts(by, project, kubernetesVersion, by.edit?.reuse ?? reuse)
       : []
-    const taken = [before, ...(yield* mapTask(by.resources, path => take(path, way))), ...inflated]
+    const taken = [
+      before,
+      ...(yield* mapTask(by.resources, path => take(path, way))),
+      ...by.remote.map(takeRemote),
+      ...inflated,
+    ]
     const optional = yield* mapTask(project.optionalFor(by), function* (path) {
       return (yield* take(path, way)).resources.map(one => asOptional(one, path))
     })
@@ -210,7 +224,7 @@ export function createBuilder(
     let all: Build = {
       resources: withGenerated([...taken.flatMap(one => one.resources), ...optional.flat()], by, project.fileAt),
       hasVars: by.hasVars || taken.some(one => one.hasVars),
-      gaps: distinct([...by.remote, ...taken.flatMap(one => one.gaps)]),
+      gaps: distinct(taken.flatMap(one => one.gaps)),
       assumptions: taken.flatMap(({ assumptions = [] }) => assumptions),
       unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,
     }

@@ -1,8 +1,10 @@
 /** "helmCharts" of a kustomization: kustomize 5.8, plugin/builtin/helmchartinflationgenerator. */
 
+import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, onceTask, type Task, taskOf } from '../../base/task.ts'
+import { remoteChart } from '../../helm/remote-chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -19,6 +21,7 @@ interface HelmChartItem {
   item: StructReader
   /** kustomize takes the chart from here, and only downloads it if it is missing. */
   folder: string
+  remote: RemoteChart | undefined
   valuesFiles: readonly string[]
 }
 
@@ -30,29 +33,32 @@ export const helmChartsOf = memoizeByObject(({ object }: Kustomization): HelmCha
     const [name, version] = [item.text('name'), item.text('version')]
     const below = version !== '' && item.text('repo') !== '' ? `${name}-${version}/${name}` : name
     const valuesFiles = [item.text('valuesFile'), ...item.texts('additionalValuesFiles')].filter(Boolean)
-    return { item, folder: inFolder(`${home}/${below}`), valuesFiles: valuesFiles.map(inFolder) }
+    const remote = remoteChart(item.text('repo'), name, version)
+    return { item, remote, folder: inFolder(`${home}/${below}`), valuesFiles: valuesFiles.map(inFolder) }
   })
 })
 
-/** The files of the charts that are in the repository, and their values. */
+/** The files of the charts that are at hand, and their values. */
 export const helmChartFilesOf = (by: Kustomization, charts: Charts): string[] =>
-  helmChartsOf(by).flatMap(({ folder, valuesFiles }) => {
-    const chart = charts.at(folder)
+  helmChartsOf(by).flatMap(({ folder, remote, valuesFiles }) => {
+    const chart = charts.at(folder) ?? charts.downloaded(remote)
     return chart ? [...chart.files.map(({ path }) => path), ...valuesFiles] : []
   })
 
 type Files = { charts: Charts; fileAt: FileAt }
 
 export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion: string, reuse: Reuse): Task<Build[]> {
-  return mapTask(helmChartsOf(by).entries(), ([index, { item, folder, valuesFiles }]) => {
+  return mapTask(helmChartsOf(by).entries(), ([index, { item, folder, remote, valuesFiles }]) => {
     const name = item.text('name')
     const namespace = item.text('namespace') || undefined
+    const chart = files.charts.at(folder) ?? files.charts.downloaded(remote)
     const asGap = (cause = '') =>
       taskOf<Build>({
         resources: [],
-        gaps: [{ ...objectsFrom(`the chart ${name}${cause}`), namespace, object: by.object }],
+        gaps: [
+          { ...objectsFrom(`the chart ${name}${cause}`), namespace, object: by.object, ...(!chart && { remote }) },
+        ],
       })
-    const chart = files.charts.at(folder)
     if (!chart) return asGap()
     const layers = valuesFiles.flatMap(path => files.fileAt(path) ?? [])
     if (layers.length < valuesFiles.length) return asGap(' (its values are not in these files)')

@@ -1,10 +1,12 @@
 import { wholeObject } from '../../analyzers/whole-object.ts'
+import type { RemoteResources } from '../../api/download.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { textObject } from '../../objects/text-object.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { toValue } from '../../yaml/value.ts'
 import { objectsFrom } from './resource.ts'
 
@@ -63,7 +65,10 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
       // Patches can also be written into the list.
       return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
     })
-  const taken = RESOURCES.flatMap(key => listOf(field(key)).map(textOf))
+  const urlsIn = (key: string) =>
+    listOf(field(key))
+      .map(textOf)
+      .filter(path => REMOTE.test(path))
   const generators = listOf(written.generators).map(() => objectsFrom(`the generators of ${titleOf(folder)}`))
   const commented = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return {
@@ -79,7 +84,9 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
     commented: commented.map(path => pathOf(uri, `../${path}`)),
     patches: [...new Set(PATCHES.flatMap(pathsIn))],
     remote: [
-      ...taken.filter(path => REMOTE.test(path)).map(url => objectsFrom(url.replace(/\?.*/, ''))),
+      ...['resources', 'bases'].flatMap(urlsIn).map(url => ({ ...objectsAt(url), remote: remoteResources(url) })),
+      // A component changes the resources around it, so it cannot be built alone.
+      ...urlsIn('components').map(objectsAt),
       ...generators,
     ].map(gap => ({ ...gap, object })),
     isComponent: written.kind === 'Component',
@@ -97,7 +104,10 @@ export const filesOf = ({ resources, components, patches }: Kustomization): stri
 /** The name of a folder or file in texts: "overlays/prod". */
 export const titleOf = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
-const RESOURCES = ['resources', 'bases', 'components']
+const objectsAt = (url: string): Gap => objectsFrom(url.replace(/\?.*/, ''))
+
+const remoteResources = (url: string): RemoteResources | undefined =>
+  hasPlaceholder(url) || url.includes('${') ? undefined : { type: 'resources', url }
 
 /** URLs and Git repositories. */
 const REMOTE = /:|^github\.com\/|\?ref=/

@@ -1,3 +1,4 @@
+import type { RemoteSource } from '../../api/download.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -7,6 +8,7 @@ import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { filesUsedBy, findAssertionFiles } from '../assertion-files.ts'
 import { type Charts, findCharts } from '../charts/find-charts.ts'
+import type { Downloads } from '../downloads.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../gitops/kinds.ts'
 import { literalDocument, literalObject } from '../gitops/literal.ts'
 import type { SourceFile } from '../source-file.ts'
@@ -37,7 +39,10 @@ export interface Project {
   /** A document as this project reads it. */
   read(document: YamlDocument): YamlDocument
   kustomizationAt(folder: string): Kustomization | undefined
+  /** It also finds the downloaded files that a deployment has asked for. */
   fileAt(path: string): SourceFile | undefined
+  /** undefined if the source was not downloaded. */
+  downloadedFiles(source: RemoteSource | undefined): readonly SourceFile[] | undefined
   documentsAt(path: string): readonly SourceDocument[]
   resourcesAt(path: string): readonly Resource[]
   /** What is meant for a kustomization, although none takes it in: the files next to it, and what its comments name. */
@@ -79,7 +84,12 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
 }
 
 /** `chosen`: the folders of the overlays, instead of the kustomizations that no other one takes in. */
-export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: readonly string[]): Project {
+export function readProject(
+  all: readonly SourceFile[],
+  downloads: Downloads,
+  reuse: Reuse,
+  chosen?: readonly string[],
+): Project {
   const files = new Map(all.map(file => [file.path, file]))
   const byFolder = new Map(
     all
@@ -91,7 +101,8 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
   const taken = new Set(kustomizations.flatMap(filesOf))
   const patches = new Set(kustomizations.flatMap(one => one.patches))
   const commented = new Set(kustomizations.flatMap(one => one.commented))
-  const charts = findCharts(files, reuse)
+  const charts = findCharts(files, downloads, reuse)
+  const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
   const assertions = findAssertionFiles(all)
   const others = all
     .filter(({ path }) => !assertions.has(path))
@@ -118,10 +129,14 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
     entryFiles: once(() => all.flatMap(file => (isEntryFile(file) && !charts.isOfChart(file.path) ? file.path : []))),
     read: document => document,
     kustomizationAt: folder => byFolder.get(folder),
-    fileAt: path => files.get(path),
+    fileAt,
+    downloadedFiles(source) {
+      const folder = source && downloads.folderOf(source)
+      return folder === undefined ? undefined : downloads.filesIn(folder)
+    },
     documentsAt: path => files.get(path)?.documents() ?? [],
     resourcesAt(path) {
-      const file = files.get(path)
+      const file = fileAt(path)
       return file ? resourcesIn(file) : []
     },
     optionalFor,
@@ -140,7 +155,7 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
           : [])
           paths.add(inner)
       }
-      return Array.from(paths, path => at(path) ?? files.get(path) ?? path)
+      return Array.from(paths, path => at(path) ?? fileAt(path) ?? path)
     },
     has: path => files.has(path),
     isPlain: path => plain.has(path),

@@ -100,8 +100,10 @@ export function* askSnapshot<T>(
       deciding: question.decidingObjects((answer.cases[i] ?? answer).value),
       namespaces: options.namespace === undefined ? asking.namespacesFor(candidate) : [],
     }))
-    if (choice.isEmpty && !question.isFinal?.(answer.value))
-      return { ...asWritten(), notes: question.request ? [] : notesOnUnread(snapshot) }
+    if (choice.isEmpty && !question.isFinal?.(answer.value)) {
+      const notes = question.request ? [] : notesOnUnread(snapshot)
+      return { ...asWritten(), notes, ...(allGaps.some(({ remote }) => remote) && { needsDownload: true }) }
+    }
     const { deployments, ...described } = yield* describeDeployments(snapshot, cases, question.targets)
     const names = [...new Set([...deployments, ...byName().flatMap(result => result.names)])].sort()
     // A list shows the reason instead of the condition.
@@ -112,7 +114,8 @@ export function* askSnapshot<T>(
       ...(yield* notesOnOutranked(asking, choice, answer)),
       ...(choice.isUnreached ? ['No entry point of Flux or Argo CD reaches this'] : []),
     ]
-    return { deployments: names, ...described, notes }
+    const needsDownload = gaps.flat().some(unknown => unknown.needsDownload)
+    return { deployments: names, ...described, notes, ...(needsDownload && { needsDownload }) }
   }
 
   return {

@@ -75,7 +75,11 @@ export function gapsOf<T>(
         !unknown.has(object.changedBy ?? '') ||
         (gaps.length === 0 && isAround(object, candidate.deployments, question)),
     )
-    return describeGap(own, others.length > 0 ? `${first} and ${more}` : first)
+    const needsDownload = gaps.some(({ remote }) => remote)
+    return describeGap(own, others.length > 0 ? `${first} and ${more}` : first).map(unknown => ({
+      ...unknown,
+      needsDownload,
+    }))
   })
 }
 

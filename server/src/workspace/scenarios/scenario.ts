@@ -9,6 +9,8 @@ export interface Assumption {
   condition?: string
   /** Why it is not known, if the condition does not say so. */
   note?: string
+  /** A download can close one of the gaps that it is about. */
+  needsDownload?: boolean
 }
 
 /** One cluster that the files can describe, or a choice between several. */

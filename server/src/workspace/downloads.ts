@@ -1,0 +1,87 @@
+/**
+ * The files that `whichrule download` has got. They are not among the files of a snapshot, so they are never checked or
+ * edited, and only become part of a deployment that names their source.
+ */
+
+import type { FindDownload, RemoteSource } from '../api/download.ts'
+import { memoizeByObject, once } from '../base/memoize.ts'
+import type { DownloadOrigin } from '../helm/types.ts'
+import { folderPath, pathOf } from './kustomize/kustomization.ts'
+import { fileOfText, type SourceFile } from './source-file.ts'
+
+export interface Downloads {
+  /** The path of the folder with the files of a source; undefined if it was not downloaded. */
+  folderOf(source: RemoteSource): string | undefined
+  /** Only knows the files of the sources that were asked for. */
+  fileAt(path: string): SourceFile | undefined
+  /** undefined if the folder is not that of a download. */
+  filesIn(folder: string): readonly SourceFile[] | undefined
+  /** The size of the files that were needed so far. */
+  bytesRead(): number
+}
+
+const findNothing: FindDownload = () => undefined
+
+/** All snapshots with the same function share the files, and so everything that is parsed from them. */
+export const downloadsOf = (findDownload: FindDownload = findNothing): Downloads => openDownloads(findDownload)
+
+export const keyOfSource = (source: RemoteSource): string =>
+  JSON.stringify(source.type === 'chart' ? [source.repository, source.name, source.version] : source.url)
+
+const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads => {
+  const foldersBySource = new Map<string, string | undefined>()
+  const filesByFolder = new Map<string, readonly SourceFile[]>()
+  const filesByPath = new Map<string, SourceFile>()
+  let bytesRead = 0
+
+  function open(source: RemoteSource): string | undefined {
+    const download = findDownload(source)
+    if (!download) return undefined
+    const folder = folderPath(download.uri)
+    const files = download.files.map(({ path, read }) => {
+      const content = once(() => {
+        const bytes = read()
+        bytesRead += bytes.length
+        return bytes
+      })
+      return downloadedFile(uriBelow(download.uri, path), content, { folder, source })
+    })
+    filesByFolder.set(folder, files)
+    for (const file of files) filesByPath.set(file.path, file)
+    return folder
+  }
+
+  return {
+    folderOf(source) {
+      const key = keyOfSource(source)
+      if (!foldersBySource.has(key) && findDownload !== findNothing) foldersBySource.set(key, open(source))
+      return foldersBySource.get(key)
+    },
+    fileAt: path => filesByPath.get(path),
+    filesIn: folder => filesByFolder.get(folder),
+    bytesRead: () => bytesRead,
+  }
+})
+
+/** The command line uses paths as URIs, and does not encode them. */
+function uriBelow(folder: string, path: string): string {
+  const isUrl = /^[a-z][\w+.-]+:/i.test(folder)
+  return `${folder.replace(/\/$/, '')}/${isUrl ? path.split('/').map(encodeURIComponent).join('/') : path}`
+}
+
+/** The files of a chart have no objects before they are rendered. */
+function downloadedFile(uri: string, content: () => Uint8Array, download: DownloadOrigin): SourceFile {
+  const file = once(() => fileOfText({ uri, text: uri.endsWith('.tgz') ? '' : new TextDecoder().decode(content()) }))
+  return {
+    uri,
+    path: pathOf(uri),
+    download,
+    text: () => file().text(),
+    get bytes() {
+      return content()
+    },
+    stream: () => file().stream(),
+    documents: () => file().documents(),
+    objects: () => (download.source.type === 'resources' ? file().objects() : []),
+  }
+}

@@ -1,0 +1,63 @@
+/** A folder or a kustomization can have HelmReleases and Applications without being part of an entry point. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import { createReuse, type Reuse } from '../../base/reuse.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import type { Deployment } from '../deployment.ts'
+import { keyOfSource } from '../downloads.ts'
+import type { Build } from '../kustomize/resource.ts'
+import { type Application, type Context, titleOfObject } from './application.ts'
+import { generatedIn, type Tools } from './follow.ts'
+import { askingIn, readApplications } from './read-applications.ts'
+
+/** With the objects of the downloaded charts that it installs. Whatever else its objects ask for is a gap. */
+export function* withApplications(deployment: Deployment, tools: () => Tools, reuse: Reuse): Task<Deployment> {
+  if (askingIn(deployment).length === 0) return deployment
+  const key = `${deployment.source} ${deployment.path}`
+  const contextOf = ({ title }: Application): Context => ({
+    ...tools(),
+    reuse: reuse(`application ${key} ${title}`, [], createReuse),
+    find: wanted => generatedIn(deployment, wanted) ?? objectsByTitle(deployment).get(wanted),
+  })
+  const applicationsOf = (build: Build) =>
+    askingIn(build)
+      .flatMap(object => readApplications(object, tools()))
+      .filter(({ cluster }) => cluster === '')
+
+  const applications = applicationsOf(deployment).map(
+    application => application.resolve?.(contextOf(application)) ?? application,
+  )
+  const installed = yield* mapTask(
+    applications.filter(({ isDownloaded }) => isDownloaded),
+    application => application.apply(contextOf(application)),
+  )
+  const gaps = [...applications.flatMap(({ gap }) => gap ?? []), ...installed.flatMap(applicationsOf).map(asUnfollowed)]
+  if (gaps.length + installed.length === 0) return deployment
+
+  const inputs = [
+    deployment,
+    ...installed,
+    ...gaps.flatMap(({ reason, remote }) => [reason, remote && keyOfSource(remote)]),
+  ]
+  return reuse(`applications ${key}`, inputs, () => ({
+    ...deployment,
+    resources: [...deployment.resources, ...installed.flatMap(({ resources }) => resources)],
+    gaps: [...deployment.gaps, ...gaps, ...installed.flatMap(applied => applied.gaps)],
+    files: new Set([...deployment.files, ...installed.flatMap(({ files }) => files)]),
+    assumptions: [...new Set([...deployment.assumptions, ...installed.flatMap(({ assumptions = [] }) => assumptions)])],
+  }))
+}
+
+/** Only an entry point follows the applications that a chart prints. */
+const asUnfollowed = ({ gap, title, object }: Application): Gap =>
+  gap ?? { reason: `the objects of ${title} (no entry point reaches it)`, object }
+
+const objectsByTitle = memoizeByObject(
+  ({ resources, generated = [] }: Deployment) =>
+    new Map(
+      [...resources, ...generated].flatMap(({ object, optional }) =>
+        optional === undefined ? [[titleOfObject(object), object] as const] : [],
+      ),
+    ),
+)
