@@ -22,7 +22,7 @@ const SAMPLED = readdirSync(join(root, 'test'), { recursive: true, encoding: 'ut
 
 /** One window for each kind of policy and each page. What they show is also tested over the protocol, and a window takes long. */
 const TOURS =
-  'test/editor/{allow,audit-log,connection,deployment,diff,label-permission,mount,overlay,page-width,permission,reach,reach-picture,status,walkthrough}.test.ts'
+  'test/editor/{allow,audit-log,connection,deployment,diff,explain-match,label-permission,last-commit,mount,overlay,page-width,permission,reach,reach-picture,status,walkthrough}.test.ts'
 
 /** They run the built command line, language server or package. */
 const BUILT = [
@@ -62,7 +62,7 @@ export default defineConfig({
       project('editor-tours', { ...IN_VSCODE, include: [TOURS], provide: { vscodeVersion: newestVersion } }),
       project('oldest-editor', {
         ...IN_VSCODE,
-        include: ['test/editor/{explain-match,problems,in-host,web-host}.test.ts'],
+        include: ['test/editor/{explain-match,problems,in-host,last-commit,web-host}.test.ts'],
         provide: { vscodeVersion: oldestVersion },
       }),
       // Large inputs leave much in memory, so each file has its own process.
