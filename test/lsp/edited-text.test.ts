@@ -6,6 +6,7 @@ import { editText, type TextChange } from '../../server/src/lsp/edited-text.ts'
 import type { YamlStream } from '../../server/src/yaml/document.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
+import { runsOf } from '../amount.ts'
 
 const textOf = ({ documents }: YamlStream): string => documents.map(({ document }) => document.text).join('')
 
@@ -54,7 +55,7 @@ for (const encoding of ['utf-16', 'utf-8'] as const) {
         }
         assert.equal(textOf(edited.stream()), expected)
       }),
-      { numRuns: 1000 },
+      { numRuns: runsOf(1000) },
     )
   })
 }
@@ -103,6 +104,6 @@ test('After changes between document markers, the documents are those of the who
         assert.deepEqual(edited.stream(), parseStream(expected))
       }
     }),
-    { numRuns: 1000 },
+    { numRuns: runsOf(1000) },
   )
 })

@@ -13,6 +13,7 @@ import type { Converter } from '../../server/src/lsp/convert.ts'
 import { perDocument } from '../../server/src/lsp/per-document.ts'
 import type { ExplainResult, Limited, ReachResult } from '../../server/src/lsp/protocol.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
+import { isThorough, sampleOf } from '../amount.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
@@ -84,7 +85,7 @@ for (const [what, text] of Object.entries({
     await letsHoverThrough(await opened(text), 'textDocument/diagnostic', FILE)
   })
 
-for (const [method, paramsFor, policies = numbers(2000).map(policy)] of [
+const LONG_REQUESTS = [
   ['textDocument/documentSymbol', () => FILE],
   ['textDocument/foldingRange', () => FILE, numbers(8000).map(policy)],
   ['textDocument/codeAction', () => actions('quickfix')],
@@ -101,7 +102,9 @@ for (const [method, paramsFor, policies = numbers(2000).map(policy)] of [
     ],
   ],
   ['whichrule/explain', () => ({ ...FILE, request: 'shop/pod-1 -> shop/pod-2 TCP 80' }), numbers(8000).map(policy)],
-] as const) {
+] as const
+
+for (const [method, paramsFor, policies = numbers(2000).map(policy)] of sampleOf(LONG_REQUESTS, 4)) {
   const text = `${policies.join('---\n')}---\n${numbers(200)
     .map(i => pod(i))
     .join('---\n')}`
@@ -127,24 +130,27 @@ for (const [method, paramsFor, policies = numbers(2000).map(policy)] of [
 const reach = ({ connection }: TestClient, scope = {}) =>
   connection.sendRequest<ReachResult>('whichrule/reach', { textDocument: { uri: URI }, ...scope })
 
-test('The connections of over a thousand different workloads are shown in part, and the answer explains how to see the rest', async () => {
-  const client = await opened(
-    numbers(1_500)
-      .map(i => `${pod(i)}---\n${policy(i)}`)
-      .join('---\n'),
-  )
-  const answer = await reach(client)
-  assert.ok(JSON.stringify(answer).length < 500_000)
-  assert.equal(answer.lists.length, 40)
-  assert.match(
-    answer.notes.join('\n'),
-    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n\d+ workloads are/,
-  )
-  assert.match(answer.markdown, /which policies deny/)
-  assert.match(answer.markdown, /- Choose a namespace or a workload to see the rest\.\n/)
-  const { lists, notes } = await reach(client, { workload: 'shop/pod-399' })
-  assert.deepEqual([lists.length, notes], [1, []])
-})
+test.runIf(isThorough)(
+  'The connections of over a thousand different workloads are shown in part, and the answer explains how to see the rest',
+  async () => {
+    const client = await opened(
+      numbers(1_500)
+        .map(i => `${pod(i)}---\n${policy(i)}`)
+        .join('---\n'),
+    )
+    const answer = await reach(client)
+    assert.ok(JSON.stringify(answer).length < 500_000)
+    assert.equal(answer.lists.length, 40)
+    assert.match(
+      answer.notes.join('\n'),
+      /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n\d+ workloads are/,
+    )
+    assert.match(answer.markdown, /which policies deny/)
+    assert.match(answer.markdown, /- Choose a namespace or a workload to see the rest\.\n/)
+    const { lists, notes } = await reach(client, { workload: 'shop/pod-399' })
+    assert.deepEqual([lists.length, notes], [1, []])
+  },
+)
 
 test('Workloads that all policies treat alike are listed together, however many there are', async () => {
   const pods = numbers(600).map(i => pod(i, `app: a${i}, tier: ${i < 300 ? 'front' : 'back'}`))

@@ -6,6 +6,7 @@ import { diffEverything } from '../../../server/src/features/diff/diff.ts'
 import { type Diff, diff, type SourceText } from '../../../server/src/index.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+import { runsOf } from '../../amount.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const namespace = fc.constantFrom('shop', 'blog', 'wiki')
@@ -71,6 +72,6 @@ test('the diff that starts from the changed files equals the diff of everything'
       }
       assert.deepEqual(inFixedOrder(diff(after, before)), inFixedOrder(runSync(diffEverything(snapshots, {}))))
     }),
-    { numRuns: 300 },
+    { numRuns: runsOf(300) },
   )
 })

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { check, diff, explain, type SourceText } from '../../../server/src/index.ts'
+import { runsOf } from '../../amount.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const metadata = (name: string, namespace: string) => `metadata: {name: ${name}, namespace: ${namespace}}`
@@ -79,7 +80,7 @@ test('files that a question does not concern never change its verdict', () => {
       for (const request of REQUESTS)
         assert.equal(verdictOf([...files, ...others], request), verdictOf(files, request), request)
     }),
-    { numRuns: 150 },
+    { numRuns: runsOf(150) },
   )
 })
 
@@ -119,6 +120,6 @@ test('check, explain and diff agree about the same cluster', () => {
       )
       assert.equal(closed.length > 0, isBlocked, 'diff')
     }),
-    { numRuns: 150 },
+    { numRuns: runsOf(150) },
   )
 })

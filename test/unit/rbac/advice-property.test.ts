@@ -6,6 +6,7 @@ import type { PolicyRule } from '../../../server/src/analyzers/rbac/model.ts'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { type ApiRequest, check } from '../../../server/src/index.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
+import { runsOf } from '../../amount.ts'
 
 const some = (...texts: string[]) => fc.subarray(texts, { minLength: 1, maxLength: Math.min(texts.length, 3) })
 
@@ -84,6 +85,6 @@ test('what is called redundant or repeated can go without a request being denied
       const corrected = texts[0]?.text ?? ''
       if (corrected !== text) assert.deepEqual(allowed(corrected), allowed(text))
     }),
-    { numRuns: 150 },
+    { numRuns: runsOf(150) },
   )
 })

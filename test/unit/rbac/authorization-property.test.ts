@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { type ApiRequest, explain } from '../../../server/src/index.ts'
+import { runsOf } from '../../amount.ts'
 import {
   type Binding,
   binding,
@@ -67,6 +68,6 @@ test('RBAC answers as its rules say, whatever roles, bindings and requests there
       assert.equal(found.outcome.by !== undefined, allowed === true)
       if (allowed === true) assert.equal(found.trace[0]?.result, 'match')
     }),
-    { numRuns: 300 },
+    { numRuns: runsOf(300) },
   )
 })

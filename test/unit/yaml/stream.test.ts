@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { test } from 'vitest'
 import { rangeOf } from '../../../server/src/yaml/lines.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { runsOf } from '../../amount.ts'
 import { editStream, streamText } from '../../stream.ts'
 
 const texts = (text: string): string[] => parseStream(text).documents.map(({ document }) => document.text)
@@ -173,5 +174,5 @@ test('an edited stream is the one that the edited text makes', () => {
       assert.deepEqual(stream, parseStream(text))
     }
   })
-  fc.assert(property, { seed: 7, numRuns: 3000 })
+  fc.assert(property, { seed: 7, numRuns: runsOf(3000) })
 })
