@@ -15,7 +15,7 @@ const SLOW = [
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
-/** They try a sample in the project "quick", and everything in "slow". */
+/** They try a sample in the project "quick" or "built", and everything in "slow". */
 const SAMPLED = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
   .map(name => `test/${name.replaceAll('\\', '/')}`)
   .filter(path => path.endsWith('.test.ts') && readFileSync(join(root, path), 'utf8').includes("/amount.ts'"))

@@ -1,6 +1,6 @@
 /**
- * How much a test tries. A test file that imports this runs twice: with a sample in the project "quick", and in full in
- * the project "slow".
+ * How much a test tries. A test file that imports this runs twice: with a sample in the project "quick" or "built", and
+ * in full in the project "slow".
  */
 import { inject } from 'vitest'
 
