@@ -80,10 +80,11 @@ function outcomeOfNested(depth: number, names: readonly string[]): string {
   )
 }
 
-/** These are tested with what they limit: helm/, gitops/, rbac/, features/variants.test.ts, audit-policy/, audit-log/, lsp/ and cli/. */
+/** These are tested with what they limit: helm/, gitops/, rbac/, features/variants.test.ts, audit-policy/, audit-log/, download/, lsp/ and cli/. */
 type TestedElsewhere =
   | 'chart'
   | 'charts'
+  | 'download'
   | 'clusters'
   | 'listDepth'
   | 'foundFilesLength'

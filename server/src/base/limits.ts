@@ -31,6 +31,11 @@ export const INPUT_LIMITS = {
     unpackedBytes: { base: 50_000_000, perByte: 30 },
     archiveBytes: 50_000_000,
   },
+  /**
+   * One run of `whichrule download`. A server can invent further sources in each answer. `seconds` is for one run of Helm or
+   * kubectl, and `bytes` and `files` are for one source after it is unpacked.
+   */
+  download: { rounds: 10, sources: 1_000, atOnce: 6, seconds: 120, bytes: 200_000_000, files: 20_000 },
   /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. */
   alternatives: 64,
   /** The clusters that are asked for one request. Independent choices between deployments multiply. */

@@ -31,7 +31,7 @@ function gunzip(packed: Uint8Array, budget: RepositoryBudget): Uint8Array | unde
 const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
 
 /** The regular files, with long names in the formats ustar, PAX and GNU. */
-function* untar(tar: Uint8Array): Generator<[name: string, content: Uint8Array]> {
+export function* untar(tar: Uint8Array): Generator<[name: string, content: Uint8Array]> {
   let longName: string | undefined
   for (let at = 0; at + 512 <= tar.length && tar[at] !== 0; ) {
     const field = (start: number, length: number) =>

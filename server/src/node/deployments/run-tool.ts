@@ -1,9 +1,10 @@
-import { execFile } from 'node:child_process'
-import { delimiter } from 'node:path'
+import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { findProgram, programFolders } from '../files/program.ts'
-import { systemReason } from '../files/read-file.ts'
+import { readStream, systemReason } from '../files/read-file.ts'
 
 const INSTALL = { kubectl: 'https://kubernetes.io/docs/tasks/tools/', helm: 'https://helm.sh/docs/intro/install/' }
 
@@ -19,22 +20,28 @@ export class RenderError extends Error {
   }
 }
 
+export class MissingToolError extends RenderError {}
+
+type Tool = keyof typeof INSTALL
+
+function locateTool(program: Tool): { file: string; PATH: string } {
+  const folders = programFolders()
+  const file = findProgram(program, folders)
+  if (file === undefined)
+    throw new MissingToolError(`${program} is not on PATH. To install it, see ${INSTALL[program]}`)
+  return { file, PATH: folders.join(delimiter) }
+}
+
 const SECONDS = 60
 
 /** kubectl logs each attempt before its message. */
 const LOG = /^[EIW]\d{4} .*\n/gm
 
 /** What kubectl or Helm prints. Both run without a shell, and without input to wait for. */
-export async function runTool(
-  program: keyof typeof INSTALL,
-  args: readonly string[],
-  signal?: AbortSignal,
-): Promise<string> {
-  const folders = programFolders()
-  const found = findProgram(program, folders)
-  if (found === undefined) throw new RenderError(`${program} is not on PATH. To install it, see ${INSTALL[program]}`)
-  const running = promisify(execFile)(found, args, {
-    env: { ...process.env, PATH: folders.join(delimiter) },
+export async function runTool(program: Tool, args: readonly string[], signal?: AbortSignal): Promise<string> {
+  const { file, PATH } = locateTool(program)
+  const running = promisify(execFile)(file, args, {
+    env: { ...process.env, PATH },
     timeout: SECONDS * 1000,
     killSignal: 'SIGKILL',
     maxBuffer: INPUT_LIMITS.namedFileBytes,
@@ -48,4 +55,70 @@ export async function runTool(
     if (killed) throw new RenderError(`${program} did not finish within ${SECONDS} seconds.`, stderr)
     throw new RenderError(`${program} failed.`, stderr.replace(LOG, '').trim() || systemReason(error), stdout)
   }
+}
+
+export interface Isolation {
+  /** An empty folder, which also gets the program's temporary files. */
+  cwd: string
+  /** Changes to the environment. undefined removes a variable. */
+  env?: NodeJS.ProcessEnv
+  timeoutSeconds: number
+  signal?: AbortSignal | undefined
+}
+
+/**
+ * The same for a program that contacts servers, and starts others such as Git. They form a process group without a terminal, so
+ * all can be stopped together. Ctrl-C does not reach that group, so the caller has to abort the signal.
+ */
+export async function runIsolated(program: Tool, args: readonly string[], isolation: Isolation): Promise<string> {
+  const { cwd, env, timeoutSeconds, signal } = isolation
+  const { file, PATH } = locateTool(program)
+  signal?.throwIfAborted()
+  const child = spawn(file, args, {
+    cwd,
+    env: { ...process.env, ...env, PATH, TMPDIR: cwd, TMP: cwd, TEMP: cwd },
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: process.platform !== 'win32',
+    windowsHide: true,
+  })
+  let isTimedOut = false
+  const stop = () => killTree(child)
+  const timer = setTimeout(() => {
+    isTimedOut = true
+    stop()
+  }, timeoutSeconds * 1000)
+  signal?.addEventListener('abort', stop)
+  process.on('exit', stop)
+  try {
+    const [stdout, stderr, [status]] = await Promise.all([
+      readStream(child.stdout, INPUT_LIMITS.download.bytes),
+      readStream(child.stderr, INPUT_LIMITS.download.bytes),
+      once(child, 'close'),
+    ])
+    if (status === 0) return stdout.toString()
+    throw new RenderError(`${program} failed:`, stderr.toString().replace(LOG, '').trim() || `exit status ${status}`)
+  } catch (error) {
+    if (isTimedOut) throw new RenderError(`${program} did not finish within ${timeoutSeconds} seconds.`)
+    if (error instanceof RenderError) throw error
+    stop()
+    throw new RenderError(`${program} failed:`, systemReason(error))
+  } finally {
+    clearTimeout(timer)
+    signal?.removeEventListener('abort', stop)
+    process.off('exit', stop)
+  }
+}
+
+function killTree({ pid, stdout, stderr }: ChildProcess): void {
+  if (pid === undefined) return
+  try {
+    if (process.platform !== 'win32') process.kill(-pid, 'SIGKILL')
+    else
+      spawnSync(join(process.env.SystemRoot ?? 'C:/Windows', 'System32/taskkill.exe'), ['/pid', `${pid}`, '/t', '/f'])
+  } catch {
+    // All of them have already ended.
+  }
+  // A program that has left the group could keep the pipes open forever.
+  stdout?.destroy()
+  stderr?.destroy()
 }

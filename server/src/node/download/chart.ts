@@ -1,0 +1,97 @@
+/** Gets a chart with the installed Helm. */
+import { mkdirSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { RemoteChart } from '../../api/download.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { type Isolation, RenderError, runIsolated } from '../deployments/run-tool.ts'
+import { readFile, TooLargeError } from '../files/read-file.ts'
+import { isDigest, isExactVersion } from './source.ts'
+import type { EntryFiles } from './store.ts'
+import { unpackChart } from './unpack.ts'
+import { validateChart } from './validate.ts'
+
+export async function getChart(chart: RemoteChart, isolation: Isolation): Promise<EntryFiles> {
+  validateChart(chart)
+  const destination = join(isolation.cwd, 'archive')
+  mkdirSync(destination)
+  const helm = createHelm(isolation)
+  const pull = chart.repository.startsWith('oci://') ? pullFromRegistry : pullFromRepository
+  await pull(chart, helm, ['pull', `--destination=${destination}`])
+  return unpackChart(readArchive(destination))
+}
+
+type Helm = (args: readonly string[]) => Promise<string>
+
+function createHelm(isolation: Isolation): Helm {
+  const { cwd } = isolation
+  const env = {
+    // An index can name a chart with any scheme, for which Helm would start a plugin.
+    HELM_PLUGINS: join(cwd, 'no-plugins'),
+    // The user's own caches stay as they are.
+    HELM_CACHE_HOME: join(cwd, 'cache'),
+    HELM_REPOSITORY_CACHE: join(cwd, 'cache', 'repository'),
+    HELM_CONTENT_CACHE: join(cwd, 'cache', 'content'),
+    HELM_DEBUG: undefined,
+  }
+  return args => runIsolated('helm', args, { ...isolation, env })
+}
+
+/** Helm only uses the login and the certificates of "helm repo add" if the repository is named as it was there. */
+async function pullFromRepository(chart: RemoteChart, helm: Helm, pull: readonly string[]): Promise<void> {
+  const { repository, name, version } = chart
+  const alias = await findAlias(repository, helm)
+  if (alias === undefined) {
+    // With the user's repositories, Helm would look for the archive in the index of each one.
+    await helm([...pull, `--version=${version}`, '--repository-config=none.yaml', `--repo=${repository}`, '--', name])
+    return
+  }
+  await helm(['repo', 'update', '--', alias])
+  await helm([...pull, `--version=${version}`, '--', `${alias}/${name}`])
+}
+
+async function findAlias(repository: string, helm: Helm): Promise<string | undefined> {
+  try {
+    const added: { name: string; url: string }[] = JSON.parse(await helm(['repo', 'list', '--output=json']))
+    return added.find(({ url }) => url.replace(/\/+$/, '') === repository)?.name
+  } catch {
+    // Helm 3 fails if the user has no repositories. Any other reason also stops the pull.
+    return undefined
+  }
+}
+
+async function pullFromRegistry(chart: RemoteChart, helm: Helm, pull: readonly string[]): Promise<void> {
+  const reference = referenceArguments(chart)
+  try {
+    await helm([...pull, ...reference])
+  } catch (error) {
+    const speaksPlainHttp = error instanceof RenderError && error.details.includes('HTTP response to HTTPS client')
+    if (!speaksPlainHttp || !isOnLoopback(chart.repository)) throw error
+    await helm([...pull, '--plain-http', ...reference])
+  }
+}
+
+export const isOnLoopback = (repository: string): boolean =>
+  /^oci:\/\/(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])(?::\d+)?(?:\/|$)/.test(repository)
+
+/** A word such as "latest", or the hash of a commit. "1.2" and "1.x" are ranges. */
+const isTag = (version: string): boolean =>
+  /^\w[\w.-]*$/.test(version) && !isExactVersion(version) && !/^v?(?:\d+|x)(?:\.(?:\d+|x)){0,2}(?:-.*)?$/i.test(version)
+
+/** --version only accepts versions and ranges. */
+function referenceArguments({ repository, name, version }: RemoteChart): string[] {
+  const reference = `${repository}/${name}`
+  if (isDigest(version)) return ['--', `${reference}@${version}`]
+  if (isTag(version)) return ['--', `${reference}:${version}`]
+  return [`--version=${version.replaceAll('_', '+')}`, '--', reference]
+}
+
+/** The server chooses the name of the file. */
+function readArchive(destination: string): Uint8Array {
+  const [name] = readdirSync(destination)
+  if (name === undefined) throw new Error('Helm wrote no archive.')
+  try {
+    return readFile(join(destination, name), INPUT_LIMITS.charts.archiveBytes)
+  } catch (error) {
+    throw error instanceof TooLargeError ? new Error(`The archive is not read, because ${error.message}.`) : error
+  }
+}

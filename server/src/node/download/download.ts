@@ -1,0 +1,122 @@
+/** Fills the cache. This is the only code that makes Helm or kubectl contact the servers that a repository names. */
+import { mkdtempSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import type { FindDownload, RemoteSource } from '../../api/download.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { MissingToolError, RenderError } from '../deployments/run-tool.ts'
+import { openCache, type ToUri } from './cache.ts'
+import { getChart } from './chart.ts'
+import { getResources } from './resources.ts'
+import { canMove, hideCredentials, keyOf } from './source.ts'
+import { removeFolder, storeEntry } from './store.ts'
+
+export { addressOf } from './source.ts'
+
+export interface DownloadOptions {
+  /** The cache. */
+  folder: string
+  toUri?: ToUri
+  /** The sources that the deployments lack. It is called once per round, each time with a new function. */
+  findMissing(findDownload: FindDownload): Promise<readonly RemoteSource[]>
+  /** Gets the sources again for which the server may have something newer. If that fails, the old entry stays. */
+  update?: boolean
+  /** Stops the programs and removes their files. The result then has what was finished before. */
+  signal?: AbortSignal
+  onProgress?(progress: DownloadProgress): void
+  /** The time for one run of Helm or kubectl. */
+  timeoutSeconds?: number
+}
+
+/** It is reported before and after each source. `total` grows when a download names further sources. */
+export interface DownloadProgress {
+  source: RemoteSource
+  state: 'started' | 'downloaded' | 'failed'
+  finished: number
+  total: number
+}
+
+export interface DownloadFailure {
+  source: RemoteSource
+  /** One line without credentials. It is the same for all sources that lack a program or are over the limit. */
+  reason: string
+}
+
+export interface DownloadResult {
+  downloaded: RemoteSource[]
+  failed: DownloadFailure[]
+}
+
+const LIMITS = INPUT_LIMITS.download
+
+const OVER_LIMIT = `One run downloads at most ${LIMITS.sources} sources, in ${LIMITS.rounds} rounds. To continue, run it again.`
+
+/** Repeats until nothing new appears, because a download can name further sources. Each source is tried once. */
+export async function downloadAll(options: DownloadOptions): Promise<DownloadResult> {
+  const result: DownloadResult = { downloaded: [], failed: [] }
+  const triedKeys = new Set<string>()
+  for (let round = 0; !options.signal?.aborted; round++) {
+    const missing = await options.findMissing(openForRound(options, triedKeys))
+    const untried = distinctBy(missing, keyOf).filter(source => !triedKeys.has(keyOf(source)))
+    if (untried.length === 0) break
+    const room = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
+    const batch = untried.slice(0, room)
+    for (const source of batch) triedKeys.add(keyOf(source))
+    await downloadBatch(batch, result, options)
+    if (batch.length === untried.length) continue
+    result.failed = result.failed.concat(untried.slice(room).map(source => ({ source, reason: OVER_LIMIT })))
+    break
+  }
+  return result
+}
+
+/** The cache as a round sees it. For an update, what can move looks missing until it has been tried. */
+export function openForRound(
+  { folder, toUri, update }: Pick<DownloadOptions, 'folder' | 'toUri' | 'update'>,
+  triedKeys: ReadonlySet<string> = new Set(),
+): FindDownload {
+  const findDownload = openCache(folder, toUri)
+  return source => (update && canMove(source) && !triedKeys.has(keyOf(source)) ? undefined : findDownload(source))
+}
+
+async function downloadBatch(batch: RemoteSource[], result: DownloadResult, options: DownloadOptions): Promise<void> {
+  const { signal, onProgress } = options
+  const countFinished = () => result.downloaded.length + result.failed.length
+  const total = countFinished() + batch.length
+  const report = (source: RemoteSource, state: DownloadProgress['state']) =>
+    onProgress?.({ source, state, finished: countFinished(), total })
+  // The workers share this iterator, so each source goes to one of them.
+  const queue = batch.values()
+  const work = async () => {
+    for (const source of queue) {
+      if (signal?.aborted) return
+      report(source, 'started')
+      const reason = await downloadSource(source, options).then(() => undefined, describeFailure)
+      if (reason === undefined) result.downloaded.push(source)
+      else if (signal?.aborted) return
+      else result.failed.push({ source, reason })
+      report(source, reason === undefined ? 'downloaded' : 'failed')
+    }
+  }
+  await Promise.all(Array.from({ length: LIMITS.atOnce }, work))
+}
+
+async function downloadSource(source: RemoteSource, options: DownloadOptions): Promise<void> {
+  const { folder, signal, timeoutSeconds = LIMITS.seconds } = options
+  const cwd = mkdtempSync(join(resolve(tmpdir()), 'whichrule-'))
+  try {
+    const isolation = { cwd, signal, timeoutSeconds }
+    const files = source.type === 'chart' ? await getChart(source, isolation) : await getResources(source, isolation)
+    storeEntry(folder, source, files)
+  } finally {
+    removeFolder(cwd)
+  }
+}
+
+function describeFailure(error: unknown): string {
+  if (error instanceof MissingToolError) return error.message
+  const message = error instanceof Error ? error.message : String(error)
+  const details = error instanceof RenderError ? error.details.replace(/^error: /im, '') : ''
+  return hideCredentials(`${message} ${details}`).replace(/\s+/g, ' ').trim()
+}

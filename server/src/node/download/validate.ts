@@ -1,0 +1,45 @@
+/** Keeps the text of a repository from becoming an option, a local path or a plugin. Each function throws the reason. */
+import type { RemoteChart } from '../../api/download.ts'
+import { isDigest } from './source.ts'
+
+/** An optional user, a host that does not start like an option, and an optional port. */
+const AUTHORITY = /^(?:[\w.~%!$&+=:][\w.~%!$&+=:-]*@)?(?:[A-Za-z0-9][\w.-]*|\[[0-9A-Fa-f:]+\])(?::\d+)?$/
+
+/** The characters of URLs, without quotes and backslashes. */
+const PATH_AND_PARAMETERS = /^[\w.~%!$&()*+,;=:@/?-]*$/
+
+/** If kustomize cannot use a URL, it joins it to its folder as a path. */
+const PARENT_FOLDER = /(?:[/=]|%2f)(?:\.|%2e){2}(?:[/?&]|%2f|$)/i
+
+function validateUrl(url: string, schemes: readonly string[]): void {
+  const [, scheme = '', authority = '', rest = ''] = /^([a-z]+:\/\/)([^/?]*)(.*)$/s.exec(url) ?? []
+  if (!schemes.includes(scheme)) throw new Error(`Only addresses with ${schemes.join(', ')} are downloaded.`)
+  const isValid = AUTHORITY.test(authority) && PATH_AND_PARAMETERS.test(rest) && !PARENT_FOLDER.test(rest)
+  if (!isValid) throw new Error('The address is not a valid URL.')
+}
+
+/** In a registry, a chart's name can have several segments. */
+const CHART_NAME = /^\w[\w.+-]*(?:\/\w[\w.+-]*)*$/
+
+const VERSION_OR_RANGE = /^(?!-)[\w.+*^~<>=!|, -]*$/
+
+export function validateChart({ repository, name, version }: RemoteChart): void {
+  validateUrl(repository, ['https://', 'http://', 'oci://'])
+  if (!CHART_NAME.test(name)) throw new Error('The name of the chart is not valid.')
+  const isValidVersion = VERSION_OR_RANGE.test(version) || (repository.startsWith('oci://') && isDigest(version))
+  if (!isValidVersion) throw new Error('The version is not valid.')
+}
+
+/** The entry of "resources" as a URL with HTTPS or HTTP, which kustomize cannot take for a local path. */
+export function toSafeUrl(entry: string): string {
+  const url = entry
+    .replace(/^git::/i, '')
+    .replace(/^ssh:\/\/(?:[\w.-]+@)?([^/:]+)(?::\d+)?\//, 'https://$1/')
+    .replace(/^\w[\w.-]*@([^/:]+)[:/]/, 'https://$1/')
+    .replace(/^github\.com[:/]/i, 'https://github.com/')
+  validateUrl(url, ['https://', 'http://'])
+  const parameters = new URLSearchParams(url.slice(url.indexOf('?') + 1))
+  const revisions = [...parameters.getAll('ref'), ...parameters.getAll('version')]
+  if (!revisions.every(revision => /^(?:\w[\w./@+ -]*)?$/.test(revision))) throw new Error('The ref is not valid.')
+  return url
+}
