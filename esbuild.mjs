@@ -44,6 +44,7 @@ const library = await build({
   platform: 'neutral',
   mainFields: ['module', 'main'],
 })
+await build({ ...common, entryPoints: { cache: 'server/src/cache.ts' }, outdir: 'server/dist', platform: 'node' })
 const commandLine = await build({
   ...common,
   entryPoints: { cli: 'server/src/cli/main.ts' },

@@ -43,7 +43,7 @@ const project = (name: string, options: TestProjectInlineConfiguration['test']):
 
 export default defineConfig({
   test: {
-    globalSetup: 'test/setup/validators.ts',
+    globalSetup: ['test/setup/validators.ts', 'test/setup/cache.ts'],
     maxWorkers: availableParallelism(),
     reporters: ['default', './test/setup/summary.ts'],
     slowTestThreshold: 5_000,

@@ -17,6 +17,7 @@ export const ENVIRONMENT = {
   PATH: process.env.PATH,
   NODE: process.execPath,
   CLI,
+  WHICHRULE_CACHE: process.env.WHICHRULE_CACHE,
   GIT_CONFIG_GLOBAL: '/dev/null',
   GIT_CONFIG_NOSYSTEM: '1',
   GIT_AUTHOR_NAME: 'Test',

@@ -24,11 +24,14 @@ export const DEPLOYMENT_OPTIONS = {
   external: { type: 'boolean' },
 } as const
 
-export const DEPLOYMENT_HELP = `  --deployment NAME          Only this one of those that "whichrule deployments" lists.
+/** For the commands that cannot use the output of another program. */
+export const IN_PROCESS_HELP = `  --deployment NAME          Only this one of those that "whichrule deployments" lists.
   --kustomize DIR            Build this kustomization, or this cluster of Flux or Argo CD. Can be repeated.
   --helm CHART               Render this chart.
   --values FILE, --set K=V, --release NAME
-                             Values and release name for --helm.
+                             Values and release name for --helm.`
+
+export const DEPLOYMENT_HELP = `${IN_PROCESS_HELP}
   --external                 Let kubectl or Helm build it, for example if it has remote resources.
   --context NAME             Read the objects of a cluster with kubectl, except Secrets and ConfigMaps.`
 

@@ -2,7 +2,7 @@ import type { Diff } from '../api/diff.ts'
 import { entriesOf } from '../output/diff/plan.ts'
 import { readArguments } from './arguments.ts'
 import type { Command, ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS } from './deployment.ts'
+import { DEPLOYMENT_OPTIONS, IN_PROCESS_HELP } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { DIFF_FORMATS, formatDiff } from './formats/diff.ts'
 import {
@@ -33,7 +33,7 @@ Options:
   --fail-on opened|danger    Exit status 1 only if something opens or is logged less, or only if it is dangerous.
   --format FORMAT            ${DIFF_FORMATS.join(', ')}. Default: text.
 ${NAMESPACE_HELP}
-${DEPLOYMENT_HELP.replace(/\n {2}--external.*/s, '')}
+${IN_PROCESS_HELP}
 ${VERSION_HELP}
 ${GATES_HELP}
 ${BUCKET_HELP}

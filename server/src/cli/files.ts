@@ -2,7 +2,8 @@ import { relative, resolve } from 'node:path'
 import { isManifest, otherToolOf } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
-import { createPathCheck } from '../node/files/boundary.ts'
+import { cacheFolder, entriesFolder } from '../node/download/cache.ts'
+import { isWithin, createPathCheck } from '../node/files/boundary.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
@@ -73,8 +74,12 @@ function typeOf(tree: FileTree, path: string) {
   }
 }
 
-const filesInNamed = (tree: FileTree, folder: string, cwd: string): FoundFile[] =>
-  filesBelow(tree, folder, createPathCheck(tree, { cwd, named: [folder] }))
+/** In CI, the cache often has to be in the checkout. Its charts are not the user's files, unless the user names them. */
+function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] {
+  const files = filesBelow(tree, folder, createPathCheck(tree, { cwd, named: [folder] }))
+  const downloads = entriesFolder(cacheFolder())
+  return isWithin(folder, downloads) && folder !== downloads ? files.filter(({ path }) => !isWithin(downloads, path)) : files
+}
 
 /** A folder without files to check is more likely a typo than intended. */
 function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {

@@ -11,6 +11,7 @@ import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { searchedFor } from '../workspace/unlisted.ts'
+import { userCache } from './cache.ts'
 import { chooseDeployment } from './deployment.ts'
 import type { NameObject } from './report.ts'
 import type { TextFile } from './text-file.ts'
@@ -44,11 +45,8 @@ export function openGroup(
 ): OpenGroup {
   const options = optionsOf(group, given)
   const files = [...texts.map(text => fileOfText(text, options)), ...group.around]
-  return {
-    group,
-    options,
-    snapshot: createSnapshot(files, { ...options, deployments: group.definitions, input: group.input }),
-  }
+  const settings = { ...options, deployments: group.definitions, input: group.input, findDownload: userCache() }
+  return { group, options, snapshot: createSnapshot(files, settings) }
 }
 
 /** All files as one cluster, with the configuration of the first one. The options name the deployment of --deployment. */

@@ -5,6 +5,7 @@ import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { coverageCommand } from './coverage.ts'
 import { deploymentsCommand } from './deployments.ts'
 import { diffCommand } from './diff.ts'
+import { downloadCommand } from './download.ts'
 import { explainCommand } from './explain.ts'
 import { lspCommand } from './lsp.ts'
 import { permissionsCommand } from './permissions.ts'
@@ -23,6 +24,7 @@ const COMMANDS: readonly Command[] = [
   reachCommand,
   coverageCommand,
   deploymentsCommand,
+  downloadCommand,
   servedCommand,
   rulesCommand,
   lspCommand,

@@ -28,17 +28,8 @@ export interface Comparison {
 
 export async function compareVersions(comparison: Comparison, given: Terminal): Promise<Diff> {
   const terminal = { ...given, tree: readingOnce(given.tree) }
-  const { baseline: option, words, values } = comparison
-  if (!isTree(option, terminal)) return compareFiles(comparison, terminal)
-  if (words.some(word => descriptorOf(word) !== undefined))
-    throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
-  const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
-  const baseline = openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
-  const missing = new Map<string, CommandError>()
-  const after = await read(comparison, terminal, (input, error) => missing.set(input, error))
-  const before = await read(comparison, baseline, input => {
-    if (missing.has(input)) throw missing.get(input)
-  }).finally(baseline.requireComplete)
+  if (!isTree(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
+  const { before, after, baseline } = await readVersions(comparison, terminal)
   const files = after.groups.flatMap(group => group.files)
   const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
   const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, identity)}.`
@@ -53,6 +44,21 @@ export async function compareVersions(comparison: Comparison, given: Terminal): 
     diff.notCompared.push({ deployment: '', reason: `${uri}, which is too large to be read in a folder` })
   if (untracked.length > 0) diff.notes.push(`${note} They count as unchanged.`)
   return diff
+}
+
+/** For a baseline that is a revision or a folder. An input only has to exist in one of the versions. */
+export async function readVersions(comparison: Comparison, terminal: Terminal) {
+  const { baseline: option, words, values } = comparison
+  if (words.some(word => descriptorOf(word) !== undefined))
+    throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
+  const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
+  const baseline = openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
+  const missing = new Map<string, CommandError>()
+  const after = await read(comparison, terminal, (input, error) => missing.set(input, error))
+  const before = await read(comparison, baseline, input => {
+    if (missing.has(input)) throw missing.get(input)
+  }).finally(baseline.requireComplete)
+  return { before, after, baseline }
 }
 
 function read({ words, values: typed, given }: Comparison, terminal: Terminal, onMissing?: OnMissing) {

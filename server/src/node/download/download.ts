@@ -57,8 +57,7 @@ export async function downloadAll(options: DownloadOptions): Promise<DownloadRes
   const result: DownloadResult = { downloaded: [], failed: [] }
   const triedKeys = new Set<string>()
   for (let round = 0; !options.signal?.aborted; round++) {
-    const missing = await options.findMissing(openForRound(options, triedKeys))
-    const untried = distinctBy(missing, keyOf).filter(source => !triedKeys.has(keyOf(source)))
+    const untried = await listMissing(options, triedKeys)
     if (untried.length === 0) break
     const room = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
     const batch = untried.slice(0, room)
@@ -71,13 +70,16 @@ export async function downloadAll(options: DownloadOptions): Promise<DownloadRes
   return result
 }
 
-/** The cache as a round sees it. For an update, what can move looks missing until it has been tried. */
-export function openForRound(
-  { folder, toUri, update }: Pick<DownloadOptions, 'folder' | 'toUri' | 'update'>,
+/** What the next round gets. This contacts nothing. For an update, what can move looks missing until it has been tried. */
+export async function listMissing(
+  { folder, toUri, update, findMissing }: DownloadOptions,
   triedKeys: ReadonlySet<string> = new Set(),
-): FindDownload {
+): Promise<RemoteSource[]> {
   const findDownload = openCache(folder, toUri)
-  return source => (update && canMove(source) && !triedKeys.has(keyOf(source)) ? undefined : findDownload(source))
+  const isUntried = (source: RemoteSource) => !triedKeys.has(keyOf(source))
+  const isHidden = (source: RemoteSource) => update && canMove(source) && isUntried(source)
+  const missing = await findMissing(source => (isHidden(source) ? undefined : findDownload(source)))
+  return distinctBy(missing, keyOf).filter(isUntried)
 }
 
 async function downloadBatch(batch: RemoteSource[], result: DownloadResult, options: DownloadOptions): Promise<void> {
