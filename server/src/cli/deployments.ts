@@ -7,6 +7,7 @@ import type { Command, ExitStatus } from './command.ts'
 import { chooseDeployment, DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
+import { adviseDownload } from './gaps.ts'
 import { openGroup } from './group.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption, oneVersion, VERSION_HELP } from './options.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
@@ -71,6 +72,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (deployments.length === 0) terminal.err('whichrule: no deployments in these files.')
   const text = deployments.map(one => deploymentText(one, terminal)).join('')
   await terminal.out(format === 'json' ? `${JSON.stringify({ deployments })}\n` : text, format)
+  if (format === 'text' && deployments.some(({ needsDownload }) => needsDownload)) adviseDownload(terminal)
   return deployments.length > 0 ? 0 : 1
 }
 

@@ -7,7 +7,6 @@ import { findMissingSources } from '../features/query/missing-sources.ts'
 import { cacheFolder } from '../node/download/cache.ts'
 import { type DownloadFailure, type DownloadOptions, downloadAll, listMissing } from '../node/download/download.ts'
 import { addressOf } from '../node/download/source.ts'
-import { uninterrupted } from '../node/files/uninterrupted.ts'
 import { readArguments } from './arguments.ts'
 import { isTree } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
@@ -125,7 +124,7 @@ async function printAddresses(options: DownloadOptions, terminal: Terminal): Pro
 const lineOf = (source: RemoteSource): string => `${printable(addressOf(source))}\n`
 
 async function download(options: DownloadOptions, terminal: Terminal): Promise<void> {
-  const { downloaded, failed } = await uninterrupted(signal => downloadWithProgress({ ...options, signal }, terminal))
+  const { downloaded, failed } = await downloadWithProgress(options, terminal)
   reportFailures(failed, terminal)
   if (downloaded.length > 0)
     terminal.err(`whichrule: downloaded ${counted(downloaded.length, 'source')} to ${options.folder}.`)
@@ -143,6 +142,7 @@ async function downloadWithProgress(options: DownloadOptions, terminal: Terminal
       ...options,
       onProgress({ source, state, finished, total }) {
         status = `Downloading: ${finished} of ${total} done`
+        terminal.progress(status)
         if (state === 'downloaded') void terminal.out(lineOf(source))
       },
     })

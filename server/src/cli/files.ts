@@ -3,7 +3,7 @@ import { isManifest, otherToolOf } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { cacheFolder, entriesFolder } from '../node/download/cache.ts'
-import { isWithin, createPathCheck } from '../node/files/boundary.ts'
+import { createPathCheck, isWithin } from '../node/files/boundary.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
@@ -78,7 +78,9 @@ function typeOf(tree: FileTree, path: string) {
 function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] {
   const files = filesBelow(tree, folder, createPathCheck(tree, { cwd, named: [folder] }))
   const downloads = entriesFolder(cacheFolder())
-  return isWithin(folder, downloads) && folder !== downloads ? files.filter(({ path }) => !isWithin(downloads, path)) : files
+  return isWithin(folder, downloads) && folder !== downloads
+    ? files.filter(({ path }) => !isWithin(downloads, path))
+    : files
 }
 
 /** A folder without files to check is more likely a typo than intended. */

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { DOWNLOAD_ADVICE } from '../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
@@ -55,7 +56,10 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isN
     err(
       `whichrule: the deployments have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule deployments".`,
     )
+  if (all.some(({ gaps }) => gaps.some(gap => gap.remote))) adviseDownload(terminal)
 }
+
+export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOWNLOAD_ADVICE}.`)
 
 /** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
 export function reportMissingBases(groups: readonly OpenGroup[], terminal: Terminal): void {
@@ -102,6 +106,7 @@ function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): G
 function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: OpenGroup, cwd: string): string {
   const name = snapshot.nameOf(path)
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
+  if (gap.remote) return start
   if (source === 'chart' && gap.dependency !== undefined) {
     const isAlone = !group.definitions && snapshot.project().files.every(file => isInside(file.path, path))
     const neighbors = isAlone ? `, or use --helm ${name} if it is next to this chart` : ''

@@ -5,7 +5,9 @@ import { join, resolve } from 'node:path'
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { formatCount } from '../../base/wording.ts'
 import { MissingToolError, RenderError } from '../deployments/run-tool.ts'
+import { uninterrupted } from '../files/uninterrupted.ts'
 import { openCache, type ToUri } from './cache.ts'
 import { getChart } from './chart.ts'
 import { getResources } from './resources.ts'
@@ -22,7 +24,7 @@ export interface DownloadOptions {
   findMissing(findDownload: FindDownload): Promise<readonly RemoteSource[]>
   /** Gets the sources again for which the server may have something newer. If that fails, the old entry stays. */
   update?: boolean
-  /** Stops the programs and removes their files. The result then has what was finished before. */
+  /** Stops the programs and removes their files, as Ctrl-C does. The result then has what was finished before. */
   signal?: AbortSignal
   onProgress?(progress: DownloadProgress): void
   /** The time for one run of Helm or kubectl. */
@@ -50,7 +52,7 @@ export interface DownloadResult {
 
 const LIMITS = INPUT_LIMITS.download
 
-const OVER_LIMIT = `One run downloads at most ${LIMITS.sources} sources, in ${LIMITS.rounds} rounds. To continue, run it again.`
+const OVER_LIMIT = `One run downloads at most ${formatCount(LIMITS.sources)} sources, in ${LIMITS.rounds} rounds. To continue, run it again.`
 
 /** Repeats until nothing new appears, because a download can name further sources. Each source is tried once. */
 export async function downloadAll(options: DownloadOptions): Promise<DownloadResult> {
@@ -62,7 +64,10 @@ export async function downloadAll(options: DownloadOptions): Promise<DownloadRes
     const room = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
     const batch = untried.slice(0, room)
     for (const source of batch) triedKeys.add(keyOf(source))
-    await downloadBatch(batch, result, options)
+    await uninterrupted(interruption => {
+      const signal = AbortSignal.any([interruption, options.signal ?? interruption])
+      return downloadBatch(batch, result, { ...options, signal })
+    })
     if (batch.length === untried.length) continue
     result.failed = result.failed.concat(untried.slice(room).map(source => ({ source, reason: OVER_LIMIT })))
     break

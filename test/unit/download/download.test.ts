@@ -1,0 +1,161 @@
+/** Downloads with scripts in place of Helm and kubectl. test/cluster/download.test.ts uses the real ones. */
+import assert from 'node:assert/strict'
+import { chmodSync, existsSync, readdirSync, readFileSync, statSync, utimesSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { test, vi } from 'vitest'
+import type { RemoteChart, RemoteSource } from '../../../server/src/api/download.ts'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
+import { cacheFolder, entriesFolder, openCache } from '../../../server/src/node/download/cache.ts'
+import { isOnLoopback } from '../../../server/src/node/download/chart.ts'
+import { addressOf, downloadAll } from '../../../server/src/node/download/download.ts'
+import { canMove } from '../../../server/src/node/download/source.ts'
+import { storeEntry } from '../../../server/src/node/download/store.ts'
+import { unpackChart } from '../../../server/src/node/download/unpack.ts'
+import { toSafeUrl, validateChart } from '../../../server/src/node/download/validate.ts'
+import { archiveOf, packageChart } from '../../chart-archive.ts'
+import { grant, helmRelease, kustomization } from '../../remote-manifests.ts'
+import { folderWith, runIn } from '../cli/in-process.ts'
+
+const WEB: RemoteChart = { type: 'chart', repository: 'https://charts.example.com', name: 'web', version: '1.0.0' }
+const RELEASE = { 'web.yaml': helmRelease(WEB.repository, WEB.name, WEB.version) }
+
+const HELM = `#!/bin/sh
+[ "$1" = pull ] && cp "$0.tgz" "\${2#--destination=}/"
+`
+
+function installHelm(): void {
+  const folder = folderWith({ helm: HELM, 'helm.tgz': packageChart('web', '1.0.0', grant('web')) })
+  chmodSync(join(folder, 'helm'), 0o755)
+  vi.stubEnv('PATH', folder + delimiter + process.env.PATH)
+}
+
+function useCache(folder = join(folderWith({}), 'cache')): string {
+  vi.stubEnv('WHICHRULE_CACHE', folder)
+  return folder
+}
+
+test('the other commands find what was downloaded', async () => {
+  installHelm()
+  const cache = useCache()
+  const repository = folderWith(RELEASE)
+  assert.deepEqual(await runIn(repository, ['download']), {
+    stdout: 'https://charts.example.com/web 1.0.0\n',
+    stderr: `whichrule: downloaded 1 source to ${cache}.\n`,
+    status: 0,
+  })
+  assert.equal((await runIn(repository, ['download'])).stderr, 'whichrule: nothing to download.\n')
+  const { stdout } = await runIn(repository, ['explain', 'get pods -n shop --as web'])
+  assert.match(stdout, /Allowed.*downloads\/web-1\.0\.0-\w+\/templates\/objects\.yaml/s)
+})
+
+test('a cache in the checkout is not read as files of the repository', async () => {
+  installHelm()
+  const repository = folderWith(RELEASE)
+  useCache(join(repository, '.cache'))
+  await runIn(repository, ['download'])
+  const { deployments } = JSON.parse((await runIn(repository, ['deployments', '--format', 'json'])).stdout)
+  assert.equal(deployments.length, 1)
+})
+
+test('a missing program is named once', async () => {
+  vi.stubEnv('PATH', '')
+  useCache()
+  const repository = folderWith({ ...RELEASE, 'db.yaml': helmRelease(WEB.repository, 'db', '2.x') })
+  const { stderr, status } = await runIn(repository, ['download'])
+  assert.match(
+    stderr,
+    /^whichrule: 2 sources were not downloaded\. helm is not on PATH\. To install it, see \S+\n.*db 2\.x\n.*web 1\.0\.0$/,
+  )
+  assert.equal(status, 2)
+})
+
+for (const line of [
+  'check',
+  'deployments',
+  'served',
+  'reach',
+  'explain|get pods -n shop --as web',
+  'allow|get pods -n shop --as shop/web',
+])
+  test(`${line} names the command at most once`, async () => {
+    const repository = folderWith({
+      ...RELEASE,
+      ...kustomization({ resources: ['web.yaml', 'https://example.com/a.yaml', 'https://example.com/b.yaml'] }),
+    })
+    const { stdout, stderr } = await runIn(repository, line.split('|'))
+    assert.equal((stdout + stderr).split('whichrule download').length, 2, stdout + stderr)
+    assert.doesNotMatch(stderr, /--external/)
+  })
+
+test('a run ends if a server invents ever new sources, and says so', async () => {
+  let count = 0
+  const findMissing = async (): Promise<RemoteSource[]> => [{ type: 'resources', url: `file:///${count++}` }]
+  const { failed } = await downloadAll({ folder: useCache(), findMissing })
+  assert.equal(failed.length, INPUT_LIMITS.download.rounds + 1)
+  assert.match(failed.at(-1)?.reason ?? '', /at most 1,000 sources, in 10 rounds/)
+})
+
+test('reading the cache creates nothing, and an entry is read-only and changes the time of its folder', () => {
+  const cache = useCache()
+  assert.equal(openCache()(WEB), undefined)
+  assert.equal(existsSync(cache), false)
+  for (const text of ['first', 'second']) {
+    storeEntry(cache, WEB, new Map([['Chart.yaml', text]]))
+    assert.notEqual(statSync(entriesFolder(cache)).mtimeMs, 0)
+    utimesSync(entriesFolder(cache), 0, 0)
+    const path = `${openCache()(WEB)?.uri}/Chart.yaml`
+    assert.deepEqual([readFileSync(path, 'utf8'), statSync(path).mode & 0o222], [text, 0])
+  }
+  assert.deepEqual(readdirSync(join(cache, 'incomplete')), [])
+})
+
+test.runIf(process.platform === 'linux')('the cache is in the usual folder', () => {
+  assert.equal(cacheFolder({ HOME: '/home/a' }), '/home/a/.cache/whichrule')
+  assert.equal(cacheFolder({ HOME: '/home/a', XDG_CACHE_HOME: '/var/a' }), '/var/a/whichrule')
+  assert.equal(cacheFolder({ HOME: '/home/a', XDG_CACHE_HOME: 'relative' }), '/home/a/.cache/whichrule')
+})
+
+test('an archive cannot write outside its entry', () => {
+  for (const path of ['web/../../a', 'web\\..\\..\\a', 'web//etc/a'])
+    assert.throws(() => unpackChart(archiveOf({ 'web/Chart.yaml': '', [path]: '' })), /invalid path/)
+  assert.throws(() => unpackChart(archiveOf({ 'web/values.yaml': '' })), /no Chart\.yaml/)
+})
+
+test('no text of a chart becomes an option, a path or a plugin', () => {
+  const repositories = ['s3://bucket', 'file:///etc', '--debug', 'https://-x', 'https://a/../b', 'https://a b']
+  const changes = [
+    ...repositories.map(repository => ({ repository })),
+    ...['--untar', '../web', '/web', '.', 'web:1', 'a b'].map(name => ({ name })),
+    ...['--untar', '1/../2', '1\n2', 'sha256:abc'].map(version => ({ version })),
+  ]
+  for (const change of changes) assert.throws(() => validateChart({ ...WEB, ...change }), JSON.stringify(change))
+  for (const version of ['', '*', '>=1.2 <2 || ^3', 'v1.0.0+a']) validateChart({ ...WEB, version })
+})
+
+test('Git repositories are read over HTTPS', () => {
+  for (const start of ['github.com/', 'git@github.com:', 'ssh://git@github.com:22/', 'git::https://github.com/'])
+    assert.equal(toSafeUrl(`${start}a/b//c?ref=v1.0`), 'https://github.com/a/b//c?ref=v1.0')
+  for (const end of ['?ref=-x', '?version=%2Dx', '?ref=a&ref=-x', '/%2e%2e/c', '?a=/../..', '\\..'])
+    assert.throws(() => toSafeUrl(`https://example.com/a/b${end}`), end)
+})
+
+test('plain HTTP is only used for a registry on the loopback interface', () => {
+  for (const host of ['localhost:5000', '127.0.0.1', '[::1]:80']) assert.ok(isOnLoopback(`oci://${host}/charts`))
+  for (const host of ['localhost.example.com', '127.0.0.1.example.com', 'localhost:1@example.com', '10.0.0.1'])
+    assert.ok(!isOnLoopback(`oci://${host}/charts`))
+})
+
+test('an address has no credentials', () => {
+  const url = 'https://a:p@ss@example.com/a?ref=v1&private_token=x'
+  assert.equal(addressOf({ type: 'resources', url }), 'https://example.com/a?ref=v1&private_token=***')
+})
+
+test('--update only gets what can change', () => {
+  const versions = ['1.0.0', 'v1.0.0-rc.1', `sha256:${'0'.repeat(64)}`, '', '1.x', '^1.0.0', 'latest']
+  assert.deepEqual(
+    versions.filter(version => canMove({ ...WEB, version })),
+    ['', '1.x', '^1.0.0', 'latest'],
+  )
+  assert.ok(canMove({ type: 'resources', url: 'github.com/a/b?ref=v1' }))
+  assert.ok(!canMove({ type: 'resources', url: `github.com/a/b?ref=${'0'.repeat(40)}` }))
+})
