@@ -4,14 +4,14 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import { CLI } from './run-scenario.ts'
+import { ENVIRONMENT } from './run-scenario.ts'
 
 const SHOWN = /^\$ (whichrule .*examples\/.*)\n[\s\S]*?(?=^\$ |^```$)/gm
 
 const outputOf = (command: string): string =>
   spawnSync('bash', ['-c', `whichrule() { "$NODE" "$CLI" "$@" 2>&1; }\n${command}`], {
     cwd: root,
-    env: { PATH: process.env.PATH, NODE: process.execPath, CLI },
+    env: ENVIRONMENT,
     encoding: 'utf8',
   }).stdout
 
