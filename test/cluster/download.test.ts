@@ -117,7 +117,7 @@ const SOURCES: Record<string, (digest: string) => Files | Promise<Files>> = {
   'a HelmRelease with a HelmRepository': () => release(server.repository),
   'a HelmRelease with a HelmRepository of type oci': () => release(server.registry),
   'a chartRef with a version': () => chartRef({ tag: '1.0.0' }),
-  'a chartRef with another tag': () => chartRef({ tag: 'latest' }),
+  'a chartRef with a part of a version': () => chartRef({ semver: '1.0' }),
   'a chartRef with a range': () => chartRef({ semver: '>= 1.0.0 < 2' }),
   'a chartRef with a digest': digest => chartRef({ digest }),
   'an Application': () => ({ 'web.yaml': application(server.repository, 'web', '1.0.0') }),
@@ -233,6 +233,11 @@ describe('a failure is named with its reason', () => {
     const { stdout, stderr, status } = await whichrule(repository, 'download')
     assert.match(stderr, /\/charts\/db 1\.0\.0 was not downloaded\. helm failed: .*not found/)
     assert.deepEqual([stdout, status], [`${server.repository}/web 1.0.0\n`, 2])
+  })
+
+  test('a tag that is not a version', async () => {
+    publish('web')
+    assert.match(await failureOf(chartRef({ tag: 'latest' })), /Helm cannot download a tag that is not a version/)
   })
 
   test('a truncated archive', async () => {

@@ -39,7 +39,7 @@ which all other commands read offline. WHICHRULE_CACHE sets its folder.
 Options:
   --baseline git:REV|PATH    Also get those of this earlier version, for "whichrule diff".
   --dry-run                  List the addresses, and contact nothing.
-  --update                   Get again what can change: ranges, tags such as "latest", and URLs without a commit.
+  --update                   Get again what can change: ranges of versions, and URLs without a commit.
 ${NAMESPACE_HELP}
 ${IN_PROCESS_HELP}
 ${VERSION_HELP}

@@ -69,15 +69,8 @@ test('a missing program is named once', async () => {
   assert.equal(status, 2)
 })
 
-for (const line of [
-  'check',
-  'deployments',
-  'served',
-  'reach',
-  'explain|get pods -n shop --as web',
-  'allow|get pods -n shop --as shop/web',
-])
-  test(`${line} names the command at most once`, async () => {
+for (const line of ['check', 'deployments', 'served|--kustomize|.', 'reach', 'explain|get pods -n shop --as web'])
+  test(`${line.split('|')[0]} names the command once`, async () => {
     const repository = folderWith({
       ...RELEASE,
       ...kustomization({ resources: ['web.yaml', 'https://example.com/a.yaml', 'https://example.com/b.yaml'] }),

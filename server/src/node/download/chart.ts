@@ -5,7 +5,7 @@ import type { RemoteChart } from '../../api/download.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { type Isolation, RenderError, runIsolated } from '../deployments/run-tool.ts'
 import { readFile, TooLargeError } from '../files/read-file.ts'
-import { isDigest, isExactVersion } from './source.ts'
+import { isDigest } from './source.ts'
 import type { EntryFiles } from './store.ts'
 import { unpackChart } from './unpack.ts'
 import { validateChart } from './validate.ts'
@@ -60,28 +60,31 @@ async function findAlias(repository: string, helm: Helm): Promise<string | undef
 }
 
 async function pullFromRegistry(chart: RemoteChart, helm: Helm, pull: readonly string[]): Promise<void> {
-  const reference = referenceArguments(chart)
+  const { repository, version } = chart
   try {
-    await helm([...pull, ...reference])
+    await helm([...pull, ...referenceArguments(chart)])
   } catch (error) {
-    const speaksPlainHttp = error instanceof RenderError && error.details.includes('HTTP response to HTTPS client')
-    if (!speaksPlainHttp || !isOnLoopback(chart.repository)) throw error
-    await helm([...pull, '--plain-http', ...reference])
+    const details = error instanceof RenderError ? error.details : ''
+    if (details.includes('HTTP response to HTTPS client') && isOnLoopback(repository) && !pull.includes(PLAIN_HTTP))
+      return pullFromRegistry(chart, helm, [...pull, PLAIN_HTTP])
+    // Helm takes "1.2" for a tag. In Flux, it can also be a range.
+    if (details.includes('not found') && /^v?\d+(?:\.\d+)?$/.test(version))
+      return pullFromRegistry({ ...chart, version: `${version}.x` }, helm, pull)
+    if (details.includes('improper constraint'))
+      throw new Error('Helm cannot download a tag that is not a version. Use a version, a range or a digest.')
+    throw error
   }
 }
 
+const PLAIN_HTTP = '--plain-http'
+
 export const isOnLoopback = (repository: string): boolean =>
-  /^oci:\/\/(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])(?::\d+)?(?:\/|$)/.test(repository)
+  /^oci:\/\/(?:localhost|127(?:\.(?:25[0-5]|2[0-4]\d|1?\d?\d)){3}|\[::1\])(?::\d+)?(?:\/|$)/.test(repository)
 
-/** A word such as "latest", or the hash of a commit. "1.2" and "1.x" are ranges. */
-const isTag = (version: string): boolean =>
-  /^\w[\w.-]*$/.test(version) && !isExactVersion(version) && !/^v?(?:\d+|x)(?:\.(?:\d+|x)){0,2}(?:-.*)?$/i.test(version)
-
-/** --version only accepts versions and ranges. */
+/** Helm expects the "+" of a version, for which a tag has "_". */
 function referenceArguments({ repository, name, version }: RemoteChart): string[] {
   const reference = `${repository}/${name}`
   if (isDigest(version)) return ['--', `${reference}@${version}`]
-  if (isTag(version)) return ['--', `${reference}:${version}`]
   return [`--version=${version.replaceAll('_', '+')}`, '--', reference]
 }
 

@@ -22,12 +22,12 @@ export const hideCredentials = (text: string): string => text.replace(USER_INFO,
 export const isDigest = (version: string): boolean => /^sha256:[0-9a-f]{64}$/.test(version)
 
 /** In the tag of an OCI artifact, "_" replaces "+". */
-export const isExactVersion = (version: string): boolean => /^v?\d+\.\d+\.\d+(?:[-+_][\w.+-]+)?$/.test(version)
+const isExactVersion = (version: string): boolean => /^v?\d+\.\d+\.\d+(?:[-+_][\w.+-]+)?$/.test(version)
 
 const COMMIT = /[/=][0-9a-f]{40}(?:[/&]|$)/
 
 /**
- * Whether the server may have something newer for it: a range, a tag such as "latest", or resources without a commit.
+ * Whether the server may have something newer for it: a range, or resources without a commit.
  * A URL does not tell a branch from a tag.
  */
 export function canMove(source: RemoteSource): boolean {
