@@ -4,9 +4,11 @@ import type { StreamMessageReader } from 'vscode-languageserver/node'
 import manifest from '../package.json' with { type: 'json' }
 import { connectionOptions } from './lsp/connection-options.ts'
 import { browserEnvironment } from './lsp/environment.ts'
+import { nodeDownloads } from './lsp/node-downloads.ts'
 import { nodeHost } from './lsp/node-host.ts'
 import { nodeLogs } from './lsp/node-logs.ts'
 import { serve } from './lsp/serve.ts'
+import { cacheFolder } from './node/download/cache.ts'
 
 /** The scope of the Worker. */
 declare const self: ConstructorParameters<typeof BrowserMessageReader>[0]
@@ -24,7 +26,11 @@ async function serveInNode(): Promise<void> {
       'Whichrule cannot read a .whichrule.yaml, so its settings have no effect. The log says which and why.'
     void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
   }
-  serve(connection, { ...nodeHost(process.argv[1], reportConfiguration), logs: nodeLogs(__dirname) })
+  serve(connection, {
+    ...nodeHost(process.argv[1], reportConfiguration),
+    logs: nodeLogs(__dirname),
+    downloads: nodeDownloads(cacheFolder()),
+  })
 }
 
 /**

@@ -116,7 +116,7 @@ function impatientWindow() {
     report() {},
     done: () => void events.push('end'),
   })
-  return { events, createWorkDoneProgress }
+  return { events, createWorkDoneProgress, attachWorkDoneProgress: vi.fn() }
 }
 
 function* endlessTask(): Task<never> {

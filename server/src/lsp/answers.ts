@@ -27,6 +27,7 @@ import { coverageRequest } from './coverage.ts'
 import { pullDiagnostics } from './diagnostics.ts'
 import { diffRequest } from './diff.ts'
 import { documentInfo } from './document-info.ts'
+import { downloadRequest } from './download.ts'
 import { explainRequest, requestExamples } from './explain.ts'
 import { foldingRanges } from './folding.ts'
 import { hover } from './hover.ts'
@@ -39,6 +40,7 @@ import {
   CoverageRequest,
   DiffRequest,
   DocumentInfoRequest,
+  DownloadRequest,
   ExplainRequest,
   HoldersRequest,
   PermissionsRequest,
@@ -89,6 +91,7 @@ export function answerRequests({ answer, answerText, answerItem }: Requests, ses
   answerText(WorkloadsRequest, null, workloads)
   answerText(CoverageRequest, null, coverageRequest)
   answer(DiffRequest, (_, token) => diffRequest(session, token))
+  answer(DownloadRequest, (params, token) => downloadRequest(session, params, token))
   answerText(AuditLogRequest, null, auditLogRequest)
   answerText(RequestExamplesRequest, [], requestExamples)
   answerText(QuestionsRequest, null, questions)

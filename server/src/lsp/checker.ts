@@ -76,8 +76,12 @@ export const createChecker = (converter: Converter, writer: DiagnosticWriter): C
     ({ elsewhere, revision, writing }, { snapshot, revisionOf, writingIn }, document) =>
       writing === writingIn?.(document) &&
       (revision === undefined || revision === revisionOf(document)) &&
-      elsewhere.every(one => snapshot.sourceDocument(one.uri, one.document)),
+      elsewhere.every(place => isDownloaded(place.uri, snapshot) || snapshot.sourceDocument(place.uri, place.document)),
   )
+
+/** Such a file is never edited, and the ranges of its objects count from its start. */
+const isDownloaded = (uri: string, snapshot: Snapshot): boolean =>
+  snapshot.project().fileAt(pathOf(uri))?.download !== undefined
 
 function* finishedIn(
   uri: string,
@@ -148,6 +152,7 @@ export function fileContextOf(
         : snapshot.revisions.latest
     },
     locate(uri, outer) {
+      if (isDownloaded(uri, snapshot)) return { toClient: range => range }
       const at = placeOf({ uri, outer }, snapshot)
       return at && { toClient: range => moveRange(converter.toClient(alone(outer), range), at.line) }
     },

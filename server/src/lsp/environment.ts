@@ -1,7 +1,9 @@
+import type { FindDownload, RemoteSource } from '../api/download.ts'
 import type { LogReader } from '../node/audit-log/read-log.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { FileSource } from './file-source.ts'
+import type { DownloadResult } from './protocol.ts'
 
 /** What the server needs from its environment. main.ts provides it. */
 export interface Environment {
@@ -15,6 +17,8 @@ export interface Environment {
   forgetConfigurations(): void
   /** Runs kubectl; absent in a browser. */
   clusters?: Clusters
+  /** The cache of remote charts; absent in a browser. */
+  downloads?: Downloads
   /** Reads audit logs; absent in a browser. */
   logs?: Pick<LogReader, 'worker' | 'open'>
   /** The URI of the folder that `Problem.docs` is relative to; absent if unknown. */
@@ -25,6 +29,24 @@ export interface Clusters {
   contexts(): Promise<string[]>
   /** Rejects with a message for the user. */
   read(context: string, namespace: string | undefined, signal: AbortSignal): Promise<ClusterObjects>
+}
+
+export interface Downloads {
+  /** The URI of the cache's folder, which may not exist yet. */
+  uri: string
+  contains(uri: string): boolean
+  /** A text that changes whenever an entry is added, replaced or removed. */
+  readStamp(): string
+  /** Looks into the cache as it is now. It stays offline. */
+  open(): FindDownload
+  /** Runs Helm and kubectl until nothing is missing that has not failed. */
+  downloadAll(run: DownloadRun): Promise<DownloadResult>
+}
+
+export interface DownloadRun {
+  findMissing(findDownload: FindDownload): Promise<RemoteSource[]>
+  signal: AbortSignal
+  onProgress(message: string): void
 }
 
 export interface ClusterObjects extends Pick<SourceFile, 'cluster'> {

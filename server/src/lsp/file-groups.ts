@@ -3,7 +3,7 @@
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { Deployment } from '../config/deployments.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
-import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { unreadFile } from '../workspace/source-file.ts'
 import type { ConfigurationFile } from './configurations.ts'
@@ -16,7 +16,10 @@ export interface FileGroup {
   fileAt(uri: string): SourceFile | undefined
   put(uri: string, file: SourceFile | undefined): void
   /** `isIncluded` holds back the changes of other files. */
-  snapshot(kubernetesVersion: string | undefined, isIncluded: (uri: string) => boolean): Snapshot
+  snapshot(
+    current: Pick<SnapshotSettings, 'kubernetesVersion' | 'findDownload'>,
+    isIncluded: (uri: string) => boolean,
+  ): Snapshot
   /** The latest snapshot with all files whose deployments are built. */
   lastBuilt?: Snapshot
 }
@@ -42,9 +45,11 @@ export function createGroup(configurationUri: string, configuration: Configurati
     put(uri, file) {
       if (file !== fileAt(uri) && !outside.has(uri)) changed.set(uri, file)
     },
-    snapshot(kubernetesVersion, isIncluded) {
+    snapshot({ kubernetesVersion, findDownload }, isIncluded) {
       if (kubernetesVersion !== snapshot.settings.kubernetesVersion)
-        snapshot = createSnapshot([...snapshot.files.values()], { ...settings, kubernetesVersion })
+        snapshot = createSnapshot([...snapshot.files.values()], { ...settings, kubernetesVersion, findDownload })
+      if (findDownload && findDownload !== snapshot.settings.findDownload)
+        snapshot = snapshot.withDownloads(findDownload)
       const included = [...changed].filter(([uri]) => isIncluded(uri))
       if (included.length > 0) snapshot = snapshot.withFiles(included)
       for (const [uri] of included) changed.delete(uri)

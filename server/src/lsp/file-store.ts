@@ -18,6 +18,8 @@ export interface FileStore {
   /** The URI that the configuration of a file has, or would have. It is the same for related files. */
   groupNameOf(uri: string): string
   groupOf(uri: string): FileGroup
+  /** The groups of the user's current files. */
+  groupNames(): string[]
   /** The values files that definitions name. */
   valuesFiles(): string[]
   /** Includes the edits since the last call, and returns the files that were closed since. */
@@ -36,21 +38,34 @@ export interface FileVersion {
 
 const NOT_LISTED: ListedFiles = { uris: [], charts: chartFoldersIn([]), read: async () => undefined }
 
-export function createStore(folders: readonly string[], find: FindConfiguration, documents: OpenDocuments): FileStore {
+/** What a cluster, a commit or a preview has is another state of the same objects. */
+const isOtherState = (uri: string): boolean =>
+  [RENDERED_SCHEME, PREVIEW_SCHEME, 'git'].some(scheme => uri.startsWith(`${scheme}:`))
+
+export function createStore(
+  folders: readonly string[],
+  find: FindConfiguration,
+  documents: OpenDocuments,
+  isDownloaded: (uri: string) => boolean,
+): FileStore {
   let files = NOT_LISTED
   const groups = new Map<string, FileGroup>()
   /** Of the open files, as they are in the groups. */
   const revisions = new Map<string, number>()
 
   const tops = folders.map(folder => folder.replace(/\/?$/, '/'))
-  const configurationFor = (uri: string) => find(uri) ?? files.configurationFor?.(uri)
+  const configurationFor = (uri: string) =>
+    isDownloaded(uri) ? undefined : (find(uri) ?? files.configurationFor?.(uri))
   const isIgnored = (uri: string): boolean => configurationFor(uri)?.ignores(uri) === true
   /** A chart needs all of its files, also those that are not checked. */
-  const isWanted = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
+  const isNeeded = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
+  /** A downloaded file can be open, or the cache can be in a folder. It only counts through the deployments that name it. */
+  const isWanted = (uri: string): boolean => !isDownloaded(uri) && isNeeded(uri)
+
+  const standsAlone = (uri: string): boolean => isOtherState(uri) || isDownloaded(uri)
 
   function groupNameOf(uri: string): string {
-    // What a cluster, a commit or a preview has is another state of the same objects.
-    if ([RENDERED_SCHEME, PREVIEW_SCHEME, 'git'].some(scheme => uri.startsWith(`${scheme}:`))) return uri
+    if (standsAlone(uri)) return uri
     return configurationFor(uri)?.uri ?? `${tops.findLast(top => uri.startsWith(top)) ?? tops[0] ?? '/'}${CONFIG_FILE}`
   }
 
@@ -128,6 +143,7 @@ export function createStore(folders: readonly string[], find: FindConfiguration,
       // The open files can belong to other groups now.
       if (listed.configurationFor) for (const known of [groups, revisions]) known.clear()
     },
+    groupNames: () => [...groups.keys()].filter(name => !standsAlone(name)),
     valuesFiles: () => [...groups.values()].flatMap(({ values }) => [...values]),
   }
 }

@@ -24,7 +24,7 @@ export const nodeFiles: FileSource = {
     // One file of each other tool is enough to say that its files are not read.
     const samples = new Map<string | undefined, string>()
     const waiting = folders.flatMap((uri): Folder[] => {
-      const path = pathOf(uri)
+      const path = pathOfFileUri(uri)
       return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, '') }]
     })
     for (const folder of waiting) {
@@ -43,7 +43,7 @@ export const nodeFiles: FileSource = {
     return [...manifests, ...others, ...samples.values()]
   },
   async read(uri) {
-    const path = pathOf(uri)
+    const path = pathOfFileUri(uri)
     // A watcher also reports folders.
     if (path === undefined || !existsSync(path) || statSync(path).isDirectory()) return undefined
     const bytes = readFile(path, mostBytesOf(uri))
@@ -51,7 +51,7 @@ export const nodeFiles: FileSource = {
   },
 }
 
-function pathOf(uri: string): string | undefined {
+export function pathOfFileUri(uri: string): string | undefined {
   try {
     return uri.startsWith('file:') ? fileURLToPath(uri) : undefined
   } catch {

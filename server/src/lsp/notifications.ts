@@ -67,6 +67,7 @@ export function handleNotifications(connection: Connection, session: Session): {
     if (session.hasCommands) quietly(connection.sendNotification(AnswersChangedNotification, {}))
   }
   workspace.onRead(lookAgain)
+  session.downloadCache.onChanged(lookAgain)
   // A template can read a file with any name. Without charts, most of these events would be useless.
   const watchAll = once(() => client.registers.watchedFiles && watchFiles(connection, 'charts', '**/*'))
   workspace.onListed(({ charts, configurationFor }) => {

@@ -5,7 +5,9 @@ import {
   CancellationTokenSource,
   type Connection,
   LSPErrorCodes,
+  type ProgressToken,
   ResponseError,
+  type WorkDoneProgressReporter,
   type WorkDoneProgressServerReporter,
 } from 'vscode-languageserver'
 import { PROGRESS_DELAY_MS } from '../base/progress.ts'
@@ -24,11 +26,13 @@ export interface Progress {
   ofSharedWork<T>(title: string, work: Promise<T>): Promise<T>
   /** For requests that a user has started. The token of `answer` is also canceled if the user cancels the progress. */
   ofRequest<T>(method: string, token: CancellationToken, answer: Answer<T>): T | Promise<T>
+  /** For a request whose progress the client shows itself. Without a token, nothing is sent. */
+  attach(token: ProgressToken | undefined): WorkDoneProgressReporter
 }
 
 type Answer<T> = (token: CancellationToken) => T | Promise<T>
 
-type ProgressWindow = Pick<Connection['window'], 'createWorkDoneProgress'>
+type ProgressWindow = Pick<Connection['window'], 'createWorkDoneProgress' | 'attachWorkDoneProgress'>
 
 const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
   [ExplainRequest.method, 'Explaining the request'],
@@ -60,6 +64,7 @@ export function createProgress(window: ProgressWindow): Progress {
       const title = REQUEST_TITLES.get(method)
       return title === undefined ? answer(token) : answerWithProgress(window, title, token, answer)
     },
+    attach: token => window.attachWorkDoneProgress(token),
   }
 }
 

@@ -1,4 +1,4 @@
-import { NotificationType, RequestType } from 'vscode-languageserver'
+import { NotificationType, RequestType, type WorkDoneProgressParams } from 'vscode-languageserver'
 import type { DeploymentDefinition, DeploymentSummary } from '../api/deployment.ts'
 import type { Explanation } from '../api/explanation.ts'
 import type { Holders, Permissions } from '../api/permissions.ts'
@@ -192,6 +192,8 @@ export interface WorkloadsResult {
   namespaces: string[]
   /** "shop/Deployment/web" */
   workloads: string[]
+  /** A download would close a gap, and so may add workloads. */
+  needsDownload?: true | undefined
   /** The workload at the position of the params. */
   here: { namespace?: string; workload?: string }
 }
@@ -286,7 +288,28 @@ export const RENDERED_SCHEME = 'whichrule'
 
 export const RenderedTextRequest = new RequestType<InFile, { text: string }, void>('whichrule/renderedText')
 
-/** Sent to the extension after files that are not open, settings or the selected deployment have changed. */
+/** Each source is named by its address. `reason` is one line for the user. */
+export interface DownloadResult {
+  downloaded: string[]
+  failures: { address: string; reason: string }[]
+}
+
+/**
+ * Runs Helm and kubectl to get the remote charts and resources that the workspace's deployments lack. They contact the servers
+ * that the files name, so a client must only send it if the user asks for it and trusts the workspace.
+ */
+export const DownloadRequest = new RequestType<WorkDoneProgressParams, DownloadResult, void>('whichrule/download')
+
+/** The server's `experimental` capabilities. They are absent if it cannot download. */
+export interface DownloadCapabilities {
+  /** The URI of the folder with the downloaded files, which a client should open read-only. */
+  downloadCache: string
+}
+
+/** A client can open a downloaded file under this scheme in place of "file". */
+export const DOWNLOAD_SCHEME = 'whichrule-download'
+
+/** Sent to the extension after files that are not open, downloads, settings or the selected deployment have changed. */
 export const AnswersChangedNotification = new NotificationType<Record<string, never>>('whichrule/answersChanged')
 
 /** Sent by a server without a file system, to a client whose initializationOptions contain `files: true`. */

@@ -1,4 +1,5 @@
 import type { CheckOptions } from '../api/problem.ts'
+import type { DownloadCache } from './download-cache.ts'
 import { checkOptions, combineSettings, type EditorSettings, readSettings } from './settings.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -21,13 +22,14 @@ export interface Scopes {
 
 export interface SettingsSource {
   workspace: Pick<Workspace, 'configurationFor' | 'setVersion'>
+  downloadCache: Pick<DownloadCache, 'contains'>
   /** initializationOptions: the defaults for settings that the client does not set. */
   initial: unknown
   /** Asks the client for the settings of a file; undefined if the client cannot answer. */
   ask: ((uri: string) => Promise<unknown>) | undefined
 }
 
-export function createScopes({ workspace, initial, ask }: SettingsSource): Scopes {
+export function createScopes({ workspace, downloadCache, initial, ask }: SettingsSource): Scopes {
   const known = new Map<string, Promise<FileSettings>>()
   const base = readSettings(initial)
   let pushed: EditorSettings = {}
@@ -36,7 +38,7 @@ export function createScopes({ workspace, initial, ask }: SettingsSource): Scope
     const own = ask ? readSettings(await ask(uri).catch(() => undefined)) : pushed
     const file = workspace.configurationFor(uri)
     const settings = combineSettings(own, base, file?.config)
-    const silent = settings.enable === false || file?.ignores(uri) === true
+    const silent = settings.enable === false || file?.ignores(uri) === true || downloadCache.contains(uri)
     workspace.setVersion(uri, settings.kubernetesVersion)
     return { settings, options: checkOptions(settings), silent }
   }

@@ -5,6 +5,7 @@ import { capabilitiesFor } from './capabilities.ts'
 import { answerDeployments } from './deployments.ts'
 import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
+import type { DownloadCapabilities } from './protocol.ts'
 import { createRequests, rejection } from './requests.ts'
 import { type ConnectionState, createSession } from './session.ts'
 
@@ -19,7 +20,7 @@ export function serve(connection: Connection, host: Environment): void {
     answerRequests(requests, session)
     answerDeployments(requests, session, handleNotifications(connection, session).lookAgain)
     return {
-      capabilities: capabilitiesFor(session.client),
+      capabilities: { ...capabilitiesFor(session.client), ...downloadCapabilities(host) },
       serverInfo: { name: 'whichrule', version: manifest.version },
     }
   })
@@ -33,3 +34,6 @@ export function serve(connection: Connection, host: Environment): void {
   })
   connection.listen()
 }
+
+const downloadCapabilities = ({ downloads }: Environment): { experimental?: DownloadCapabilities } =>
+  downloads ? { experimental: { downloadCache: downloads.uri } } : {}

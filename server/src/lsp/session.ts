@@ -8,6 +8,7 @@ import { type Checker, createChecker, type FileContext } from './checker.ts'
 import { type Client, readClient } from './client.ts'
 import { type Converter, converterFor } from './convert.ts'
 import { createDocuments, type OpenDocument, type OpenDocuments } from './documents.ts'
+import { type DownloadCache, watchDownloadCache } from './download-cache.ts'
 import type { Environment } from './environment.ts'
 import { clientFiles, limitedFiles } from './file-source.ts'
 import { isObject, urisIn } from './params.ts'
@@ -38,6 +39,7 @@ export interface Session {
   /** The folders of the workspace when the client connected. */
   folders: readonly string[]
   workspace: Workspace
+  downloadCache: DownloadCache
   baselines: Baselines
   selections: Selections
   progress: Progress
@@ -72,7 +74,8 @@ export function createSession(connection: Connection, host: Environment, params:
   const files = isOfClient ? clientFiles(connection) : host.files
   const progress = createProgress(connection.window)
   const list = files && limitedFiles(files, connection, isOfClient)
-  const workspace = watchWorkspace({ host, list, documents, progress })
+  const downloadCache = watchDownloadCache(host.downloads)
+  const workspace = watchWorkspace({ host, list, documents, progress, downloadCache })
   const selections = createSelections(host, workspace)
   const baselines = createBaselines()
   return {
@@ -82,10 +85,11 @@ export function createSession(connection: Connection, host: Environment, params:
     converter,
     documents,
     workspace,
+    downloadCache,
     baselines,
     selections,
     progress,
-    scopes: createScopes({ workspace, initial, ask: client.answersConfiguration ? ask : undefined }),
+    scopes: createScopes({ workspace, downloadCache, initial, ask: client.answersConfiguration ? ask : undefined }),
     checker,
     reports: createReports(client, checker, { workspace, selections, baselines, converter }),
     memo: createMemo(converter),

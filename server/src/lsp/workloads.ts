@@ -27,9 +27,11 @@ function* workloadsIn({ snapshot, options }: Asked, text: OpenText, params: unkn
   const object = position && at && (objectsAt(deployed, at, position)[0] ?? manifestAt(uri, stream, position))
   const { namespace, workload } = scopesOf(object, options.namespace)
   const titles = all.map(workloadAddress).sort()
+  const needsDownload = deployed.chosen.some(({ gaps }) => gaps.some(({ remote }) => remote !== undefined))
   return {
     namespaces,
     workloads: titles,
+    ...(needsDownload && { needsDownload }),
     here: {
       ...(namespace !== undefined && namespaces.includes(namespace) && { namespace }),
       ...(workload !== undefined && titles.includes(workload) && { workload }),

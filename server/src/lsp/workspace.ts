@@ -3,6 +3,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { readWritten } from '../workspace/snapshot.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
+import type { DownloadCache } from './download-cache.ts'
 import type { Environment } from './environment.ts'
 import { isChartYaml } from './file-kinds.ts'
 import type { ListedFiles, ListFiles } from './file-source.ts'
@@ -33,6 +34,8 @@ export interface Workspace {
   configurationFor: FindConfiguration
   /** The URI that the configuration of a file has, or would have. It is the same for related files. */
   groupOf(uri: string): string
+  /** The groups of the user's current files, named as by `groupOf`. */
+  groupsWhenRead(): Promise<string[]>
   /** Reads values for the charts that are related to a file, even from outside the workspace. */
   addValues(uri: string, values: readonly string[]): Promise<void>
   setVersion(uri: string, kubernetesVersion: string | undefined): void
@@ -48,6 +51,7 @@ export interface WorkspaceSource {
   list: ListFiles | undefined
   documents: OpenDocuments
   progress: Progress
+  downloadCache: DownloadCache
 }
 
 /** Reading this long without checking for messages is not noticeable. */
@@ -66,13 +70,13 @@ interface Reading {
   done?: Promise<void>
 }
 
-export function watchWorkspace({ host, list, documents, progress }: WorkspaceSource): Workspace {
+export function watchWorkspace({ host, list, documents, progress, downloadCache }: WorkspaceSource): Workspace {
   const listeners: (() => void)[] = []
   const tell = () => listeners.map(listener => listener())
   const listListeners: ((files: ListedFiles) => void)[] = []
   const versions = new Map<string, string | undefined>()
   const begin = (folders: readonly string[], wasAsked = false): Reading => ({
-    store: createStore(folders, host.configurationFor, documents),
+    store: createStore(folders, host.configurationFor, documents, downloadCache.contains),
     isRead: false,
     wasAsked,
   })
@@ -84,7 +88,8 @@ export function watchWorkspace({ host, list, documents, progress }: WorkspaceSou
     if (closed.length > 0) void readAgain(closed)
     // Each file that is read would start the build again, so they all come in at the end.
     const isIncluded = (file: string) => now.isRead || documents.get(file) !== undefined
-    return store.groupOf(uri).snapshot(versions.get(store.groupNameOf(uri)), isIncluded)
+    const kubernetesVersion = versions.get(store.groupNameOf(uri))
+    return store.groupOf(uri).snapshot({ kubernetesVersion, findDownload: downloadCache.findDownload() }, isIncluded)
   }
 
   /** Files can be edited during each pause. */
@@ -170,6 +175,13 @@ export function watchWorkspace({ host, list, documents, progress }: WorkspaceSou
     onListed: listener => void listListeners.push(listener),
     configurationFor: uri => now.store.configurationFor(uri),
     groupOf: uri => now.store.groupNameOf(uri),
+    async groupsWhenRead() {
+      for (let at: Reading | undefined; at !== now; ) {
+        at = now
+        await at.done
+      }
+      return now.store.groupNames()
+    },
     async addValues(uri, values) {
       await now.listed
       const known = now.store.groupOf(uri).values

@@ -1,0 +1,214 @@
+import assert from 'node:assert/strict'
+import { cpSync, existsSync, readFileSync } from 'node:fs'
+import { delimiter, join } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
+import { test, vi } from 'vitest'
+import { CancellationTokenSource, LSPErrorCodes, WorkDoneProgress } from 'vscode-languageserver'
+import type { TraceStep } from '../../server/src/api/explanation.ts'
+import { nodeDownloads } from '../../server/src/lsp/node-downloads.ts'
+import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import {
+  AnswersChangedNotification,
+  DOWNLOAD_SCHEME,
+  DownloadRequest,
+  ExplainRequest,
+  WorkloadsRequest,
+} from '../../server/src/lsp/protocol.ts'
+import { eventually } from '../editor/vscode/gestures/eventually.ts'
+import { type Files, folderWith } from '../unit/cli/in-process.ts'
+import { startClient } from './client.ts'
+
+const FIXTURE = fileURLToPath(new URL('../editor/remote-chart', import.meta.url))
+const RELEASE = readFileSync(join(FIXTURE, 'workspace/release.yaml'), 'utf8')
+const TEMPLATE = readFileSync(join(FIXTURE, 'kiln/templates/rbac.yaml'), 'utf8')
+const KILN = 'https://charts.example.com/kiln 1.2.0'
+const LIST_PODS = 'list pods -n shop --as shop/kiln'
+
+/** A release of another chart, with its own repository. */
+const releaseOf = (chart: string): string => RELEASE.replaceAll('kiln', chart).replaceAll('pottery', `for-${chart}`)
+
+/** An editor with a copy of the fixture's workspace and further files. Its cache does not exist yet. */
+async function openEditor(files: Files = {}, cache = join(folderWith({}), 'cache')) {
+  vi.stubEnv('PATH', join(FIXTURE, 'bin') + delimiter + process.env.PATH)
+  const folder = folderWith(files)
+  cpSync(join(FIXTURE, 'workspace'), folder, { recursive: true })
+  const root = pathToFileURL(folder).href
+  const client = await startClient({
+    host: { ...nodeHost(undefined), downloads: nodeDownloads(cache) },
+    workspaceFolders: [root],
+    initializationOptions: { commands: true, codeLens: true },
+  })
+  const { connection } = client
+  let changes = 0
+  connection.onNotification(AnswersChangedNotification, () => void changes++)
+  const textDocument = { uri: `${root}/account.yaml` }
+  client.open(readFileSync(join(folder, 'account.yaml'), 'utf8'), textDocument.uri)
+  await connection.sendRequest(WorkloadsRequest, { textDocument })
+  return {
+    ...{ client, connection, cache, root, textDocument },
+    countChanges: () => changes,
+    download: () => connection.sendRequest(DownloadRequest, {}),
+    async explain(request = LIST_PODS) {
+      const result = await connection.sendRequest(ExplainRequest, { textDocument, request })
+      const explanation = result && 'answers' in result ? result.answers[0]?.explanations[0] : undefined
+      assert(explanation, JSON.stringify(result))
+      return explanation
+    },
+    async problems(uri: string) {
+      const report = await client.pull(undefined, uri)
+      return report.kind === 'full' ? report.items.map(({ code, range }) => `${range.start.line + 1} ${code}`) : []
+    },
+  }
+}
+
+const allSteps = (steps: readonly TraceStep[] = []): TraceStep[] =>
+  steps.flatMap(step => [step, ...allSteps(step.steps)])
+
+function matchingRule(trace: readonly TraceStep[]): TraceStep {
+  const rule = allSteps(trace).find(({ label, result }) => label === 'rule 1' && result === 'match')
+  assert(rule, JSON.stringify(trace))
+  return rule
+}
+
+test('the server stays offline until it is asked to download, and then the answer has a verdict', async () => {
+  const editor = await openEditor()
+  const before = await editor.explain()
+  assert.deepEqual([before.word, before.needsDownload], ['Depends', true])
+  const { textDocument } = editor
+  assert.equal((await editor.connection.sendRequest(WorkloadsRequest, { textDocument }))?.needsDownload, true)
+  assert.equal(existsSync(editor.cache), false)
+
+  assert.deepEqual(await editor.download(), { downloaded: [KILN], failures: [] })
+  const after = await editor.explain()
+  assert.deepEqual([after.word, after.needsDownload], ['Allowed', undefined])
+  assert.deepEqual(await editor.download(), { downloaded: [], failures: [] })
+})
+
+test('the server notices a download of another process, also if the cache did not exist', async () => {
+  const editor = await openEditor()
+  assert.equal((await editor.explain()).word, 'Depends')
+  const changesBefore = editor.countChanges()
+  editor.client.asked.length = 0
+  await (await openEditor({}, editor.cache)).download()
+  await eventually(() => assert.equal(editor.countChanges(), changesBefore + 1))
+  assert(editor.client.asked.includes('workspace/diagnostic/refresh'))
+  assert(editor.client.asked.includes('workspace/codeLens/refresh'))
+  assert.equal((await editor.explain()).word, 'Allowed')
+})
+
+test('a download covers all groups of files, reports its progress, and names each failure', async () => {
+  const editor = await openEditor({
+    'team/.whichrule.yaml': 'namespace: shop\n',
+    'team/glaze.yaml': releaseOf('glaze'),
+  })
+  const changesBefore = editor.countChanges()
+  const reports: string[] = []
+  editor.connection.onProgress(
+    WorkDoneProgress.type,
+    'token',
+    ({ kind, message }) => void reports.push(message ?? kind),
+  )
+  const { downloaded, failures } = await editor.connection.sendRequest(DownloadRequest, { workDoneToken: 'token' })
+  assert.deepEqual(downloaded, [KILN])
+  assert.deepEqual(
+    failures.map(({ address }) => address),
+    ['https://charts.example.com/glaze 1.2.0'],
+  )
+  assert.match(failures[0]?.reason ?? '', /chart "glaze" not found/)
+  assert.deepEqual([...new Set(reports)], ['begin', '0 of 2', '1 of 2', '2 of 2', 'end'])
+  assert.equal(editor.countChanges(), changesBefore + 1)
+})
+
+test('without Helm, the failure says what to install', async () => {
+  const editor = await openEditor()
+  vi.stubEnv('PATH', folderWith({}))
+  assert.match((await editor.download()).failures[0]?.reason ?? '', /install.*helm/i)
+})
+
+test('a canceled download keeps the charts that have arrived', async () => {
+  const editor = await openEditor({ 'slow.yaml': releaseOf('slow') })
+  const canceling = new CancellationTokenSource()
+  editor.connection.onProgress(WorkDoneProgress.type, 'token', ({ message }) => {
+    if (message === '1 of 2') canceling.cancel()
+  })
+  const request = editor.connection.sendRequest(DownloadRequest, { workDoneToken: 'token' }, canceling.token)
+  await assert.rejects(request, { code: LSPErrorCodes.RequestCancelled })
+  assert.equal((await editor.explain()).word, 'Allowed')
+})
+
+test('a server in a browser offers no download', async () => {
+  const { server, connection } = await startClient()
+  assert.equal(server.capabilities.experimental, undefined)
+  await assert.rejects(connection.sendRequest(DownloadRequest, {}), { code: LSPErrorCodes.RequestFailed })
+})
+
+test("steps lead to the line of the downloaded template, or of the user's values", async () => {
+  const editor = await openEditor()
+  await editor.download()
+  const { uri, range } = matchingRule((await editor.explain()).trace)
+  assert(uri.startsWith(`${editor.client.server.capabilities.experimental.downloadCache}/`), uri)
+  assert.equal(readFileSync(fileURLToPath(uri), 'utf8'), TEMPLATE)
+  assert.equal(range.start.line + 1, 14)
+
+  const { trace } = await editor.explain('get configmaps -n shop --as shop/kiln')
+  const inValues = allSteps(trace).filter(step => step.uri === `${editor.root}/release.yaml`)
+  assert(
+    inValues.some(step => step.range.start.line + 1 === 17),
+    JSON.stringify(trace),
+  )
+})
+
+test("a problem that the user's values cause appears at these values after the download", async () => {
+  const editor = await openEditor()
+  const uri = `${editor.root}/release.yaml`
+  editor.client.open(RELEASE, uri)
+  assert.deepEqual(await editor.problems(uri), [])
+  await editor.download()
+  assert.deepEqual(await editor.problems(uri), ['17 rbac/unknown-verb'])
+})
+
+const WRONG_KIND = `apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: potters, namespace: shop}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: kiln}
+subjects: [{kind: User, name: alice}]
+`
+
+test("a problem in the user's file can refer to the line of a downloaded template", async () => {
+  const editor = await openEditor()
+  await editor.download()
+  const uri = `${editor.root}/binding.yaml`
+  editor.client.open(WRONG_KIND, uri)
+  const report = await editor.client.pull(undefined, uri)
+  const related = report.kind === 'full' ? report.items[0]?.relatedInformation?.[0]?.location : undefined
+  assert.match(related?.uri ?? '', /\/templates\/rbac\.yaml$/, JSON.stringify(report))
+  assert.equal(related?.range.start.line, TEMPLATE.split('\n').lastIndexOf('  name: {{ .Release.Name }}'))
+})
+
+const ADMIN_BINDING = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: kiln}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+subjects: [{kind: ServiceAccount, name: kiln, namespace: shop, typo: true}]
+`
+
+test.for(['file', DOWNLOAD_SCHEME])(
+  'a downloaded file that is open as %s: is silent, and changes no answer',
+  async scheme => {
+    const editor = await openEditor()
+    await editor.download()
+    const request = 'delete secrets -n shop --as shop/kiln'
+    const before = [await editor.explain(), await editor.explain(request)] as const
+    const uri = matchingRule(before[0].trace).uri.replace(/^file/, scheme)
+    for (const text of [TEMPLATE, ADMIN_BINDING, ADMIN_BINDING.replace(', typo: true', '')]) {
+      editor.client.open(text, uri)
+      const textDocument = { uri }
+      const range = { start: { line: 0, character: 0 }, end: { line: 20, character: 0 } }
+      assert.deepEqual(await editor.problems(uri), [])
+      assert.deepEqual(await editor.connection.sendRequest('textDocument/codeLens', { textDocument }), [])
+      const actionParams = { textDocument, range, context: { diagnostics: [] } }
+      assert.deepEqual(await editor.connection.sendRequest('textDocument/codeAction', actionParams), [])
+      assert.deepEqual([await editor.explain(), await editor.explain(request)], before)
+    }
+  },
+)
