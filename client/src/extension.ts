@@ -8,6 +8,7 @@ import { openAuditLogs } from './coverage/audit-log.ts'
 import { openCoverage } from './coverage/commands.ts'
 import { createDeployments } from './deployment/deployments.ts'
 import { openDiff } from './diff/commands.ts'
+import { offerDownload } from './download/commands.ts'
 import { createExplaining } from './explain/commands.ts'
 import { explainExample, openExample, openWalkthrough } from './first-steps.ts'
 import { indentNewLines } from './indent-new-lines.ts'
@@ -42,6 +43,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   createReaching(context, server)
   openDiff(context, server, sendBaselines(context, server))
   createDeployments(context, server, policies)
+  offerDownload(context, server, door.runsPrograms)
   const templates = offerTemplates(snippetFilesOf(context))
   const activated = () => {
     templates.dispose()

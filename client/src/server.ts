@@ -9,7 +9,9 @@ import {
   window,
   workspace,
 } from 'vscode'
-import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
+import type { BaseLanguageClient, LanguageClientOptions, ProgressType } from 'vscode-languageclient'
+import type { DownloadCapabilities } from '../../server/src/lsp/protocol.ts'
+import { toEditorUri } from './download/files.ts'
 import { answerAboutFiles } from './workspace-files.ts'
 
 /** The only difference between Node and the web. */
@@ -18,7 +20,7 @@ export interface ServerLauncher {
   open(options: LanguageClientOptions): Promise<RunningServer>
   /** Whether the server reads a folder's files itself. If not, it asks the client for them. */
   reads(folder: Uri): boolean
-  /** Whether the server can run kubectl and read logs. */
+  /** Whether the server can run kubectl and Helm, and read logs. */
   runsPrograms: boolean
 }
 
@@ -34,6 +36,16 @@ export interface Server {
   restart(): Promise<void>
   /** undefined: the server is not running, or could not answer. */
   ask<R>(method: string, params: object, token?: CancellationToken): Promise<R | undefined>
+  /** For a request without parameters that reports its progress. */
+  askWithProgress<R>(
+    method: string,
+    token: CancellationToken,
+    report: (message: string) => void,
+  ): Promise<R | undefined>
+  /** Helm and kubectl would contact the servers that the files name, so the user has to trust these. */
+  canDownload(): boolean
+  /** The URI at which the editor opens a file that the server names. */
+  uriOf(serverUri: string): Uri
   /** Has no effect while the server is not running. */
   tell(method: string, params: object): Promise<void>
   /** The server has started or restarted. */
@@ -48,12 +60,20 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
   const changed = new EventEmitter<void>()
   let output: LogOutputChannel | undefined
   let server: Promise<RunningServer | undefined> | undefined
+  let downloadCache: string | undefined
+  const uriOf = (serverUri: string) => toEditorUri(serverUri, downloadCache)
 
   const launch = async (): Promise<RunningServer | undefined> => {
     output ??= window.createOutputChannel('Whichrule', { log: true })
     const files = !(workspace.workspaceFolders ?? []).every(({ uri }) => door.reads(uri))
     const channels = { outputChannel: output, traceOutputChannel: output }
-    const running = await door.open({ ...options, ...channels, initializationOptions: { files, commands: true } })
+    const uriConverters = { code2Protocol: String, protocol2Code: uriOf }
+    const running = await door.open({
+      ...options,
+      ...channels,
+      uriConverters,
+      initializationOptions: { files, commands: true },
+    })
     const { client } = running
     answerAboutFiles(client)
     client.onNotification('whichrule/answersChanged', () => changed.fire())
@@ -63,6 +83,8 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
       changed.fire()
     })
     await client.start()
+    const experimental: DownloadCapabilities | undefined = client.initializeResult?.capabilities.experimental
+    downloadCache = experimental?.downloadCache
     return running
   }
   const end = async () => (await server)?.end()
@@ -75,7 +97,17 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
     await server
   }
 
-  context.subscriptions.push(started, changed, { dispose: end }, { dispose: () => output?.dispose() })
+  const ask = async <R>(method: string, params: object, token?: CancellationToken): Promise<R | undefined> => {
+    const client = (await server)?.client
+    if (!client?.isRunning()) return undefined
+    // The client would send an undefined token as one more parameter.
+    const answer = token ? client.sendRequest<R>(method, params, token) : client.sendRequest<R>(method, params)
+    return await answer.catch(() => undefined)
+  }
+
+  // Answers have other buttons in a trusted workspace.
+  const trust = workspace.onDidGrantWorkspaceTrust(() => changed.fire())
+  context.subscriptions.push(started, changed, trust, { dispose: end }, { dispose: () => output?.dispose() })
   return {
     start,
     restart: async () => {
@@ -83,13 +115,13 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
       server = undefined
       await start()
     },
-    ask: async <R>(method: string, params: object, token?: CancellationToken): Promise<R | undefined> => {
+    ask,
+    askWithProgress: async <R>(method: string, token: CancellationToken, report: (message: string) => void) => {
       const client = (await server)?.client
-      if (!client?.isRunning()) return undefined
-      // The client would send an undefined token as one more parameter.
-      const answer = token ? client.sendRequest<R>(method, params, token) : client.sendRequest<R>(method, params)
-      return await answer.catch(() => undefined)
+      return client?.isRunning() ? await requestWithProgress<R>(client, method, token, report) : undefined
     },
+    canDownload: () => door.runsPrograms && workspace.isTrusted,
+    uriOf,
     tell: async (method, params) => {
       const client = (await server)?.client
       if (client?.isRunning()) await client.sendNotification(method, params).catch(() => undefined)
@@ -97,5 +129,27 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
     onDidStart: started.event,
     onDidChangeAnswers: changed.event,
     showOutput: () => output?.show(),
+  }
+}
+
+async function requestWithProgress<R>(
+  client: BaseLanguageClient,
+  method: string,
+  token: CancellationToken,
+  report: (message: string) => void,
+): Promise<R | undefined> {
+  const workDoneToken = crypto.randomUUID()
+  // The protocol's own value for this type would load the language client before it is needed.
+  const type = {} as ProgressType<{ message?: string }>
+  const progress = client.onProgress(type, workDoneToken, ({ message }) => {
+    if (message !== undefined) report(message)
+  })
+  try {
+    return await client.sendRequest<R>(method, { workDoneToken }, token)
+  } catch (error) {
+    if (!token.isCancellationRequested) client.error(`${method} has failed.`, error, false)
+    return undefined
+  } finally {
+    progress.dispose()
   }
 }

@@ -11,6 +11,7 @@ import {
   workspace,
 } from 'vscode'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
+import type { Range } from '../../../server/src/api/text.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { offerEdits } from '../allow/commands.ts'
 import { completeSteps } from '../first-steps.ts'
@@ -29,7 +30,7 @@ export function createExplaining(context: ExtensionContext, server: Server, poli
   const session = createSession(context, server, policies)
   decorate(context, session)
   offerEdits(context, server, session)
-  const show = createShowing(context, session)
+  const show = createShowing(context, server, session)
   const ask = createAsking(context, server, show)
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
   const { registerCommand } = commands
@@ -58,16 +59,17 @@ export function createExplaining(context: ExtensionContext, server: Server, poli
       withCurrent(current => pin(current, server)),
     ),
     registerCommand('whichrule.dismiss', () => session.dismiss()),
-    registerCommand('whichrule.reveal', reveal),
+    registerCommand('whichrule.reveal', (uri: string, place: Range) => reveal(String(server.uriOf(uri)), place)),
   )
 }
 
 /** Explains a request in the view and in the editor. */
 function createShowing(
   context: ExtensionContext,
+  server: Server,
   session: ExplainSession,
 ): (question: ExplainedRequest) => Promise<void> {
-  const view = openView(context, session)
+  const view = openView(context, session, server.canDownload)
   return async question => {
     await session.ask(question)
     await view.show()

@@ -4,6 +4,7 @@ import type { Range } from '../../../server/src/api/text.ts'
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import { wrapWords } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
+import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
 import { fileNames } from './file-names.ts'
 import { decidingBranches } from './marks.ts'
@@ -28,13 +29,14 @@ export interface TreeRow {
 export type Icon =
   | `verdict-${'match' | 'no-match' | 'depends'}`
   | 'fix'
+  | 'download'
   | 'text'
   | 'problem'
   | 'near'
   | TraceStep['result']
 
 /** The verdict, its reason, what it assumes, what to ask next, and the steps. Other kinds follow, folded. */
-export function treeRowsOf({ request, result }: Explained): TreeRow[] {
+export function treeRowsOf({ request, result }: Explained, canDownload = false): TreeRow[] {
   if ('problem' in result) return [leaf(request, 'problem'), ...textRows(result.problem)]
   const { answers, deciding, followUps = [] } = result
   const { title = request, explanations = [], others = [] } = answers[deciding] ?? {}
@@ -43,12 +45,12 @@ export function treeRowsOf({ request, result }: Explained): TreeRow[] {
   const verdict = forCommand(first, result)
   return [
     verdictRow(verdict, title),
-    ...reasonRows(verdict),
+    ...reasonRows(verdict, canDownload),
     ...followUps.map(({ title, request }) => ({ ...leaf(title, 'fix'), request })),
     ...(answers.length > 1 ? answers.map((one, i) => requestRow(one, i, i === deciding)) : stepRows(first)),
     ...[...more, ...others].map(one => ({
       ...verdictRow(one, one.engine),
-      children: [...reasonRows(one), ...stepRows(one)],
+      children: [...reasonRows(one, canDownload), ...stepRows(one)],
     })),
   ]
 }
@@ -67,12 +69,16 @@ const verdictRow = (verdict: Explanation, about: string): TreeRow => ({
 })
 
 /** The editor dims descriptions, but not labels. */
-const reasonRows = (explanation: Explanation): TreeRow[] => [
-  ...textRows(withPeriod(explanation.reason)),
-  ...[deploymentLines(explanation).join(' · '), ...explanation.remarks.map(withPeriod)]
-    .filter(line => line !== '')
-    .map(line => ({ ...leaf('', 'text'), description: line, spoken: line })),
-]
+function reasonRows(explanation: Explanation, canDownload: boolean): TreeRow[] {
+  const { notes, hasButton } = withDownloadButton(deploymentLines(explanation), canDownload)
+  return [
+    ...textRows(withPeriod(explanation.reason)),
+    ...(hasButton ? [leaf(DOWNLOAD.title, 'download')] : []),
+    ...[notes.join(' · '), ...explanation.remarks.map(withPeriod)]
+      .filter(line => line !== '')
+      .map(line => ({ ...leaf('', 'text'), description: line, spoken: line })),
+  ]
+}
 
 /** A row cannot wrap, and the view's message, which can, would come before the verdict. */
 const textRows = (text: string): TreeRow[] =>

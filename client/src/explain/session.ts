@@ -96,5 +96,5 @@ export async function explain(
   { uri, request, document }: ExplainedRequest,
 ): Promise<ExplainResult | undefined> {
   const said = await server.ask<ExplainResult>('whichrule/explain', { textDocument: { uri }, request, document })
-  return said && 'answers' in said ? withUris(said, one => Uri.parse(one).toString()) : said
+  return said && 'answers' in said ? withUris(said, serverUri => String(server.uriOf(serverUri))) : said
 }

@@ -10,6 +10,7 @@ import {
   Uri,
   window,
 } from 'vscode'
+import { DOWNLOAD } from '../download/texts.ts'
 import type { Explained } from './explained.ts'
 import { type Icon, rowIds, type TreeRow, treeRowsOf } from './nodes.ts'
 import type { ExplainSession } from './session.ts'
@@ -20,8 +21,8 @@ export interface ExplainView {
   show(): Promise<void>
 }
 
-export function openView(context: ExtensionContext, session: ExplainSession): ExplainView {
-  const tree = openTree()
+export function openView(context: ExtensionContext, session: ExplainSession, canDownload: () => boolean): ExplainView {
+  const tree = openTree(canDownload)
   const view: TreeView<TreeRow> = window.createTreeView('whichrule.explain', { treeDataProvider: tree })
   context.subscriptions.push(
     view,
@@ -57,7 +58,7 @@ interface Tree extends TreeDataProvider<TreeRow> {
   answerOf(node: TreeRow): number | undefined
 }
 
-function openTree(): Tree {
+function openTree(canDownload: () => boolean): Tree {
   const changed = new EventEmitter<undefined>()
   let roots: TreeRow[] = []
   let parents = new Map<TreeRow, TreeRow>()
@@ -71,7 +72,7 @@ function openTree(): Tree {
       return roots
     },
     set(explained) {
-      roots = explained ? treeRowsOf(explained) : []
+      roots = explained ? treeRowsOf(explained, canDownload()) : []
       parents = new Map(roots.flatMap(linksBelow))
       ids = rowIds(roots)
       changed.fire(undefined)
@@ -93,12 +94,14 @@ function itemOf(node: TreeRow, id: string | undefined): TreeItem {
   const item = new TreeItem(label, children.length > 0 ? state : TreeItemCollapsibleState.None)
   if (id !== undefined) item.id = id
   item.iconPath = ICONS[icon]
-  if (icon.startsWith('verdict')) item.resourceUri = Uri.from({ scheme: VERDICT, path: ICONS[icon].color?.id })
+  if (icon.startsWith('verdict') || icon === 'download')
+    item.resourceUri = Uri.from({ scheme: VERDICT, path: ICONS[icon].color?.id })
   if (description !== undefined) item.description = description
   item.tooltip = [label, description].filter(Boolean).join(': ')
   if (spoken !== undefined) item.accessibilityInformation = { label: spoken }
   if (place) item.command = { command: 'whichrule.reveal', title: '', arguments: [place.uri, place.range] }
   if (node.request) item.command = { command: 'whichrule.followUp', title: '', arguments: [node.request] }
+  if (icon === 'download') item.command = DOWNLOAD
   return item
 }
 
@@ -109,6 +112,7 @@ const ICONS: Record<Icon, ThemeIcon> = {
   'verdict-no-match': new ThemeIcon('error', new ThemeColor('whichrule.deniedForeground')),
   'verdict-depends': new ThemeIcon('question', new ThemeColor('whichrule.nearForeground')),
   fix: new ThemeIcon('lightbulb'),
+  download: new ThemeIcon('cloud-download', new ThemeColor('textLink.foreground')),
   text: new ThemeIcon('blank'),
   problem: new ThemeIcon('info'),
   match: new ThemeIcon('check', new ThemeColor('whichrule.matchForeground')),

@@ -1,4 +1,5 @@
 import type { Range } from '../../../server/src/api/text.ts'
+import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
 
 /** The command that links in a page run, with the URI and range of a place. */
 export const REVEAL = 'whichrule.reveal'
@@ -46,6 +47,13 @@ export function tableHtml(
 /** A list of notes, or nothing if there are none. */
 export const notesHtml = (notes: readonly string[]): string =>
   notes.length > 0 ? `<ul class="notes">${notes.map(note => `<li>${note}</li>`).join('')}</ul>` : ''
+
+/** The notes of an answer as plain texts, with the button for a download above them if one would complete the answer. */
+export function answerNotesHtml(answerNotes: readonly string[], canDownload: boolean): string {
+  const { notes, hasButton } = withDownloadButton(answerNotes, canDownload)
+  const button = `<p><a class="button" href="command:${DOWNLOAD.command}">${DOWNLOAD.title}</a></p>`
+  return (hasButton ? button : '') + notesHtml(notes.map(escapeHtml))
+}
 
 export const partHtml = ({ text, place }: SentencePart): string =>
   place ? `<a href="${escapeHtml(linkTo(place))}">${escapeHtml(text)}</a>` : escapeHtml(text)
@@ -116,6 +124,7 @@ details, .names td { min-width: 6.5em; }
 .closes { color: var(--vscode-gitDecoration-deletedResourceForeground); }
 .danger { color: var(--vscode-errorForeground); }
 .cause { margin: 0.5em 0 0.3em; }
+a.button { display: inline-block; padding: 0.3em 0.8em; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; color: var(--vscode-button-foreground); background: var(--vscode-button-background); text-decoration: none; }
 .none { color: var(--vscode-descriptionForeground); }
 .notes { color: var(--vscode-descriptionForeground); }
 ul.notes { padding-left: 1.2em; }

@@ -3,6 +3,7 @@ import { dependsOnLines, holderName, sourceInWords } from '../../../server/src/a
 import type { Holders, Permissions, Who } from '../../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
 import type { Limited, SubjectsResult } from '../../../server/src/lsp/protocol.ts'
+import { DOWNLOAD } from '../download/texts.ts'
 import { askForRequest } from '../explain/ask.ts'
 import type { ParsedInput } from '../explain/choices.ts'
 import { withRequest } from '../explain/history.ts'
@@ -26,6 +27,7 @@ export function openPermissions(context: ExtensionContext, server: Server, polic
     context,
     server,
     viewType: 'whichrule.permissions',
+    commands: [DOWNLOAD.command],
     html: (question, nonce, token) => pageFor(server, question, nonce, token),
   })
   // "Explain" passes the file's URI first; the palette passes nothing.
@@ -63,12 +65,12 @@ async function pageFor(
       { textDocument, ...question.who },
       token,
     )
-    return told ? permissionsPage(titleOf(question.who), told, nonce) : undefined
+    return told ? permissionsPage(titleOf(question.who), told, nonce, server.canDownload()) : undefined
   }
   const { request } = question
   const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument, request }, token)
   return told && 'holders' in told
-    ? holdersPage(l10n.t('Who can {0}', withoutUser(told.title)), told, nonce)
+    ? holdersPage(l10n.t('Who can {0}', withoutUser(told.title)), told, nonce, server.canDownload())
     : undefined
 }
 

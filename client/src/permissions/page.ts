@@ -10,7 +10,7 @@ import type { Holder, Holders, Permissions } from '../../../server/src/api/permi
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, linkHtml, notesHtml, pageHtml, tableHtml } from '../page/html.ts'
+import { answerNotesHtml, escapeHtml, linkHtml, pageHtml, tableHtml } from '../page/html.ts'
 import { DANGER, matrixHtml } from './matrix.ts'
 
 /** What a user can do: a table of resources and verbs, and what its dangerous cells allow. */
@@ -18,6 +18,7 @@ export function permissionsPage(
   title: string,
   { groups, permissions, ...notes }: Limited<Permissions>,
   nonce: string,
+  canDownload = false,
 ): string {
   const actions = permissions.flatMap(one => one.actions)
   const dangers = [...new Set(actions.flatMap(({ danger }) => danger ?? []))]
@@ -28,21 +29,22 @@ export function permissionsPage(
       : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${sourceInWords(notes)}.</p>`,
     ...(dangers.length > 0 ? ['<h2>Dangerous</h2>'] : []),
     ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeHtml(danger)}.</span></p>`),
-    notesHtml(
-      [...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []), ...notesOf(notes)].map(escapeHtml),
+    answerNotesHtml(
+      [...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []), ...notesOf(notes)],
+      canDownload,
     ),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })
 }
 
 /** Who can send a request: one row for each subject, with a link to each of its bindings. */
-export function holdersPage(title: string, found: Limited<Holders>, nonce: string): string {
+export function holdersPage(title: string, found: Limited<Holders>, nonce: string, canDownload = false): string {
   const { holders, byOtherVerbs = [], ...notes } = found
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
-    notesHtml(notesOf(notes).map(escapeHtml)),
+    answerNotesHtml(notesOf(notes), canDownload),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })
 }

@@ -1,5 +1,6 @@
 import { commands, type ExtensionContext, l10n, type TextDocument, type TextEditor, window } from 'vscode'
 import type { ReachParams, ReachResult, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
+import { DOWNLOAD } from '../download/texts.ts'
 import { LANGUAGES } from '../languages.ts'
 import { REVEAL } from '../page/html.ts'
 import { openPanel as openPage } from '../page/panel.ts'
@@ -17,7 +18,8 @@ export function createReaching(context: ExtensionContext, server: Server): void 
     if (!editor || !isManifest(editor.document))
       return tell(l10n.t('Open a manifest first. It determines which files are read.'))
     const found = await workloadsAt(editor, server)
-    if (!found || found.workloads.length === 0)
+    // If remote charts have the workloads, the page offers their download.
+    if (!found || (found.workloads.length === 0 && !found.needsDownload))
       return tell(l10n.t('These files have no workloads, such as Pods or Deployments.'))
     const scope = workload && found.workloads.includes(workload) ? { workload } : found.here
     await focus(editor.document.uri.toString(), scope)
@@ -46,14 +48,14 @@ function openPanel(context: ExtensionContext, server: Server): (uri: string, sco
     context,
     server,
     viewType: 'whichrule.reach',
-    commands: [FOCUS],
+    commands: [FOCUS, DOWNLOAD.command],
     async html({ uri, scope }, nonce, token) {
       const textDocument = { uri }
       const params: ReachParams = { textDocument, ...scope, nonce, revealCommand: REVEAL }
       const result = await server.ask<ReachResult | null>('whichrule/reach', params, token)
       const found = result && (await server.ask<WorkloadsResult | null>('whichrule/workloads', { textDocument }, token))
       // If the file is closed, the old page stays.
-      return found ? pageOf(result, { uri, scope, found }, nonce) : undefined
+      return found ? pageOf(result, { uri, scope, found }, nonce, server.canDownload()) : undefined
     },
   })
   return (uri, scope) => {

@@ -1,5 +1,5 @@
 import type { ReachList, ReachResult, ReachRow, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, notesHtml, pageHtml, partHtml, tableHtml } from '../page/html.ts'
+import { answerNotesHtml, escapeHtml, pageHtml, partHtml, tableHtml } from '../page/html.ts'
 import { type DiagramScope, scopeChoices, scopeTitle } from './scopes.ts'
 
 /** The command that shows another scope, with the URI of the file and the scope. */
@@ -12,7 +12,12 @@ interface Focus {
 }
 
 /** The page with allowed connections: the diagram, with lists below it. */
-export const pageOf = ({ title, svg, lists, notes }: ReachResult, focus: Focus, nonce: string): string =>
+export const pageOf = (
+  { title, svg, lists, notes }: ReachResult,
+  focus: Focus,
+  nonce: string,
+  canDownload = false,
+): string =>
   pageHtml({
     title,
     nonce,
@@ -20,7 +25,7 @@ export const pageOf = ({ title, svg, lists, notes }: ReachResult, focus: Focus, 
 ${focusHtml(focus)}
 <div class="zoom" role="radiogroup" aria-label="Zoom">Zoom ${ZOOMS.map(zoomHtml).join('')}</div>
 <div class="picture" tabindex="0">${svg}</div>
-${notesHtml(notes.map(escapeHtml))}
+${answerNotesHtml(notes, canDownload)}
 ${lists.map(listHtml).join('\n')}`,
   })
 
