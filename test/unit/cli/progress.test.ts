@@ -61,7 +61,7 @@ it.each([
   [['check'], 'Checking files: 3 of 3'],
   [['explain', 'shop/web -> shop/db 80'], 'Explaining the request'],
   [['allow', 'shop/web -> shop/db 80'], 'Looking for the smallest edit'],
-  [['diff', '--baseline', '.'], 'Comparing the versions'],
+  [['diff', '--baseline', folderWith({ ...FILES, 'policy.yaml': '' })], 'Comparing the versions'],
   [['reach'], 'Listing connections'],
   [['permissions', '--as', 'alice'], 'Listing permissions'],
   [['permissions', 'get pods'], 'Listing permissions'],

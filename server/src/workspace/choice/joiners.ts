@@ -1,6 +1,6 @@
 /** What a deployment adds to an answer: an end, a policy that can select one, a binding that applies, or what these refer to. */
 
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { canHaveKind } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
@@ -149,9 +149,10 @@ const labelKeysOf = memoizeByObject(({ root, path }: KubernetesObject): string[]
 
 function createConnectionTest(deployments: readonly Deployment[], targets: readonly QueryTarget[]): Test {
   const ends = targets.map(target => describeEnd(target, deployments))
-  const selects = (deployment: Deployment) =>
-    policiesIn(deployment).filter(policy => ends.some(end => canSelect(policy, end, deployment)))
-  const policies = deployments.flatMap(selects)
+  const selects = memoize((deployment: Deployment) =>
+    policiesIn(deployment).filter(policy => ends.some(end => canSelect(policy, end, deployment))),
+  )
+  const policies = deployments.flatMap(deployment => selects(deployment))
   const services = targets.flatMap(target => deployments.flatMap(deployment => membersFor(target, deployment)))
   const pods = new Set(services.flatMap(service => podsOfService(service, deployments)))
   const referredKinds = Object.entries(KINDS_BY_FIELD).flatMap(([field, kind]) =>

@@ -73,7 +73,7 @@ export const isInNamespace = (
  * it names.
  */
 export function canSelect(policy: KubernetesObject, end: EndPods, deployment: Deployment): boolean {
-  if (!isNamespaced(policy) || policy.kind === 'GlobalNetworkPolicy') return true
+  if (!policy.memo(isNamespaced) || policy.kind === 'GlobalNetworkPolicy') return true
   const namespace = namespaceIn(policy, deployment)
   if (!end.namespaces.some(place => canBeSame(place, namespace))) return false
   const requirements = policy.memo(podRequirements)

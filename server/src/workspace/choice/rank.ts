@@ -30,8 +30,11 @@ export function rankDeployments(
   if (listed.selected.length > 0)
     return { winners: chosen, losers: [], bystanders: without(rest, chosen), required: [] }
 
-  const concerned = [...chosen, ...findJoiners(chosen, without(rest, chosen), question)]
-  const required = concerned.filter(({ files }) => files.has(listed.openFile ?? ''))
+  const hasOpenFile = ({ files }: Deployment) => files.has(listed.openFile ?? '')
+  // Plain files only lose to another source, so among themselves the joiners only matter if one has the open file.
+  const canJoinersMatter = rest.some(({ source }) => source !== 'files') || without(rest, chosen).some(hasOpenFile)
+  const concerned = [...chosen, ...(canJoinersMatter ? findJoiners(chosen, without(rest, chosen), question) : [])]
+  const required = concerned.filter(hasOpenFile)
   const lost = new Set([
     ...outrankedBySource(chosen, required, question),
     ...without(repeatedFiles(concerned), required),

@@ -61,7 +61,7 @@ function readWithRepository(object: KubernetesObject, reading: Reading): Applica
 }
 
 export const askingIn = memoizeByObject(({ resources }: Build) =>
-  resources.flatMap(({ object, optional }) => (optional === undefined && hasApplications(object) ? object : [])),
+  resources.flatMap(({ object, optional }) => (optional === undefined && object.memo(hasApplications) ? object : [])),
 )
 
 function readDeepList(object: KubernetesObject): Application[] {
