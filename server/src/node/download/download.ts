@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { INPUT_LIMITS } from '../../base/limits.ts'
-import { formatCount } from '../../base/wording.ts'
+import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
+import { formatCount, shorten } from '../../base/wording.ts'
 import { MissingToolError, RenderError } from '../deployments/run-tool.ts'
 import { uninterrupted } from '../files/uninterrupted.ts'
 import { openCache, type ToUri } from './cache.ts'
@@ -125,5 +125,6 @@ function describeFailure(error: unknown): string {
   if (error instanceof MissingToolError) return error.message
   const message = error instanceof Error ? error.message : String(error)
   const details = error instanceof RenderError ? error.details.replace(/^error: /im, '') : ''
-  return hideCredentials(`${message} ${details}`).replace(/\s+/g, ' ').trim()
+  const line = hideCredentials(`${message} ${details}`).replace(/\s+/g, ' ').trim()
+  return shorten(line, DISPLAY_LIMITS.messageLength)
 }
