@@ -5,7 +5,9 @@ import { delimiter, join } from 'node:path'
 import { test, vi } from 'vitest'
 import type { RemoteChart, RemoteSource } from '../../../server/src/api/download.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { cacheFolder, entriesFolder, openCache } from '../../../server/src/node/download/cache.ts'
+import { cacheFolder, openCache } from '../../../server/src/cache.ts'
+import { openWorkspace } from '../../../server/src/index.ts'
+import { entriesFolder } from '../../../server/src/node/download/cache.ts'
 import { isOnLoopback } from '../../../server/src/node/download/chart.ts'
 import { addressOf, downloadAll } from '../../../server/src/node/download/download.ts'
 import { canMove } from '../../../server/src/node/download/source.ts'
@@ -46,6 +48,16 @@ test('the other commands find what was downloaded', async () => {
   assert.equal((await runIn(repository, ['download'])).stderr, 'whichrule: nothing to download.\n')
   const { stdout } = await runIn(repository, ['explain', 'get pods -n shop --as web'])
   assert.match(stdout, /Allowed.*downloads\/web-1\.0\.0-\w+\/templates\/objects\.yaml/s)
+})
+
+test('the library reads the cache through an option', () => {
+  storeEntry(useCache(), WEB, unpackChart(packageChart('web', '1.0.0', grant('web'))))
+  const workspace = openWorkspace([{ uri: 'web.yaml', text: RELEASE['web.yaml'] }], { findDownload: openCache() })
+  assert.equal(workspace.explain('get pods -n shop --as web')[0]?.word, 'Allowed')
+})
+
+test('tests have a cache of their own', () => {
+  assert.match(cacheFolder(), /whichrule-cache-/)
 })
 
 test('a cache in the checkout is not read as files of the repository', async () => {

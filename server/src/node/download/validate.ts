@@ -1,5 +1,6 @@
 /** Keeps the text of a repository from becoming an option, a local path or a plugin. Each function throws the reason. */
 import type { RemoteChart } from '../../api/download.ts'
+import { listOr } from '../../base/wording.ts'
 import { isDigest } from './source.ts'
 
 /** An optional user, a host that does not start like an option, and an optional port. */
@@ -13,7 +14,7 @@ const PARENT_FOLDER = /(?:[/=]|%2f)(?:\.|%2e){2}(?:[/?&]|%2f|$)/i
 
 function validateUrl(url: string, schemes: readonly string[]): void {
   const [, scheme = '', authority = '', rest = ''] = /^([a-z]+:\/\/)([^/?]*)(.*)$/s.exec(url) ?? []
-  if (!schemes.includes(scheme)) throw new Error(`Only addresses with ${schemes.join(', ')} are downloaded.`)
+  if (!schemes.includes(scheme)) throw new Error(`Only addresses with ${listOr(schemes)} are downloaded.`)
   const isValid = AUTHORITY.test(authority) && PATH_AND_PARAMETERS.test(rest) && !PARENT_FOLDER.test(rest)
   if (!isValid) throw new Error('The address is not a valid URL.')
 }
