@@ -16,6 +16,7 @@ import { foldersAround } from '../workspace/gitops/repository.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { readProject } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { userCache } from './cache.ts'
 
 /** The nearest folder with .git, up to the current one. Outside of the current folder, there has to be one. */
 function repositoryAround(folder: string, cwd: string): string {
@@ -35,7 +36,7 @@ export function clusterFiles(definition: DeploymentDefinition, reader: ChartRead
   const files = all.filter(({ path }) => isManifest(path) || foldersAround(path).some(one => charts.has(one)))
   const project = readProject(
     files.map(file => (isManifest(file.path) ? withObjects(file) : file)),
-    downloadsOf(),
+    downloadsOf(userCache()),
     createReuse(),
   )
   const settings = { definitions: [definition], kubernetesVersion: choiceOf({}).kubernetesVersion, structure: {} }

@@ -106,12 +106,13 @@ function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): G
 function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: OpenGroup, cwd: string): string {
   const name = snapshot.nameOf(path)
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
-  if (gap.remote) return start
   if (source === 'chart' && gap.dependency !== undefined) {
     const isAlone = !group.definitions && snapshot.project().files.every(file => isInside(file.path, path))
-    const neighbors = isAlone ? `, or use --helm ${name} if it is next to this chart` : ''
-    return `${start} Run "helm dependency build"${neighbors}.`
+    const option = `--helm ${name} if it is next to this chart`
+    if (gap.remote) return isAlone ? `${start} Use ${option}.` : start
+    return `${start} Run "helm dependency build"${isAlone ? `, or use ${option}` : ''}.`
   }
+  if (gap.remote) return start
   if (gap.isError || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
   if (gap.missing === undefined) return `${start} To let kubectl build it, use --kustomize ${name} --external.`
   return isOnDisk(gap, cwd) && !group.definitions ? `${start} To include them, use --kustomize ${name} instead.` : start

@@ -22,7 +22,7 @@ export function storeEntry(folder: string, source: RemoteSource, files: EntryFil
   }
 }
 
-/** A temporary folder that cannot be removed is no reason to fail. Windows keeps it while a program has a file open. */
+/** A temporary folder that cannot be removed is not a reason to fail. Windows keeps it while a program has a file open. */
 export function removeFolder(path: string): void {
   try {
     rmSync(path, { recursive: true, force: true, maxRetries: 3 })
