@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { DOWNLOAD_ADVICE } from '../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
@@ -55,7 +56,10 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isN
     err(
       `whichrule: the deployments have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule deployments".`,
     )
+  if (all.some(({ gaps }) => gaps.some(gap => gap.remote))) adviseDownload(terminal)
 }
+
+export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOWNLOAD_ADVICE}.`)
 
 /** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
 export function reportMissingBases(groups: readonly OpenGroup[], terminal: Terminal): void {
@@ -104,9 +108,11 @@ function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: O
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
   if (source === 'chart' && gap.dependency !== undefined) {
     const isAlone = !group.definitions && snapshot.project().files.every(file => isInside(file.path, path))
-    const neighbors = isAlone ? `, or use --helm ${name} if it is next to this chart` : ''
-    return `${start} Run "helm dependency build"${neighbors}.`
+    const option = `--helm ${name} if it is next to this chart`
+    if (gap.remote) return isAlone ? `${start} Use ${option}.` : start
+    return `${start} Run "helm dependency build"${isAlone ? `, or use ${option}` : ''}.`
   }
+  if (gap.remote) return start
   if (gap.isError || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
   if (gap.missing === undefined) return `${start} To let kubectl build it, use --kustomize ${name} --external.`
   return isOnDisk(gap, cwd) && !group.definitions ? `${start} To include them, use --kustomize ${name} instead.` : start
