@@ -193,6 +193,13 @@ test('a source with a variable, or with the scheme of a plugin, cannot be downlo
   assert.deepEqual(missingIn({ ...PLAIN_RELEASE, 'sources/charts.yaml': helmRepository('s3://charts') }), [])
 })
 
+test('a gap does not show the password in a URL', () => {
+  const files = { 'kustomization.yaml': 'resources: ["https://ada:hunter2@example.com/web.yaml?token=hunter2"]' }
+  assert.deepEqual(openWorkspace(textsOf(files)).deployments()[0]?.gaps, [
+    'the objects from https://example.com/web.yaml',
+  ])
+})
+
 test('a range is an assumption, with the version that it got', () => {
   const assumptionsFor = (version: string) =>
     open({ ...FLUX, ...PLAIN_RELEASE, 'apps/web.yaml': release(fromRepository(version)) }).explain(QUESTION)[0]

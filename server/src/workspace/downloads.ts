@@ -25,8 +25,9 @@ const findNothing: FindDownload = () => undefined
 /** All snapshots with the same function share the files, and so everything that is parsed from them. */
 export const downloadsOf = (findDownload: FindDownload = findNothing): Downloads => openDownloads(findDownload)
 
+/** The same for sources that share an entry of the cache. */
 export const keyOfSource = (source: RemoteSource): string =>
-  JSON.stringify(source.type === 'chart' ? [source.repository, source.name, source.version] : source.url)
+  JSON.stringify(source.type === 'chart' ? [source.repository, source.name, source.version] : [source.url])
 
 const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads => {
   const foldersBySource = new Map<string, string | undefined>()

@@ -5,14 +5,15 @@
  *   downloads/install.yaml-07c2…/resources.yaml        what kustomize builds from a URL
  *   incomplete/                                        entries while they are written
  */
+
 import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join, resolve, sep } from 'node:path'
 import type { DownloadedFile, FindDownload, RemoteSource } from '../../api/download.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { keyOfSource } from '../../workspace/downloads.ts'
 import { readFile } from '../files/read-file.ts'
-import { keyOf } from './source.ts'
 
 export const CHART_FILE = 'Chart.yaml'
 export const RESOURCES_FILE = 'resources.yaml'
@@ -45,7 +46,7 @@ export function entryPath(folder: string, source: RemoteSource): string {
   const words = titleOf(source).match(/[A-Za-z0-9]+(?:\.[A-Za-z0-9]+)*/g) ?? []
   const title = words.join('-').slice(0, 48)
   // A repository must not be able to choose a source with the same hash as the source of another repository.
-  const hash = createHash('sha256').update(keyOf(source)).digest('hex').slice(0, 20)
+  const hash = createHash('sha256').update(keyOfSource(source)).digest('hex').slice(0, 20)
   return join(entriesFolder(folder), `${title || source.type}-${hash}`)
 }
 

@@ -1,17 +1,20 @@
 /** Fills the cache. This is the only code that makes Helm or kubectl contact the servers that a repository names. */
+
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
+import { hideCredentials } from '../../base/hide-credentials.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount, shorten } from '../../base/wording.ts'
+import { keyOfSource } from '../../workspace/downloads.ts'
 import { MissingToolError, RenderError } from '../deployments/run-tool.ts'
 import { uninterrupted } from '../files/uninterrupted.ts'
 import { openCache, type ToUri } from './cache.ts'
 import { getChart } from './chart.ts'
 import { getResources } from './resources.ts'
-import { canMove, hideCredentials, keyOf } from './source.ts'
+import { canMove } from './source.ts'
 import { removeFolder, storeEntry } from './store.ts'
 
 export { addressOf } from './source.ts'
@@ -63,7 +66,7 @@ export async function downloadAll(options: DownloadOptions): Promise<DownloadRes
     if (untried.length === 0) break
     const room = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
     const batch = untried.slice(0, room)
-    for (const source of batch) triedKeys.add(keyOf(source))
+    for (const source of batch) triedKeys.add(keyOfSource(source))
     await uninterrupted(interruption => {
       const signal = AbortSignal.any([interruption, options.signal ?? interruption])
       return downloadBatch(batch, result, { ...options, signal })
@@ -81,10 +84,10 @@ export async function listMissing(
   triedKeys: ReadonlySet<string> = new Set(),
 ): Promise<RemoteSource[]> {
   const findDownload = openCache(folder, toUri)
-  const isUntried = (source: RemoteSource) => !triedKeys.has(keyOf(source))
+  const isUntried = (source: RemoteSource) => !triedKeys.has(keyOfSource(source))
   const isHidden = (source: RemoteSource) => update && canMove(source) && isUntried(source)
   const missing = await findMissing(source => (isHidden(source) ? undefined : findDownload(source)))
-  return distinctBy(missing, keyOf).filter(isUntried)
+  return distinctBy(missing, keyOfSource).filter(isUntried)
 }
 
 async function downloadBatch(batch: RemoteSource[], result: DownloadResult, options: DownloadOptions): Promise<void> {

@@ -1,5 +1,6 @@
 import { wholeObject } from '../../analyzers/whole-object.ts'
 import type { RemoteResources } from '../../api/download.ts'
+import { hideCredentials } from '../../base/hide-credentials.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
@@ -104,7 +105,7 @@ export const filesOf = ({ resources, components, patches }: Kustomization): stri
 /** The name of a folder or file in texts: "overlays/prod". */
 export const titleOf = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
-const objectsAt = (url: string): Gap => objectsFrom(url.replace(/\?.*/, ''))
+const objectsAt = (url: string): Gap => objectsFrom(hideCredentials(url.replace(/\?.*/, '')))
 
 const remoteResources = (url: string): RemoteResources | undefined =>
   hasPlaceholder(url) || url.includes('${') ? undefined : { type: 'resources', url }
