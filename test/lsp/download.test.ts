@@ -3,7 +3,13 @@ import { cpSync, existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { test, vi } from 'vitest'
-import { CancellationTokenSource, LSPErrorCodes, WorkDoneProgress } from 'vscode-languageserver'
+import {
+  CancellationTokenSource,
+  CodeLensRequest,
+  CodeLensResolveRequest,
+  LSPErrorCodes,
+  WorkDoneProgress,
+} from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
 import { nodeDownloads } from '../../server/src/lsp/node-downloads.ts'
 import { nodeHost } from '../../server/src/lsp/node-host.ts'
@@ -165,6 +171,19 @@ test("a problem that the user's values cause appears at these values after the d
   assert.deepEqual(await editor.problems(uri), [])
   await editor.download()
   assert.deepEqual(await editor.problems(uri), ['17 rbac/unknown-verb'])
+})
+
+test("the lenses in the user's files count the objects of a downloaded chart", async () => {
+  const { connection, textDocument, download } = await openEditor()
+  const titles = async () => {
+    const lenses = (await connection.sendRequest(CodeLensRequest.type, { textDocument })) ?? []
+    const resolved = await Promise.all(lenses.map(lens => connection.sendRequest(CodeLensResolveRequest.type, lens)))
+    return resolved.map(({ command }) => command?.title)
+  }
+  const unbound = 'No binding in these files names it'
+  assert.deepEqual(await titles(), [unbound, unbound])
+  await download()
+  assert.deepEqual(await titles(), ['Bound to Role shop/kiln', unbound])
 })
 
 const WRONG_KIND = `apiVersion: rbac.authorization.k8s.io/v1

@@ -49,3 +49,14 @@ export function* renderingOf(text: OpenText): Task<OpenDeployment | undefined> {
   const found = isOwn ? selected : yield* openDeployment(snapshot, { ...options, openFile: uri })
   return snapshot.project().charts.isOfChart(path) || found.chosen.some(isChart) ? found : undefined
 }
+
+/** The deployment of a file if downloads add objects to it, which the text of the user's files does not show. */
+export function* deploymentWithDownloads(text: OpenText): Task<OpenDeployment | undefined> {
+  const { uri, options, fileContext } = text
+  if (fileContext.isIncomplete) return undefined
+  const { snapshot } = fileContext
+  const { built } = yield* snapshot.deployments()
+  const isDownloaded = (path: string) => snapshot.project().fileAt(path)?.download !== undefined
+  const hasDownloads = built.some(({ files }) => files.has(pathOf(uri)) && [...files].some(isDownloaded))
+  return hasDownloads ? yield* openDeployment(snapshot, { ...options, openFile: uri }) : undefined
+}

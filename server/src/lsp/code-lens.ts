@@ -2,8 +2,9 @@ import type { CodeLens } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../base/task.ts'
 import { type LensPlace, lensPlacesOf, renderedSummaryAt, summaryOf } from '../features/editor/code-lens.ts'
 import { objectAt } from '../features/editor/object-at.ts'
+import type { OpenDeployment } from '../workspace/choice/open-deployment.ts'
 import { documentAt } from '../yaml/position.ts'
-import { renderingOf } from './asked.ts'
+import { deploymentWithDownloads, renderingOf } from './asked.ts'
 import { changeLenses } from './change-lens.ts'
 import type { Converter } from './convert.ts'
 import { isObject, rangeIn } from './params.ts'
@@ -42,6 +43,10 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
 export const lensUri = (lens: unknown): string | undefined =>
   isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
 
+function* deploymentOfLens(text: OpenText): Task<OpenDeployment | undefined> {
+  return (yield* renderingOf(text)) ?? (yield* deploymentWithDownloads(text))
+}
+
 /** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
 export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const { session, uri, stream, scope, fileContext, features } = text
@@ -56,7 +61,7 @@ export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   }
   const found = objectAt(uri, stream, position, settings)
   const options = { ...features, operations: scope.settings.operations }
-  const deployed = found?.analyzer.partitionKey && !found.object.embedding ? yield* renderingOf(text) : undefined
+  const deployed = found?.analyzer.partitionKey && !found.object.embedding ? yield* deploymentOfLens(text) : undefined
   const at = documentAt(stream, position)
   const summary =
     deployed && at ? renderedSummaryAt(at, position, { ...options, deployed }) : found && summaryOf(found, options)
