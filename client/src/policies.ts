@@ -1,5 +1,6 @@
 import { commands, type Event, EventEmitter, type ExtensionContext, type TextDocument, window, workspace } from 'vscode'
 import type { DocumentInfo } from '../../server/src/lsp/protocol.ts'
+import { DOWNLOAD_SCHEME } from './download/files.ts'
 import { isSentToServer } from './languages.ts'
 import { serially } from './serially.ts'
 import type { Server } from './server.ts'
@@ -28,7 +29,7 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
 
   const look = serially(async () => {
     const document = window.activeTextEditor?.document
-    const supported = document !== undefined && isSentToServer(document)
+    const supported = document !== undefined && isSentToServer(document) && document.uri.scheme !== DOWNLOAD_SCHEME
     const info = supported
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined

@@ -4,7 +4,7 @@
  */
 import { Disposable, EventEmitter, type FileChangeEvent, FileSystemError, Uri, workspace } from 'vscode'
 
-const DOWNLOAD_SCHEME = 'whichrule-download'
+export const DOWNLOAD_SCHEME = 'whichrule-download'
 
 /** The URI at which the editor opens a file that the server names. `cacheUri` is the folder of the downloads. */
 export function toEditorUri(serverUri: string, cacheUri: string | undefined): Uri {
