@@ -12,8 +12,6 @@ export function remoteChart(repository: string, name: string, version: string): 
 
 /** The same for the URL of an OCI artifact, which ends with the chart's name. */
 export function remoteArtifact(url: string, version: string): RemoteChart | undefined {
-  // Helm only pulls the tags that are versions.
-  if (/^[a-z]{2}[\w.-]*$/i.test(version)) return undefined
   const steps = url.replace(/\/$/, '').split('/')
   return remoteChart(steps.slice(0, -1).join('/'), steps.at(-1) ?? '', version)
 }

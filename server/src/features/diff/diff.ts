@@ -39,16 +39,31 @@ import { clusterPairs } from './cluster-pairs.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 
+export interface UnreadChange {
+  uri: string
+  /** After "which": "is ignored by .whichrule.yaml". */
+  reason: string
+}
+
 export interface DiffSettings extends DiffOptions {
   locate?: Versions<Locate>
+  /** The changed files that can matter, and that the caller has not put into the snapshots. */
+  unreadChanges?: readonly UnreadChange[]
 }
 
 /** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = forVersions(version => snapshotFor(given[version], settings))
-  if (!hasChanges(snapshots)) return joinDiffs([])
-  if (settings.deployment !== undefined) return yield* diffEverything(snapshots, settings)
-  return yield* diffEverything(yield* withoutOtherNamespaces(withoutOtherCharts(snapshots), settings), settings)
+  const notCompared = (settings.unreadChanges ?? []).map(({ uri, reason }) => ({
+    deployment: '',
+    reason: `${uri}, which ${reason}`,
+  }))
+  if (!hasChanges(snapshots)) return joinDiffs([{ notCompared }])
+  const concerned =
+    settings.deployment === undefined
+      ? yield* withoutOtherNamespaces(withoutOtherCharts(snapshots), settings)
+      : snapshots
+  return joinDiffs([yield* diffEverything(concerned, settings), { notCompared }])
 }
 
 /** Compares each cluster of these files that has a changed deployment. */
