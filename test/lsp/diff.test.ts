@@ -71,7 +71,7 @@ test('The diff and the lens follow unsaved edits and commits', async () => {
   ])
   editor.edit('app/roles.yaml', 'name: cart', 'name: cart, labels: {team: shop}')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [
-    'No change in effect',
+    'Show what changed',
     '+2 permissions for shop/web, 1 dangerous',
   ])
   // A binding that no file shows can grant this role.

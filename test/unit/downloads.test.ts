@@ -259,6 +259,53 @@ test('no edit changes or adds a downloaded file', () => {
   assert.deepEqual([...new Set(uris)], ['apps/web.yaml'])
 })
 
+test('the namespace of a kustomization does not move the objects of its charts, as in kustomize 5.8', () => {
+  const cached = { ...CHART, 'templates/election.yaml': access('elector', 'kube-system', '') }
+  const workspace = open(
+    { 'kustomization.yaml': `namespace: shop\nhelmCharts: [{name: web, repo: "${HTTPS}", releaseName: web}]` },
+    cached,
+  )
+  assert.equal(workspace.explain('get pods -n kube-system --as kube-system/elector')[0]?.word, 'Allowed')
+  assert.equal(workspace.explain('get pods -n shop --as shop/web')[0]?.word, 'Allowed')
+})
+
+test('a chart can tell a duration by adding it to the time', () => {
+  const guarded = (duration: string) =>
+    `{{ $now := now }}{{ if ne $now ($now | dateModify "${duration}") }}\n${access('timer', 'shop', '')}{{ end }}`
+  const wordFor = (duration: string) =>
+    open(PLAIN_RELEASE, { ...CHART, 'templates/timer.yaml': guarded(duration) }).explain(
+      'get pods -n shop --as shop/timer',
+    )[0]?.word
+  assert.deepEqual(['5m', '0s', 'soon'].map(wordFor), ['Allowed', 'Denied', 'Denied'])
+})
+
+test('an Application that the root excludes is switched off, and needs no download', () => {
+  const root = application(
+    'source: {repoURL: "https://example.com/cluster.git", path: apps, directory: {recurse: true, exclude: "retired/*"}}',
+  ).replace('name: web', 'name: root')
+  const web = application(`source: {repoURL: "${HTTPS}", chart: web, targetRevision: 1.2.3}`)
+  assert.deepEqual(missingIn({ 'root.yaml': root, 'apps/web.yaml': web }), [chart(HTTPS, '1.2.3')])
+  assert.deepEqual(missingIn({ 'root.yaml': root, 'apps/retired/web.yaml': web }), [])
+})
+
+test('if only one version of a chart is in the cache, its objects do not look added or removed', () => {
+  const findDownload: FindDownload = source =>
+    source.type === 'chart' && source.version === '1.2.3' ? cacheWith(CHART).findDownload(source) : undefined
+  const filesWith = (version: string) =>
+    textsOf({ ...FLUX, ...PLAIN_RELEASE, 'apps/web.yaml': release(fromRepository(version)) })
+  for (const [before, after] of [
+    ['1.2.3', '2.0.0'],
+    ['2.0.0', '1.2.3'],
+  ] as const) {
+    const { permissions, notCompared } = openWorkspace(filesWith(after), { findDownload }).diff(filesWith(before))
+    assert.deepEqual(permissions, [])
+    assert.deepEqual(
+      notCompared.map(({ reason, needsDownload }) => [reason, needsDownload]),
+      [['the chart of HelmRelease shop/web (not in these files): version 2.0.0', true]],
+    )
+  }
+})
+
 test('a new version of a chart is compared', () => {
   const newer = { ...CHART, 'values.yaml': SECRETS }
   const findDownload: FindDownload = source => {

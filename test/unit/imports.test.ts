@@ -20,7 +20,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   'analyzers/*': 'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble',
   rules: 'api base kubernetes analyzers',
   config: 'api base yaml kubernetes request rules',
-  workspace: 'api base yaml helm kubernetes objects cluster request analyzers',
+  workspace: 'api base yaml helm kubernetes objects cluster request analyzers diff',
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers',
   node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',

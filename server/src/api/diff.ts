@@ -116,4 +116,6 @@ export interface NotCompared {
   location?: DiffLocation
   /** The change has made the files invalid, so the entries can be wrong too. */
   isError?: true
+  /** `whichrule download` can get what is missing. */
+  needsDownload?: true
 }

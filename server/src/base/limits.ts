@@ -36,7 +36,8 @@ export const INPUT_LIMITS = {
    * kubectl, and `bytes` and `files` are for one source after it is unpacked.
    */
   download: { rounds: 10, sources: 1_000, atOnce: 6, seconds: 120, bytes: 200_000_000, files: 20_000 },
-  /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. */
+  /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. Also the values
+   * that are tried for one changed line of a chart, and the renderings that a diff compares for one chart. */
   alternatives: 64,
   /** The clusters that are asked for one request. Independent choices between deployments multiply. */
   clusters: 256,

@@ -2,6 +2,7 @@ import type { RemoteSource } from '../api/download.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
+import type { Node } from '../yaml/tree.ts'
 
 /** A source of further objects, which are not known. */
 export interface Gap {
@@ -23,6 +24,8 @@ export interface Gap {
   dependency?: string
   /** Where `whichrule download` can get it. */
   remote?: RemoteSource | undefined
+  /** What decides its content. If it has these, a diff compares nothing else. */
+  inputs?: readonly GapInput[] | undefined
   /** A mistake in the files causes it, and not something that is elsewhere. */
   isError?: boolean
   /** For unknown values: the `changedBy` of the objects that are rendered without them. */
@@ -44,6 +47,12 @@ export interface Gap {
   /** The objects are in a running cluster, and the user of this context cannot list them. */
   unlisted?: { context: string; one: string; many: string }
 }
+
+/** A tree of YAML or its text, whose keys are compared, or a text that is compared as a whole. */
+export type GapInput = {
+  name: string /** Only the keys whose path has one of these steps count. */
+  only?: readonly string[]
+} & ({ node: Node | undefined } | { yaml: string } | { text: string })
 
 export const canHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>
   kinds?.some(kind => wanted.includes(kind)) ?? true

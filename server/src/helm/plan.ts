@@ -1,10 +1,11 @@
 /** The templates of an installation, in the order in which Helm's engine.go runs them. */
+
 import { memoizeByObject } from '../base/memoize.ts'
 import { type Instance, install } from './coalesce.ts'
 import { RenderError, spend } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { chartObjectOf, filesObjectOf, sharedObjectsOf, sourceIn } from './objects.ts'
-import { type Environment, execute, type Template, withoutNoValue } from './template/execute.ts'
+import { type Environment, execute, type Template, type Tracer, withoutNoValue } from './template/execute.ts'
 import { isBlank, parseTemplate } from './template/parse.ts'
 import type { Traced } from './trace.ts'
 import type { ChartFile, Release } from './types.ts'
@@ -85,13 +86,14 @@ export function runTemplate(
   template: PlannedTemplate,
   definitions: Definitions,
   onRead?: Environment['onRead'],
+  tracer?: Tracer,
 ): Traced {
   const { file, chart, name, basePath, scope, isPartial } = template
   const { body, error } = parsedOf(file)
   const source = sourceIn(chart, file)
   if (error) throw new RenderError(error.message, 'failure', source.locate(error.span))
   scope.set('Template', { value: dictOf({ Name: name, BasePath: basePath }, 'common.Values') })
-  const environment = { find: (name: string) => definitions.get(name), onRead, depth: 0 }
+  const environment = { find: (name: string) => definitions.get(name), onRead, tracer, depth: 0 }
   return withoutNoValue(execute({ body: isPartial ? [] : body, source }, scope, environment))
 }
 

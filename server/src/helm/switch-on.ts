@@ -17,11 +17,11 @@ interface Switch {
   isNew: boolean
 }
 
-const escapeKey = (key: string): string => key.replace(/[\\.,=[]/g, '\\$&')
+export const escapeKey = (key: string): string => key.replace(/[\\.,=[]/g, '\\$&')
 const formatSwitch = ({ path, value }: Switch): string => `${path}=${value}`
 
 /** The start of the paths in each map. A subchart's globals are set at the top. */
-function prefixesOf(values: Dict): Map<Dict, string> {
+export function prefixesOf(values: Dict): Map<Dict, string> {
   const prefixes = new Map([[values, '']])
   for (const [dict, prefix] of prefixes) {
     for (const [key, { value }] of dict)

@@ -5,7 +5,6 @@ import type { Diff, DiffLocation } from '../api/diff.ts'
 import type { Range } from '../api/text.ts'
 import type { Task } from '../base/task.ts'
 import { entriesOf, filterDiff, totalsOf } from '../output/diff/plan.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { diffOf } from './diff.ts'
 import type { OpenDocument } from './documents.ts'
@@ -26,7 +25,7 @@ export function changeLenses({ baselines }: Session, uri: string, at: StreamDocu
 
 /** undefined for other lenses. */
 export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<CodeLens>> | undefined {
-  const { session, uri, fileContext } = text
+  const { session, uri } = text
   const { from, to } = isObject(lens.data) ? lens.data : {}
   if (!isCount(from) || !isCount(to)) return undefined
   const isHere = (place: DiffLocation | undefined) =>
@@ -36,7 +35,7 @@ export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<
     return diffOf(session, session.workspace.groupOf(uri))
   }
   return diffAfterPause().then(function* (compare) {
-    const title = titleOf(yield* compare(), isHere, fileContext.snapshot.project().isPlain(pathOf(uri)))
+    const title = titleOf(yield* compare(), isHere)
     return { ...lens, command: { title, tooltip: SHOW, command: 'whichrule.showDiff' } }
   })
 }
@@ -54,11 +53,11 @@ async function hasPaused(document: OpenDocument): Promise<boolean> {
 
 const SHOW = 'Show what changed'
 
-function titleOf(diff: Diff, isHere: (place: DiffLocation | undefined) => boolean, isPlain: boolean): string {
+function titleOf(diff: Diff, isHere: (place: DiffLocation | undefined) => boolean): string {
   const own = filterDiff(diff, ({ location, relatedLocations }) => [location, ...relatedLocations].some(isHere))
   const notCompared = diff.notCompared.filter(({ location }) => isHere(location))
   const isEmpty = (one: Diff) => entriesOf(one).length + one.notCompared.length === 0
   if (!isEmpty({ ...own, notCompared })) return totalsOf({ ...own, notCompared })
-  // The entries of a template can lead to its values, and a note can say that the object was not compared.
-  return diff.notes.length === 0 && (isPlain || isEmpty(diff)) ? 'No change in effect' : SHOW
+  // An entry can be at another object that takes part in it, such as the workload of a new policy.
+  return diff.notes.length === 0 && isEmpty(diff) ? 'No change in effect' : SHOW
 }

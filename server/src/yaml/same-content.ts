@@ -4,9 +4,13 @@ import type { Node } from './tree.ts'
 /** Whether two documents only differ in comments, formatting and places. Documents with syntax errors always differ. */
 export function hasSameContent(a: YamlDocument, b: YamlDocument): boolean {
   if (a.problems.length > 0 || b.problems.length > 0 || a.template !== b.template) return false
-  const content = contentOf(a.root)
-  const other = contentOf(b.root)
-  return content.length === other.length && content.every((word, i) => Object.is(word, other[i]))
+  return isSameNode(a.root, b.root)
+}
+
+/** Apart from comments, quotes and indentation. */
+export function isSameNode(a: Node | undefined, b: Node | undefined): boolean {
+  const [first, second] = [contentOf(a), contentOf(b)]
+  return first.length === second.length && first.every((word, i) => Object.is(word, second[i]))
 }
 
 /** The number of children comes before them, so different trees have different contents. */

@@ -227,13 +227,6 @@ it('compares a template that is switched off with the value that switches it on'
   expect(permissions).toMatchObject([{ rule: { verbs: ['list'] }, dependsOn: ['whether rbac=true is set'] }])
 })
 
-it('names a template whose changed lines the values leave out', () => {
-  const template = (verb: string) => ({ 'chart/templates/role.yaml': role() + guarded(`aggregationRule: ${verb}\n`) })
-  expect(diffAfter({ ...CHART, ...template('{}') }, template('null')).notes).toEqual([
-    'Changed, but other values decide whether that has an effect: chart/templates/role.yaml.',
-  ])
-})
-
 it('says which names a subject keeps', () => {
   const narrowed = role().replace('verbs:', 'resourceNames: [web-0], verbs:')
   expect(linesOf(diffAfter(ACCESS, { 'a/role.yaml': narrowed })).join()).toContain(

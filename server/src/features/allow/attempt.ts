@@ -18,8 +18,8 @@ import { toResource } from '../../workspace/kustomize/resource.ts'
 import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
-import { clusterPairs } from '../diff/cluster-pairs.ts'
-import { type ClusterPair, diffClusters, joinDiffs } from '../diff/diff.ts'
+import { type ClusterPair, clusterPairs } from '../diff/cluster-pairs.ts'
+import { diffClusters, joinDiffs } from '../diff/diff.ts'
 import { analyzersFor } from '../query/answers.ts'
 
 export interface AppliedRemedy extends Remedy {

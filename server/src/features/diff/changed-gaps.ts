@@ -1,32 +1,45 @@
 /** Changes that are not evaluated. Without them, a diff could say "No change" for a new version of a remote chart. */
 
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
-import type { DiffEntry, NotCompared } from '../../api/diff.ts'
+import type { DiffEntry } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
 import {
   type Cause,
   forVersions,
   type ObjectChanges,
   otherVersion,
-  VERSIONS,
   type Version,
   type Versions,
 } from '../../objects/changes.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
+import { changedKeys, VERSION } from '../../workspace/gap-inputs.ts'
 import { isKustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { allGapsOf } from '../query/deployments.ts'
 import { isUnchanged } from './cluster-pairs.ts'
 
-interface ChangedGap {
+export interface ChangedGap {
   deployment: string
   reason: string
   cause: Cause | undefined
-  /** The version that cannot be built completely, while the other one can. */
-  failsIn?: Version | undefined
+  /** The version that lacks objects because of it, while the other one may have them. */
+  hidesIn?: Version | undefined
+  /** That of these objects, if it is known. */
+  namespace?: string | undefined
   isError?: boolean
+  needsDownload?: boolean
+  /** The other version also has what names its source. */
+  isOfKeptSource?: boolean
+}
+
+/** The gaps of a version that have the same reason. An Application can have several remote charts. */
+interface SameGaps {
+  first: Gap
+  inputs: GapInput[] | undefined
+  deployment: Deployment
 }
 
 /** The gaps that only one version has, or whose source has changed. */
@@ -35,37 +48,92 @@ export function changedGaps(
   pair: Versions<readonly Deployment[]>,
   changes: ObjectChanges,
 ): ChangedGap[] {
-  const all = forVersions(version =>
-    pair[version].flatMap(one => allGapsOf(one, snapshots[version]).map(gap => ({ gap, one }))),
+  const gaps = forVersions(version => gapsByKey(pair[version], snapshots[version]))
+  const keys = new Set([...gaps.after.keys(), ...gaps.before.keys()])
+  const describe = (version: Version, { first: gap, deployment }: SameGaps, details = ''): ChangedGap => ({
+    deployment: snapshots.after.nameOf(deployment.path),
+    reason: gap.reason + details,
+    cause: gap.object && changes.causes([{ version, object: gap.object, path: [...gap.object.path, 'spec'] }])[0],
+    needsDownload: gap.remote !== undefined,
+  })
+
+  function inOneVersion(version: Version, same: SameGaps): ChangedGap {
+    const { isError, template, dependency, missing, remote, namespace, reason, object } = same.first
+    const isOnlyHere = ![...gaps[otherVersion(version)].values()].some(({ first }) => first.reason === reason)
+    const isMistake = isOnlyHere && (isError || (template ?? missing) !== undefined)
+    const hides = isMistake || (isOnlyHere && (dependency ?? remote) !== undefined)
+    return {
+      ...describe(version, same, remote?.type === 'chart' ? `: version ${versionsIn(same.inputs ?? [])}` : ''),
+      ...(hides && { hidesIn: version, namespace: isMistake ? undefined : namespace }),
+      isOfKeptSource: !object || isKustomization(object.uri) || changes.counterpart(version, object) !== undefined,
+      isError: isMistake && version === 'after',
+    }
+  }
+
+  function inBothVersions(before: SameGaps, after: SameGaps): ChangedGap[] {
+    if (!before.inputs || !after.inputs) {
+      const isChanged =
+        hasChangedSource('after', after.first, snapshots, changes) ||
+        hasChangedSource('before', before.first, snapshots, changes)
+      return isChanged ? [describe('after', after)] : []
+    }
+    const details = describeInputs(before.inputs, after.inputs)
+    return details === undefined ? [] : [describe('after', after, `: ${details}`)]
+  }
+
+  return [...keys].flatMap(key => {
+    const [before, after] = [gaps.before.get(key), gaps.after.get(key)]
+    if (before && after) return inBothVersions(before, after)
+    if (after) return inOneVersion('after', after)
+    return before ? inOneVersion('before', before) : []
+  })
+}
+
+function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
+  // The reason of a missing dependency has its version and its line, and both can change.
+  const keyOf = ({ reason, template, dependency }: Gap) =>
+    dependency === undefined ? `${reason} ${template}` : reason.split(' (')[0]
+  const gaps = deployments.flatMap(deployment =>
+    [...new Set([...deployment.gaps, ...allGapsOf(deployment, snapshot)])].map(gap => ({ gap, deployment })),
   )
-  const keyOf = ({ reason, template }: Gap) => `${reason} ${template}`
-  const keys = forVersions(version => new Set(all[version].map(({ gap }) => keyOf(gap))))
-  const seen = new Set<unknown>()
-  return VERSIONS.toReversed().flatMap(version =>
-    all[version].flatMap(({ gap, one }) => {
-      const { reason, object, sources = [] } = gap
-      // A kustomization is not among the objects of the cluster.
-      const isPaired = object !== undefined && changes.counterpart(version, object) !== undefined
-      const paths = [...sources, ...(object && !isPaired ? [pathOf(object.uri)] : [])]
-      const isSame =
-        !(isPaired && changes.isChanged(version, object)) && paths.every(path => isUnchanged(path, snapshots))
-      if (isSame && keys[otherVersion(version)].has(keyOf(gap))) return []
-      // The old and the new version of a remote source are one change.
-      if (version === 'before' && (seen.has(reason) || (object && seen.has(object.uri)))) return []
-      seen.add(reason).add(object?.uri)
-      const cause = object && changes.causes([{ version, object, path: [...object.path, 'spec'] }])[0]
-      const isFailure = gap.isError || (gap.template ?? gap.dependency ?? gap.missing) !== undefined
-      const failsIn =
-        isFailure && !all[otherVersion(version)].some(other => other.gap.reason === reason) ? version : undefined
-      return {
-        deployment: snapshots.after.nameOf(one.path),
-        reason,
-        cause,
-        failsIn,
-        isError: failsIn === 'after' && gap.dependency === undefined,
-      }
-    }),
-  )
+  const byKey = new Map<string, SameGaps>()
+  for (const { gap, deployment } of gaps) {
+    const key = keyOf(gap) ?? ''
+    const same = byKey.get(key) ?? { first: gap, inputs: gap.inputs && [], deployment }
+    same.inputs?.push(...(gap.inputs ?? []))
+    byKey.set(key, same)
+  }
+  return byKey
+}
+
+function hasChangedSource(
+  version: Version,
+  { object, sources = [] }: Gap,
+  snapshots: Versions<Snapshot>,
+  changes: ObjectChanges,
+): boolean {
+  // A kustomization is not among the objects of the cluster.
+  const isPaired = object !== undefined && changes.counterpart(version, object) !== undefined
+  const paths = [...sources, ...(object && !isPaired ? [pathOf(object.uri)] : [])]
+  return (isPaired && changes.isChanged(version, object)) || paths.some(path => !isUnchanged(path, snapshots))
+}
+
+/** "version 1.0.0 → 2.0.0; rbac.create and replicas changed"; undefined if they are the same. */
+function describeInputs(before: readonly GapInput[], after: readonly GapInput[]): string | undefined {
+  const keys = changedKeys(before, after)
+  if (keys.length === 0) return undefined
+  const [old, current] = [versionsIn(before), versionsIn(after)]
+  const hasNewVersion = old !== current
+  const others = keys.filter(key => key !== VERSION || !hasNewVersion).map(key => key || 'values')
+  return [
+    ...(hasNewVersion ? [`version ${old} → ${current}`] : []),
+    ...(others.length > 0 ? [`${formatShortList(others, identity)} changed`] : []),
+  ].join('; ')
+}
+
+function versionsIn(inputs: readonly GapInput[]): string {
+  const versions = inputs.flatMap(input => (input.name === VERSION && 'text' in input ? input.text : []))
+  return [...new Set(versions)].map(version => version.replace(/^(sha256:.{12}).*/, '$1') || 'newest').join(' and ')
 }
 
 /** If there are entry points, changed policies that they do not reach. */
@@ -80,6 +148,23 @@ export function* notDeployed(snapshots: Versions<Snapshot>): Task<string[]> {
   return paths.length > 0 ? [`Changed, but not reached by Flux or Argo CD: ${formatShortList(paths, identity)}.`] : []
 }
 
+/**
+ * Whether an entry only shows that one version of a chart is in the cache, and the other one is not. The gap says so in one
+ * line, while each object of the chart would look added or removed.
+ */
+export function isOfHalfDownloadedChart(
+  { version, object }: Cause,
+  gaps: readonly ChangedGap[],
+  changes: ObjectChanges,
+  snapshot: Snapshot,
+): boolean {
+  if (!snapshot.project().fileAt(pathOf(object.uri))?.download || changes.counterpart(version, object)) return false
+  return gaps.some(
+    ({ hidesIn, needsDownload, isOfKeptSource }) =>
+      needsDownload && isOfKeptSource && hidesIn === otherVersion(version),
+  )
+}
+
 /** An object that only one version has may be in the part of the other one that cannot be built. */
 export function withFailures<Entry extends DiffEntry>(
   entry: Entry,
@@ -87,22 +172,11 @@ export function withFailures<Entry extends DiffEntry>(
   gaps: readonly ChangedGap[],
   changes: ObjectChanges,
 ): Entry {
+  const place = nameOf(cause.object).namespace
   const hiding = gaps.filter(
-    ({ deployment, failsIn }) => deployment === entry.deployment && failsIn === otherVersion(cause.version),
+    ({ deployment, hidesIn, namespace = place }) =>
+      deployment === entry.deployment && hidesIn === otherVersion(cause.version) && ['', namespace].includes(place),
   )
   if (hiding.length === 0 || changes.counterpart(cause.version, cause.object)) return entry
   return { ...entry, dependsOn: [...new Set([...hiding.map(({ reason }) => reason), ...(entry.dependsOn ?? [])])] }
 }
-
-/** The changed manifests that are now invalid YAML. An invalid template or kustomization is a gap. */
-export const invalidFiles = (snapshots: Versions<Snapshot>): NotCompared[] =>
-  [...snapshots.after.files.values()].flatMap(file => {
-    const { uri, path } = file
-    if (isUnchanged(path, snapshots) || snapshots.after.project().charts.isOfChart(path) || isKustomization(path))
-      return []
-    const isManifest = [file, snapshots.before.files.get(uri)].some(one => one && one.objects().length > 0)
-    const isInvalid =
-      isManifest && file.stream().documents.some(({ document }) => !document.template && document.problems.length > 0)
-    const name = snapshots.after.nameOf(path)
-    return isInvalid ? { deployment: name, reason: `${name}, which is invalid YAML`, isError: true } : []
-  })

@@ -1,5 +1,6 @@
 /** Decides which deployments of two snapshots are compared with each other. */
 
+import type { Compared } from '../../analyzers/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -10,6 +11,14 @@ import type { Deployment } from '../../workspace/deployment.ts'
 import { isSwitchedOn } from '../../workspace/deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
+
+/** The deployments of one cluster in both versions. */
+export interface ClusterPair extends Versions<readonly Deployment[]>, Partial<Pick<Compared, 'except'>> {
+  /** The optional parts that are switched on. */
+  parts?: readonly string[]
+  /** The one that objects without a namespace are applied to. */
+  namespace?: string
+}
 
 type Sets = readonly (readonly Deployment[])[]
 

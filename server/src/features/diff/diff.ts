@@ -6,7 +6,6 @@ import { analyzers } from '../../analyzers/index.ts'
 import type { Diff, DiffEntry, DiffLocation, DiffOptions } from '../../api/diff.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { listAnd } from '../../base/wording.ts'
 import { EMPTY_CLUSTER, EMPTY_PART } from '../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import {
@@ -26,24 +25,21 @@ import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/
 import { policyKindsOf } from '../../workspace/choice/contents.ts'
 import { inNamespace, partOf, policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { sourcesOf } from '../../workspace/scenarios/alternatives.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotFor } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
-import { changedGaps, invalidFiles, notDeployed, withFailures } from './changed-gaps.ts'
-import { changedTemplates } from './changed-templates.ts'
+import { describeUnread, type UnreadChange, unaccountedFiles } from './account.ts'
+import { changedGaps, isOfHalfDownloadedChart, notDeployed, withFailures } from './changed-gaps.ts'
 import { withoutOtherCharts } from './chart-scope.ts'
-import { clusterPairs } from './cluster-pairs.ts'
+import { type ClusterPair, clusterPairs } from './cluster-pairs.ts'
+import { findHiddenChanges, type SwitchedPair } from './hidden-changes.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
+import { valuesFilePairs } from './values-files.ts'
 
-export interface UnreadChange {
-  uri: string
-  /** After "which": "is ignored by .whichrule.yaml". */
-  reason: string
-}
+export type { UnreadChange } from './account.ts'
 
 export interface DiffSettings extends DiffOptions {
   locate?: Versions<Locate>
@@ -54,10 +50,7 @@ export interface DiffSettings extends DiffOptions {
 /** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = forVersions(version => snapshotFor(given[version], settings))
-  const notCompared = (settings.unreadChanges ?? []).map(({ uri, reason }) => ({
-    deployment: '',
-    reason: `${uri}, which ${reason}`,
-  }))
+  const notCompared = (settings.unreadChanges ?? []).map(describeUnread)
   if (!hasChanges(snapshots)) return joinDiffs([{ notCompared }])
   const concerned =
     settings.deployment === undefined
@@ -68,13 +61,16 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
 
 /** Compares each cluster of these files that has a changed deployment. */
 export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
-  const pairs = (yield* clusterPairs(snapshots, settings)).filter(pair => !isSame(pair))
+  const isSelection = settings.deployment !== undefined
+  const allPairs = yield* clusterPairs(snapshots, settings)
+  const changed = allPairs.filter(pair => !isSame(pair))
+  const pairs = [...changed, ...(isSelection ? [] : yield* valuesFilePairs(snapshots, allPairs, settings))]
+  const compared = forVersions(version => [...new Set([...allPairs, ...pairs].flatMap(pair => pair[version]))])
   return joinDiffs([
-    yield* diffClusters(snapshots, pairs, settings),
+    ...(yield* mapTask(pairs, pair => diffWithHidden(snapshots, pair, settings))),
     ...(yield* mapTask(standalonePairs(snapshots, pairs, settings), pair => diffStandalone(pair, settings))),
-    ...(yield* mapTask(pairs, pair => diffSwitchedOff(snapshots, pair, settings))).flat(),
-    { notCompared: invalidFiles(snapshots) },
-    { notes: settings.deployment === undefined ? yield* notDeployed(snapshots) : [] },
+    { notCompared: unaccountedFiles(snapshots, compared, isSelection) },
+    { notes: isSelection ? [] : yield* notDeployed(snapshots) },
   ])
 }
 
@@ -84,14 +80,6 @@ export function hasChanges({ before, after }: Versions<Snapshot>): boolean {
     before.files.size !== after.files.size ||
     [...after.files].some(([uri, file]) => !isSameFile(file, before.files.get(uri)))
   )
-}
-
-/** The deployments of one cluster in both versions. */
-export interface ClusterPair extends Versions<readonly Deployment[]>, Partial<Pick<Compared, 'except'>> {
-  /** The optional parts that are switched on. */
-  parts?: readonly string[]
-  /** The one that objects without a namespace are applied to. */
-  namespace?: string
 }
 
 export function* diffClusters(
@@ -126,7 +114,11 @@ const distinct = <T>(all: readonly T[]): T[] => [...new Map(all.map(one => [JSON
 const dangerFirst = <T extends DiffEntry>(all: readonly T[]): T[] =>
   all.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
 
-function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<Partial<Diff>> {
+function* diffCluster(
+  snapshots: Versions<Snapshot>,
+  pair: ClusterPair,
+  settings: DiffSettings,
+): Task<Partial<Diff> & { rejectedCount: number }> {
   const selections = forVersions(version => clusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
   const given =
@@ -142,11 +134,14 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
   const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
   const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, selections, settings)
   const gaps = changedGaps(snapshots, pair, changes)
-  const place = <Entry>(draft: EntryDraft<Entry>) => withFailures(toEntry(draft), draft.causes[0], gaps, changes)
+  const place = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
+    entries
+      .filter(({ causes }) => !isOfHalfDownloadedChart(causes[0], gaps, changes, snapshots[causes[0].version]))
+      .map(draft => withFailures(toEntry(draft), draft.causes[0], gaps, changes))
   return {
-    permissions: drafts.flatMap(one => one.permissions ?? []).map(place),
-    connections: drafts.flatMap(one => one.connections ?? []).map(place),
-    drivers: drafts.flatMap(one => one.drivers ?? []).map(place),
+    permissions: place(drafts.flatMap(draft => draft.permissions ?? [])),
+    connections: place(drafts.flatMap(draft => draft.connections ?? [])),
+    drivers: place(drafts.flatMap(draft => draft.drivers ?? [])),
     notCompared: [
       ...drafts
         .flatMap(one => one.notCompared ?? [])
@@ -157,8 +152,10 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
       reason,
       ...(cause && { location: locationOf(cause) }),
       ...('isError' in gap && gap.isError && { isError: true as const }),
+      ...('needsDownload' in gap && gap.needsDownload && { needsDownload: true as const }),
     })),
     assumptions: assumptions(),
+    rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
     notes: compared
       .flatMap(({ rejected }) => rejected.filter(one => changes.isChanged('after', inNamespace(one, namespace))))
       .map(one => `kube-apiserver rejects ${objectTitle(one)}, so it counts as missing. "whichrule check" shows why.`)
@@ -206,24 +203,49 @@ function* compare(
   return { draft: yield* analyzer.diff({ ...versions, ...common }), rejected: stored.after.rejected }
 }
 
-/** What the changed templates of a chart open once their values switch them on. */
-function* diffSwitchedOff(
-  snapshots: Versions<Snapshot>,
-  pair: Versions<readonly Deployment[]>,
-  settings: DiffSettings,
-): Task<Partial<Diff>[]> {
-  const { switched, notes, assumptions } = yield* changedTemplates(snapshots, pair)
-  const diffs = yield* mapTask(switched, function* ({ set, template, ...versions }) {
-    const { permissions = [], connections = [], drivers = [] } = yield* diffCluster(snapshots, versions, settings)
-    const own = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
-      entries
-        .filter(({ location, relatedLocations }) =>
-          [location, ...relatedLocations].some(({ uri }) => pathOf(uri) === template),
-        )
-        .map(entry => ({ ...entry, dependsOn: [`whether ${listAnd(set)} is set`, ...(entry.dependsOn ?? [])] }))
-    return { permissions: own(permissions), connections: own(connections), drivers: own(drivers) }
-  })
-  return [...diffs, { notes, assumptions }]
+/** With what the change opens once the values or the files that hide it are switched on. */
+function* diffWithHidden(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<Diff> {
+  const plain = yield* diffCluster(snapshots, pair, settings)
+  const diffs: Partial<Diff>[] = [plain]
+  const { switched, notCompared } = yield* findHiddenChanges(snapshots, pair)
+  for (const switchedPair of switched) {
+    const diff = yield* diffCluster(snapshots, switchedPair, settings)
+    const hasNewRejection = diff.rejectedCount > plain.rejectedCount
+    diffs.push(onlyNew({ ...joinDiffs([diff]), hasNewRejection }, joinDiffs(diffs), switchedPair))
+  }
+  return joinDiffs([...diffs, { notCompared }])
+}
+
+/** What a switch adds to a diff. If its values break an object, the entries would only be about these values. */
+function onlyNew(
+  diff: Diff & { hasNewRejection: boolean },
+  known: Diff,
+  { condition, places, after }: SwitchedPair,
+): Partial<Diff> {
+  const knownReasons = new Set(known.notCompared.map(({ reason }) => reason))
+  const notCompared = diff.notCompared.filter(({ reason }) => !knownReasons.has(reason))
+  const isBroken = after.some(isChart) && (notCompared.some(({ isError }) => isError) || diff.hasNewRejection)
+  const deployment = diff.notCompared[0]?.deployment ?? ''
+  if (isBroken)
+    return {
+      notCompared: places.map(place => ({
+        deployment,
+        reason: `${place}, whose effect depends on values that are not known`,
+      })),
+    }
+
+  const keyOf = ({ location, relatedLocations, dependsOn, ...effect }: DiffEntry) => JSON.stringify(effect)
+  const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(keyOf))
+  const added = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
+    entries
+      .filter(entry => !knownEffects.has(keyOf(entry)))
+      .map(entry => ({ ...entry, dependsOn: [condition, ...(entry.dependsOn ?? [])] }))
+  return {
+    permissions: added(diff.permissions),
+    connections: added(diff.connections),
+    drivers: added(diff.drivers),
+    notCompared,
+  }
 }
 
 export function* diffStandalone(

@@ -2,6 +2,7 @@ import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
+import { isSwitchedOn } from '../../workspace/deployment.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
@@ -13,7 +14,9 @@ export function* findMissingSources(
   const { built, charts } = yield* snapshot.deployments()
   const isAsked = ({ path }: { path: string }) => typeof name !== 'string' || snapshot.nameOf(path) === name
   const sources = [
-    ...built.filter(isAsked).flatMap(({ gaps }) => gaps.flatMap(({ remote }) => remote ?? [])),
+    ...built
+      .filter(deployment => isAsked(deployment) && (isSwitchedOn(deployment) || name !== undefined))
+      .flatMap(({ gaps }) => gaps.flatMap(({ remote }) => remote ?? [])),
     ...charts.filter(isAsked).flatMap(({ chart }) => chart.missingSources),
   ]
   return distinctBy(sources, keyOfSource)

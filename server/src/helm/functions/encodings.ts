@@ -121,8 +121,15 @@ export const ENCODING_FUNCTIONS: Functions = {
   uuidv4: define('', () => unknown(36)),
   ...each('randAlphaNum randAlpha randNumeric randAscii', define('i', unknown)),
   ...each(
-    'now date dateInZone dateModify date_modify htmlDate toDate unixEpoch ago randBytes randInt genPrivateKey bcrypt derivePassword encryptAES',
+    'now date dateInZone htmlDate toDate unixEpoch ago randBytes randInt genPrivateKey bcrypt derivePassword encryptAES',
     define('a*', () => PLACEHOLDER),
+  ),
+  // Cilium's chart tests whether a text is a duration by adding it to the time.
+  ...each(
+    'dateModify date_modify',
+    define('sa', duration =>
+      /^[-+]?(?=.*[1-9])(?:[\d.]+(?:ns|us|µs|ms|s|m|h))+$/.test(duration) ? unknown(2) : PLACEHOLDER,
+    ),
   ),
   ...each(
     'genCA genCAWithKey genSelfSignedCert genSelfSignedCertWithKey genSignedCert genSignedCertWithKey buildCustomCert',

@@ -17,9 +17,20 @@ export interface Environment {
   find(name: string): Template | undefined
   /** Is told of each key that is looked up, and whether the condition of an "if" does it. */
   onRead?: ((dict: Dict, key: string, isCondition: boolean) => void) | undefined
+  tracer?: Tracer | undefined
   depth: number
   isCondition?: boolean
 }
+
+/** Follows the way that a rendering takes through the templates. */
+export interface Tracer {
+  /** For an "if", "with" or "range", its condition comes next. */
+  onStatement(statement: Statement): void
+  onConstant(text: string): void
+  onBranch(control: Control, branch: Branch): void
+}
+
+export type Branch = 'body' | 'otherwise'
 
 interface Frame extends Environment {
   source: Source
@@ -31,10 +42,20 @@ interface Frame extends Environment {
 }
 
 export function execute({ body, source }: Template, dot: Result, environment: Environment): Traced {
-  const { find, onRead, depth, isCondition } = environment
+  const { find, onRead, tracer, depth, isCondition } = environment
   if (depth > INPUT_LIMITS.chart.depth)
     unsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
-  const frame: Frame = { find, onRead, depth: depth + 1, isCondition, source, variables: [dot], text: '', pieces: [] }
+  const frame: Frame = {
+    find,
+    onRead,
+    tracer,
+    depth: depth + 1,
+    isCondition,
+    source,
+    variables: [dot],
+    text: '',
+    pieces: [],
+  }
   runAll(frame, body, dot)
   return joinPieces(frame.text, frame.pieces, depth > 0 && !frame.hasText)
 }
@@ -64,6 +85,7 @@ type Jump = 'break' | 'continue' | undefined
 function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Jump {
   spend(1 + statements.length)
   for (const statement of statements) {
+    frame.tracer?.onStatement(statement)
     try {
       const jump = run(frame, statement, dot)
       if (jump) return jump
@@ -104,7 +126,9 @@ function run(frame: Frame, statement: Statement, dot: Result): Jump {
       frame.isCondition ||= statement.type === 'if'
       const result = evaluatePipeline(frame, statement.pipeline, dot)
       frame.isCondition = outer
-      if (!isTrue(plain(result))) return runAll(frame, statement.otherwise, dot)
+      const branch = isTrue(plain(result)) ? 'body' : 'otherwise'
+      frame.tracer?.onBranch(statement, branch)
+      if (branch === 'otherwise') return runAll(frame, statement.otherwise, dot)
       return runAll(frame, statement.body, statement.type === 'with' ? result : dot)
     }
     case 'range':
@@ -122,8 +146,10 @@ function entriesOf(value: Value): [key: Value, value: Value][] {
   return Array.from({ length }, (_, i) => [BigInt(i), BigInt(i)])
 }
 
-function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Result): Jump {
+function runRange(frame: Frame, control: Control, dot: Result): Jump {
+  const { pipeline, body, otherwise } = control
   const entries = entriesOf(plain(evaluatePipeline(frame, pipeline, dot)))
+  frame.tracer?.onBranch(control, entries.length > 0 ? 'body' : 'otherwise')
   spend(entries.length * (1 + pipeline.slots.length / 16))
   for (const entry of entries) {
     for (const [i, slot] of pipeline.slots.entries()) frame.variables[slot] = entry[i + 2 - pipeline.slots.length]
@@ -141,8 +167,11 @@ function evaluatePipeline(frame: Frame, { slots, commands }: Pipeline, dot: Resu
   return piped[0]
 }
 
-const evaluateOperand = (frame: Frame, head: Operand, dot: Result): Result =>
-  head.type === 'constant' ? (head.value ?? undefined) : evaluateCommand(frame, { head, args: [] }, dot, [])
+function evaluateOperand(frame: Frame, head: Operand, dot: Result): Result {
+  if (head.type !== 'constant') return evaluateCommand(frame, { head, args: [] }, dot, [])
+  if (typeof head.value === 'string') frame.tracer?.onConstant(head.value)
+  return head.value ?? undefined
+}
 
 function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, piped: readonly Result[]): Result {
   const { fields } = head

@@ -6,14 +6,18 @@ import { memoize, memoizeLast } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { type Chart, switchOn } from '../../helm/chart.ts'
+import { type Coverage, coverStatements } from '../../helm/cover.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import type { Deployment } from '../deployment.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { versionsOf } from '../options.ts'
+import { type CounterpartOf, changedStatements } from './changed-statements.ts'
 import { prefixOf, relativePath } from './find-charts.ts'
 import { type Installation, install } from './install.ts'
+
+export type { PlacedStatement } from '../../helm/call-graph.ts'
 
 /** What the definition of a chart may leave open. What it has comes first. */
 export interface ReleaseChoice {
@@ -47,6 +51,8 @@ export interface ChartDeployment extends Deployment {
   withValues(set: readonly string[]): Task<ChartDeployment>
   /** The same with the values that make one of these print something; undefined if none are found. */
   withTemplate(template: ChartFile): Task<{ set: readonly string[]; deployment: ChartDeployment } | undefined>
+  /** The further values with which it runs the statements that differ from another version. */
+  coverChanges(counterpartOf: CounterpartOf): Task<Coverage>
 }
 
 export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
@@ -120,6 +126,8 @@ function createInstallable(
       gaps: [...gaps, ...built.gaps],
       assumptions: [assumptionOf(chart, paths, set, release), ...built.assumptions],
       withValues,
+      coverChanges: counterpartOf =>
+        coverStatements(chart.loaded, release, changedStatements(chart, counterpartOf), chart.budget),
       *withTemplate(template) {
         const set = yield* switches(template)()
         return set && { set, deployment: yield* withValues(set) }

@@ -4,7 +4,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import { OVER_BUDGET } from '../../helm/repository-budget.ts'
 import type { ChartFile, Origin, Output, Release, RenderingGap } from '../../helm/types.ts'
@@ -12,6 +12,7 @@ import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import { inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../kustomize/resource.ts'
 import { chartFoldersAround, prefixOf } from './find-charts.ts'
@@ -158,20 +159,34 @@ const placeOf = ({ file, start }: Origin, chart: Chart): string =>
 function toGap(
   { origin, reason, template, dependency, remote, printsNothing }: RenderingGap,
   chart: Chart,
-  { namespace }: Release,
+  release: Release,
 ): Gap {
   const place = placeOf(origin, chart)
   if (dependency !== undefined)
     return {
       reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,
-      namespace,
+      namespace: release.namespace,
       dependency,
       remote,
+      inputs: [
+        versionInput(remote?.version ?? reason),
+        { name: 'repository', text: remote?.repository ?? '' },
+        ...valuesOfDependency(dependency, chart, release),
+      ],
     }
   const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
   const written = template === undefined ? undefined : kindsIn(template)
   const kinds = printsNothing ? [] : written
   return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true }
+}
+
+/** A dependency gets the values below its name, and the global ones. */
+function valuesOfDependency(dependency: string, { loaded }: Chart, { defaults, values }: Release): GapInput[] {
+  const files = defaults ?? [loaded.files.get('values.yaml') ?? []].flat()
+  return inputsOfValues([...files.map(file => ({ file })), ...values]).map(input => ({
+    ...input,
+    only: [dependency, 'global'],
+  }))
 }
 
 /** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */
@@ -180,6 +195,6 @@ export function kindsIn(template: string): string[] | undefined {
   const documents = template
     .split(/^---/m)
     .filter(part => /^[^{#\s]|^ *\{\{-? *(?:include|template|tpl|toYaml)\b/m.test(part))
-  const isKnown = !kinds.includes('') && !kinds.includes('List') && documents.every(part => /^kind:/m.test(part))
+  const isKnown = !kinds.includes('') && !/^items:/m.test(template) && documents.every(part => /^kind:/m.test(part))
   return isKnown && kinds.length > 0 ? kinds : undefined
 }

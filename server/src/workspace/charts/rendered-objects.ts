@@ -16,7 +16,8 @@ import { mayBeManifest } from '../supported-objects.ts'
 
 export type FileAt = (path: string) => SourceFile | undefined
 
-/** Helm installs these hooks (Helm 4.2, pkg/release/v1/hook.go). It skips an object with any other. */
+/** Helm installs an object at these events, and skips one with an event that it does not know (Helm 4.2, pkg/release/v1/hook.go). */
+const TEST_HOOK = /^test(?:-success)?$/
 const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
 
 /** undefined if the budget is too small for them. */
@@ -76,7 +77,12 @@ function objectsIn(document: YamlDocument, toWritten: ToWritten, template: Origi
 
 function isInstalled({ root }: KubernetesObject): boolean {
   const hooks = readerOf(root, []).struct('metadata')?.struct('annotations')?.optionalText('helm.sh/hook')
-  return hooks === undefined || hooks.split(',').every(hook => INSTALLED_HOOK.test(hook.trim().toLowerCase()))
+  if (hooks === undefined) return true
+  const events = hooks
+    .split(',')
+    .map(hook => hook.trim().toLowerCase())
+    .filter(event => !TEST_HOOK.test(event))
+  return events.length > 0 && events.every(event => INSTALLED_HOOK.test(event))
 }
 
 /** The parts of a span on each line, without blanks. */

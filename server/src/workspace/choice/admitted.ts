@@ -10,6 +10,7 @@ import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
 import { type Cluster, createCluster } from '../cluster.ts'
+import { structAt } from '../gitops/kinds.ts'
 import { versionsOf } from '../options.ts'
 
 export type ServerSettings = Pick<CheckContext, 'version' | 'gates' | 'bucketPermission'>
@@ -96,12 +97,25 @@ function withoutEffect(object: KubernetesObject): KubernetesObject[] {
   return [createObject({ ...object, root: { ...object.root, entries } })]
 }
 
-/** If a file has several objects with the same name, kubectl applies the last one over the others. */
+/**
+ * If a file has several objects with the same name, kubectl applies the last one over the others. But kube-apiserver rejects a
+ * change of roleRef, so a binding can only be replaced by one for the same role.
+ */
 function latestObjects(objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const last = new Map(objects.map(object => [object.memo(identityInFile), object]))
+  const last = new Map<string | undefined, KubernetesObject>()
+  for (const object of objects) {
+    const identity = object.memo(identityInFile)
+    const stored = identity === undefined ? undefined : last.get(identity)
+    if (!stored || roleRefOf(stored) === roleRefOf(object)) last.set(identity, object)
+  }
   return objects.filter(
     object => object.memo(identityInFile) === undefined || last.get(object.memo(identityInFile)) === object,
   )
+}
+
+function roleRefOf({ root, path }: KubernetesObject): string {
+  const roleRef = structAt(readerOf(root, path), 'roleRef')
+  return `${roleRef.text('kind')} ${roleRef.text('name')}`
 }
 
 /** undefined if others can be applied next to it: a template can choose between objects with the same name. */

@@ -1,7 +1,8 @@
 /** What Flux and Argo CD have in common: an application builds one folder, and applies the result to one cluster. */
+
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { Budget } from '../../helm/failure.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
@@ -10,6 +11,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { install } from '../charts/install.ts'
+import { inputsOfValues } from '../gap-inputs.ts'
 import { emptyKustomization, type Kustomization } from '../kustomize/kustomization.ts'
 import { type Project, pathsOf } from '../kustomize/project.ts'
 import { type Build, nameOf, withUnknownChange } from '../kustomize/resource.ts'
@@ -43,6 +45,8 @@ export interface Application {
 export interface Applied extends Build {
   /** The paths of the files that it reads. */
   files: readonly string[]
+  /** Those of its folder that it excludes. */
+  excluded?: readonly string[]
 }
 
 /** What is needed to read the applications of an object. */
@@ -118,6 +122,8 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   title: string
   /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
   unknown: readonly string[]
+  /** What is known about these. */
+  unknownInputs?: readonly GapInput[]
   assumed?: readonly string[]
   /** The values that are not files are the same as long as these are. */
   inputs: readonly unknown[]
@@ -125,7 +131,7 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
 
 export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
   const { project, kubernetesVersion, reuse } = context
-  const { object, title, unknown, assumed = [], inputs, ...release } = settings
+  const { object, title, unknown, unknownInputs = [], assumed = [], inputs, ...release } = settings
   const layers = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
   const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
   return reuse('chart', [chart, ...files, ...inputs, ...unknown], () =>
@@ -134,6 +140,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
       const [first] = unknown
       const missing = unknown.map(one => ({
         values: first,
+        inputs: [...unknownInputs, ...inputsOfValues(release.values)],
         namespace: release.namespace,
         reason: `the values of ${title} from ${one.replaceAll(PLACEHOLDER, '…')}`,
       }))

@@ -4,7 +4,7 @@ import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import { remoteArtifact, remoteChart } from '../../helm/remote-chart.ts'
@@ -18,6 +18,7 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { type Charts, isChartFile, prefixOf } from '../charts/find-charts.ts'
 import { valuesIn } from '../charts/inline-values.ts'
+import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { isKustomization, pathOf } from '../kustomize/kustomization.ts'
 import { gapsOfUnread, nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
@@ -71,11 +72,12 @@ export function readArgoApplication(
     .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
     .map(source => ({ source, content: contentOf(source, application, repository, project.charts) }))
   const known = sources.flatMap(({ source, content }) => ('reason' in content ? [] : { source, ...content }))
-  const gaps = sources.flatMap(({ content }, i) =>
-    'reason' in content
-      ? asGap({ ...common, title: `${title} ${i}` }, { ...content, namespace: knownNamespace(namespace) })
-      : [],
-  )
+  const gaps = sources.flatMap(({ source, content }, i): Application[] => {
+    if (!('reason' in content)) return []
+    const withInputs = (inputs?: GapInput[]) =>
+      asGap({ ...common, title: `${title} ${i}` }, { ...content, namespace: knownNamespace(namespace), inputs })
+    return [{ ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }]
+  })
   function* apply(context: Context): Task<Applied> {
     const parts = yield* mapTask(known.entries(), ([i, { source, folder, downloaded }]) => {
       const ofSource = { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }
@@ -151,6 +153,7 @@ function mergeSources(parts: readonly Applied[], change: (one: Resource) => Reso
     resources: all.flatMap((some, i) => some.filter(one => last.get(keyOf(one)) === i)),
     gaps: parts.flatMap(({ gaps }) => gaps.map(gap => ({ ...gap, near: gap.near ?? [namespace] }))),
     files: parts.flatMap(({ files }) => files),
+    excluded: parts.flatMap(({ excluded = [] }) => excluded),
     assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
   }
 }
@@ -212,7 +215,13 @@ function readDirectory(settings: StructReader, folder: string, { project, reposi
     .filter(path => settings.text('include') === '' || matches('include', path))
   const resources = files.map(project.resourcesAt)
   const gaps = files.flatMap(path => gapsOfUnread(project.fileAt(path)))
-  return reuse('directory', [...files, ...resources, ...gaps], () => ({ resources: resources.flat(), gaps, files }))
+  const excluded = paths.filter(path => matches('exclude', path))
+  return reuse('directory', [...files, ...resources, ...gaps, ...excluded], () => ({
+    resources: resources.flat(),
+    gaps,
+    files,
+    excluded,
+  }))
 }
 
 function releaseOf(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
@@ -250,6 +259,22 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
     inputs: [...inputs, ...overrides],
   }
 }
+
+/** With the files of values, which can change while the Application stays the same. */
+function inputsOfSource(source: StructReader, application: ArgoApplication, context: Context): GapInput[] {
+  const { name, namespace, values, unknown } = releaseOf(source, NO_FOLDER, application, context)
+  const path = source.path.slice(application.object.path.length)
+  return [
+    versionInput(source.text('targetRevision')),
+    ...['repoURL', 'chart', 'path'].map(key => ({ name: key, text: source.text(key) })),
+    ...fieldInputs(application.object, path, ['kustomize', 'directory', 'plugin']),
+    { name: 'release', text: [name, namespace, ...unknown].join() },
+    ...inputsOfValues(values),
+  ]
+}
+
+/** No path has this character. */
+const NO_FOLDER = '\0'
 
 /** Argo CD escapes the commas of a value, unless it is a list. */
 function toSetArgument(parameter: StructReader): ValuesLayer {

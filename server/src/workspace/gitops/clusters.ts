@@ -32,8 +32,12 @@ const alone = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
 const isClusterWide = ({ entries }: Group): boolean =>
   entries.some(({ parts }) => parts.some(({ application }) => application?.gap?.isClusterWide))
 
-/** `unused`: the single files of applications that a cluster which applies itself does not reach, or that a kustomization leaves out. */
-export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; unused: Group[] }> {
+/** `unused`: the single files of applications that a cluster which applies itself does not reach, or that a kustomization or an Application leaves out. */
+export function* groupEntries(started: readonly Entry[]): Task<{ groups: Group[]; unused: Group[] }> {
+  const excluded = new Set(started.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
+  // The file of the first Application is often excluded from the folder that it applies.
+  const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excluded.has(path))
+  const all = started.filter(entry => !isRetired(entry))
   const gaps = all.filter(({ root }) => root === undefined).map(alone)
   const byRoot = groupBy(
     all.filter(({ root }) => root !== undefined),
@@ -56,7 +60,10 @@ export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; un
     const rest = yield* mapTask(left, one => withCompatible(one, gapsFor(one)))
     return { groups: [...groups, ...rest], unused: entries.filter(isUnused).map(alone) }
   })
-  return { groups: found.flatMap(one => one.groups), unused: found.flatMap(one => one.unused) }
+  return {
+    groups: found.flatMap(one => one.groups),
+    unused: [...found.flatMap(({ unused }) => unused), ...started.filter(isRetired).map(alone)],
+  }
 }
 
 /** Of "clusters/dev" and "clusters/prod", only one may have the files that apply it. */

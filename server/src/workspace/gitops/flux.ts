@@ -6,8 +6,10 @@ import { flatMapTask, onceTask } from '../../base/task.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { prefixOf } from '../charts/find-charts.ts'
+import { fieldInputs } from '../gap-inputs.ts'
 import { withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { nameOf, type Resource } from '../kustomize/resource.ts'
@@ -57,6 +59,16 @@ function readKustomizationSpec(
       reason: `the objects of ${common.title} (${repository.lackOf(object, path)})`,
       isError: root !== undefined,
       namespace: knownNamespace(namespace),
+      inputs: [
+        ...fieldInputs(
+          object,
+          ['spec'],
+          spec.keys().filter(key => !SCHEDULING.includes(key)),
+        ),
+        ...(typeof source === 'string'
+          ? [{ name: 'sync', node: nodeAt(object.root, ['spec', 'sync']) }]
+          : repository.inputsOfSource(`${source.text('kind')} ${source.text('name')}`)),
+      ],
     })
   const needs = structAt(spec, 'postBuild')
     .structs('substituteFrom')
@@ -80,6 +92,9 @@ function readKustomizationSpec(
   }
   return { ...common, folder, root, needs, prepare, apply }
 }
+
+/** These only decide when the objects are applied. */
+const SCHEDULING = ['interval', 'retryInterval', 'timeout', 'wait', 'dependsOn', 'healthChecks', 'healthCheckExprs']
 
 export function withVariables(
   built: Applied,

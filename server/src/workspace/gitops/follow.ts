@@ -6,7 +6,7 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { keyOfSource } from '../downloads.ts'
+import { identityOfGap } from '../gap-inputs.ts'
 import { pathOf, titleOf } from '../kustomize/kustomization.ts'
 import { type Project, pathsOf } from '../kustomize/project.ts'
 import { type Build, nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
@@ -121,15 +121,11 @@ const hasRoom = ({ depth }: Waiting, { room }: Tools): boolean =>
 function* applyOne(one: Waiting, context: Context, tools: Tools): Task<Applied> {
   const { object, title, gap, apply } = one.application.resolve?.(context) ?? one.application
   const only = (gap: Gap, near: string[]) =>
-    context.reuse(
-      'gap',
-      [gap.reason, gap.namespace, gap.remote && keyOfSource(gap.remote), ...near, object.outer],
-      () => ({
-        resources: [],
-        files: [],
-        gaps: [{ ...gap, near }],
-      }),
-    )
+    context.reuse('gap', [...identityOfGap(gap), ...near, object.outer], () => ({
+      resources: [],
+      files: [],
+      gaps: [{ ...gap, near }],
+    }))
   if (gap) return only(gap, gap.namespace === undefined ? namespacesIn(one.parent) : [])
   if (!hasRoom(one, tools))
     return only({ reason: `the objects of ${title} (too many to follow)`, isClusterWide: true, object }, [])

@@ -3,14 +3,17 @@
 import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { valuesIn } from '../charts/inline-values.ts'
+import { fieldInputs, versionInput } from '../gap-inputs.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import { patched, readPatches } from '../kustomize/patches.ts'
 import type { Project } from '../kustomize/project.ts'
@@ -37,7 +40,7 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
   if (!isPath) return readRemoteRelease(object, project)
   const root = repository.rootOf(object, source, path)
   const chart = root === undefined ? undefined : project.charts.at(joinPath(root, path))
-  if (root === undefined || !chart) return withoutChart(object)
+  if (root === undefined || !chart) return readRemoteRelease(object, project)
   return { ...withChart(object, { chart, root, template }, project), folder: chart.folder }
 }
 
@@ -46,7 +49,7 @@ function readRemoteRelease(object: KubernetesObject, project: Project): Applicat
   const resolve = ({ find, repository }: Context): Application => {
     const { remote, template } = findChartSource(object, title => find(title) ?? repository.chartSourceFor(title))
     const chart = project.charts.downloaded(remote)
-    if (!chart) return withoutChart(object, remote)
+    if (!chart) return withoutChart(object, { remote, inputs: inputsOfRelease(object, remote, { find, repository }) })
     return { ...withChart(object, { chart, root: chart.folder, template }, project), isDownloaded: true }
   }
   return { ...withoutChart(object), needs: [titleOfChartSource(object), ...valuesSourcesOf(object)], resolve }
@@ -66,9 +69,46 @@ const valuesSourcesOf = (object: KubernetesObject): string[] =>
     .structs('valuesFrom')
     .map(item => titleOfSource(item, object))
 
-function withoutChart(object: KubernetesObject, remote?: RemoteChart): Application {
+function inputsOfRelease(
+  release: KubernetesObject,
+  remote: RemoteChart | undefined,
+  { find, repository }: Pick<Context, 'find' | 'repository'>,
+): GapInput[] {
+  const template = structAt(specOf(release), 'chart', 'spec')
+  const source = remote
+    ? [versionInput(remote.version), { name: 'chart', text: `${remote.repository}/${remote.name}` }]
+    : [
+        versionInput(template.text('version')),
+        ...fieldInputs(release, template.path, ['chart', 'sourceRef']),
+        ...fieldInputs(release, ['spec'], ['chartRef']),
+        ...repository.inputsOfSource(titleOfChartSource(release)),
+      ]
+  return [
+    ...source,
+    ...specOf(release)
+      .structs('valuesFrom')
+      .map(item => inputOfValuesSource(item, find(titleOfSource(item, release)))),
+    { name: '', node: nodeAt(release.root, ['spec', 'values']) },
+    { name: 'valuesFiles', node: nodeAt(release.root, ['spec', 'chart', 'spec', 'valuesFiles']) },
+    ...fieldInputs(release, ['spec'], ['releaseName', 'targetNamespace', 'postRenderers']),
+  ]
+}
+
+/** What is encrypted or in a Secret is only compared as a whole. */
+function inputOfValuesSource(item: StructReader, source: KubernetesObject | undefined): GapInput {
+  const [key, target] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
+  const yaml = source?.memo(dataOf).get(key)
+  if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: target, yaml }
+  const stored = ['data', 'stringData'].map(field => source && structAt(readerOf(source.root, []), field).text(key))
+  return {
+    name: `${item.text('kind')} ${source ? '' : item.text('name')}`.trim(),
+    text: [key, target, ...stored].join(),
+  }
+}
+
+function withoutChart(object: KubernetesObject, details: Pick<Gap, 'remote' | 'inputs'> = {}): Application {
   const reason = `the chart of ${titleOfObject(object)} (not in these files)`
-  return asGap(commonOf(object), { reason, namespace: knownNamespace(namespaceOf(object)), remote })
+  return asGap(commonOf(object), { reason, namespace: knownNamespace(namespaceOf(object)), ...details })
 }
 
 /** The paths of "valuesFiles" in `template` start at `root`. */
@@ -104,6 +144,7 @@ function withChart(object: KubernetesObject, { chart, root, template }: ReleaseC
         ...layers.flatMap(layer => (layer && 'set' in layer ? layer : [])),
       ],
       unknown: [...missing, ...needs.filter((_, i) => !layers[i] && !isAbsent[i])],
+      unknownInputs: items.flatMap((item, i) => (layers[i] ? [] : inputOfValuesSource(item, sources[i]))),
       assumed: needs.flatMap((one, i) => (isAbsent[i] ? `no optional ${one}` : [])),
       inputs: [object, ...sources],
     }

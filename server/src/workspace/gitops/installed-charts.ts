@@ -5,7 +5,7 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { Deployment } from '../deployment.ts'
-import { keyOfSource } from '../downloads.ts'
+import { identityOfGap } from '../gap-inputs.ts'
 import type { Build } from '../kustomize/resource.ts'
 import { type Application, type Context, titleOfObject } from './application.ts'
 import { generatedIn, type Tools } from './follow.ts'
@@ -35,11 +35,7 @@ export function* withApplications(deployment: Deployment, tools: () => Tools, re
   const gaps = [...applications.flatMap(({ gap }) => gap ?? []), ...installed.flatMap(applicationsOf).map(asUnfollowed)]
   if (gaps.length + installed.length === 0) return deployment
 
-  const inputs = [
-    deployment,
-    ...installed,
-    ...gaps.flatMap(({ reason, remote }) => [reason, remote && keyOfSource(remote)]),
-  ]
+  const inputs = [deployment, ...installed, ...gaps.flatMap(identityOfGap)]
   return reuse(`applications ${key}`, inputs, () => ({
     ...deployment,
     resources: [...deployment.resources, ...installed.flatMap(({ resources }) => resources)],

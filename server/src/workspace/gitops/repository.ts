@@ -4,9 +4,11 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
+import type { GapInput } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { prefixOf } from '../charts/find-charts.ts'
+import { fieldInputs } from '../gap-inputs.ts'
 import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { nameOf } from '../kustomize/resource.ts'
@@ -27,6 +29,8 @@ export interface Repository {
   isTarget(folder: string): boolean
   /** For a source that the deployment lacks: one of that kind and name in any file, if all of these agree. */
   chartSourceFor(title: string): KubernetesObject | undefined
+  /** The addresses and revisions of all sources of that kind and name. */
+  inputsOfSource(title: string): GapInput[]
 }
 
 export const joinPath = (root: string, path: string): string =>
@@ -185,10 +189,16 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
     uses.flatMap(({ id, file, targets }) => (votesFor(id) ? targets.map(target => ({ target, file })) : [])),
     ({ target }) => target,
   )
-  const chartSources = groupBy(objects.filter(isChartSource), source => `${source.kind} ${nameOf(source).name}`)
+  const sources = groupBy(
+    objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),
+    source => `${source.kind} ${nameOf(source).name}`,
+  )
+  const sourcesFor = (title: string) => sources.get(title.replace(/ .*\//, ' ')) ?? []
   return {
+    inputsOfSource: title =>
+      sourcesFor(title).flatMap(source => fieldInputs(source, ['spec'], ['url', 'ref', 'chart', 'version'])),
     chartSourceFor(title) {
-      const candidates = chartSources.get(title.replace(/ .*\//, ' ')) ?? []
+      const candidates = sourcesFor(title).filter(isChartSource)
       return distinctBy(candidates, locationOf).length === 1 ? candidates[0] : undefined
     },
     list: folder => folders.get(folder),

@@ -5,16 +5,17 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { identityOf } from '../choice/alternatives.ts'
 import { keyOfSource } from '../downloads.ts'
+import { fieldInputs } from '../gap-inputs.ts'
 import { withGenerated } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
-import { type Kustomization, pathOf, titleOf } from './kustomization.ts'
+import { type Kustomization, PATCHES, pathOf, titleOf } from './kustomization.ts'
 import { renamed } from './names.ts'
 import { toOutput } from './output.ts'
 import { missingTargetOf, type Patch, patched, patchedSilently, readPatches, withWordsAsStrings } from './patches.ts'
@@ -157,6 +158,16 @@ function syntaxErrorOf({ folder, object }: Kustomization, project: Project): Gap
   return { ...objectsFrom(`${place}, which is invalid YAML (${problem.message})`), isError: true, isClusterWide: true }
 }
 
+/** What a kustomization does to objects that are not known. */
+function inputsOfChanges(by: Kustomization, { fileAt }: Project): GapInput[] {
+  const fields = ['namespace', 'namePrefix', 'nameSuffix', 'labels', 'commonLabels', 'components', ...PATCHES]
+  return [
+    ...fieldInputs(by.object, [], fields),
+    ...(by.edit ? fieldInputs(by.edit.object, by.edit.patches.path, ['patches']) : []),
+    ...by.patches.map(path => ({ name: titleOf(path), text: fileAt(path)?.text() ?? '' })),
+  ]
+}
+
 const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
 
 const distinct = (gaps: readonly Gap[]): Gap[] => [
@@ -244,7 +255,12 @@ export function createBuilder(
     const resources = yield* runStage(changes.last, replaced)
     const namespace = isDns1123Label(by.namespace) ? by.namespace : undefined
     const all = [...before.gaps, ...failuresOf(by, before, resources, isAlone ? [] : changes.mergePatches)]
-    const gaps = by.namespace === '' ? all : all.map(gap => ({ ...gap, namespace }))
+    const changedBy = once(() => inputsOfChanges(by, project))
+    const gaps = all.map(gap => ({
+      ...gap,
+      ...(by.namespace !== '' && { namespace }),
+      ...(gap.inputs && { inputs: [...gap.inputs, ...changedBy()] }),
+    }))
     return { ...before, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: by.folder }) }
   }
 

@@ -12,6 +12,7 @@ import type { Charts } from '../charts/find-charts.ts'
 import { valuesIn } from '../charts/inline-values.ts'
 import { install } from '../charts/install.ts'
 import type { FileAt } from '../charts/rendered-objects.ts'
+import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { structAt } from '../gitops/kinds.ts'
 import type { SourceFile } from '../source-file.ts'
 import { type Kustomization, pathOf } from './kustomization.ts'
@@ -42,7 +43,7 @@ export const helmChartsOf = memoizeByObject(({ object }: Kustomization): HelmCha
 export const helmChartFilesOf = (by: Kustomization, charts: Charts): string[] =>
   helmChartsOf(by).flatMap(({ folder, remote, valuesFiles }) => {
     const chart = charts.at(folder) ?? charts.downloaded(remote)
-    return chart ? [...chart.files.map(({ path }) => path), ...valuesFiles] : []
+    return [...(chart?.files ?? []).map(({ path }) => path), ...valuesFiles]
   })
 
 type Files = { charts: Charts; fileAt: FileAt }
@@ -52,15 +53,30 @@ export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion
     const name = item.text('name')
     const namespace = item.text('namespace') || undefined
     const chart = files.charts.at(folder) ?? files.charts.downloaded(remote)
+    const layers = valuesFiles.flatMap(path => files.fileAt(path) ?? [])
+    const inputs = [
+      versionInput(item.text('version')),
+      ...fieldInputs(
+        by.object,
+        item.path,
+        item.keys().filter(key => key !== 'version' && key !== 'valuesInline'),
+      ),
+      ...inputsOfValues(valuesOf(item, layers, by, files.fileAt)),
+    ]
     const asGap = (cause = '') =>
       taskOf<Build>({
         resources: [],
         gaps: [
-          { ...objectsFrom(`the chart ${name}${cause}`), namespace, object: by.object, ...(!chart && { remote }) },
+          {
+            ...objectsFrom(`the chart ${name}${cause}`),
+            namespace,
+            object: by.object,
+            inputs,
+            ...(!chart && { remote }),
+          },
         ],
       })
     if (!chart) return asGap()
-    const layers = valuesFiles.flatMap(path => files.fileAt(path) ?? [])
     if (layers.length < valuesFiles.length) return asGap(' (its values are not in these files)')
     if (!['', 'override'].includes(item.text('valuesMerge'))) return asGap(' (valuesMerge is not supported)')
     const release = {
@@ -71,7 +87,7 @@ export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion
     }
     const inflate = function* (): Task<Build> {
       const { resources, gaps, assumptions } = yield* install(chart, release, files.fileAt, { keepsNamespaces: true })
-      return { resources, gaps, assumptions }
+      return { resources: resources.map(resource => ({ ...resource, isInflated: true })), gaps, assumptions }
     }
     return reuse(`helm ${by.folder} ${index} ${release.namespace}`, [chart, by.object, ...layers], () =>
       onceTask(inflate),

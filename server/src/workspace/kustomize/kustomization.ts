@@ -9,6 +9,7 @@ import type { StructReader } from '../../objects/struct-reader.ts'
 import { textObject } from '../../objects/text-object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { toValue } from '../../yaml/value.ts'
+import { versionInput } from '../gap-inputs.ts'
 import { objectsFrom } from './resource.ts'
 
 /** The parts of a kustomization.yaml that say what happens to other files. All paths are as `pathOf` returns them. */
@@ -105,7 +106,10 @@ export const filesOf = ({ resources, components, patches }: Kustomization): stri
 /** The name of a folder or file in texts: "overlays/prod". */
 export const titleOf = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
-const objectsAt = (url: string): Gap => objectsFrom(hideCredentials(url.replace(/\?.*/, '')))
+const objectsAt = (url: string): Gap => ({
+  ...objectsFrom(hideCredentials(url.replace(/\?.*/, ''))),
+  inputs: [versionInput(/[?&](?:ref|version)=([^&]*)/.exec(url)?.[1] ?? '')],
+})
 
 const remoteResources = (url: string): RemoteResources | undefined =>
   hasPlaceholder(url) || url.includes('${') ? undefined : { type: 'resources', url }
@@ -114,7 +118,7 @@ const remoteResources = (url: string): RemoteResources | undefined =>
 const REMOTE = /:|^github\.com\/|\?ref=/
 
 /** Fields that change parts of objects. */
-const PATCHES = [
+export const PATCHES = [
   'patches',
   'patchesStrategicMerge',
   'patchesJson6902',

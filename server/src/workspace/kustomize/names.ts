@@ -17,10 +17,9 @@ import { type ObjectName, type Resource, withNameKept, withRoot, withUnknownChan
 const WITH_SAME_NAME = ['CustomResourceDefinition', 'APIService', 'Namespace']
 
 /** The resource with the namespace, prefix, suffix, labels and annotations of a kustomization. */
-export function renamed(
-  resource: Resource,
-  { folder, namespace, prefix, suffix, labels, annotations }: Kustomization,
-): Resource {
+export function renamed(resource: Resource, by: Kustomization): Resource {
+  const { folder, prefix, suffix, labels, annotations } = by
+  const namespace = resource.isInflated ? '' : by.namespace
   const { kind = '' } = resource.object
   let { root } = resource.object
   if (namespace !== '') {

@@ -20,6 +20,8 @@ export interface Resource {
   suffixes: string
   /** For an object of a generator: what kustomize appends to its name last. */
   hash?: string
+  /** It is from "helmCharts". kustomize 5.8 passes the namespace to Helm, and no longer sets it in such objects. */
+  isInflated?: boolean
   /** Its file or folder, if a kustomization does not take that in yet, although it is meant for it. */
   optional?: string
 }

@@ -1,0 +1,91 @@
+/**
+ * "No change" is a proof, so each changed file has to be one of three things. It is part of a cluster that was compared. Or it
+ * has no object that an answer reads, and no deployment reads it. Or it is listed here as not compared.
+ *
+ * Within a cluster, changed-gaps.ts lists what could not be built, and hidden-changes.ts what could not be switched on.
+ */
+
+import type { NotCompared } from '../../api/diff.ts'
+import { isWorkload } from '../../cluster/pod-places.ts'
+import { otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { partOf } from '../../workspace/cluster.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { deployerKindOf } from '../../workspace/gitops/kinds.ts'
+import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { hasSameContent } from '../../yaml/same-content.ts'
+import { changedFiles } from './changed-files.ts'
+
+export interface UnreadChange {
+  uri: string
+  /** After "which": "is ignored by .whichrule.yaml". */
+  reason: string
+}
+
+export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
+  deployment: '',
+  reason: `${uri}, which ${reason}`,
+})
+
+/** `compared` are the deployments of all clusters that were compared. With `isSelection`, the user has asked for no others. */
+export function unaccountedFiles(
+  snapshots: Versions<Snapshot>,
+  compared: Versions<readonly Deployment[]>,
+  isSelection: boolean,
+): NotCompared[] {
+  const { nameOf } = snapshots.after
+  const invalid = changedFiles(snapshots, 'after').filter(file => isInvalidManifest(file, snapshots))
+  const unapplied = VERSIONS.flatMap(version =>
+    changedFiles(snapshots, version).filter(
+      file =>
+        !isSelection &&
+        !compared[version].some(({ files }) => files.has(file.path)) &&
+        hasChangedObject(file, version, snapshots),
+    ),
+  )
+  return [
+    ...invalid.map(({ path }) => ({
+      deployment: nameOf(path),
+      reason: `${nameOf(path)}, which is invalid YAML`,
+      isError: true as const,
+    })),
+    ...unapplied.map(({ path }) =>
+      describeUnread({ uri: nameOf(path), reason: 'is part of no deployment that is compared' }),
+    ),
+  ]
+}
+
+/** An invalid template or kustomization is a gap. */
+function isInvalidManifest(file: SourceFile, { before, after }: Versions<Snapshot>): boolean {
+  if (after.project().charts.isOfChart(file.path) || isKustomization(file.path)) return false
+  const isManifest = [file, before.files.get(file.uri)].some(version => version && version.objects().length > 0)
+  return (
+    isManifest && file.stream().documents.some(({ document }) => !document.template && document.problems.length > 0)
+  )
+}
+
+/** A test of Chainsaw only compares objects with its files, and never applies them. */
+function hasChangedObject(file: SourceFile, version: Version, snapshots: Versions<Snapshot>): boolean {
+  if (snapshots[version].project().isAssertion(file.path)) return false
+  const counterparts = snapshots[otherVersion(version)].files.get(file.uri)?.objects() ?? []
+  return file
+    .objects()
+    .some(
+      object =>
+        isReadByAnswers(object, snapshots[version]) &&
+        !counterparts.some(({ outer }) => hasSameContent(outer, object.outer)),
+    )
+}
+
+/** An audit policy is not among them, because it is compared wherever it is. */
+export function isReadByAnswers(object: KubernetesObject, { reader }: Snapshot): boolean {
+  if (reader.policyOf(object)?.analyzer.applyDefaults || deployerKindOf(object)) return true
+  return (
+    object.kind === 'Service' ||
+    object.kind === 'Namespace' ||
+    isWorkload(object) ||
+    partOf(object).otherPolicies.length > 0
+  )
+}

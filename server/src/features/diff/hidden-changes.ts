@@ -1,0 +1,119 @@
+/** The default values of a chart can hide a change, and so can a kustomization that leaves a file out. */
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { NotCompared } from '../../api/diff.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
+import { otherVersion, type Versions } from '../../objects/changes.ts'
+import type { PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
+import { type ChartDeployment, isChart } from '../../workspace/charts/chart-deployment.ts'
+import { keyOfSource } from '../../workspace/downloads.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import type { Span } from '../../yaml/tree.ts'
+import { isReadByAnswers } from './account.ts'
+import { type ClusterPair, isUnchanged } from './cluster-pairs.ts'
+
+/** A cluster in both versions, with something switched on. */
+export interface SwitchedPair extends ClusterPair {
+  /** What its entries depend on: "whether vault.enabled=true is set". */
+  condition: string
+  /** The changed lines that it is for: "templates/role.yaml:12". */
+  places: readonly string[]
+}
+
+export interface HiddenChanges {
+  switched: SwitchedPair[]
+  notCompared: NotCompared[]
+}
+
+export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterPair): Task<HiddenChanges> {
+  const ofCharts = yield* mapTask(pair.after.filter(isChart), after =>
+    behindValues(snapshots, { before: pair.before.filter(isChart).find(({ path }) => path === after.path), after }),
+  )
+  return {
+    switched: [...ofCharts.flatMap(({ switched }) => switched), ...withOptionalParts(snapshots, pair)],
+    notCompared: ofCharts.flatMap(({ notCompared }) => notCompared),
+  }
+}
+
+/** Removed lines are only in the old version, so both versions tell which values are needed. */
+function* behindValues(
+  snapshots: Versions<Snapshot>,
+  charts: { before: ChartDeployment | undefined; after: ChartDeployment },
+): Task<HiddenChanges> {
+  const { nameOf } = snapshots.after
+  const coverages = yield* mapTask(['after', 'before'] as const, function* (version) {
+    const { fileAt } = snapshots[otherVersion(version)].project()
+    const chart = charts[version]
+    return chart ? yield* chart.coverChanges(path => fileAt(path)?.text()) : { renderings: [], unreached: [] }
+  })
+  const placeOf = ({ file, statement }: PlacedStatement) =>
+    `${nameOf(file.path)}:${firstLineOf(file.text(), statement)}`
+  const renderings = distinctBy(
+    coverages.flatMap(coverage => coverage.renderings),
+    ({ set }) => set.toSorted().join(),
+  )
+  const switched = yield* mapTask(renderings, function* ({ set, targets }) {
+    const before = charts.before ? [yield* charts.before.withValues(set)] : []
+    const after = [yield* charts.after.withValues(set)]
+    const condition = `whether ${listAnd(set)} ${set.length > 1 ? 'are' : 'is'} set`
+    return { before, after, condition, places: targets.slice(0, 1).map(placeOf) }
+  })
+  const unreached = distinctBy(
+    coverages.flatMap(coverage => coverage.unreached),
+    ({ file }) => file.path,
+  )
+  const deployment = nameOf(charts.after.path)
+  return {
+    switched,
+    notCompared: [
+      ...unreached.map(target => ({
+        deployment,
+        reason: `${placeOf(target)}, for which no values were found that switch it on`,
+      })),
+      ...changedDependencies(charts).map(reason => ({ deployment, reason, needsDownload: true as const })),
+    ],
+  }
+}
+
+/** A text starts at the end of the line before it. */
+function firstLineOf(text: string, { start, end }: Span): number {
+  const offset = start + Math.max(text.slice(start, end).search(/\S/), 0)
+  return lineAt(lineStartsOf(text), offset) + 1
+}
+
+/** One that the values switch off is not a gap, but its users get the new version too. */
+function changedDependencies({
+  before,
+  after,
+}: {
+  before: ChartDeployment | undefined
+  after: ChartDeployment
+}): string[] {
+  const known = new Set(
+    [...(before?.chart.missingSources ?? []), ...after.gaps.flatMap(({ remote }) => remote ?? [])].map(keyOfSource),
+  )
+  return after.chart.missingSources
+    .filter(source => !known.has(keyOfSource(source)))
+    .map(
+      ({ name, version }) =>
+        `the dependency ${name} ${version} of chart ${after.chart.name}, which is switched off and not in these files`,
+    )
+}
+
+/** A file next to a kustomization can be applied by hand, and a component or a comment can be taken in later. */
+function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): SwitchedPair[] {
+  const resources = [...pair.before, ...pair.after].flatMap(deployment => deployment.resources)
+  const changed = resources.flatMap(({ object, optional }) =>
+    optional !== undefined && isReadByAnswers(object, snapshots.after) && !isUnchanged(pathOf(object.uri), snapshots)
+      ? optional
+      : [],
+  )
+  const parts = [...new Set(changed)]
+  if (parts.length === 0) return []
+  const names = parts.map(snapshots.after.nameOf)
+  const condition = `whether ${formatShortList(names, identity)} ${names.length > 1 ? 'are' : 'is'} applied`
+  return [{ ...pair, parts, condition, places: names }]
+}

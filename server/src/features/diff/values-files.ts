@@ -1,0 +1,87 @@
+/** A file next to a chart whose keys are those of its values counts as read by that chart: values-prod.yaml, ci/rbac.yaml. */
+
+import type { ExplainOptions } from '../../api/explanation.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { createReuse } from '../../base/reuse.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import type { Version, Versions } from '../../objects/changes.ts'
+import { choiceOf, type InstallableChart, installableChart } from '../../workspace/charts/chart-deployment.ts'
+import { foldersAround, isInside } from '../../workspace/gitops/repository.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { changedFiles } from './changed-files.ts'
+import type { ClusterPair } from './cluster-pairs.ts'
+
+/** Each such file that has changed and that no deployment reads, as its chart with this file. */
+export function* valuesFilePairs(
+  snapshots: Versions<Snapshot>,
+  pairs: readonly ClusterPair[],
+  options: ExplainOptions,
+): Task<ClusterPair[]> {
+  const { charts } = yield* snapshots.after.deployments()
+  const isRead = (path: string) =>
+    pairs.some(({ after }) =>
+      after.some(({ source, files }) => source !== 'files' && source !== 'chart' && files.has(path)),
+    )
+  const isNamed = (path: string) =>
+    charts.some(({ definition }) => definition.values?.some(file => pathOf(file) === path))
+  const files = changedFiles(snapshots, 'after').filter(
+    file =>
+      /\.ya?ml$/.test(file.path) &&
+      !snapshots.after.project().charts.isOfChart(file.path) &&
+      !isRead(file.path) &&
+      !isNamed(file.path),
+  )
+  const uses = files.flatMap(file => chartsReading(file, charts).map(chart => ({ file, folder: chart.chart.folder })))
+  return yield* mapTask(
+    distinctBy(uses, ({ file, folder }) => `${file.path} ${folder}`),
+    function* ({ file, folder }) {
+      const deploy = function* (version: Version) {
+        const project = snapshots[version].project()
+        const values = project.has(file.path) ? [file.uri] : []
+        const chart = installableChart({ name: file.path, helm: folder, values }, true, project, createReuse())
+        return chart ? [yield* chart.deploy(choiceOf(options))] : []
+      }
+      return { before: yield* deploy('before'), after: yield* deploy('after') }
+    },
+  )
+}
+
+/** The innermost chart around the file, or else the nearest ones that know most of its keys. */
+function chartsReading(file: SourceFile, charts: readonly InstallableChart[]): InstallableChart[] {
+  const keys = topKeysOf(file.text())
+  if (keys.length === 0 || keys.includes('apiVersion') || keys.includes('kind')) return []
+  const shareOf = (chart: InstallableChart) => keys.filter(key => knowsKey(chart, key)).length / keys.length
+  for (const folder of foldersAround(file.path)) {
+    const around = charts.filter(({ chart }) => chart.folder === folder)
+    if (around.length > 0) return around.filter(chart => shareOf(chart) > 0)
+    const near = charts.filter(chart => isInside(chart.chart.folder, folder) && shareOf(chart) > 1 / 2)
+    if (near.length > 0) return mostFitting(near, shareOf)
+  }
+  return []
+}
+
+function mostFitting(
+  charts: readonly InstallableChart[],
+  shareOf: (chart: InstallableChart) => number,
+): InstallableChart[] {
+  const best = Math.max(...charts.map(shareOf))
+  return charts.filter(chart => shareOf(chart) === best)
+}
+
+const topKeysOf = (text: string): string[] =>
+  Array.from(text.matchAll(/^["']?([\w.-]+)["']?:/gm), ([, key = '']) => key)
+
+/** A chart can read a key that its values.yaml lacks. */
+const knowsKey = (chart: InstallableChart, key: string): boolean => keysOfChart(chart).has(key)
+
+const keysOfChart = memoizeByObject(({ chart }: InstallableChart): ReadonlySet<string> => {
+  const files = [...chart.loaded.files]
+  const declared = files.flatMap(([path, file]) => (path === 'values.yaml' ? topKeysOf(file.text()) : []))
+  const used = files.flatMap(([path, file]) =>
+    path.startsWith('templates/') ? Array.from(file.text().matchAll(/\.Values\.(\w+)/g), ([, key = '']) => key) : [],
+  )
+  return new Set([...declared, ...used, ...chart.dependencies, 'global'])
+})

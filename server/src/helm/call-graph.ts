@@ -1,0 +1,106 @@
+/** Which conditions and includes lead to a statement of a chart, as far as the text of its templates tells. */
+
+import { groupBy } from '../base/group-by.ts'
+import { memoize, memoizeByObject } from '../base/memoize.ts'
+import type { LoadedChart } from './load.ts'
+import { parsedOf } from './plan.ts'
+import type { Branch } from './template/execute.ts'
+import type { Control, Operand, Pipeline, Statement } from './template/parse.ts'
+import type { ChartFile } from './types.ts'
+
+/** A statement, and what is around it. */
+export interface PlacedStatement {
+  statement: Statement
+  file: ChartFile
+  /** The name of the "define" that contains it; undefined in the body of the file. */
+  definition: string | undefined
+  parent: { control: PlacedStatement; branch: Branch } | undefined
+}
+
+export interface CallGraph {
+  statementsIn(file: ChartFile): readonly PlacedStatement[]
+  /** Those of all templates, also of subcharts. */
+  statements: readonly PlacedStatement[]
+  pathTo(target: PlacedStatement): PathToStatement
+}
+
+export interface PathToStatement {
+  /** The templates that can run the statement. None if only a computed name or `tpl` can include its definition. */
+  templates: ReadonlySet<ChartFile>
+  /** The branches that lead to it. */
+  branches: ReadonlyMap<Statement, ReadonlySet<Branch>>
+}
+
+export const callGraphOf = memoizeByObject((chart: LoadedChart): CallGraph => {
+  const charts = [chart]
+  for (const { subcharts } of charts) charts.push(...subcharts)
+  const templates = charts.flatMap(({ files }) =>
+    [...files].flatMap(([path, file]) => (path.startsWith('templates/') ? file : [])),
+  )
+  const statementsByFile = new Map(templates.map(file => [file, placeStatements(file)]))
+  const statements = [...statementsByFile.values()].flat()
+  const calls = groupBy(
+    statements.flatMap(caller => namesIn(caller.statement).map(name => ({ name, caller }))),
+    ({ name }) => name,
+  )
+  const callersOf = (definition: string) => (calls.get(definition) ?? []).map(({ caller }) => caller)
+  return {
+    statements,
+    statementsIn: file => statementsByFile.get(file) ?? [],
+    pathTo: memoize(target => findPath(target, callersOf)),
+  }
+})
+
+const placeStatements = memoizeByObject((file: ChartFile): PlacedStatement[] => {
+  const { body, definitions } = parsedOf(file)
+  const bodies = [[undefined, body] as const, ...definitions]
+  const placed: PlacedStatement[] = bodies.flatMap(([definition, statements]) =>
+    statements.map(statement => ({ statement, file, definition, parent: undefined })),
+  )
+  for (const control of placed) {
+    if (!isControl(control.statement)) continue
+    for (const branch of BRANCHES)
+      for (const statement of control.statement[branch])
+        placed.push({ ...control, statement, parent: { control, branch } })
+  }
+  return placed.sort((a, b) => a.statement.start - b.statement.start)
+})
+
+const BRANCHES: readonly Branch[] = ['body', 'otherwise']
+
+export const isControl = (statement: Statement): statement is Control => 'otherwise' in statement
+
+function findPath(
+  target: PlacedStatement,
+  callersOf: (definition: string) => readonly PlacedStatement[],
+): PathToStatement {
+  const templates = new Set<ChartFile>()
+  const branches = new Map<Statement, Set<Branch>>()
+  const steps = new Set([target])
+  for (const { parent, definition, file } of steps) {
+    if (parent) {
+      const { control, branch } = parent
+      branches.set(control.statement, (branches.get(control.statement) ?? new Set<Branch>()).add(branch))
+      steps.add(control)
+    } else if (definition === undefined) templates.add(file)
+    else for (const caller of callersOf(definition)) steps.add(caller)
+  }
+  return { templates, branches }
+}
+
+/** With those in parentheses. */
+export function operandsIn(statement: Statement): Operand[] {
+  const operandsOf = ({ commands }: Pipeline) => commands.flatMap(({ head, args }) => [head, ...args])
+  const operands = 'pipeline' in statement && statement.pipeline ? operandsOf(statement.pipeline) : []
+  for (const operand of operands)
+    if (operand.type === 'pipeline') for (const inner of operandsOf(operand.pipeline)) operands.push(inner)
+  return operands
+}
+
+/** Each of its texts can be the name of a definition. */
+function namesIn(statement: Statement): string[] {
+  const texts = operandsIn(statement).flatMap(operand =>
+    operand.type === 'constant' && typeof operand.value === 'string' ? operand.value : [],
+  )
+  return statement.type === 'template' ? [statement.name, ...texts] : texts
+}

@@ -1,0 +1,152 @@
+/** Finds values with which a chart runs certain statements, like the inputs of tests that cover changed code. */
+
+import { distinctBy } from '../base/distinct-by.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import type { Task } from '../base/task.ts'
+import { callGraphOf, type PathToStatement, type PlacedStatement } from './call-graph.ts'
+import { createBudget, RenderError } from './failure.ts'
+import type { LoadedChart } from './load.ts'
+import { attemptWithin, type RepositoryBudget } from './repository-budget.ts'
+import type { Statement } from './template/parse.ts'
+import { type Assignment, type BranchTrace, traceBranches } from './trace-branches.ts'
+import type { ChartFile, Release } from './types.ts'
+
+export interface CoverageGoal {
+  target: PlacedStatement
+  /** It is a condition, and the values that decide it are wanted too. */
+  needsBothBranches: boolean
+}
+
+export interface Coverage {
+  /** The arguments of --set for each further rendering, with the statements that it is for. */
+  renderings: { set: string[]; targets: PlacedStatement[] }[]
+  /** Those for which no values were found. */
+  unreached: PlacedStatement[]
+}
+
+/** undefined if a template fails with these values. */
+type Trace = (assignments: readonly Assignment[], templates: ReadonlySet<ChartFile>) => BranchTrace | undefined
+
+interface Attempt {
+  assignments: readonly Assignment[]
+  trace: BranchTrace
+}
+
+export function* coverStatements(
+  chart: LoadedChart,
+  release: Release,
+  goals: readonly CoverageGoal[],
+  repository: RepositoryBudget,
+): Task<Coverage> {
+  const graph = callGraphOf(chart)
+  const successes: Attempt[] = []
+  const renderings = new Map<string, Coverage['renderings'][number]>()
+  const unreached: PlacedStatement[] = []
+  const addRendering = (assignments: readonly Assignment[], target: PlacedStatement) => {
+    const set = assignments.map(formatAssignment)
+    const rendering = renderings.get(set.join()) ?? { set, targets: [] }
+    if (set.length > 0) renderings.set(set.join(), rendering)
+    rendering.targets.push(target)
+  }
+
+  for (const { target, needsBothBranches } of goals) {
+    // The statements of one branch would all repeat the same search.
+    const isHopeless = unreached.some(failed => failed.file === target.file && isSameBranch(failed, target))
+    const hasRoom = renderings.size < INPUT_LIMITS.alternatives
+    const path = graph.pathTo(target)
+    const trace = createTrace(chart, release, repository)
+    const known = successes.find(attempt => attempt.trace.reached.has(target.statement))
+    const success = known ?? (hasRoom && !isHopeless ? yield* reach(target.statement, path, trace) : undefined)
+    if (!success) {
+      unreached.push(target)
+      continue
+    }
+    if (!known) successes.push(success)
+    addRendering(success.assignments, target)
+    const flips = needsBothBranches && hasRoom ? yield* flip(target.statement, success, path, trace) : []
+    for (const assignments of flips) addRendering(assignments, target)
+  }
+  return { renderings: [...renderings.values()], unreached }
+}
+
+const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
+  a.definition === b.definition && a.parent?.control === b.parent?.control && a.parent?.branch === b.parent?.branch
+
+const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text}`
+
+/** All attempts for one statement share their steps. */
+function createTrace(chart: LoadedChart, release: Release, repository: RepositoryBudget): Trace {
+  const budget = createBudget()
+  return (assignments, templates) => {
+    if (budget.steps < 0) return undefined
+    const values = [...release.values, ...assignments.map(assignment => ({ set: formatAssignment(assignment) }))]
+    const result = attemptWithin(repository, budget, () => traceBranches(chart, { ...release, values }, templates))
+    return result instanceof RenderError ? undefined : result
+  }
+}
+
+/** The assignments with one more, for each alternative whose value is not set yet. */
+const extensionsOf = (assignments: readonly Assignment[], alternatives: readonly Assignment[]): Assignment[][] =>
+  distinctBy(alternatives, formatAssignment)
+    .filter(alternative => !assignments.some(({ path }) => path === alternative.path))
+    .map(alternative => [...assignments, alternative])
+
+/** A best-first search. It goes on from the values that pass the most conditions on the way, and of these from the fewest. */
+function* reach(target: Statement, { templates, branches }: PathToStatement, trace: Trace): Task<Attempt | undefined> {
+  const queue: { assignments: readonly Assignment[]; progress: number }[] = [{ assignments: [], progress: 0 }]
+  for (let tries = 0; tries < INPUT_LIMITS.alternatives; tries++) {
+    const next = queue.sort((a, b) => b.progress - a.progress || a.assignments.length - b.assignments.length).shift()
+    if (!next) break
+    const { assignments } = next
+    const result = trace(assignments, templates)
+    yield
+    if (!result) continue
+    if (result.reached.has(target)) return { assignments, trace: result }
+    const onTheWay = result.decisions.filter(({ control }) => branches.has(control))
+    const passed = new Set(
+      onTheWay.flatMap(({ control, branch }) => (branches.get(control)?.has(branch) ? control : [])),
+    )
+    const blocking = distinctBy(
+      onTheWay.filter(({ control }) => !passed.has(control)),
+      ({ control }) => control,
+    )
+    const isOff = result.reached.size === 0
+    const alternatives = isOff ? result.ofDependencies : blocking.flatMap(decision => decision.alternatives())
+    const progress = passed.size + (isOff ? 0 : 1)
+    queue.push(...extensionsOf(assignments, alternatives).map(extended => ({ assignments: extended, progress })))
+  }
+  return undefined
+}
+
+/** `and` and `or` hide their later operands, so the values that change a branch are followed by those that change it back. */
+const FLIPS_IN_A_ROW = 2
+
+/** The values with which a condition takes its other branch. */
+function* flip(
+  control: Statement,
+  start: Attempt,
+  { templates }: PathToStatement,
+  trace: Trace,
+): Task<(readonly Assignment[])[]> {
+  const decisionIn = ({ decisions }: BranchTrace) => decisions.find(decision => decision.control === control)
+  const flips: (readonly Assignment[])[] = []
+  const queue = [{ assignments: start.assignments, decision: decisionIn(start.trace), earlier: new Set<string>() }]
+  let tries = 0
+  for (const { assignments, decision, earlier } of queue) {
+    if (!decision || assignments.length - start.assignments.length >= FLIPS_IN_A_ROW) continue
+    const alternatives = decision.alternatives()
+    const paths = new Set([...earlier, ...alternatives.map(({ path }) => path)])
+    for (const extended of extensionsOf(
+      assignments,
+      alternatives.filter(({ path }) => !earlier.has(path)),
+    )) {
+      if (++tries > INPUT_LIMITS.alternatives) return flips
+      const result = trace(extended, templates)
+      const changed = result && decisionIn(result)
+      if (changed && changed.branch !== decision.branch) flips.push(extended)
+      queue.push({ assignments: extended, decision: changed, earlier: paths })
+      yield
+    }
+  }
+  return flips
+}

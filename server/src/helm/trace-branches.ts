@@ -1,0 +1,114 @@
+/** Runs some templates, and records their branches with the values that could decide them otherwise. */
+
+import { distinctBy } from '../base/distinct-by.ts'
+import { isControl, operandsIn } from './call-graph.ts'
+import type { LoadedChart } from './load.ts'
+import { textAt } from './metadata.ts'
+import { definitionsOf, planOf, runTemplate } from './plan.ts'
+import { escapeKey, prefixesOf } from './switch-on.ts'
+import type { Branch, Tracer } from './template/execute.ts'
+import type { Control, Statement } from './template/parse.ts'
+import type { ChartFile, Release } from './types.ts'
+import { type Dict, isDict, isList, isTrue, type Value } from './value.ts'
+
+/** An argument of --set. */
+export interface Assignment {
+  /** "rbac.create" */
+  path: string
+  text: string
+}
+
+export interface Decision {
+  control: Control
+  branch: Branch
+  /** What can lead into the other branch, the most likely first. */
+  alternatives(): Assignment[]
+}
+
+export interface BranchTrace {
+  reached: ReadonlySet<Statement>
+  decisions: readonly Decision[]
+  /** The conditions of the dependencies, which switch whole subcharts on. */
+  ofDependencies: readonly Assignment[]
+}
+
+interface Read {
+  path: string
+  value: Value
+}
+
+/** Throws a RenderError if one of the templates fails. */
+export function traceBranches(chart: LoadedChart, release: Release, templates: ReadonlySet<ChartFile>): BranchTrace {
+  const plan = planOf(chart, release)
+  const [prefixes, definitions] = [prefixesOf(plan.values), definitionsOf(plan)]
+  const reached = new Set<Statement>()
+  const decisions: Decision[] = []
+  const reads: Read[] = []
+  const constants: string[] = []
+  const starts = new Map<Statement, { read: number; constant: number }>()
+
+  function onRead(dict: Dict, key: string): void {
+    if (prefixes.has(dict))
+      reads.push({ path: prefixes.get(dict) + escapeKey(key), value: dict.get(key)?.value ?? null })
+  }
+  const tracer: Tracer = {
+    onStatement(statement) {
+      reached.add(statement)
+      if (isControl(statement)) starts.set(statement, { read: reads.length, constant: constants.length })
+    },
+    onConstant: text => void constants.push(text),
+    onBranch(control, branch) {
+      const { read: first, constant } = starts.get(control) ?? { read: 0, constant: 0 }
+      const [end, texts] = [reads.length, constants.slice(constant)]
+      // A variable was set from values that were read before the condition.
+      const readsOfCondition = () => [
+        ...reads.slice(first, end),
+        ...(usesVariable(control) ? reads.slice(0, first).reverse() : []),
+      ]
+      decisions.push({ control, branch, alternatives: () => alternativesTo(readsOfCondition(), texts) })
+    },
+  }
+  for (const template of plan.templates)
+    if (templates.has(template.file)) runTemplate(template, definitions, onRead, tracer)
+  return { reached, decisions, ofDependencies: conditionsOf(chart, '') }
+}
+
+/** `$` and `.` with fields read the values themselves. */
+const usesVariable = (control: Control): boolean =>
+  operandsIn(control).some(
+    operand => (operand.type === 'variable' || operand.type === 'dot') && operand.fields.length === 0,
+  )
+
+function conditionsOf({ dependencies, subcharts }: LoadedChart, prefix: string): Assignment[] {
+  return dependencies.flatMap(({ name, key, fields }) => {
+    const [condition = ''] = textAt(fields, 'condition').trim().split(',')
+    const subchart = subcharts.find(candidate => candidate.name === name)
+    return [
+      ...(condition === '' ? [] : [{ path: prefix + condition, text: 'true' }]),
+      ...(subchart ? conditionsOf(subchart, `${prefix}${escapeKey(key)}.`) : []),
+    ]
+  })
+}
+
+function alternativesTo(reads: readonly Read[], constants: readonly string[]): Assignment[] {
+  const words = [...new Set(constants)].filter(text => /^[\w./:-]{1,60}$/.test(text))
+  // A map that a further key is read from is only on the way to that key.
+  const leaves = reads.filter(({ path }, i) => !reads[i + 1]?.path.startsWith(`${path}.`))
+  return distinctBy(leaves, ({ path }) => path).flatMap(read => assignmentsFor(read, words))
+}
+
+/** Any text will do where a condition only asks whether there is one. */
+const ANY = 'x'
+
+/** `words` are the texts that the condition compares with. */
+function assignmentsFor({ path, value }: Read, words: readonly string[]): Assignment[] {
+  const to = (texts: readonly string[]) => texts.map(text => ({ path, text }))
+  if (typeof value === 'boolean') return to([String(!value)])
+  if (typeof value === 'string') return to([...words.filter(word => word !== value), value === '' ? ANY : ''])
+  if (value === null) return to(['true', ...words, `{${ANY}}`])
+  if (isDict(value)) return value.size === 0 ? [{ path: `${path}.${ANY}`, text: ANY }] : to(['null'])
+  if (!isList(value)) return to([isTrue(value) ? '0' : '1'])
+  const withWord = to(words.map(word => `{${word}}`))
+  if (value.length > 0) return [...withWord, ...to(['null'])]
+  return [...withWord, ...to([`{${ANY}}`]), { path: `${path}[0].name`, text: ANY }]
+}

@@ -1,0 +1,86 @@
+/** Compares what decides the content of a gap, such as the version and the values of a chart that is not at hand. */
+
+import { groupBy } from '../base/group-by.ts'
+import type { Gap, GapInput } from '../cluster/gap.ts'
+import type { ValuesLayer } from '../helm/types.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { deref } from '../yaml/fields.ts'
+import { keyName } from '../yaml/key.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { parseDocument } from '../yaml/parse-document.ts'
+import type { Path } from '../yaml/path.ts'
+import { isSameNode } from '../yaml/same-content.ts'
+import type { Node } from '../yaml/tree.ts'
+
+/** Its two texts are named if it changes. Of all other inputs only the keys are, because values can be secret. */
+export const VERSION = 'version'
+
+export const versionInput = (text: string): GapInput => ({ name: VERSION, text })
+
+export const valuesText = (yaml: string): GapInput => ({ name: '', yaml })
+
+export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly string[]): GapInput[] =>
+  keys.map(name => ({ name, node: nodeAt(object.root, [...path, name]) }))
+
+export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
+  return layers.map(layer => {
+    if ('file' in layer) return valuesText(layer.file.text())
+    return 'root' in layer ? { name: '', node: layer.root } : { name: layer.set.replace(/=.*/s, ''), text: layer.set }
+  })
+}
+
+/** Everything in a gap that a cached result can differ in, for comparing by identity. */
+export const identityOfGap = ({ reason, namespace, remote, inputs = [] }: Gap): unknown[] => [
+  reason,
+  namespace,
+  JSON.stringify(remote),
+  ...inputs.flatMap(input => Object.values(input).flat()),
+]
+
+/** The paths with dots whose values differ. A list counts as one value. */
+export function changedKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
+  const [old, current] = [flatten(before), flatten(after)]
+  return [...new Set([...current.keys(), ...old.keys()])].filter(key => !isSameValues(old.get(key), current.get(key)))
+}
+
+const isSameValues = (a: readonly (Node | string)[] = [], b: readonly (Node | string)[] = []): boolean =>
+  a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))
+
+const isSameValue = (a: Node | string, b: Node | string | undefined): boolean =>
+  typeof a === 'object' && typeof b === 'object' ? isSameNode(a, b) : a === b
+
+/** Several inputs can have the same key, so each key has a list. */
+function flatten(inputs: readonly GapInput[]): Map<string, (Node | string)[]> {
+  const leaves = inputs.flatMap(input =>
+    leavesOfInput(input).filter(({ path }) => input.only?.some(step => path.split('.').includes(step)) ?? true),
+  )
+  return new Map(
+    Array.from(
+      groupBy(leaves, ({ path }) => path),
+      ([path, same]) => [path, same.map(({ value }) => value)],
+    ),
+  )
+}
+
+interface Leaf {
+  path: string
+  value: Node | string
+}
+
+function leavesOfInput(input: GapInput): Leaf[] {
+  if ('text' in input) return [{ path: input.name, value: input.text }]
+  if ('node' in input) return leavesOf(input.name, input.node)
+  const { root, problems } = parseDocument(input.yaml)
+  return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : leavesOf(input.name, root)
+}
+
+/** An alias is a leaf, because aliases of aliases can multiply. */
+function leavesOf(name: string, root: Node | undefined): Leaf[] {
+  const nodes = root ? [{ path: name, value: root }] : []
+  for (const { path, value } of nodes) {
+    if (value.type !== 'mapping') continue
+    for (const entry of value.entries)
+      nodes.push({ path: [path, keyName(entry.key)].filter(Boolean).join('.'), value: entry.value })
+  }
+  return nodes.flatMap(({ path, value }) => (value.type === 'mapping' ? [] : { path, value: deref(value) ?? value }))
+}

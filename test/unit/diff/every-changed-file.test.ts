@@ -1,0 +1,259 @@
+import assert from 'node:assert/strict'
+import fc from 'fast-check'
+import { describe, test } from 'vitest'
+import { type Diff, diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
+
+type Files = Record<string, string>
+
+const textsOf = (files: Files): SourceText[] => Object.entries(files).map(([uri, text]) => ({ uri, text }))
+const compare = (before: Files, changes: Files): Diff => diff(textsOf({ ...before, ...changes }), textsOf(before))
+
+/** "+secrets if vault=true is set", "? templates/role.yaml:7, …" */
+const summaryOf = ({ permissions, notCompared }: Diff): string[] => [
+  ...permissions.map(({ change, rule, dependsOn = [] }) =>
+    [`${change === 'gained' ? '+' : '-'}${rule.resources}`, ...dependsOn].join(' ').replace('whether', 'if'),
+  ),
+  ...notCompared.map(({ reason }) => `? ${reason}`),
+]
+
+const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
+const rule = (resource: string) => `- {apiGroups: [""], resources: [${resource}], verbs: [get]}\n`
+const role = (rules: string) => `${RBAC}\nkind: ClusterRole\nmetadata: {name: web}\nrules:\n${rule('pods')}${rules}`
+const BINDING = `${RBAC}\nkind: ClusterRoleBinding\nmetadata: {name: web}\nroleRef: {kind: ClusterRole, name: web}\nsubjects: [{kind: User, name: ada}]\n`
+const when = (condition: string, text: string) => `{{- if ${condition} }}\n${text}{{- end }}\n`
+
+const CHART: Files = {
+  'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
+  'chart/values.yaml': 'vault: false\nmetrics: true\ntoken: ""\nmode: none\nsources: [service]\nextraRules: []\n',
+  'chart/templates/binding.yaml': BINDING,
+  'chart/templates/role.yaml': role(''),
+}
+const ROLE = 'chart/templates/role.yaml'
+const SECRETS = rule('secrets')
+
+describe('a change behind a value is shown with its value', () => {
+  test.each([
+    ['.Values.vault', 'vault=true is'],
+    ['not .Values.metrics', 'metrics=false is'],
+    ['.Values.token', 'token=x is'],
+    ['eq .Values.mode "crd"', 'mode=crd is'],
+    ['has "node" .Values.sources', 'sources={node} is'],
+    ['and .Values.vault .Values.token', 'vault=true and token=x are'],
+    ['.Values.undeclared', 'undeclared=true is'],
+  ])('%s', (condition, values) => {
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when(condition, SECRETS)) })), [
+      `+secrets if ${values} set`,
+    ])
+  })
+
+  test('a condition in a variable', () => {
+    const template = role(`{{- $isOn := .Values.vault }}\n${when('$isOn', SECRETS)}`)
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), ['+secrets if vault=true is set'])
+  })
+
+  test('a removed rule', () => {
+    const before = { ...CHART, [ROLE]: role(when('.Values.vault', SECRETS)) }
+    assert.deepEqual(summaryOf(compare(before, { [ROLE]: role('') })), ['-secrets if vault=true is set'])
+  })
+
+  test('a new condition around an old rule', () => {
+    const before = { ...CHART, [ROLE]: role(SECRETS) }
+    assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when('.Values.metrics', SECRETS)) })), [
+      '-secrets if metrics=false is set',
+    ])
+  })
+
+  test('a subchart that is switched off', () => {
+    const before = {
+      ...Object.fromEntries(Object.entries(CHART).map(([path, text]) => [path.replace('chart/', 'charts/web/'), text])),
+      'Chart.yaml':
+        'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: web, version: 1.0.0, condition: web.enabled}]\n',
+      'values.yaml': 'web: {enabled: false}\n',
+    }
+    assert.deepEqual(summaryOf(compare(before, { 'charts/web/templates/role.yaml': role(SECRETS) })), [
+      '+secrets if web.enabled=true is set',
+    ])
+  })
+
+  test('a file of values next to the chart', () => {
+    const before = { ...CHART, [ROLE]: role(when('.Values.vault', SECRETS)) }
+    for (const path of ['chart/ci/vault.yaml', 'production.yaml']) {
+      const { permissions } = compare(before, { [path]: 'vault: true\n' })
+      assert.deepEqual(
+        permissions.map(({ deployment, rule, dependsOn }) => [deployment, rule.resources, dependsOn]),
+        [[path, ['secrets'], undefined]],
+      )
+    }
+  })
+})
+
+describe('what cannot be switched on is not compared', () => {
+  test('a condition that no value decides', () => {
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when('.Release.IsUpgrade', SECRETS)) })), [
+      `? ${ROLE}:7, for which no values were found that switch it on`,
+    ])
+  })
+
+  test('rules that the values have to supply', () => {
+    const template = role('{{- with .Values.extraRules }}\n{{ toYaml . }}\n{{- end }}\n')
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [
+      `? ${ROLE}:7, whose effect depends on values that are not known`,
+    ])
+  })
+
+  test('a file that Helm ignores', () => {
+    const before = { ...CHART, 'chart/.helmignore': 'extra.yaml\n' }
+    assert.deepEqual(summaryOf(compare(before, { 'chart/templates/extra.yaml': BINDING })), [
+      '? chart/templates/extra.yaml, which is part of no deployment that is compared',
+    ])
+  })
+})
+
+const deployment = (container: string) =>
+  `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    spec:\n      containers:\n        - name: web\n${container}`
+
+test.each<[string, Files]>([
+  ['documentation', { 'chart/README.md': 'How to install it' }],
+  ['a comment', { [ROLE]: `${role('')}{{/* A comment */}}\n# Another one\n` }],
+  [
+    'a CRD behind any condition',
+    { 'chart/templates/crd.yaml': when('.Release.IsUpgrade', 'kind: CustomResourceDefinition\n') },
+  ],
+  [
+    'an argument behind any condition',
+    {
+      'chart/templates/web.yaml': deployment(
+        `          args:\n${when('.Release.IsUpgrade', '            - --migrate\n')}`,
+      ),
+    },
+  ],
+  ['a workflow', { '.github/workflows/test.yaml': 'on: push\njobs: {}\n' }],
+])('%s stays quiet', (_, changes) => {
+  const { connections, ...rest } = compare({ ...CHART, 'chart/templates/web.yaml': deployment('') }, changes)
+  assert.deepEqual([connections, summaryOf({ ...rest, connections })], [[], []])
+})
+
+describe('a remote chart that is not in the cache', () => {
+  const release = (version: string, interval: string, values: string) => ({
+    'release.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web, namespace: shop}\nspec:\n  interval: ${interval}\n  chartRef: {kind: OCIRepository, name: web}\n  values: ${values}\n`,
+    'source.yaml': `apiVersion: source.toolkit.fluxcd.io/v1\nkind: OCIRepository\nmetadata: {name: web, namespace: shop}\nspec: {url: "oci://example.com/web", ref: {tag: ${version}}}\n`,
+  })
+  const before = release('1.0.0', '1h', '{image: {tag: a}, password: old}')
+
+  test('has one line with the versions and the changed keys, and no value', () => {
+    const { notCompared } = compare(before, release('2.0.0', '1h', '{image: {tag: b}, password: new}'))
+    assert.deepEqual(
+      notCompared.map(({ reason, needsDownload }) => [reason, needsDownload]),
+      [
+        [
+          'the chart of HelmRelease shop/web (not in these files): version 1.0.0 → 2.0.0; image.tag and password changed',
+          true,
+        ],
+      ],
+    )
+  })
+
+  test('stays quiet if neither its version nor its values change', () => {
+    assert.deepEqual(
+      compare(before, release('1.0.0', '5m', '\n    password: "old"\n    image: {tag: a}')).notCompared,
+      [],
+    )
+  })
+})
+
+test('a patch for remote resources is not compared, but an image tag next to them stays quiet', () => {
+  const kustomization = (tag: string) =>
+    `resources: ["https://example.com/web.yaml"]\npatches: [{path: patch.yaml}]\nimages: [{name: web, newTag: ${tag}}]\n`
+  const before = { 'kustomization.yaml': kustomization('a'), 'patch.yaml': role('') }
+  assert.deepEqual(summaryOf(compare(before, { 'kustomization.yaml': kustomization('b') })), [])
+  assert.deepEqual(summaryOf(compare(before, { 'patch.yaml': role(SECRETS) })), [
+    '? the objects from https://example.com/web.yaml: patch.yaml changed',
+  ])
+})
+
+const NAMESPACES = ['shop', 'blog']
+const namespace = fc.constantFrom(...NAMESPACES)
+const app = fc.constantFrom('web', 'db')
+
+const objectNamed = (name: string) =>
+  fc.oneof(
+    fc
+      .tuple(fc.constantFrom('a', 'b'), fc.constantFrom('pods', 'secrets'))
+      .map(([id, resource]) => `${RBAC}\nkind: ClusterRole\nmetadata: {name: ${id}}\nrules:\n${rule(resource)}`),
+    fc
+      .tuple(namespace, fc.constantFrom('a', 'b', 'view'), fc.constantFrom('ada', 'bob'))
+      .map(
+        ([place, id, user]) =>
+          `${RBAC}\nkind: RoleBinding\nmetadata: {name: ${name}, namespace: ${place}}\nroleRef: {kind: ClusterRole, name: ${id}}\nsubjects: [{kind: User, name: ${user}}]\n`,
+      ),
+    fc
+      .tuple(namespace, app, app)
+      .map(
+        ([place, to, from]) =>
+          `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: ${name}, namespace: ${place}}\nspec: {podSelector: {matchLabels: {app: ${to}}}, ingress: [{from: [{podSelector: {matchLabels: {app: ${from}}}}]}]}\n`,
+      ),
+  )
+
+/** The ways in which a folder can deploy an object, or hide it. */
+const LAYOUTS: ((folder: string, text: string) => Files)[] = [
+  (folder, text) => ({ [`${folder}/a.yaml`]: text }),
+  (folder, text) => ({ [`${folder}/a.yaml`]: text, [`${folder}/kustomization.yaml`]: 'resources: [a.yaml]' }),
+  (folder, text) => ({
+    [`${folder}/a.yaml`]: text,
+    [`${folder}/kustomization.yaml`]: 'resources: [a.yaml]\nnamespace: blog',
+  }),
+  (folder, text) => ({ [`${folder}/a.yaml`]: text, [`${folder}/kustomization.yaml`]: 'resources: []' }),
+  (folder, text) => ({
+    [`${folder}/a.yaml`]: text,
+    [`${folder}/kustomization.yaml`]: 'resources: [a.yaml, "https://example.com/b.yaml"]',
+  }),
+]
+
+const PODS: Files = {
+  'pods/pods.yaml': NAMESPACES.flatMap(place =>
+    ['web', 'db'].map(
+      name =>
+        `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: ${place}, labels: {app: ${name}}}\nspec: {containers: [{name: a}]}\n`,
+    ),
+  ).join('---\n'),
+}
+
+const QUESTIONS = NAMESPACES.flatMap(place => [
+  ...['ada', 'bob'].flatMap(user => ['pods', 'secrets'].map(resource => `get ${resource} -n ${place} --as ${user}`)),
+  `${place}/web -> ${place}/db 80`,
+  `${place}/db -> ${place}/web 80`,
+])
+
+function answersOf(files: Files): unknown[] {
+  const workspace = openWorkspace(textsOf(files))
+  return QUESTIONS.map(question => workspace.explain(question)[0]?.word)
+}
+
+test('if a verdict differs between two snapshots, the diff has an entry or something that is not compared', () => {
+  const folderNamed = (name: string) =>
+    fc.tuple(fc.constantFrom(...LAYOUTS), objectNamed(name)).map(([layout, text]) => layout(name, text))
+  const folders = fc.tuple(folderNamed('x'), folderNamed('y'), folderNamed('z'))
+  let differing = 0
+  fc.assert(
+    fc.property(folders, folders, fc.nat(2), (old, edited, changed) => {
+      const [before, after] = [old, old.with(changed, edited[changed] ?? {})].map(
+        (parts): Files => Object.assign({}, PODS, ...parts),
+      ) as [Files, Files]
+      const [was, now] = [answersOf(before), answersOf(after)]
+      // Without a deployment about the question, "Depends" says what the files mention, and not what they allow.
+      if (
+        !was.some(
+          (word, i) =>
+            [word, now[i]].sort().join() === 'Allowed,Denied' ||
+            (word !== now[i] && QUESTIONS[i]?.startsWith('get') && [word, now[i]].includes('Allowed')),
+        )
+      )
+        return
+      differing++
+      const { permissions, connections, notCompared } = diff(textsOf(after), textsOf(before))
+      assert.ok(permissions.length + connections.length + notCompared.length > 0)
+    }),
+    { numRuns: 200 },
+  )
+  assert.ok(differing > 20)
+})
