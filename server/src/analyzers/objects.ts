@@ -70,26 +70,33 @@ function itemsOf(candidate: Candidate, place: DocumentInFile, depth: number, see
   const items = listedIn(object)
   if (!items || depth === INPUT_LIMITS.listDepth) return [object]
   const typeMeta = itemType(object)
-  return items.flatMap((item, i) => {
+  const listed = items.flatMap((item, i) => {
     const node = deref(item.value)
     return node?.type === 'mapping'
       ? itemsOf({ root: node, path: [...path, 'items', i], typeMeta }, place, depth + 1, seen)
       : []
   })
+  // kube-apiserver reads an audit policy without kubectl.
+  return object.kind === EMBEDDED_KIND ? [object, ...listed] : listed
 }
 
-/** undefined if the object is not a List. */
+/**
+ * undefined if the object is not a list. For kubectl, an object of any kind is one if it has "items", and then only these are
+ * applied (apimachinery, unstructured/helpers.go, decode).
+ */
 function listedIn({ kind, root }: KubernetesObject): readonly Item[] | undefined {
-  const items = deref(fieldOf(root, 'items')?.value)
-  return kind?.endsWith('List') && items?.type === 'sequence' ? items.items : undefined
+  const items = kind === undefined ? undefined : deref(fieldOf(root, 'items')?.value)
+  if (items?.type === 'sequence') return items.items
+  return items?.type === 'scalar' && items.value === null ? [] : undefined
 }
 
 /** Whether an object of `objectsOf` is a List that is nested too deep, so that its items are missing. */
-export const isUnreadList = (object: KubernetesObject): boolean => (listedIn(object)?.length ?? 0) > 0
+export const isUnreadList = (object: KubernetesObject): boolean =>
+  object.path.length >= 2 * INPUT_LIMITS.listDepth && (listedIn(object)?.length ?? 0) > 0
 
 /** The kind that kubectl assumes for items without one (apimachinery, unstructured.go, decodeToList): Pod in a PodList. */
 function itemType({ apiVersion, kind = '' }: TypeMeta): TypeMeta | undefined {
-  return kind === 'List' ? undefined : { apiVersion, kind: kind.slice(0, -'List'.length) }
+  return kind === 'List' ? undefined : { apiVersion, kind: kind.replace(/List$/, '') }
 }
 
 /** If a condition chooses between Role and ClusterRole, the kind is as unknown as one that a value fills in. */

@@ -4,10 +4,10 @@ import { lineAt, lineStartsOf } from './lines.ts'
 import { readJson } from './read-json.ts'
 import { readText } from './read-text.ts'
 import { parseAroundSchemas } from './schemas.ts'
-import { findParts } from './template/find-parts.ts'
 import { type Masked, maskParts } from './template/mask.ts'
 import { openCollections } from './template/open.ts'
 import type { TemplatePart } from './template/part.ts'
+import { findRealParts } from './template/real-parts.ts'
 import { regionsOf } from './template/regions.ts'
 import type { SyntaxProblem } from './tree.ts'
 import { unitsOf } from './units.ts'
@@ -63,7 +63,7 @@ export function parseWholeDocument(text: string, options: ParseOptions = {}): Ya
     const lineStarts = lineStartsOf(text)
     return { text, format: 'json', root, problems, comments, template: false, lineStarts }
   }
-  const parts = options.templates ? findParts(text) : []
+  const parts = options.templates ? findRealParts(text) : []
   return parts.length > 0 ? parseTemplate(text, parts) : parseYaml(text)
 }
 

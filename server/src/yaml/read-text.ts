@@ -11,7 +11,7 @@ import { DOCUMENT_END, STREAM_END } from './scan/token.ts'
 import { scanToNextToken } from './scan/whitespace.ts'
 import type { LinePart } from './template/mask.ts'
 import type { Comment, Node, Span, SyntaxProblem } from './tree.ts'
-import type { TextUnits } from './units.ts'
+import { type TextUnits, unitsOf } from './units.ts'
 
 export interface TextToRead {
   /** With marks for template parts. */
@@ -91,6 +91,16 @@ function onePerLine(rejection: SyntaxProblem, faults: readonly SyntaxProblem[], 
     const before = problems[i - 1]
     return before === undefined || lineAt(lineStarts, before.start) !== lineAt(lineStarts, start)
   })
+}
+
+/** The tree and comments of a text that go-yaml accepts as it is; undefined for any other. It stops at the first error. */
+export function readValidText(text: string): Pick<Reading, 'root' | 'comments'> | undefined {
+  const units = unitsOf(text)
+  const strict = attempt({ text, units, templateLines: undefined }, false)
+  const { scanner, builder, rejection } = strict
+  if (rejection || isStopped(strict, units.rejected)) return undefined
+  const isValid = builder.problems.length === 0 && decodeProblems(builder).length === 0
+  return isValid ? { root: builder.root, comments: scanner.comments } : undefined
 }
 
 /**

@@ -1,7 +1,9 @@
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { type Cut, cutDocuments } from './cut.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from './document.ts'
+import { isJsonObject, leadingJsonObjects } from './json/leading-objects.ts'
 import { parseDocument, parseWholeDocument } from './parse-document.ts'
+import { readValidText } from './read-text.ts'
 import { findSchemas, parseAroundSchemas, withShortSchemas } from './schemas.ts'
 import { alternativeBounds, definitionBounds } from './template/definitions.ts'
 
@@ -12,10 +14,11 @@ function withoutMarker(document: YamlDocument): YamlDocument {
   return { ...document, lacksMarker: true, problems: [problem, ...document.problems] }
 }
 
-/** Definitions of Helm, and a role and a binding in the branches of a condition, are also documents. */
+/** Definitions of Helm, and a role and a binding in the branches of a condition, are also documents, unless they are in a string. */
 function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): Cut[] {
-  const bounds = findBounds(text.slice(cut.start, cut.end)).map(at => cut.start + at)
-  if (bounds.length === 0) return [cut]
+  const cutText = text.slice(cut.start, cut.end)
+  const bounds = findBounds(cutText).map(at => cut.start + at)
+  if (bounds.length === 0 || readValidText(cutText)) return [cut]
   const starts = [cut.start, ...bounds]
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? cut.end, marked: cut.marked || i > 0 }))
 }
@@ -34,7 +37,7 @@ function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
 }
 
 /** Parses the documents of a text, but uses the existing ones that are unchanged at the start and the end. */
-function readDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
+function readYamlDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
   const cuts = joinComments(text, cutDocuments(text))
     .flatMap(cut => cutAt(definitionBounds, text, cut))
     .flatMap(cut => cutAt(alternativeBounds, text, cut))
@@ -59,6 +62,26 @@ function readDocuments(text: string, before: readonly StreamDocument[]): YamlDoc
   })
 }
 
+/** The same for a text that can start with JSON objects. */
+function readDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
+  const objects = leadingJsonObjects(text)
+  if (objects.length === 0) return readYamlDocuments(text, before)
+  const rest = text.slice(objects.reduce((length, object) => length + object.length, 0))
+  if (rest.trim() !== '') return [...objects.map(parseJsonLines), ...readYamlDocuments(rest, [])]
+  return objects.with(-1, objects.at(-1) + rest).map(parseJsonLines)
+}
+
+/** Documents consist of whole lines. So what follows an object on its last line is an error, although kubectl reads it. */
+function parseJsonLines(text: string): YamlDocument {
+  if (isJsonObject(text)) return parseDocument(text, { format: 'json' })
+  const { unread, ...document } = parseDocument(text)
+  if (!unread) return document
+  return {
+    ...document,
+    problems: [...document.problems, { message: 'expected a line break after the object', ...unread }],
+  }
+}
+
 /** The documents of a stream at their positions. */
 function place(documents: readonly YamlDocument[]): StreamDocument[] {
   let offset = 0
@@ -71,24 +94,12 @@ function place(documents: readonly YamlDocument[]): StreamDocument[] {
   })
 }
 
-const firstCharacter = (text: string): string => /\S/.exec(text)?.[0] ?? ''
-
-function isJson(text: string): boolean {
-  if (firstCharacter(text) !== '{') return false
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
-}
-
 /**
  * Parses all documents of a text. A text that is one JSON object is a single document in that format. After an edit, the
  * documents of the stream `before` that have not changed are the same objects.
  */
 export function parseStream(text: string, before?: YamlStream): YamlStream {
-  if (isJson(text)) return { documents: place([parseDocument(text, { format: 'json' })]) }
+  if (isJsonObject(text)) return { documents: place([parseDocument(text, { format: 'json' })]) }
   return { documents: place(readDocuments(text, before?.documents ?? [])) }
 }
 
