@@ -1,3 +1,4 @@
+import type { PermissionChange } from '../api/diff.ts'
 import type { GrantedRule } from '../api/request.ts'
 import { listAnd } from '../base/wording.ts'
 import { titleIn } from '../objects/applied-to.ts'
@@ -27,5 +28,7 @@ export function permissionsInWords(rule: GrantedRule): string {
   return `${action} on ${isAll ? 'every resource' : all(resources)}${of}${resourceNames ? ` named ${all(resourceNames)}` : ''}`
 }
 
-export const subjectName = ({ name, namespace }: { name: string; namespace?: string }): string =>
-  namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)
+export function subjectName({ kind, name, namespace }: PermissionChange['subject']): string {
+  if (kind === 'ClusterRole') return `everyone with the role ${name}`
+  return namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)
+}

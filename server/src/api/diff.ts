@@ -44,7 +44,13 @@ export interface DiffLocation {
 /** Permissions that a subject has in one version, and not completely in the other. */
 export interface PermissionChange extends DiffEntry {
   change: 'gained' | 'lost'
-  subject: { kind: 'User' | 'Group' | 'ServiceAccount'; name: string; namespace?: string }
+  /**
+   * A `ClusterRole` is everyone with the default role view, edit or admin, wherever it is bound. What a weaker one of these gains or
+   * loses is not repeated for the stronger ones. A `Workload` has switched to another account.
+   */
+  subject: { kind: 'User' | 'Group' | 'ServiceAccount' | 'ClusterRole' | 'Workload'; name: string; namespace?: string }
+  /** For a `Workload`: the names of its service accounts. */
+  accounts?: { before: string; after: string }
   /** "" is everywhere. Objects that name no namespace are in "the namespace of these files". */
   namespace: string
   /** As in a Role. It has no verbs if the rules of the role are unknown; `dependsOn` then names the role. */

@@ -149,7 +149,7 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
     BY_ACCOUNT + workload('shop/job'),
     BY_ACCOUNT + workload('shop/job', 'serviceAccountName: job'),
     'serviceAccountName: job # shop/db + from shop/job on every port',
-    'serviceAccountName: job # Changed, but not compared ? what Deployment shop/job can do as ServiceAccount job instead of default',
+    'serviceAccountName: job # Changed, but not compared ? what Deployment shop/job can do as ServiceAccount job, which may have bindings outside of these files',
   ],
   'the first policy of Cilium': [
     TO_ANY_ADDRESS,

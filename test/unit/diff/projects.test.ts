@@ -246,30 +246,12 @@ it('takes each gain of anonymous users for dangerous', () => {
   expect(diffAfter(ACCESS, { 'a/binding.yaml': open }).permissions[0]?.danger).toBe('do this without logging in')
 })
 
-const viewPart = (resource: string, version: string) => `${RBAC}
-kind: ClusterRole
-metadata: { name: part, labels: { rbac.authorization.k8s.io/aggregate-to-view: "true", version: ${version} } }
-rules: [{ apiGroups: [""], resources: [${resource}], verbs: [get] }]
-`
-
 it.each<[string, Files, Files, object[]]>([
   [
-    'a new permission of the role view',
-    { 'part.yaml': viewPart('pods', 'v1') },
-    { 'part.yaml': viewPart('secrets', 'v1') },
-    [{ reason: expect.stringContaining('who has the default role view: they gain get on secrets, and can read') }],
-  ],
-  [
-    'another label of a part of view',
-    { 'part.yaml': viewPart('secrets', 'v1') },
-    { 'part.yaml': viewPart('secrets', 'v2') },
-    [],
-  ],
-  [
-    'another account of a workload',
+    'an account that no file has',
     NETWORK,
     { 'web.yaml': pod('web').replace('spec: {', 'spec: { serviceAccountName: admin,') },
-    [{ reason: 'what Pod shop/web can do as ServiceAccount admin instead of default' }],
+    [{ reason: 'what Pod shop/web can do as ServiceAccount admin, which may have bindings outside of these files' }],
   ],
   ['a syntax error', ACCESS, { 'a/binding.yaml': `${binding()}\t- "a\n` }, [{ isError: true }]],
 ])('lists what is not compared for %s', (_, before, edits, notCompared) => {

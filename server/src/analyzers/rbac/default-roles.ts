@@ -24,6 +24,11 @@ const AGGREGATED: ReadonlyMap<string, string | undefined> = new Map([
   ['view', 'edit'],
 ])
 
+/** view, edit and admin, each with the next weaker one, whose rules it includes. */
+export const USER_FACING_ROLES: readonly { name: string; weaker: string | undefined }[] = [...AGGREGATED.keys()].map(
+  (name, i, names) => ({ name, weaker: names[i + 1] }),
+)
+
 /** By "ClusterRole NAME" or "Role NAMESPACE/NAME". */
 export const defaultRolesAt: (version: Minor) => ReadonlyMap<string, DefaultRole> = memoize(version => {
   const roles = Array.from(AGGREGATED, ([name, above]) =>

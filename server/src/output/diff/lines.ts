@@ -44,12 +44,18 @@ const MAYBE: Readonly<Record<Sign, string>> = { '+': 'may gain: ', '-': 'may los
 
 /** "shop/web" */
 function describePermission(entry: PermissionChange): Described {
-  const { change, subject, namespace, rule, buckets, keptFor } = entry
-  const place = namespace === '' ? ', in all namespaces' : `, in ${namespace}`
+  const { change, rule, buckets, keptFor } = entry
   const kept = keptFor ? `, except those named ${listAnd(keptFor.map(quoteIfNeeded))}` : ''
   const text = `${permissionsInWords(rule)}${kept}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
-  const title = `${subject.kind} ${subjectName(subject)}${place}`
-  return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
+  return { entry, title: permissionTitle(entry), lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
+}
+
+function permissionTitle({ subject, accounts, namespace }: PermissionChange): string {
+  if (subject.kind === 'ClusterRole') return `Everyone with the role ${subject.name}`
+  const account = accounts
+    ? ` as ServiceAccount ${quoteIfNeeded(accounts.after)} instead of ${quoteIfNeeded(accounts.before)}`
+    : ''
+  return `${subject.kind} ${subjectName(subject)}${account}, in ${namespace || 'all namespaces'}`
 }
 
 const bucketsInWords = (buckets: readonly string[]): string =>

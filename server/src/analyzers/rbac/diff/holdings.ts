@@ -6,8 +6,10 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { groupsOfUser, impliedGroups } from '../../../kubernetes/identities.ts'
 import { canDiffer } from '../../../objects/object.ts'
+import { USER_FACING_ROLES } from '../default-roles.ts'
 import { accountOf, namespaceOf } from '../defaults.ts'
 import { distinctRules } from '../distinct-rules.ts'
+import { unknownInWords } from '../explain/trace/binding-step.ts'
 import type { PolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
@@ -15,13 +17,15 @@ import { possibleSubjects } from '../templated.ts'
 
 /** A role that a subject has. */
 export interface Holding {
-  /** "User system:serviceaccount:shop:web", "Group dev" */
+  /** "User system:serviceaccount:shop:web", "Group dev", or "ClusterRole view" for everyone with this role. */
   holder: string
   /** "" for all. */
   namespace: string
   given: GrantedRole
   /** undefined if every cluster has the binding. */
   bound: MatchedSubject | undefined
+  /** The files replace this default role, and kube-apiserver adds these rules again when it starts. */
+  isRestored?: boolean
 }
 
 /** By holder. */
@@ -41,7 +45,28 @@ export function holdingsIn(index: RbacIndex): ReadonlyMap<string, Holding[]> {
     const given = () => index.resolve({ kind: model.kind, name: model.metadata.name }, namespace)
     return subjects.map(holder => ({ holder, namespace, given: given(), bound: undefined }))
   })
-  return groupBy([...bound, ...byDefault], ({ holder }) => holder)
+  // Every cluster can have bindings for these roles.
+  const userFacing = USER_FACING_ROLES.map(({ name }) => ({
+    holder: holderOfRole(name),
+    namespace: '',
+    given: index.resolve({ kind: 'ClusterRole', name }, ''),
+    bound: undefined,
+  }))
+  const restored = bound.flatMap(holding => restoredHolding(holding, index))
+  return groupBy([...bound, ...byDefault, ...userFacing, ...restored], ({ holder }) => holder)
+}
+
+export const holderOfRole = (name: string): string => `ClusterRole ${name}`
+
+const AUTOUPDATE = 'rbac.authorization.kubernetes.io/autoupdate'
+
+/** Files cannot take rules from a default role for good (k8s.io/component-helpers, auth/rbac/reconciliation). */
+function restoredHolding(holding: Holding, index: RbacIndex): Holding[] {
+  const { role, title } = holding.given
+  const defaultRole = role && index.defaults.get(title)
+  if (!defaultRole || role.model.metadata.annotations.get(AUTOUPDATE) === 'false') return []
+  const given = { title, role: undefined, isDefault: true, rules: index.rulesOf(defaultRole), complete: true }
+  return [{ ...holding, given, isRestored: true }]
 }
 
 /** Whether what is bound in one namespace, or in all, counts in this one. */
@@ -60,8 +85,10 @@ export function indexByNamespace(holdings: readonly Holding[]): (namespace: stri
 }
 
 /** Why the role can grant more than its known rules. */
-export const unknownIn = ({ given, bound }: Holding): string[] =>
-  bound && !given.complete ? [unknownGrantReason({ ...bound, given })] : []
+export function unknownIn({ given, bound }: Holding): string[] {
+  if (bound) return given.complete ? [] : [unknownGrantReason({ ...bound, given })]
+  return given.isCut ? [`the rules of ${given.title}, ${unknownInWords(given)}`] : []
+}
 
 /** Leaves out each holding that grants the same role in the same namespace as an earlier one, and is as certain. */
 export const distinctHoldings = memoizeByObject((holdings: readonly Holding[]): Holding[] => {
@@ -90,6 +117,7 @@ export const nameOf = (holder: string): string => holder.slice(holder.indexOf(' 
 export function subjectOf(holder: string): PermissionChange['subject'] {
   const name = nameOf(holder)
   if (holder.startsWith('Group ')) return { kind: 'Group', name }
+  if (holder === holderOfRole(name)) return { kind: 'ClusterRole', name }
   // The namespace can be that of the files, or one that a template fills in, so it is not validated.
   const [, namespace, account] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? []
   return namespace && account ? { kind: 'ServiceAccount', name: account, namespace } : { kind: 'User', name }
@@ -98,6 +126,7 @@ export function subjectOf(holder: string): PermissionChange['subject'] {
 /** The holder, and the groups that all of its members are in. */
 export function withGroups(holder: string): string[] {
   const name = nameOf(holder)
+  if (holder === holderOfRole(name)) return [holder]
   const groups = holder.startsWith('User ')
     ? impliedGroups(name)
     : groupsOfUser('', name.startsWith('system:serviceaccounts:') ? [name, 'system:serviceaccounts'] : [name])

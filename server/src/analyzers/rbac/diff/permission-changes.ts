@@ -10,7 +10,15 @@ import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
-import { forVersions, type ObjectChanges, type Suspect, type Version } from '../../../objects/changes.ts'
+import { userOfAccount } from '../../../kubernetes/identities.ts'
+import {
+  forVersions,
+  type ObjectChanges,
+  otherVersion,
+  type Suspect,
+  type Version,
+  type Versions,
+} from '../../../objects/changes.ts'
 import { canDiffer } from '../../../objects/object.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { countPermissions } from '../../granted-rule.ts'
@@ -18,16 +26,17 @@ import { FILLED_IN } from '../../truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { missingBuckets } from '../allow/buckets.ts'
 import { missingPermissions } from '../allow/needed.ts'
+import { USER_FACING_ROLES } from '../default-roles.ts'
 import { indexUnguarded } from '../deployed-index.ts'
 import { ruleKey } from '../distinct-rules.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { type BucketNames, bucketNames } from '../sdewan/names.ts'
-import { beyondSubjects } from './beyond-subjects.ts'
 import { type BucketGrant, bucketGrants, bucketsOf, changedBuckets } from './buckets.ts'
 import {
   distinctHoldings,
   type Holding,
+  holderOfRole,
   holdingsIn,
   indexByNamespace,
   rulesIn,
@@ -37,6 +46,8 @@ import {
 } from './holdings.ts'
 import { joinRules } from './join-rules.ts'
 import { dangerOf, namesAllowedBy, singleRule, uncoveredParts } from './single-permissions.ts'
+import { type AccountSwitch, findAccountSwitches, unknownPartOf } from './switched-accounts.ts'
+import { noteUnboundRoles } from './unbound-roles.ts'
 
 type Entry = EntryDraft<PermissionChange>
 
@@ -48,39 +59,98 @@ interface Holder {
   /** Also through its groups. */
   all: readonly Holding[]
   grants: readonly BucketGrant[]
-  /** What it is meant to gain in a namespace. */
-  wanted(namespace: string): readonly PolicyRule[]
+  /** What is not listed in a namespace: it is meant to gain it, or another entry implies it. */
+  leftOut(namespace: string): readonly PolicyRule[]
   wantedBuckets: ReturnType<typeof missingBuckets>
+  /** The place where a workload switches from one holder to another. */
+  switchedAt?: Suspect
+}
+
+/** What the comparisons of all holders share. */
+interface Comparison {
+  indexes: Versions<RbacIndex>
+  holdings: Versions<ReadonlyMap<string, Holding[]>>
+  changes: ObjectChanges
+  names: BucketNames
 }
 
 export function* permissionChanges(compared: Compared): Task<DiffDraft> {
+  const { changes } = compared
   const indexes = forVersions(version => indexUnguarded(compared[version].objects, compared[version].context))
   const holdings = forVersions(version => holdingsIn(indexes[version]))
+  const comparison = { indexes, holdings, changes, names: bucketNames(compared.after.context.bucketPermission) }
+  const switches = findAccountSwitches(compared)
+  return {
+    permissions: [
+      ...(yield* changesOfHolders(comparison, compared)),
+      ...(yield* flatMapTask(switches, accountSwitch => changesOfWorkload(accountSwitch, comparison))),
+    ],
+    notCompared: switches.flatMap(accountSwitch => unknownPartOf(accountSwitch, indexes.after, compared)),
+    notes: noteUnboundRoles(indexes, holdings.after, changes),
+  }
+}
+
+function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Entry[]> {
+  const { indexes, holdings } = comparison
   const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
   const { objects, context } = compared.before
-  const except = compared.except.filter(one => 'verb' in one)
-  const needed = except.flatMap(one => missingPermissions(one, indexes.before, context))
+  const except = compared.except.filter(request => 'verb' in request)
+  const needed = except.flatMap(request => missingPermissions(request, indexes.before, context))
   const buckets = except.length > 0 ? missingBuckets(except, objects, indexes.before, context) : []
-  const names = bucketNames(compared.after.context.bucketPermission)
   const changed = [...holders].filter(name => !isSameHoldings(holdings.before.get(name), holdings.after.get(name)))
-  const permissions = yield* flatMapTask(changed, name => {
-    const wanted = (namespace: string) =>
-      needed.flatMap(one =>
-        `User ${one.user}` === name && one.namespace === namespace
-          ? toPolicyRule(singleRule(one, one.name !== ''))
-          : [],
-      )
+  return yield* flatMapTask(changed, name => {
+    const wantedIn = (namespace: string) =>
+      needed
+        .filter(request => `User ${request.user}` === name && request.namespace === namespace)
+        .map(request => toPolicyRule(singleRule(request, request.name !== '')))
     const wantedBuckets = buckets.filter(({ write }) => `User ${write.user}` === name)
-    const { before, after } = forVersions((version): Holder => {
-      const [index, own] = [indexes[version], holdings[version].get(name) ?? []]
-      const all = withGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? []))
-      const grants = bucketGrants(own, version, index, names)
-      return { version, index, own: distinctHoldings(own), all, wanted, wantedBuckets, grants }
+    const versions = forVersions((version): Holder => {
+      const implied = changedInWeakerRole(name, version, comparison)
+      const leftOut = (namespace: string) => [...wantedIn(namespace), ...implied]
+      return { ...holderIn(version, name, comparison), leftOut, wantedBuckets }
     })
-    return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
+    return gainsAndLosses(versions, comparison)
   })
-  return { permissions, ...beyondSubjects(indexes, holdings.after, compared) }
 }
+
+/** edit includes view, and admin includes edit. So a change is only listed for the weakest of them that it concerns. */
+function changedInWeakerRole(holder: string, version: Version, { holdings }: Comparison): PolicyRule[] {
+  const weaker = USER_FACING_ROLES.find(({ name }) => holderOfRole(name) === holder)?.weaker
+  if (weaker === undefined) return []
+  const weakerHoldings = forVersions(side => holdings[side].get(holderOfRole(weaker)) ?? [])
+  return weakerHoldings[version]
+    .flatMap(holding => rulesMissingIn(weakerHoldings[otherVersion(version)], holding))
+    .map(({ rule }) => rule)
+}
+
+function changesOfWorkload({ workload, accounts, suspect }: AccountSwitch, comparison: Comparison): Entry[] {
+  const { name, namespace, object } = workload
+  const versions = forVersions(version => ({
+    ...holderIn(version, `User ${userOfAccount(namespace, accounts[version])}`, comparison),
+    switchedAt: suspect,
+  }))
+  const subject = { kind: 'Workload', name, namespace } as const
+  return gainsAndLosses(versions, comparison).map(entry => ({ ...entry, subject, accounts, owner: object }))
+}
+
+function holderIn(version: Version, name: string, { indexes, holdings, names }: Comparison): Holder {
+  const index = indexes[version]
+  const ownHoldings = holdings[version].get(name) ?? []
+  return {
+    version,
+    index,
+    own: distinctHoldings(ownHoldings),
+    all: withGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? [])),
+    grants: bucketGrants(ownHoldings, version, index, names),
+    leftOut: () => [],
+    wantedBuckets: [],
+  }
+}
+
+const gainsAndLosses = ({ before, after }: Versions<Holder>, { changes, names }: Comparison): Entry[] => [
+  ...entriesOf(after, before, changes, names),
+  ...entriesOf(before, after, changes, names),
+]
 
 /** What a holder gains or loses is in its own holdings, and most holders of a large cluster keep theirs. */
 const isSameHoldings = (before: readonly Holding[] = [], after: readonly Holding[] = []): boolean =>
@@ -101,12 +171,13 @@ const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(ru
 function entriesOf(holder: Holder, other: Holder, changes: ObjectChanges, names: BucketNames): Entry[] {
   const { version } = holder
   const granted = grantedParts(holder, other, names)
+  const switchSuspects = holder.switchedAt ? [holder.switchedAt] : []
   const seen = new Set<string>()
   const found = [...granted, ...changedBuckets(holder, other, names)].flatMap((one: HeldPart) => {
     const key = JSON.stringify([one.holding.namespace, one.rule, one.dependsOn, one.buckets])
     const [suspect, ...more] = seen.has(key)
       ? []
-      : [...(one.suspects ?? []), ...suspectsOf(one.holding, one.effective, version)]
+      : [...switchSuspects, ...(one.suspects ?? []), ...suspectsOf(one.holding, one.effective, version)]
     seen.add(key)
     return suspect ? { ...one, causes: changes.causes([suspect, ...more]) } : []
   })
@@ -148,9 +219,11 @@ const TOO_MANY = `permissions that are not compared, because the changed rules o
 /** The permissions of the holder's own roles that the other version lacks. */
 function grantedParts(holder: Holder, other: Holder, names: BucketNames): HeldPart[] {
   const othersIn = indexByNamespace(other.all)
+  // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
+  const writtenIn = indexByNamespace(other.all.filter(({ isRestored }) => !isRestored))
   const comparedIn = memoize((_namespace: string) => new Set<string>())
   return holder.own.flatMap(holding => {
-    const others = othersIn(holding.namespace)
+    const others = (holding.isRestored ? othersIn : writtenIn)(holding.namespace)
     const compared = comparedIn(holding.namespace)
     let count = 0
     const parts = rulesMissingIn(others, holding).flatMap((effective): Part[] => {
@@ -188,7 +261,7 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
   const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
   const dependsOn = [...new Set([...(isTemplated(effective, holding) ? [FILLED_IN.on] : []), ...unknown])]
-  return uncoveredParts(effective.rule, namespace, [...rulesIn(others), ...holder.wanted(namespace)]).map(rule => ({
+  return uncoveredParts(effective.rule, namespace, [...rulesIn(others), ...holder.leftOut(namespace)]).map(rule => ({
     effective,
     rule,
     ...(holder.version === 'after'

@@ -1,0 +1,32 @@
+import type { ObjectChanges, Versions } from '../../../objects/changes.ts'
+import { formatShortList, identity } from '../../quoting.ts'
+import { serializeRoleRule } from '../aggregate.ts'
+import { aggregatedInto } from '../default-roles.ts'
+import type { IndexedRole } from '../model.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import type { Holding } from './holdings.ts'
+
+/** The note for changed roles that no one has, which a reviewer still has to see. `holdings` are those of the new version. */
+export function noteUnboundRoles(
+  { before, after }: Versions<RbacIndex>,
+  holdings: ReadonlyMap<string, Holding[]>,
+  changes: ObjectChanges,
+): string[] {
+  const changed = after.roles.filter(
+    role =>
+      role.model.rules.length > 0 &&
+      changes.isChanged('after', role.object) &&
+      effectOf(role) !== effectOf(before.role(role.namespace, role.model.metadata.name)),
+  )
+  if (changed.length === 0) return []
+  const granted = new Set([...holdings.values()].flat().map(({ given }) => given.rules))
+  const aggregated = new Set([...granted].flat().map(({ from }) => from))
+  const titles = changed
+    .filter(role => after.bindingsOf(role).length === 0 && !aggregated.has(role) && !aggregatedInto(role.model))
+    .map(({ title }) => title)
+  if (titles.length === 0) return []
+  return [`Changed, but no binding in these files grants it: ${formatShortList(titles, identity)}.`]
+}
+
+const effectOf = (role: IndexedRole | undefined): string | undefined =>
+  role && [aggregatedInto(role.model), role.model.rules.map(serializeRoleRule).sort()].join()
