@@ -28,7 +28,7 @@ export function diffPage(
 type Block = DiffResult['blocks'][number]
 type Line = Block['lines'][number]
 
-const LOOKS: Readonly<Record<Line['sign'], string>> = { '+': 'opens', '-': 'closes', '~': '', '?': '' }
+const LOOKS: Readonly<Record<Line['sign'], string>> = { '+': 'opens', '-': 'closes', '~': '', '?': '', '=': '' }
 
 function lineHtml({ sign, text, danger, gap }: Line): string {
   const parts = [

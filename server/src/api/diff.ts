@@ -66,7 +66,32 @@ export interface ConnectionChange extends DiffEntry {
   /** The ports that open. */
   after: PortRange[]
   /** For a workload that only one version has. It is `from`, `to` has only a name, and the ports are in the lists here. */
-  workload?: { change: 'added' | 'removed'; reaches: AllowedPeers[]; isReachedBy: AllowedPeers[] }
+  workload?: WorkloadChange
+  /** The ports close because the pods on `side` are now isolated. All entries that follow from this have the same value. */
+  isolation?: Isolation
+  /** The ports open because a selector has changed, and no file shows the pods that it matched. They may never have existed. */
+  isDeselected?: true
+  /** The peers use hostNetwork, and only share the change of other pods, which has its own entry. Only JSON lists it. */
+  isIncidental?: true
+}
+
+export interface WorkloadChange {
+  change: 'added' | 'removed'
+  reaches: AllowedPeers[]
+  isReachedBy: AllowedPeers[]
+  /** A rule allows it a connection: one of its own policies, or a peer's rule that is not for each pod of its namespace. */
+  isAllowedByRule: boolean
+  /** The sides on which a policy isolates it. */
+  isolatedSides: ('egress' | 'ingress')[]
+}
+
+/** What is left for pods that no policy isolated on this side before. */
+export interface Isolation {
+  /** The pods, as in `ConnectionEnd`. */
+  name: string
+  allowed: AllowedPeers[]
+  /** The gaps that can allow more. */
+  dependsOn?: string[]
 }
 
 /** Pods or addresses for which the same changes. */
@@ -85,6 +110,8 @@ export interface AllowedPeers {
   /** As in `ConnectionEnd`. */
   name: string
   ports: PortRange[]
+  /** The gaps that can deny it. */
+  dependsOn?: string[]
 }
 
 /** One request for each pair of an old and a new rule that log requests differently. Lost events come first. */
@@ -116,4 +143,6 @@ export interface NotCompared {
   location?: DiffLocation
   /** The change has made the files invalid, so the entries can be wrong too. */
   isError?: true
+  /** `whichrule download` can get what is missing. */
+  needsDownload?: true
 }

@@ -64,8 +64,7 @@ const FAILS: Record<'change' | 'opened' | 'danger', (diff: Diff) => boolean> = {
     diff.permissions.some(({ change }) => change === 'gained') ||
     diff.audit.some(({ logs }) => logs !== 'more') ||
     diff.connections.some(
-      ({ after, workload }) =>
-        after.length > 0 || (workload?.change === 'added' && workload.reaches.length + workload.isReachedBy.length > 0),
+      ({ after, workload }) => after.length > 0 || (workload?.change === 'added' && workload.isAllowedByRule),
     ),
   danger: diff => entriesOf(diff).some(({ danger }) => danger !== undefined),
 }
@@ -83,7 +82,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const diff = await compareVersions({ baseline: values.baseline ?? 'git:HEAD', words, values, given }, terminal)
   // The objects of a file that cannot be read would look removed, or unchanged.
   if (terminal.hasFailed()) return 2
-  await terminal.out(formatDiff(diff, format, terminal.color), format)
+  await terminal.out(formatDiff(diff, format, terminal.color, values.baseline), format)
   if (diff.notCompared.some(({ isError }) => isError)) return 2
   return FAILS[failOn](diff) ? 1 : 0
 }

@@ -6,7 +6,7 @@ import { mapTask, onceTask, type Task } from '../base/task.ts'
 import { diffSnapshots } from '../features/diff/diff.ts'
 import { forVersions } from '../objects/changes.ts'
 import type { Locate } from '../objects/object.ts'
-import { blocksOf, totalsOf } from '../output/diff/plan.ts'
+import { blocksOf, notesOf, totalsOf } from '../output/diff/plan.ts'
 import { type Snapshot, withAllFiles } from '../workspace/snapshot.ts'
 import { isSameFile } from '../workspace/source-file.ts'
 import { locatedObject } from './located-object.ts'
@@ -39,8 +39,7 @@ export async function diffRequest(session: Session, token: CancellationToken): P
       notes: all('notes'),
     },
   }
-  const assumptions = diff.assumptions.map(one => `Assumes ${one}.`)
-  return { totals: totalsOf(diff), blocks: blocksOf(diff), notes: [...diff.notes, ...assumptions] }
+  return { totals: totalsOf(diff), blocks: blocksOf(diff), notes: notesOf(diff) }
 }
 
 const createCache = () => ({ reuse: createReuse(), befores: new Map<string, Snapshot>() })

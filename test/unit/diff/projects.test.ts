@@ -91,14 +91,6 @@ it.each<[string, Files, Files, string[]]>([
       'kube-apiserver rejects Role shop/reader, so it counts as missing. "whichrule check" shows why.',
     ],
   ],
-  [
-    'a new workload',
-    NETWORK,
-    { 'cache.yaml': pod('cache') },
-    [
-      'cache.yaml:3 shop/cache + new workload, with connections from every pod (every port); from any address (every port); to every pod but shop/db (every port); to any address (every port)',
-    ],
-  ],
   ['a removed workload', NETWORK, { 'web.yaml': null }, ['web.yaml:3 shop/web - the workload']],
   [
     'policies without any workload',
@@ -183,7 +175,7 @@ it('lists what opens before what closes, in plain words', () => {
   const before = { 'a.yaml': pod('db', ''), 'b.yaml': role(), 'c.yaml': binding(), 'z.yaml': '' }
   const isolating = policy(80, '').replace(/podSelector.*\n.*/, 'podSelector: {}')
   const lines = linesOf(diffAfter(before, { 'b.yaml': role('list'), 'z.yaml': isolating }))
-  assert.match(lines.join('\n'), /every pod in the same namespace - no longer from every pod$/m)
+  assert.match(lines.join('\n'), /every pod in the same namespace - now isolated for ingress/)
   const opened = linesOf(diffAfter({ ...ACCESS, ...NETWORK }, { 'a/binding.yaml': null, 'policy.yaml': policy(81) }))
   assert.deepEqual(
     opened.map(line => / ([-+] \w+)/.exec(line)?.[1]),

@@ -4,12 +4,17 @@ import { groupBy } from '../../base/group-by.ts'
 import { code } from '../../base/markdown.ts'
 import { printable } from '../../base/printable.ts'
 import type { Line } from '../../output/diff/lines.ts'
-import { type Block, blocksOf, totalsOf } from '../../output/diff/plan.ts'
+import { type Block, blocksOf, notesOf, totalsOf } from '../../output/diff/plan.ts'
 import { type Paint, paintFor } from '../color.ts'
 
 export const DIFF_FORMATS = ['text', 'markdown', 'json'] as const
 
-export function formatDiff(diff: Diff, format: (typeof DIFF_FORMATS)[number], color: boolean): string {
+export function formatDiff(
+  diff: Diff,
+  format: (typeof DIFF_FORMATS)[number],
+  color: boolean,
+  baseline?: string,
+): string {
   if (format === 'json') return `${JSON.stringify(diff)}\n`
   const paint = paintFor(color && format === 'text')
   const blocks = Array.from(groupBy(blocksOf(diff), ({ titles }) => titles.join('\n')).values(), same =>
@@ -18,17 +23,17 @@ export function formatDiff(diff: Diff, format: (typeof DIFF_FORMATS)[number], co
       ...same.flatMap(block => linesOf(block, paint)),
     ].join('\n'),
   )
-  const notes = [...diff.notes, ...diff.assumptions.map(one => `Assumes ${one}.`)].map(one => paint.dim(printable(one)))
+  const notes = notesOf(diff, baseline).map(note => paint.dim(printable(note)))
   const parts = notes.length > 0 ? [...blocks, notes.join('\n')] : blocks
   const totals = printable(totalsOf(diff))
   if (format === 'text') return `${[...parts, paint.bold(totals)].join('\n\n')}\n`
   // In code, a name cannot become a link, a picture or a mention. GitHub colors the lines that start with + and -.
-  const body = parts.join('\n\n').replace(/^ {2}(?=[-+~?] )/gm, '')
+  const body = parts.join('\n\n').replace(/^ {2}(?=[-+~?=] )/gm, '')
   const fence = '`'.repeat((body.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length + 1), 3))
   return `### What this change opens and closes\n\n${code(totals)}\n${body && `\n${fence}diff\n${body}\n${fence}\n`}`
 }
 
-const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends' } as const
+const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends', '=': 'match' } as const
 
 function linesOf({ location, deployments, lines }: Block, paint: Paint): string[] {
   const file = location && `${location.uri}:${location.range.start.line + 1}`
@@ -38,9 +43,9 @@ function linesOf({ location, deployments, lines }: Block, paint: Paint): string[
     deployments.length === 1 &&
     deployments.every(one => ['', '.'].includes(one) || `${location?.uri}/`.startsWith(`${one}/`))
   const cause = [place, !isEvident && `for ${formatShortList(deployments, identity)}`].filter(Boolean).join(', ')
-  const lineText = ({ sign, text, danger, gap }: Line, i: number) =>
+  const lineText = ({ sign, text, danger, gap }: Line) =>
     `  ${paint.result(RESULTS[sign], `${sign} ${printable(text)}`)}` +
     (danger ? `  ${paint.bold(paint.severity('error', `! ${printable(danger)}`))}` : '') +
-    (gap && gap !== lines[i - 1]?.gap ? `  ${paint.dim(`(${printable(gap)})`)}` : '')
+    (gap ? `  ${paint.dim(`(${printable(gap)})`)}` : '')
   return [...lines.map(lineText), ...(cause ? [paint.dim(`    ${printable(cause)}`)] : [])]
 }

@@ -1,48 +1,60 @@
 /** The entries of a diff in words. */
 import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
-import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import { changeInWords } from '../../analyzers/recordings.ts'
-import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
-import type { PortRange } from '../../api/explanation.ts'
+import type { AuditChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import { listAnd } from '../../base/wording.ts'
 
-/** Opens, closes, changes in another way, or depends on a gap. */
-export type Sign = '+' | '-' | '~' | '?'
+/** Opens, closes, changes in another way, depends on a gap, or is allowed for a workload that is new or newly isolated. */
+export type Sign = '+' | '-' | '~' | '?' | '='
 
 export interface Line {
   sign: Sign
   text: string
   /** What it allows: "can read Secrets". */
   danger?: string
-  /** "depends on the objects from …" */
+  /** "depends on the objects from …". Missing if the line above has the same. */
   gap?: string
+}
+
+/** A line before it is known where its gaps are stated. */
+export interface DraftLine extends Omit<Line, 'gap'> {
+  dependsOn?: readonly string[]
+  /** What a line about connections adds to in the totals. */
+  counts?: 'opened' | 'closed' | 'isolated' | 'deselected' | 'added' | 'removed'
 }
 
 /** An entry in words. `title`: the subject, workload, policy or driver that it is about. */
 export interface Described {
   entry: DiffEntry
   title: string
-  lines: Line[]
+  lines: DraftLine[]
 }
 
-export const describeEntries = ({ permissions, connections, audit, drivers }: Diff): Described[] => [
+/** All entries but connections, of which several can be one line. */
+export const describeEntries = ({ permissions, audit, drivers }: Diff): Described[] => [
   ...permissions.map(describePermission),
-  ...connections.map(describeConnection),
   ...audit.map(describeAudit),
   ...drivers.map(describeDriver),
 ]
 
-function lineOf(sign: Sign, text: string, { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>): Line {
+export function lineOf(
+  sign: Sign,
+  text: string,
+  { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>,
+): DraftLine {
   const warning = danger !== undefined && sign !== '-' && { danger: `can ${danger}` }
   if (!dependsOn) return { sign, text, ...warning }
-  const gap = `depends on ${dependsOn[0]}${dependsOn.length > 1 ? ' and other gaps' : ''}`
-  return { sign: '?', text: `${MAYBE[sign]}${text}`, ...warning, gap }
+  return { sign: '?', text: `${MAYBE[sign] ?? ''}${text}`, ...warning, dependsOn }
 }
 
-const MAYBE: Readonly<Record<Sign, string>> = { '+': 'may gain: ', '-': 'may lose: ', '~': '', '?': '' }
+const MAYBE: Readonly<Partial<Record<Sign, string>>> = { '+': 'may gain: ', '-': 'may lose: ' }
 
-/** "shop/web" */
+/** Dangerous lines come first, then those that open something. */
+export const rankOf = ({ sign, danger }: DraftLine): number => (danger ? -1 : '+?~-='.indexOf(sign))
+
+export const sortLines = (lines: readonly DraftLine[]): DraftLine[] => lines.toSorted((a, b) => rankOf(a) - rankOf(b))
+
 function describePermission(entry: PermissionChange): Described {
   const { change, subject, namespace, rule, buckets, keptFor } = entry
   const place = namespace === '' ? ', in all namespaces' : `, in ${namespace}`
@@ -56,36 +68,6 @@ const bucketsInWords = (buckets: readonly string[]): string =>
   buckets.length === 0
     ? 'only without a bucket'
     : `in the bucket${buckets.length > 1 ? 's' : ''} ${listAnd(buckets.map(quoteIfNeeded))}`
-
-function describeConnection(entry: ConnectionChange): Described {
-  const { from, to, side, before, after, workload } = entry
-  if (workload?.change === 'removed') return { entry, title: from.name, lines: [lineOf('-', 'the workload', entry)] }
-  if (workload) {
-    const peers = [
-      ...workload.isReachedBy.map(({ name, ports }) => `from ${name} (${changedPorts(ports)})`),
-      ...workload.reaches.map(({ name, ports }) => `to ${name} (${changedPorts(ports)})`),
-    ]
-    const text = `new workload, with ${peers.length > 0 ? `connections ${peers.join('; ')}` : 'no connections'}`
-    return { entry, title: from.name, lines: [lineOf('+', text, entry)] }
-  }
-  const peer = side === 'egress' ? `to ${to.name}` : `from ${from.name}`
-  const on = (ports: readonly PortRange[]) => `${peer} on ${changedPorts(ports)}`
-  // With a gap, the line starts with "may lose".
-  const closed = `${entry.dependsOn ? '' : 'no longer '}${otherPorts(before).length > 0 ? on(before) : peer}`
-  const linesFor = (sign: Sign, ports: readonly PortRange[], text: string) =>
-    ports.length > 0 ? [lineOf(sign, text, entry)] : []
-  return {
-    entry,
-    title: (side === 'egress' ? from : to).name,
-    lines: [...linesFor('+', after, on(after)), ...linesFor('-', before, closed)],
-  }
-}
-
-/** A new policy closes "every port but TCP 5432". */
-function changedPorts(ports: readonly PortRange[]): string {
-  const rest = otherPorts(ports)
-  return rest.length > 0 && rest.length < ports.length ? `every port but ${portsInWords(rest)}` : portsInWords(ports)
-}
 
 function describeAudit(entry: AuditChange): Described {
   const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'

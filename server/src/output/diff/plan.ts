@@ -1,58 +1,57 @@
 /** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
 import { countPermissions, subjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
-import type { Diff, DiffEntry, DiffLocation, PermissionChange } from '../../api/diff.ts'
+import type { Diff, DiffEntry, DiffLocation, NotCompared, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { counted } from '../../base/wording.ts'
-import { describeEntries, type Line } from './lines.ts'
+import { type Block, type DraftBlock, distinct, draftBlocks, joinBlocks, placeKey } from './blocks.ts'
+import { connectionBlocks } from './connections.ts'
+import { stateGaps } from './gaps.ts'
+import { type DraftLine, describeEntries, rankOf, sortLines } from './lines.ts'
 
-export interface Block {
-  /** "ServiceAccount shop/web, in shop", "shop/db" */
-  titles: string[]
-  /** Missing for a gap that no object causes. */
-  location: DiffLocation | undefined
-  deployments: string[]
-  lines: Line[]
-}
+export type { Block }
 
 /** Blocks with a dangerous line come first, then those that open something. Those that are not compared are last. */
 export function blocksOf(diff: Diff): Block[] {
-  const own = groupBy(describeEntries(diff), ({ entry, title }) =>
-    JSON.stringify([entry.deployment, entry.location, title]),
-  )
-  const blocks = [
-    ...Array.from(own.values(), same => {
-      const [{ entry, title }] = same as [(typeof same)[number]]
-      const lines = same.flatMap(one => one.lines).toSorted((a, b) => rankOf(a) - rankOf(b))
-      return { title, location: entry.location as DiffLocation | undefined, deployment: entry.deployment, lines }
-    }).sort((a, b) => Math.min(...a.lines.map(rankOf)) - Math.min(...b.lines.map(rankOf))),
-    ...Array.from(groupBy(diff.notCompared, one => JSON.stringify([one.deployment, one.location])).values(), same => {
-      const [{ deployment, location }] = same as [(typeof same)[number]]
-      const lines = same.map(({ reason }): Line => ({ sign: '?', text: reason }))
-      return { title: 'Changed, but not compared', location, deployment, lines }
-    }),
-  ]
-  return Array.from(
-    groupBy(blocks, ({ location, lines }) => JSON.stringify([location?.uri, causeOf(location), lines])).values(),
-    same => {
-      const [{ location, lines }] = same as [(typeof same)[number]]
-      return {
-        titles: distinct(same.map(one => one.title)),
-        location,
-        deployments: distinct(same.map(one => one.deployment)),
-        lines,
-      }
-    },
-  )
+  const changes = [...entryBlocks(diff), ...connectionBlocks(diff.connections)]
+  const sorted = changes.sort((a, b) => Math.min(...a.lines.map(rankOf)) - Math.min(...b.lines.map(rankOf)))
+  // Blocks with the same titles are shown together, and a gap has to be stated where a reader first meets it.
+  const shown = [...groupBy(sorted, ({ titles }) => titles.join('\n')).values()].flat()
+  return stateGaps([...shown, ...notComparedBlocks(diff.notCompared)])
+}
+
+function entryBlocks(diff: Diff): DraftBlock[] {
+  const blocks = draftBlocks(describeEntries(diff), alike => sortLines(alike.flatMap(({ lines }) => lines)))
+  const keyOf = ({ location, lines }: DraftBlock) =>
+    JSON.stringify([location?.uri, causeOf(location), lines.map(line => ({ ...line, dependsOn: line.dependsOn?.[0] }))])
+  return Array.from(groupBy(blocks, keyOf).values(), alike => joinBlocks(alike, alike[0]?.lines ?? []))
 }
 
 /** New subjects of one binding are one cause. Otherwise it is the line, because overlays can rename the object. */
 const causeOf = (location: DiffLocation | undefined) =>
   location && (/^\w*RoleBinding /.test(location.object) ? location.object.split(/[ /]/).at(-1) : location.range)
 
-const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)]
+/** One block for each changed line, and for each reason without a line. */
+function notComparedBlocks(items: readonly NotCompared[]): DraftBlock[] {
+  const byPlace = groupBy(items, ({ location, reason }) => (location ? placeKey(location) : reason))
+  return Array.from(byPlace.values(), alike => ({
+    titles: ['Changed, but not compared'],
+    location: alike[0]?.location,
+    deployments: distinct(alike.map(({ deployment }) => deployment)),
+    lines: distinct(alike.map(({ reason }) => reason)).map(text => ({ sign: '?', text })),
+  }))
+}
 
-const rankOf = ({ sign, danger }: Line): number => (danger ? -1 : '+?~-'.indexOf(sign))
+/** What follows the blocks. `baseline` is as in the option. */
+export function notesOf({ notes, assumptions, notCompared }: Diff, baseline = 'git:HEAD'): string[] {
+  const canDownload = notCompared.some(({ needsDownload }) => needsDownload)
+  return [
+    // It comes first, because "them" is the last block.
+    ...(canDownload ? [`Run "whichrule download --baseline ${baseline}" to compare them.`] : []),
+    ...distinct(notes),
+    ...assumptions.map(assumption => `Assumes ${assumption}.`),
+  ]
+}
 
 export const entriesOf = ({ permissions, connections, audit, drivers }: Diff): DiffEntry[] => [
   ...permissions,
@@ -72,7 +71,7 @@ export const filterDiff = (diff: Diff, passes: (entry: DiffEntry) => boolean): D
 })
 
 /**
- * "+2 permissions for shop/web, 1 dangerous". A permission is one verb on one resource, and a connection is one entry. Equal
+ * "+2 permissions for shop/web, 1 dangerous". A permission is one verb on one resource, and a connection is one line. Equal
  * changes of several deployments count once.
  */
 export function totalsOf(given: Diff): string {
@@ -81,7 +80,8 @@ export function totalsOf(given: Diff): string {
     const key = JSON.stringify([rest, location.uri])
     return !seen.has(key) && seen.add(key).size > 0
   })
-  const { permissions, connections, audit, drivers } = diff
+  const { permissions, audit, drivers } = diff
+  const connections = connectionBlocks(given.connections).flatMap(({ lines }) => lines)
   const sum = (some: readonly PermissionChange[]) =>
     some.reduce((all, { rule }) => all + (countPermissions(rule) || 1), 0)
   const [gained, lost] = (['gained', 'lost'] as const).map(change =>
@@ -90,23 +90,20 @@ export function totalsOf(given: Diff): string {
   const subjects = distinct(permissions.map(({ subject }) => subjectName(subject)))
   const whose = subjects.length > 2 ? counted(subjects.length, 'subject') : formatShortList(subjects, identity)
   const count = <T>(some: readonly T[], passes: (one: T) => unknown) => some.filter(passes).length
-  const [added, removed] = ['added', 'removed'].map(change =>
-    count(connections, one => one.workload?.change === change),
-  )
+  const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
+  const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]
   const dangerous =
     sum(permissions.filter(({ danger }) => danger)) + count([...connections, ...audit, ...drivers], one => one.danger)
   const parts = [
     permissions.length > 0 && `${signed('permission', gained, lost)} for ${whose}`,
-    signed(
-      'connection',
-      count(connections, one => one.after.length),
-      count(connections, one => one.before.length),
-    ),
-    signed('workload', added, removed),
+    signed('connection', linesThatCount('opened'), linesThatCount('closed')),
+    signed('workload', linesThatCount('added'), linesThatCount('removed')),
+    isolated > 0 && `${isolated} newly isolated`,
+    deselected > 0 && `${deselected} no longer isolated`,
     audit.length > 0 && `${counted(audit.length, 'change')} of the audit log`,
     drivers.length > 0 && `${counted(drivers.length, 'change')} of mounts`,
     dangerous > 0 && `${dangerous} dangerous`,
-    entriesOf(diff).some(({ dependsOn }) => dependsOn) && 'partly uncertain',
+    [...permissions, ...connections, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
     given.notCompared.length > 0 &&
       `${counted(distinct(given.notCompared.map(one => one.reason)).length, 'change')} not compared`,
   ]

@@ -10,33 +10,54 @@ import { ANY_NAME } from '../reach/named-ends.ts'
 import type { Member } from './ends.ts'
 import { namespaceOfPods } from './unseen-pods.ts'
 
-/** Names some of these pods in few words: "every pod in shop but shop/db". */
-export function createPodNamer(all: readonly Member[]): (members: readonly Member[]) => ConnectionEnd {
-  const byNamespace = groupBy(all, ({ pod }) => pod.namespace)
+export interface PodNamer {
+  /** Few words for each part of these pods: "every pod in shop but shop/db", "ops/backup". */
+  namesOf(members: readonly Member[]): string[]
+  endOf(members: readonly Member[]): ConnectionEnd
+}
+
+export function createPodNamer(everyMember: readonly Member[]): PodNamer {
+  // A pod with hostNetwork counts as its node, so it is not an exception to "every pod".
+  const podNetwork = everyMember.filter(({ pod }) => !pod.hostNetwork)
+  const byNamespace = groupBy(podNetwork, ({ pod }) => pod.namespace)
   const partsOf = (members: readonly Member[], canExclude: boolean): string[] =>
-    [...groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, own]) => {
-      const isIn = new Set(own)
-      const missing = (byNamespace.get(namespace) ?? []).filter(one => !isIn.has(one))
+    [...groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, present]) => {
+      const missing = without(byNamespace.get(namespace) ?? [], present)
       const isWhole =
-        namespace !== '' && own.some(isWithoutLabels) && missing.length <= (canExclude ? own.length - 1 : 0)
-      if (!isWhole) return titlesOf(own)
+        namespace !== '' && present.some(isWithoutLabels) && missing.length <= (canExclude ? present.length - 1 : 0)
+      if (!isWhole) return titlesOf(present)
       return `${canExclude ? 'every pod' : 'those'} in ${namespaceOfPods(namespace)}${but(titlesOf(missing))}`
     })
-  return members => {
-    const isIn = new Set(members)
+  const namesOf: PodNamer['namesOf'] = members => {
     const parts = partsOf(members, true)
-    const isAnywhere = members.some(({ title }) => title === OTHER_POD.title)
-    const missing = partsOf(isAnywhere ? all.filter(one => !isIn.has(one)) : [], false)
-    const name =
-      isAnywhere && missing.length <= parts.length ? `every pod${but(missing)}` : joined(parts, 'and', identity)
-    const workloads = members.flatMap(({ title, pod }) => (pod.workload ? title : []))
-    return { name, ...(workloads.length > 0 && { workloads }) }
+    if (!members.some(({ title }) => title === OTHER_POD.title)) return parts
+    const missing = partsOf(without(podNetwork, members), false)
+    return missing.length <= parts.length ? [`every pod${but(missing)}`] : parts
+  }
+  return {
+    namesOf,
+    endOf(members) {
+      const workloads = members.flatMap(({ title, pod }) => (pod.workload ? title : []))
+      return { name: joined(namesOf(members), 'and', identity), ...(workloads.length > 0 && { workloads }) }
+    },
   }
 }
 
-const isWithoutLabels = ({ pod }: Member): boolean => !pod.workload && pod.labels.size === 0
+function without(members: readonly Member[], excluded: readonly Member[]): Member[] {
+  const excludedSet = new Set(excluded)
+  return members.filter(member => !excludedSet.has(member))
+}
 
-const titlesOf = (members: readonly Member[]): string[] => members.map(({ title }) => title)
+/** It stands for the pods of its namespace that no selector tells apart. */
+export const isWithoutLabels = ({ pod }: Member): boolean => !pod.workload && pod.labels.size === 0
+
+/** "pods with app=web" already includes "pods with app=web and tier=front". */
+function titlesOf(members: readonly Member[]): string[] {
+  const selectors = members.filter(({ selects }) => selects)
+  const isIncluded = ({ pod, selects }: Member) =>
+    selects !== undefined && selectors.some(wider => wider.selects?.(pod) && !selects(wider.pod))
+  return members.filter(member => !isIncluded(member)).map(({ title }) => title)
+}
 
 const but = (names: readonly string[]): string => (names.length > 0 ? ` but ${joined(names, 'and', identity)}` : '')
 

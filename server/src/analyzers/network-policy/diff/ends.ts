@@ -12,7 +12,7 @@ import type { Evaluator } from '../evaluate/evaluator.ts'
 import { distinctionsOf } from '../reach/distinctions.ts'
 import { endsOf, OTHER_POD, titlesOf } from '../reach/endpoints.ts'
 import { classesOf } from '../reach/pod-classes.ts'
-import { unseenPods } from './unseen-pods.ts'
+import { type UnseenPod, unseenPods } from './unseen-pods.ts'
 
 export interface NetworkVersion {
   cluster: ManifestCluster
@@ -22,7 +22,7 @@ export interface NetworkVersion {
 }
 
 /** A workload, or pods that no file shows. */
-export interface Member {
+export interface Member extends Pick<UnseenPod, 'selects'> {
   title: string
   /** In the new version, if that has it. */
   pod: PodEndpoint
@@ -47,9 +47,9 @@ export function endClasses(versions: Versions<NetworkVersion>, asked: readonly E
     const member: Member = { title, pod, ...(!(before && after) && { onlyIn: after ? 'after' : 'before' }) }
     return { member, before: before ?? pod, after: pod }
   })
-  const unseen = unseenIn(versions, [...workloads.before.values(), ...workloads.after.values()]).map(pod => ({
-    member: { title: pod.title, pod } as Member,
-    ...forVersions(version => inCluster(pod, versions[version].cluster)),
+  const unseen = unseenIn(versions, [...workloads.before.values(), ...workloads.after.values()]).map(standIn => ({
+    member: { ...standIn, title: standIn.pod.title } as Member,
+    ...forVersions(version => inCluster(standIn.pod, versions[version].cluster)),
   }))
   const all = [...paired, ...unseen]
   const pods = forVersions(version => all.map(one => one[version]))
@@ -79,7 +79,7 @@ function podsByTitle(cluster: ManifestCluster): Map<string, PodEndpoint> {
   return new Map(titlesOf(workloads).map((title, i) => [title, pods[i] as PodEndpoint]))
 }
 
-function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): PodEndpoint[] {
+function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): UnseenPod[] {
   const both = VERSIONS.map(version => versions[version])
   const known = [
     ...workloads,
@@ -94,9 +94,9 @@ function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEnd
     ...evaluator.index.ofOtherKinds,
   ])
   return [
-    ...known.slice(workloads.length),
+    ...known.slice(workloads.length).map(pod => ({ pod })),
     ...unseenPods(known, namespaces, policies),
-    { ...OTHER_POD, portsKnown: true },
+    { pod: { ...OTHER_POD, portsKnown: true } },
   ]
 }
 

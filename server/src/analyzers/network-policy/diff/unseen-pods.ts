@@ -11,13 +11,19 @@ import { everything, type Peer, peerOf } from '../model.ts'
 import { allRules } from '../parts.ts'
 import { podFor } from '../reach/unseen-peers.ts'
 
+export interface UnseenPod {
+  pod: PodEndpoint
+  /** Set if the pod stands for those that a selector matches: whether it also matches another pod. */
+  selects?: (pod: PodEndpoint) => boolean
+}
+
 /** One pod for each selector that no known pod matches, and one without labels for each namespace. */
 export function unseenPods(
   known: readonly PodEndpoint[],
   namespaces: Iterable<string>,
   policies: readonly IndexedPolicy[],
-): PodEndpoint[] {
-  const [found, tried, all] = [new Map<string, PodEndpoint>(), new Set<string>(), new Set(namespaces)]
+): UnseenPod[] {
+  const [found, tried, all] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
   for (const { policy, namespace, api } of policies) {
     const { podSelector, extension } = policy
     const namespaceSelector = namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? everything([])) : undefined
@@ -30,11 +36,12 @@ export function unseenPods(
       const matches = (one: PodEndpoint) => holdsAsWritten(matchPeer(peer, one, { namespace, api }))
       if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
       // A selector that needs no label of a namespace also matches in those that no file shows.
-      if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches))) found.set(pod.title, pod)
+      if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches)))
+        found.set(pod.title, { pod, selects: matches })
     }
   }
   all.delete('')
-  return [...found.values(), ...Array.from(all, withoutLabels)]
+  return [...found.values(), ...Array.from(all, namespace => ({ pod: withoutLabels(namespace) }))]
 }
 
 /** Each value of the operator In can be other pods. */

@@ -1,0 +1,151 @@
+/** Pairs of ends with the same change and the same cause are one entry. */
+import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import type { Task } from '../../../base/task.ts'
+import { VERSIONS } from '../../../objects/changes.ts'
+import type { EntryDraft } from '../../diff.ts'
+import { getOrAdd } from '../evaluate/policy-set.ts'
+import type { AddressGroup } from '../reach/address-groups.ts'
+import type { Views } from './allowed-peers.ts'
+import { addressEnd, createPodNamer, INTERNET, isInternet, isWithoutLabels, type PodNamer } from './end-names.ts'
+import type { EndClass } from './ends.ts'
+import type { GapFinder } from './gaps.ts'
+import { followsFromIsolation, type IsolatedPods, type IsolatedRow, isDeselected, isolationsOf } from './isolation.ts'
+import type { PortChange } from './port-changes.ts'
+import type { Comparison, Row } from './rows.ts'
+
+type Entry = EntryDraft<ConnectionChange>
+
+interface Context extends Comparison, Pick<GapFinder, 'gapsOf'> {
+  /** The ends that both versions have. */
+  kept: readonly EndClass[]
+  views: Views
+}
+
+interface ExplainedRow extends IsolatedRow {
+  causes: Entry['causes']
+  isFromIsolation: boolean
+  isDeselected: boolean
+}
+
+/** One subject with all peers that have the same change. */
+interface JoinedRow extends ExplainedRow {
+  groups: AddressGroup[]
+  outside: ConnectionEnd | undefined
+  isolated: IsolatedPods | undefined
+}
+
+type NumberOf = (item: object | undefined) => number
+
+/** First joins the peers of each subject, and then the subjects that have the same peers. */
+export function* entriesOf(rows: readonly Row[], context: Context): Task<Entry[]> {
+  const numbers = new Map<object | undefined, number>(context.kept.map((end, i) => [end, i]))
+  const numberOf: NumberOf = item => getOrAdd(numbers, item, numbers.size)
+  const explained = explainRows(rows, context, numberOf)
+  const isolations = yield* isolationsOf(
+    explained.filter(({ isFromIsolation }) => isFromIsolation),
+    context.views,
+  )
+  const changeKey = memoize((row: ExplainedRow) => {
+    const { change, causeNumber, dependsOn, pods, isIncidental, isDeselected } = row
+    const isolation = numberOf(isolations.get(row))
+    return JSON.stringify([
+      portsKey(change),
+      causeNumber,
+      dependsOn,
+      pods.length > 0,
+      isIncidental,
+      isDeselected,
+      isolation,
+    ])
+  })
+  const bySubject = groupBy(explained, row => `${changeKey(row)} ${numberOf(row.subject)}`)
+  const joined = Array.from(bySubject.values(), alike => {
+    const [first] = alike as [ExplainedRow]
+    const pods = alike.flatMap(row => row.pods).sort((a, b) => numberOf(a) - numberOf(b))
+    const groups = alike.flatMap(({ addresses }) => addresses ?? [])
+    const outside = groups.length > 0 ? addressEnd(groups) : undefined
+    const key = `${changeKey(first)} ${JSON.stringify(outside ?? pods.map(numberOf))}`
+    return { ...first, pods, groups, outside, isolated: isolations.get(first), key }
+  })
+  const namer = createPodNamer(context.kept.flatMap(({ members }) => members))
+  return [...groupBy(joined, ({ key }) => key).values()].flatMap(alike => entryOf(alike, namer) ?? [])
+}
+
+const portsKey = memoizeByObject(({ side, before, after }: PortChange) => JSON.stringify([side, before, after]))
+
+/** Leaves out the rows that nothing in the files causes. */
+function explainRows(rows: readonly Row[], context: Context, numberOf: NumberOf): ExplainedRow[] {
+  const influencesOn = memoize(({ differences }: PortChange) =>
+    VERSIONS.toReversed().flatMap(version =>
+      [...differences.flatMap(({ reasons }) => reasons[version].map(({ rule }) => rule)), undefined].flatMap(
+        context.influences[version],
+      ),
+    ),
+  )
+  const bySubject = groupBy(rows, ({ subject }) => subject)
+  return rows.flatMap(row => {
+    const { change, subject, pods } = row
+    const [suspect, ...more] = [
+      ...change.suspects,
+      ...subject.suspects,
+      ...(pods[0]?.suspects ?? []),
+      ...influencesOn(change),
+    ]
+    if (!suspect) return []
+    const causes = context.changes.causes([suspect, ...more])
+    const isFromIsolation = followsFromIsolation(row, context)
+    return {
+      ...row,
+      causes,
+      causeNumber: numberOf(causes[0]),
+      dependsOn: [...new Set([...change.dependsOn, ...context.gapsOf(row)])],
+      isFromIsolation,
+      isDeselected: isDeselected(row, context),
+      isIncidental: isUpToPlugin(row) && (isFromIsolation || isLikeNeighbors(row, bySubject.get(subject) ?? [])),
+    }
+  })
+}
+
+const isUpToPlugin = ({ change, pods }: Row): boolean =>
+  change.dependsOn.length > 0 && pods.length > 0 && pods.every(({ after }) => after.hostNetwork)
+
+/** Whether the same changes for the pods without labels in the namespaces of the row's peers. */
+function isLikeNeighbors({ change, pods }: Row, rowsOfSubject: readonly Row[]): boolean {
+  const namespaces = new Set(
+    rowsOfSubject
+      .filter(row => portsKey(row.change) === portsKey(change))
+      .flatMap(row => row.pods.flatMap(({ members }) => members.filter(isWithoutLabels)))
+      .map(({ pod }) => pod.namespace),
+  )
+  return pods.every(({ members }) => members.every(({ pod }) => namespaces.has(pod.namespace)))
+}
+
+/** The rows only differ in their subjects. */
+function entryOf(rows: readonly JoinedRow[], namer: PodNamer): Entry | undefined {
+  const [{ change, causes, dependsOn, pods, groups, outside, subject, isolated, isDeselected, isIncidental }] =
+    rows as [JoinedRow]
+  const [members, peers] = [rows.flatMap(row => row.subject.members), pods.flatMap(end => end.members)]
+  // A pod always reaches itself.
+  if (members.length * peers.length === 1 && members[0] === peers[0] && members[0]?.pod.podName !== undefined)
+    return undefined
+  const [subjectEnd, peerEnd] = [namer.endOf(members), outside ?? namer.endOf(peers)]
+  const [from, to] = change.side === 'egress' ? [subjectEnd, peerEnd] : [peerEnd, subjectEnd]
+  const isDangerous = change.after.length > 0 && !isDeselected && isInternet(groups)
+  return {
+    from,
+    to,
+    side: change.side,
+    before: change.before,
+    after: change.after,
+    causes,
+    // The entries of one isolation stay in one deployment.
+    owner: (isolated?.subject ?? subject).after.workload?.object,
+    ...(isolated && { isolation: isolated.isolation }),
+    ...(isDeselected && { isDeselected }),
+    ...(isIncidental && { isIncidental }),
+    ...(dependsOn.length > 0 && { dependsOn: [...dependsOn] }),
+    ...(isDangerous && { danger: INTERNET[change.side] }),
+  }
+}

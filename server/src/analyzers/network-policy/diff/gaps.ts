@@ -1,0 +1,70 @@
+/** The gaps whose policies can undo a change of connections. */
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { type Gap, mayProvide } from '../../../cluster/gap.ts'
+import { readerOf } from '../../../objects/struct-reader.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import type { EndClass } from './ends.ts'
+import type { Row } from './rows.ts'
+
+/** Helm's convention for the name of a pod's release. */
+const RELEASE_LABEL = 'app.kubernetes.io/instance'
+
+const ASSUMPTION = "Assumes that a remote chart's policies only select its own pods."
+
+export interface GapFinder {
+  /** The reasons of the gaps that can undo a row. */
+  gapsOf(row: Row): string[]
+  /** What the rows so far take for granted. */
+  notes(): string[]
+}
+
+export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
+  // A missing dependency of a chart only has policies for its own pods.
+  const gaps = clusterGaps.filter(({ dependency }) => dependency === undefined)
+  const gapsIn = memoize((namespace: string) =>
+    namespace === '' ? [] : gaps.filter(gap => mayProvide({ gaps: [gap] }, ['NetworkPolicy'], namespace)),
+  )
+  const gapsAround = memoizeByObject(({ members }: EndClass) => [
+    ...new Set(members.flatMap(({ pod }) => gapsIn(pod.namespace))),
+  ])
+  const chartsOfMembers = memoizeByObject(({ members }: EndClass) =>
+    members.map(({ pod }) => chartsOf(pod, gapsIn(pod.namespace))),
+  )
+  let hasDismissedChart = false
+
+  function gapsOfEnds(ends: readonly EndClass[], arePeers: boolean): Gap[] {
+    const nearby = new Set(ends.flatMap(gapsAround))
+    if (nearby.size === 0) return []
+    const chartLists = ends.flatMap(chartsOfMembers)
+    // A chart that isolates a few of the peers does not undo a change for "every pod".
+    const charts = new Set(arePeers && chartLists.some(list => list.length === 0) ? [] : chartLists.flat())
+    const decisive = [...nearby].filter(gap => !isSelfContained(gap) || charts.has(gap))
+    hasDismissedChart ||= decisive.length < nearby.size
+    return decisive
+  }
+
+  return {
+    gapsOf: ({ subject, pods, change }) =>
+      change.openSides
+        .flatMap(side => (side === change.side ? gapsOfEnds([subject], false) : gapsOfEnds(pods, true)))
+        .map(({ reason }) => reason),
+    notes: () => (hasDismissedChart ? [ASSUMPTION] : []),
+  }
+}
+
+/** A remote chart, unless its values have a selector, with which a policy can be about any pod. */
+const isSelfContained = memoizeByObject(
+  ({ remote, object }: Gap): boolean =>
+    remote?.type === 'chart' && !/\b(?:pod|endpoint)Selector\b/.test(object?.document.text ?? ''),
+)
+
+/** The remote charts among these gaps that a pod can come from. A workload in the files comes from none. */
+function chartsOf({ workload, labels }: PodEndpoint, gaps: readonly Gap[]): Gap[] {
+  if (workload) return []
+  const charts = gaps.filter(({ remote }) => remote?.type === 'chart')
+  const release = labels.get(RELEASE_LABEL)
+  const named = charts.filter(chart => release !== undefined && releaseOf(chart) === release)
+  return named.length > 0 ? named : charts
+}
+
+const releaseOf = ({ object }: Gap): string | undefined => readerOf(object?.root, []).struct('metadata')?.text('name')

@@ -1,0 +1,83 @@
+/** Pods that policies begin or cease to isolate. That is one fact for a reader, however many connections follow from it. */
+import type { Isolation } from '../../../api/diff.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
+import type { Version } from '../../../objects/changes.ts'
+import { holdsAsWritten } from '../../truth.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import { appliesTo, directionOf, type TrafficSide } from '../evaluate/selection.ts'
+import { allowedPeersOf, linksOf, type Views } from './allowed-peers.ts'
+import type { EndClass } from './ends.ts'
+import type { Comparison, Row } from './rows.ts'
+
+export const isolatingPoliciesOf = (pod: PodEndpoint, side: TrafficSide, evaluator: Evaluator): IndexedPolicy[] =>
+  evaluator
+    .policies(side, pod)
+    .flatMap(({ indexed, selects, isolates }) => (isolates && holdsAsWritten(selects) ? indexed : []))
+
+const isolatingIn = (version: Version, { subject, change }: Row, comparison: Comparison): IndexedPolicy[] =>
+  isolatingPoliciesOf(subject[version], change.side, comparison[version].evaluator)
+
+/** Whether the row only closes ports, because its subject is now isolated. A rule that denies is a cause of its own. */
+export const followsFromIsolation = (row: Row, comparison: Comparison): boolean =>
+  row.change.after.length === 0 &&
+  row.change.differences.every(({ reasons }) => reasons.after.length === 0) &&
+  isolatingIn('before', row, comparison).length === 0 &&
+  isolatingIn('after', row, comparison).length > 0
+
+/** Whether only a selector hints at the row's subject, and its policies now isolate other pods instead. */
+export function isDeselected(row: Row, comparison: Comparison): boolean {
+  const { subject, change } = row
+  if (change.before.length > 0 || !subject.members.every(({ selects, pod }) => selects && pod.labels.size > 0))
+    return false
+  const { inNamespace, ofOtherKinds } = comparison.after.evaluator.index
+  const stillIsolates = ({ object, namespace }: IndexedPolicy) =>
+    [...inNamespace(namespace), ...ofOtherKinds].some(
+      indexed =>
+        indexed.object === comparison.changes.counterpart('before', object) &&
+        hasOtherSelector(indexed, comparison) &&
+        appliesTo(indexed, directionOf(change.side)) === true,
+    )
+  const policies = isolatingIn('before', row, comparison)
+  return policies.length > 0 && isolatingIn('after', row, comparison).length === 0 && policies.every(stillIsolates)
+}
+
+const hasOtherSelector = ({ object, policy }: IndexedPolicy, { changes }: Comparison): boolean =>
+  !policy.extension?.rejection && changes.differs({ version: 'after', object, path: policy.podSelector.path })
+
+export interface IsolatedRow extends Row {
+  /** Equal for rows with the same cause. */
+  causeNumber: number
+  dependsOn: readonly string[]
+  isIncidental: boolean
+}
+
+export interface IsolatedPods {
+  isolation: Isolation
+  /** The first of the pods. */
+  subject: EndClass
+}
+
+/** Pods with the same cause and the same peers share a result. */
+export function* isolationsOf(rows: readonly IsolatedRow[], views: Views): Task<Map<Row, IsolatedPods>> {
+  const rowLists = [...groupBy(rows, ({ subject }) => subject).values()].flatMap(rowsOfSubject => [
+    ...groupBy(rowsOfSubject, ({ change, causeNumber }) => `${change.side} ${causeNumber}`).values(),
+  ])
+  const plans = yield* flatMapTask(rowLists, list => {
+    const [{ subject, change, causeNumber }] = list as [IsolatedRow]
+    const allowed = allowedPeersOf(linksOf(subject.after, change.side, views.after()), views.after().namer)
+    return [{ subject, list, allowed, key: JSON.stringify([change.side, causeNumber, allowed]) }]
+  })
+  const results = new Map<Row, IsolatedPods>()
+  for (const alike of groupBy(plans, ({ key }) => key).values()) {
+    const [{ subject, allowed }] = alike as [(typeof alike)[number]]
+    const covered = alike.flatMap(({ list }) => list)
+    const { name } = views.after().namer.endOf(alike.flatMap(plan => plan.subject.members))
+    const dependsOn = [...new Set(covered.flatMap(row => (row.isIncidental ? [] : row.dependsOn)))]
+    const result = { subject, isolation: { name, allowed, ...(dependsOn.length > 0 && { dependsOn }) } }
+    for (const row of covered) results.set(row, result)
+  }
+  return results
+}

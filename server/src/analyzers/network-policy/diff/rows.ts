@@ -1,0 +1,129 @@
+/** What changes between each pod and its peers, before it is joined to entries. */
+import { memoize } from '../../../base/memoize.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
+import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
+import { forVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
+import { isEnd, type NeededConnection } from '../allow/needed.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
+import type { SideDecision } from '../evaluate/side-decision.ts'
+import { allRules } from '../parts.ts'
+import type { AddressGroup } from '../reach/address-groups.ts'
+import type { EndClass, NetworkVersion } from './ends.ts'
+import { outsideGroups } from './outside.ts'
+import { type PortChange, portChange, withoutOpened } from './port-changes.ts'
+import type { Influences } from './suspects.ts'
+
+export interface Comparison extends Versions<NetworkVersion> {
+  changes: ObjectChanges
+  influences: Influences
+  /** The connections that the change is meant to open. */
+  wanted: readonly NeededConnection[]
+}
+
+/** One change between pods and their peers. */
+export interface Row {
+  /** The end whose side causes it. */
+  subject: EndClass
+  change: PortChange
+  pods: EndClass[]
+  addresses?: AddressGroup
+}
+
+/** `ends`: those that both versions have. */
+export function* changedRows(ends: readonly EndClass[], comparison: Comparison): Task<Row[]> {
+  const touched = ends.filter(end => end.suspects.length > 0 || hasChangedPolicy(end, comparison))
+  return [
+    ...(yield* betweenPods(ends, new Set(touched), comparison)),
+    ...(yield* flatMapTask(touched, end => SIDES.flatMap(side => withAddresses(end, side, comparison)))),
+  ]
+}
+
+const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
+  VERSIONS.some(version =>
+    SIDES.flatMap(side => comparison[version].evaluator.policies(side, end[version])).some(
+      ({ indexed }) =>
+        comparison.changes.isChanged(version, indexed.object) ||
+        (indexed.api !== 'kubernetes' &&
+          [undefined, ...allRules(indexed.policy)].some(rule => comparison.influences[version](rule).length > 0)),
+    ),
+  )
+
+const decide = (
+  side: TrafficSide,
+  from: Versions<Endpoint>,
+  to: Versions<Endpoint>,
+  { before, after }: Comparison,
+) => ({
+  before: before.evaluator.side(side, from.before, to.before),
+  after: after.evaluator.side(side, from.after, to.after),
+})
+
+/** A class, or addresses. Its first member tells whether it is an end of a request. */
+type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
+
+function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
+  const change = portChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
+  return withoutWanted(change, from, to, comparison)
+}
+
+function withoutWanted(change: PortChange | undefined, from: End, to: End, comparison: Comparison) {
+  if (!change || comparison.wanted.length === 0) return change
+  const is = (end: Endpoint, { members: [first] }: End) => first !== undefined && isEnd(end, first.pod)
+  const ports = comparison.wanted.flatMap(need => (is(need.from, from) && is(need.to, to) ? need.ports : []))
+  return ports.length > 0 ? withoutOpened(change, ports) : change
+}
+
+/** Nothing can change between two ends if neither they nor their policies have. */
+function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>, comparison: Comparison): Task<Row[]> {
+  const rows: Row[] = []
+  const rowsOf = memoize((subject: EndClass) =>
+    memoize((change: PortChange) => {
+      const row: Row = { subject, change, pods: [] }
+      rows.push(row)
+      return row
+    }),
+  )
+  // The touched ends come first, because the others are only compared with these.
+  const ordered = [...touched, ...ends.filter(end => !touched.has(end))]
+  const pods = forVersions(version => ordered.map(end => end[version]))
+  // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
+  const decisionsOf = (side: TrafficSide, subject: EndClass) =>
+    forVersions(version => {
+      const [{ evaluator }, pod] = [comparison[version], subject[version]]
+      return pods[version]
+        .slice(0, touched.has(subject) ? undefined : touched.size)
+        .map(peer => (side === 'egress' ? evaluator.side(side, pod, peer) : evaluator.side(side, peer, pod)))
+    })
+  const at = ({ before, after }: Versions<SideDecision[]>, i: number) =>
+    ({ before: before[i], after: after[i] }) as Versions<SideDecision>
+  const columns = yield* flatMapTask(ordered, to => [{ to, ingress: decisionsOf('ingress', to) }])
+  for (const [i, from] of ordered.entries()) {
+    const egress = decisionsOf('egress', from)
+    for (const [k, { to, ingress }] of columns.slice(0, egress.after.length).entries()) {
+      const change = withoutWanted(portChange(at(egress, k), at(ingress, i)), from, to, comparison)
+      if (!change) continue
+      const [subject, peer] = change.side === 'egress' ? [from, to] : [to, from]
+      // Pods that have changed themselves are a cause of their own.
+      if (peer.suspects.length > 0) rows.push({ subject, change, pods: [peer] })
+      else rowsOf(subject)(change).pods.push(peer)
+    }
+    yield
+  }
+  return rows
+}
+
+function withAddresses(subject: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
+  const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, subject[version]))
+  return outsideGroups(policies, side, comparison).flatMap(addresses => {
+    const { ranges, example } = addresses
+    const peer = {
+      before: example,
+      after: example,
+      members: countAddresses(ranges) === 1n ? [{ pod: example }] : [],
+    }
+    const change =
+      side === 'egress' ? changeBetween(subject, peer, comparison) : changeBetween(peer, subject, comparison)
+    return change ? { subject, change, pods: [], addresses } : []
+  })
+}

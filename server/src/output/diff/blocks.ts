@@ -1,0 +1,42 @@
+import type { DiffEntry, DiffLocation } from '../../api/diff.ts'
+import { groupBy } from '../../base/group-by.ts'
+import type { DraftLine, Line } from './lines.ts'
+
+/** One changed line, and all that it affects alike. */
+export interface Block {
+  /** "ServiceAccount shop/web, in shop", "shop/db" */
+  titles: string[]
+  /** Missing for a gap that no object causes. */
+  location: DiffLocation | undefined
+  deployments: string[]
+  lines: Line[]
+}
+
+export interface DraftBlock extends Omit<Block, 'lines'> {
+  lines: DraftLine[]
+  isAboutConnections?: true
+}
+
+/** One block for each title at each cause in each deployment. */
+export function draftBlocks<Item extends { entry: DiffEntry; title: string }>(
+  items: readonly Item[],
+  linesOf: (items: readonly Item[]) => DraftLine[],
+): DraftBlock[] {
+  const groups = groupBy(items, ({ entry, title }) => JSON.stringify([entry.deployment, entry.location, title]))
+  return Array.from(groups.values(), group => {
+    const [{ entry, title }] = group as [Item]
+    return { titles: [title], location: entry.location, deployments: [entry.deployment], lines: linesOf(group) }
+  })
+}
+
+export const joinBlocks = (blocks: readonly DraftBlock[], lines: DraftLine[]): DraftBlock => ({
+  titles: distinct(blocks.flatMap(({ titles }) => titles)),
+  location: blocks[0]?.location,
+  deployments: distinct(blocks.flatMap(({ deployments }) => deployments)),
+  lines,
+})
+
+/** Equal for all objects that are built from the same text. */
+export const placeKey = ({ uri, range, isRemoved }: DiffLocation): string => JSON.stringify([uri, range, isRemoved])
+
+export const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)]

@@ -1,0 +1,118 @@
+/** Changed connections in words. Pods that are new or newly isolated get a list of what is allowed. */
+import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
+import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
+import type { PortRange } from '../../api/explanation.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { listAnd } from '../../base/wording.ts'
+import { type DraftBlock, distinct, draftBlocks } from './blocks.ts'
+import { joinCopies } from './copies.ts'
+import { type DraftLine, lineOf, sortLines } from './lines.ts'
+
+type Side = ConnectionChange['side']
+
+const SIDES: readonly Side[] = ['ingress', 'egress']
+
+export function connectionBlocks(connections: readonly ConnectionChange[]): DraftBlock[] {
+  const titled = connections.flatMap(entry => (entry.isIncidental ? [] : { entry, title: titleOf(entry) }))
+  const blocks = draftBlocks(titled, items => linesOf(items.map(({ entry }) => entry)))
+  return joinCopies(blocks).map(block => ({ ...block, isAboutConnections: true }))
+}
+
+const titleOf = ({ isolation, side, from, to }: ConnectionChange): string =>
+  (isolation ?? (side === 'egress' ? from : to)).name
+
+/** The entries have the same title and cause. */
+function linesOf(entries: readonly ConnectionChange[]): DraftLine[] {
+  const plain = entries.filter(({ isolation, isDeselected, workload }) => !isolation && !isDeselected && !workload)
+  return [
+    ...entries.flatMap(entry => (entry.workload ? workloadLines(entry, entry.workload) : [])),
+    ...sortLines(plain.flatMap(portLines)),
+    ...deselectionLines(entries.filter(({ isDeselected }) => isDeselected)),
+    ...isolationLines(entries.filter(({ isolation }) => isolation)),
+  ]
+}
+
+function portLines(entry: ConnectionChange): DraftLine[] {
+  const { from, to, side, before, after, dependsOn } = entry
+  const peer = side === 'egress' ? `to ${to.name}` : `from ${from.name}`
+  const closed = otherPorts(before).length > 0 ? `${peer} on ${portsInShort(before)}` : peer
+  const lines: DraftLine[] = []
+  if (after.length > 0) lines.push({ ...lineOf('+', `${peer} on ${portsInShort(after)}`, entry), counts: 'opened' })
+  // With a gap, the line starts with "may lose".
+  if (before.length > 0)
+    lines.push({ ...lineOf('-', dependsOn ? closed : `no longer ${closed}`, entry), counts: 'closed' })
+  return lines
+}
+
+/** "TCP 80", "every port but TCP 5432" */
+function portsInShort(ports: readonly PortRange[]): string {
+  const rest = otherPorts(ports)
+  return rest.length > 0 && rest.length < ports.length ? `every port but ${portsInWords(rest)}` : portsInWords(ports)
+}
+
+function workloadLines(entry: ConnectionChange, workload: WorkloadChange): DraftLine[] {
+  const { change, isAllowedByRule, isolatedSides, isReachedBy, reaches } = workload
+  if (change === 'removed') return [{ ...lineOf('-', 'the workload', entry), counts: 'removed' }]
+  if (!isAllowedByRule && isolatedSides.length === 0)
+    return [{ ...lineOf('~', 'new workload, which no policy isolates', entry), counts: 'added' }]
+  return [
+    { ...lineOf(isAllowedByRule ? '+' : '~', 'new workload, with these connections:', entry), counts: 'added' },
+    ...allowedLines('ingress', isReachedBy),
+    ...allowedLines('egress', reaches),
+  ]
+}
+
+const sidesOf = (entries: readonly ConnectionChange[]): Side[] =>
+  SIDES.filter(side => entries.some(entry => entry.side === side))
+
+function deselectionLines(entries: readonly ConnectionChange[]): DraftLine[] {
+  if (entries.length === 0) return []
+  const text = `no longer isolated for ${listAnd(sidesOf(entries))}, if such pods exist (no file shows any)`
+  return [{ sign: '~', text, counts: 'deselected' }]
+}
+
+function isolationLines(entries: readonly ConnectionChange[]): DraftLine[] {
+  if (entries.length === 0) return []
+  const sides = sidesOf(entries)
+  const allowedOn = (side: Side) => entries.flatMap(entry => (entry.side === side && entry.isolation?.allowed) || [])
+  const allowingGaps = distinct(entries.flatMap(({ isolation }) => isolation?.dependsOn ?? []))
+  // The remaining gaps are about the policy itself, such as a value that switches it on.
+  const conditions = distinct(entries.flatMap(({ dependsOn = [] }) => dependsOn)).filter(
+    gap => !allowingGaps.includes(gap),
+  )
+  const text = `isolated for ${listAnd(sides)}. Still allowed:`
+  const heading: DraftLine =
+    conditions.length > 0
+      ? { sign: '?', text: `may be ${text}`, dependsOn: conditions }
+      : { sign: '-', text: `now ${text}` }
+  return [
+    { ...heading, counts: 'isolated' },
+    ...sides.flatMap(side => allowedLines(side, allowedOn(side))),
+    ...(allowingGaps.length > 0 ? [lineOf('?', 'more may be allowed', { dependsOn: allowingGaps })] : []),
+  ]
+}
+
+/** "in: shop/web and shop/batch on TCP 80" */
+function allowedLines(side: Side, peers: readonly AllowedPeers[]): DraftLine[] {
+  const label = side === 'ingress' ? 'in' : 'out'
+  if (peers.length === 0) return [{ sign: '=', text: `${label}: nothing` }]
+  return [...groupBy(peers, ({ ports, dependsOn }) => JSON.stringify([ports, dependsOn])).values()].flatMap(alike => {
+    const [first] = alike as [AllowedPeers]
+    return packNames(distinct(alike.map(({ name }) => name))).map(names =>
+      lineOf('=', `${label}: ${listAnd(names)} on ${portsInShort(first.ports)}`, first),
+    )
+  })
+}
+
+/** Short names share a line. Nothing may follow an exception, because it would read as a part of it. */
+function packNames(names: readonly string[]): string[][] {
+  const lines: string[][] = []
+  for (const name of names) {
+    const last = lines.at(-1)
+    const hasRoom = last && listAnd([...last, name]).length <= DISPLAY_LIMITS.narrowColumns
+    if (hasRoom && !last.at(-1)?.includes(' but ')) last.push(name)
+    else lines.push([name])
+  }
+  return lines
+}

@@ -1,0 +1,87 @@
+/** Joins the blocks for the copies of one object, which overlays, components and releases give other names. */
+import { groupBy } from '../../base/group-by.ts'
+import { type DraftBlock, distinct, joinBlocks, placeKey } from './blocks.ts'
+import type { DraftLine } from './lines.ts'
+
+/** A word of a block, as it is and with placeholders for what is special about its copy. */
+interface Word {
+  text: string
+  pattern: string
+}
+
+interface Copy {
+  block: DraftBlock
+  /** Those of all lines. */
+  words: Word[][]
+}
+
+/** Blocks are only joined if nothing is lost: their lines are equal, except for the namespace and name of each copy. */
+export function joinCopies(blocks: readonly DraftBlock[]): DraftBlock[] {
+  const keyOf = ({ location, lines }: DraftBlock) =>
+    JSON.stringify([
+      location && placeKey(location),
+      lines.map(({ sign, danger, text, counts }) => [sign, danger, counts, text.split(' ').length]),
+    ])
+  return [...groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(joinAlike))
+}
+
+function copiesOf(blocks: readonly DraftBlock[]): Copy[] {
+  const objects = blocks.map(({ location }) => (location?.object.split(' ').at(-1) ?? '').split('/'))
+  const names = withoutCommonParts(objects.map(parts => parts.at(-1) ?? ''))
+  return blocks.map((block, i) => {
+    const values = { '<namespace>': objects[i]?.at(-2) ?? '', '<name>': names[i] ?? '' }
+    const wordOf = (text: string) => ({ text, pattern: withPlaceholders(text, values) })
+    return { block, words: block.lines.map(({ text }) => text.split(' ').map(wordOf)) }
+  })
+}
+
+/** "web-proxy" and "db-proxy" become "web" and "db". */
+function withoutCommonParts(names: readonly string[]): string[] {
+  let lists = names.map(name => name.split('-'))
+  const isCommon = (index: number) => lists.every(parts => parts.length > 1 && parts.at(index) === lists[0]?.at(index))
+  while (isCommon(0)) lists = lists.map(parts => parts.slice(1))
+  while (isCommon(-1)) lists = lists.map(parts => parts.slice(0, -1))
+  return lists.map(parts => parts.join('-'))
+}
+
+/** Replaces whole parts of names. The longer value comes first, because it can contain the shorter one. */
+function withPlaceholders(word: string, values: Readonly<Record<string, string>>): string {
+  const replacements = Object.entries(values)
+    .filter(([, value]) => value !== '')
+    .sort(([, a], [, b]) => b.length - a.length)
+  let pattern = withBounds(word)
+  for (const [placeholder, value] of replacements) pattern = pattern.replaceAll(withBounds(value), placeholder)
+  return pattern.replaceAll('\0', '')
+}
+
+const withBounds = (text: string): string => text.replace(/[a-z\d]+/gi, '\0$&\0')
+
+function groupAlike(copies: readonly Copy[]): Copy[][] {
+  const groups: Copy[][] = []
+  for (const copy of copies) {
+    const group = groups.find(members => members.every(member => areAlike(member, copy)))
+    if (group) group.push(copy)
+    else groups.push([copy])
+  }
+  return groups
+}
+
+const areAlike = (a: Copy, b: Copy): boolean =>
+  a.words.every((line, i) =>
+    line.every(({ text, pattern }, k) => text === b.words[i]?.[k]?.text || pattern === b.words[i]?.[k]?.pattern),
+  )
+
+function joinAlike(copies: readonly Copy[]): DraftBlock {
+  const [{ block: first, words }] = copies as [Copy]
+  const lines = first.lines.map((line, i): DraftLine => {
+    const shown = words[i]?.map(({ text, pattern }, k) =>
+      copies.every(copy => copy.words[i]?.[k]?.text === text) ? text : pattern,
+    )
+    const dependsOn = distinct(copies.flatMap(({ block }) => block.lines[i]?.dependsOn ?? []))
+    return { ...line, text: shown?.join(' ') ?? line.text, ...(dependsOn.length > 0 && { dependsOn }) }
+  })
+  return joinBlocks(
+    copies.map(({ block }) => block),
+    lines,
+  )
+}

@@ -1,0 +1,42 @@
+/** Says what the lines depend on, without repeating it. */
+import { groupBy } from '../../base/group-by.ts'
+import type { Block, DraftBlock } from './blocks.ts'
+import type { DraftLine } from './lines.ts'
+
+/** `blocks` are in the order in which they are shown. */
+export function stateGaps(blocks: readonly DraftBlock[]): Block[] {
+  const referTo = createReferences(blocks.filter(({ isAboutConnections }) => isAboutConnections))
+  return blocks.map(({ isAboutConnections, lines, ...block }) => ({
+    ...block,
+    lines: lines.map(({ dependsOn, counts, ...line }, i) => {
+      const gap = gapToState(lines, i)
+      if (gap === undefined) return line
+      return { ...line, gap: `depends on ${isAboutConnections ? referTo(gap) : gap}${moreGapsOf(lines[i])}` }
+    }),
+  }))
+}
+
+const moreGapsOf = (line: DraftLine | undefined): string =>
+  (line?.dependsOn?.length ?? 0) > 1 ? ' and other gaps' : ''
+
+/** The first gap of a line; undefined if the line above says the same. */
+function gapToState(lines: readonly DraftLine[], index: number): string | undefined {
+  const [line, above] = [lines[index], lines[index - 1]]
+  const gap = line?.dependsOn?.[0]
+  return gap === above?.dependsOn?.[0] && moreGapsOf(line) === moreGapsOf(above) ? undefined : gap
+}
+
+/** A gap that is needed again gets a number: "gap 1: the chart of …" the first time, and then "gap 1". */
+function createReferences(blocks: readonly DraftBlock[]): (gap: string) => string {
+  const uses = blocks.flatMap(({ lines }) => lines.flatMap((_, i) => gapToState(lines, i) ?? []))
+  const usesByGap = groupBy(uses, gap => gap)
+  const labels = new Map<string, string>()
+  return gap => {
+    if (usesByGap.get(gap)?.length === 1) return gap
+    const known = labels.get(gap)
+    if (known) return known
+    const label = `gap ${labels.size + 1}`
+    labels.set(gap, label)
+    return `${label}: ${gap}`
+  }
+}
