@@ -146,7 +146,7 @@ describe('a remote chart that is not in the cache', () => {
       notCompared.map(({ reason, needsDownload }) => [reason, needsDownload]),
       [
         [
-          'the chart of HelmRelease shop/web (not in these files): version 1.0.0 → 2.0.0; image.tag and password changed',
+          'the chart of HelmRelease shop/web (not in these files): version 1.0.0 → 2.0.0; image.tag, password changed',
           true,
         ],
       ],
