@@ -60,6 +60,11 @@ const changes: [name: string, script: string, output: RegExp][] = [
   ['in a subfolder', 'widen app/a.yaml; cd app; whichrule diff', /at a\.yaml:4$/m],
   ['in a new subfolder', 'cp -r app new; cd new; whichrule diff', GAINED],
   ['an earlier revision', 'widen app/a.yaml; commit; whichrule diff --baseline git:HEAD~1', LIST],
+  [
+    'the merge base',
+    'git branch topic; widen app/a.yaml; commit; git branch newer; git checkout -q topic; whichrule diff --baseline git:newer...',
+    SAME,
+  ],
   ['a base', 'overlay; commit; widen base/a.yaml; whichrule diff --kustomize prod', LIST],
   [
     'a base above the current folder',
@@ -76,7 +81,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
   ['a deleted --deployment', 'overlay; cp -r prod dev; commit; rm -r prod; whichrule diff --deployment prod', LOST],
   [
     'a configured deployment',
-    "chart c; put v.yaml 'verbs: [get, list]'; put .whichrule.yaml 'deployments: { x: { helm: c } }'; commit; put .whichrule.yaml 'deployments: { x: { helm: c, values: [v.yaml] } }'; whichrule diff --deployment x",
+    "chart c; put v.yaml 'verbs: [get]'; put .whichrule.yaml 'deployments: { x: { helm: c, values: [v.yaml] } }'; commit; widen v.yaml; whichrule diff --deployment x",
     LIST,
   ],
   [
@@ -99,14 +104,17 @@ const changes: [name: string, script: string, output: RegExp][] = [
     'put .gitignore out; sed s/ann/bob/ app/a.yaml > b; mkdir out; mv b out/b.yaml; whichrule diff',
     /^Git ignores .*out\/b\.yaml.*\n\nNo change$/m,
   ],
-  ['ignored in both versions', "put .whichrule.yaml 'ignore: [app]'; commit; widen app/a.yaml; whichrule diff", SAME],
-  ['no longer ignored', "put .whichrule.yaml 'ignore: [app]'; commit; rm .whichrule.yaml; whichrule diff", GAINED],
   ['a link', 'ln -s app link; commit; widen app/a.yaml; whichrule diff link', LIST],
   ['links in a circle', 'ln -s x y; ln -s y x; ln -s . self; ln -s z/z z; commit; whichrule diff', SAME],
   [
     'a submodule',
     'git rm -qr --cached app; (cd app; git init -q; commit); commit 2>/dev/null; widen app/a.yaml; whichrule diff',
     LIST,
+  ],
+  [
+    'a submodule that is not checked out',
+    'link() { git update-index --add --cacheinfo 160000,$(git rev-parse HEAD),lib; }; mkdir lib; link; git commit -qm lib; link; whichrule diff',
+    /\? lib, which is a submodule/,
   ],
   [
     'a commit with a folder named ".."',
@@ -158,6 +166,11 @@ const errors: [name: string, script: string, message: RegExp][] = [
     'a shallow clone',
     'put b x; commit; git clone -q --depth 1 "file://$PWD" c; cd c; whichrule diff --baseline git:HEAD~1',
     /shallow/,
+  ],
+  [
+    'a shallow clone without the merge base',
+    'git branch old; put b x; commit; git clone -q --depth 1 --no-single-branch "file://$PWD" c; cd c; whichrule diff --baseline git:origin/old...',
+    /in common with HEAD. The clone is shallow/,
   ],
   ['a missing blob', 'lose app/a.yaml; widen app/a.yaml; whichrule diff', /does not have all files/],
   [

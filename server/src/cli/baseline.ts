@@ -2,21 +2,23 @@
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../api/text.ts'
-import { isWithin } from '../node/files/boundary.ts'
+import { isWithin, realPathOf } from '../node/files/boundary.ts'
 import { systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { CommandError } from './command.ts'
 import { type DeploymentValues, pathsOrDefault } from './deployment.ts'
 import { descriptorOf, findFiles } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { type Failure, openRevision } from './revision.ts'
+import { type EarlierTree, type Failure, openRevision } from './revision.ts'
 import type { Terminal } from './terminal.ts'
 import { readFiles } from './text-file.ts'
 
 const GIT = 'git:'
 
-export interface Baseline extends Terminal {
+export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmodules'> {
   isFromDisk(path: string): boolean
+  /** Whether both versions of a path are one place on the disk, so that it cannot have changed. */
+  isSamePlace(path: string): boolean
   /** Throws if something could not be read. The files of charts are read late, by code that does not throw. */
   requireComplete(): void
 }
@@ -46,7 +48,12 @@ export function openBaseline(option: string, input: string, terminal: Terminal):
     // What is skipped is usually the same in both versions.
     err() {},
     fail: failure,
-    isFromDisk: path => revision?.isFromDisk(path) ?? false,
+    isFromDisk: path => revision?.placeOnDisk(path) !== undefined,
+    isSamePlace(path) {
+      const place = tree.placeOnDisk(path)
+      return place !== undefined && place === realPathOf(terminal.tree, path)
+    },
+    findChangedSubmodules: tree.findChangedSubmodules,
     requireComplete() {
       if (first) throw first
     },
@@ -54,7 +61,7 @@ export function openBaseline(option: string, input: string, terminal: Terminal):
 }
 
 /** What is next to the input, such as a base, is looked for next to `old` first. */
-function folderTree(old: string, input: string, failure: Failure): FileTree {
+function folderTree(old: string, input: string, failure: Failure): EarlierTree {
   const folder = DISK.typeAt(input) === 'file' ? dirname(input) : input
   if (isWithin(input, old) && input !== old) throw failure('this folder is among the files that it is compared with.')
   const place = (path: string) => {
@@ -67,6 +74,8 @@ function folderTree(old: string, input: string, failure: Failure): FileTree {
       const real = DISK.realPath(place(path))
       return place(path) === path ? real : resolve(folder, relative(DISK.realPath(old), real))
     },
+    placeOnDisk: path => realPathOf(DISK, place(path)),
+    findChangedSubmodules: () => [],
     entries: path => DISK.entries(place(path)),
     read: (path, limit) => DISK.read(place(path), limit),
   }

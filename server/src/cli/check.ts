@@ -61,6 +61,7 @@ ${VERSION_HELP} A range such as 1.33-1.36
 ${GATES_HELP}
 ${BUCKET_HELP}
   --baseline PATH|git:REV    The earlier version of the files, to find changes that Kubernetes rejects.
+                             git:REV... is the merge base of REV and HEAD.
   --as audit-policy          Read each file as kube-apiserver reads --audit-policy-file.
   --fix                      Apply the safe fixes to the files, and report the rest. Safe fixes never reduce what
                              is logged, allow or grant more, or move a rule.
@@ -256,7 +257,7 @@ function toReport(
     notUtf8: new Set(files.filter(({ path, writable }) => path !== undefined && !writable).map(({ uri }) => uri)),
     documents: () => texts.reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
     empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], optionsOf(group, given)), 0),
-    ignored,
+    ignored: ignored.length,
     unread: unread.length,
     hasFailed: terminal.hasFailed(),
   }

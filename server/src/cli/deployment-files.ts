@@ -4,6 +4,8 @@ import { isManifest } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
+import type { FileTree } from '../node/files/tree.ts'
+import { isFileAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
 import { filesOf, KUSTOMIZATION_FILES, readKustomization } from '../workspace/kustomize/kustomization.ts'
 import { isEntryFile } from '../workspace/kustomize/project.ts'
@@ -75,19 +77,24 @@ function filesToBuild(definition: DeploymentDefinition, reader: ChartReader, cwd
   )
 }
 
+const kustomizationIn = (tree: FileTree, folder: string, cwd: string): string | undefined =>
+  KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(uri => isFileAt(tree, resolve(cwd, uri)))
+
+/** The file that kustomize reads for a path: the file itself, or the kustomization of the folder. */
+export const kustomizeFileAt = (tree: FileTree, path: string, cwd: string): string | undefined =>
+  isFileAt(tree, resolve(cwd, path)) ? path : kustomizationIn(tree, path, cwd)
+
 /** The files that kustomize reads to build this folder. What is missing or remote is a gap of the deployment. */
 export function kustomizationFiles(reader: ChartReader, folder: string, cwd: string) {
-  const isFile = (path: string) => reader.tree.typeAt(resolve(cwd, path)) === 'file'
-  const kustomizationIn = (folder: string) => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(isFile)
   const manifests = new Set<string>()
   const skipped: SourceFile[] = []
   const add = (path: string) => {
-    const uri = isFile(path) ? path : kustomizationIn(path)
+    const uri = kustomizeFileAt(reader.tree, path, cwd)
     const problem = reader.checkPath(resolve(cwd, uri ?? path), resolve(cwd, folder))
     if (problem) skipped.push(reader.skip(path, problem))
     else if (uri !== undefined) manifests.add(uri)
   }
-  const top = kustomizationIn(folder)
+  const top = kustomizationIn(reader.tree, folder, cwd)
   if (top !== undefined) add(top)
   for (const uri of manifests) {
     if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue

@@ -89,13 +89,16 @@ export function deploymentsIn(file: ConfigFile | undefined, cwd: string): NamedD
 export const pathsNamedBy = ({ kustomize, helm, values = [] }: Deployment): string[] =>
   [kustomize ?? [], helm ?? [], values].flat()
 
+/** Returns a function that finds the configuration of a file. `named` are the absolute paths on the command line. */
+export const findConfigurations = ({ cwd, fail, tree, configTree = tree }: Terminal, named: readonly string[] = []) =>
+  configurationFinder(cwd, fail, createPathCheck(configTree, { cwd, named }), configTree)
+
 /** The options that --deployment means, if the configuration above the current folder has it. Others override them. */
-export function withDeployment<V extends DeploymentValues>(values: V, { cwd, fail, tree }: Terminal): V {
+export function withDeployment<V extends DeploymentValues>(values: V, terminal: Terminal): V {
   if (values.deployment === undefined) return values
   if (definesDeployment(values))
     throw new CommandError('--deployment cannot be used with --kustomize, --helm or --context.')
-  const checkPath = createPathCheck(tree, { cwd, named: [] })
-  const all = deploymentsIn(configurationFinder(cwd, fail, checkPath, tree)({ path: undefined }), cwd)
+  const all = deploymentsIn(findConfigurations(terminal)({ path: undefined }), terminal.cwd)
   const { kustomize, name, ...defined } = all.find(({ name }) => name === values.deployment) ?? {}
   return { ...defined, ...(kustomize !== undefined && { kustomize: [kustomize] }), ...values }
 }

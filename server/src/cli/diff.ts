@@ -29,8 +29,10 @@ ${PATHS_HELP}
 
 Options:
   --baseline git:REV|PATH    The earlier version: a Git revision, a folder or a file. Default: git:HEAD.
+                             git:REV... is the merge base of REV and HEAD.
                              A folder replaces the only PATH, --kustomize or --helm, otherwise the current folder.
-  --fail-on opened|danger    Exit status 1 only if something opens or is logged less, or only if it is dangerous.
+  --fail-on opened|danger    Fail only for changes that open something or log less, or only for dangerous ones.
+  --allow-not-compared       Do not fail for changes that cannot be compared.
   --format FORMAT            ${DIFF_FORMATS.join(', ')}. Default: text.
 ${NAMESPACE_HELP}
 ${IN_PROCESS_HELP}
@@ -39,11 +41,12 @@ ${GATES_HELP}
 ${BUCKET_HELP}
   --help                     Show this help.
 
-Exit status: 0 no change, 1 a change, 2 the command failed, or a file or the baseline could not be read.
+Exit status: 0 no change, 1 a change or something that was not compared, 2 the command failed, or a file or
+the baseline could not be read.
 
 Examples:
   whichrule diff
-  whichrule diff --baseline git:origin/main --format markdown --fail-on danger
+  whichrule diff --baseline git:origin/main... --format markdown --fail-on danger
 `
 
 const OPTIONS = {
@@ -52,13 +55,14 @@ const OPTIONS = {
   ...DEPLOYMENT_OPTIONS,
   baseline: { type: 'string' },
   'fail-on': { type: 'string' },
+  'allow-not-compared': { type: 'boolean' },
   format: { type: 'string' },
 } as const
 
 export const diffCommand: Command = { name: 'diff', summary: 'show what a change opens and closes', help: HELP, run }
 
 const FAILS: Record<'change' | 'opened' | 'danger', (diff: Diff) => boolean> = {
-  change: diff => entriesOf(diff).length + diff.notCompared.length > 0,
+  change: diff => entriesOf(diff).length > 0,
   opened: diff =>
     FAILS.danger(diff) ||
     diff.permissions.some(({ change }) => change === 'gained') ||
@@ -85,5 +89,6 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (terminal.hasFailed()) return 2
   await terminal.out(formatDiff(diff, format, terminal.color), format)
   if (diff.notCompared.some(({ isError }) => isError)) return 2
-  return FAILS[failOn](diff) ? 1 : 0
+  const isUnproven = diff.notCompared.length > 0 && !values['allow-not-compared']
+  return isUnproven || FAILS[failOn](diff) ? 1 : 0
 }

@@ -38,6 +38,7 @@ which all other commands read offline. WHICHRULE_CACHE sets its folder.
 
 Options:
   --baseline git:REV|PATH    Also get those of this earlier version, for "whichrule diff".
+                             git:REV... is the merge base of REV and HEAD.
   --dry-run                  List the addresses, and contact nothing.
   --update                   Get again what can change: ranges of versions, and URLs without a commit.
 ${NAMESPACE_HELP}
@@ -49,7 +50,7 @@ Exit status: 0 success, 2 a download or the command failed, or a file could not 
 
 Examples:
   whichrule download --dry-run
-  whichrule download --baseline git:origin/main
+  whichrule download --baseline git:origin/main...
 `
 
 const OPTIONS = {

@@ -5,7 +5,7 @@ import { groupBy } from '../base/group-by.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { createPathCheck } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
-import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
+import type { ConfigFile } from '../node/files/configuration.ts'
 import { CHART_FILE, isChartFile } from '../workspace/charts/find-charts.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile, savedFile } from '../workspace/source-file.ts'
@@ -14,6 +14,7 @@ import {
   type DeploymentValues,
   deploymentsIn,
   deploymentsOf,
+  findConfigurations,
   type NamedDeployment,
   optionOf,
   pathsNamedBy,
@@ -29,8 +30,12 @@ import { readFiles, reportUnread, type TextFile } from './text-file.ts'
 
 export interface FilesToCheck {
   groups: FileGroup[]
-  /** The number of files that a configuration ignores. */
-  ignored: number
+  /** Each PATH, as an absolute path. */
+  paths: string[]
+  /** It reads further files within the same boundary. */
+  reader: ChartReader
+  /** The files that a configuration ignores. */
+  ignored: InputFile[]
   /** The files that were not read. Each was reported. */
   unread: InputFile[]
 }
@@ -47,8 +52,9 @@ export async function readFilesToCheck(
   const { cwd, tree } = terminal
   const all = deploymentsOf(values, cwd)
   const typed = [...words, ...all.flatMap(deployment => (deployment.outside ? [] : pathsNamedBy(deployment)))]
-  const checkPath = createPathCheck(tree, { cwd, named: typed.map(path => resolve(cwd, path)) })
-  const configOf = configurationFinder(cwd, terminal.fail, checkPath, tree)
+  const userPaths = typed.map(path => resolve(cwd, path))
+  const checkPath = createPathCheck(tree, { cwd, named: userPaths })
+  const configOf = findConfigurations(terminal, userPaths)
   const configIn = (folder = '.') => configOf({ path: resolve(cwd, folder, 'file') })
   const reported = new Set<string>()
   const reader = createChartReader(tree, cwd, checkPath, (uri, error) => {
@@ -63,7 +69,8 @@ export async function readFilesToCheck(
   const isOfOtherTool = ({ uri, depth }: InputFile) =>
     Boolean(depth) && !isManifest(uri) && otherToolOf(uri) !== undefined
   const inputFiles = listed.filter(file => !isOfOtherTool(file))
-  const wanted = inputFiles.filter(file => !configOf(file)?.ignores(file))
+  const ignored = new Set(inputFiles.filter(file => configOf(file)?.ignores(file)))
+  const wanted = inputFiles.filter(file => !ignored.has(file))
   const { read, unread } = await readFiles(wanted, terminal)
   for (const { uri } of unread) reported.add(uri)
 
@@ -90,7 +97,12 @@ export async function readFilesToCheck(
     const group =
       all.length > external.length || values.external
         ? withNamed({ config, files }, namedBy.get(config) ?? [])
-        : await withConfigured(withFound({ config, files }, inputs.get(config) ?? [], reader, cwd), reader, terminal)
+        : await withConfigured(
+            withFound({ config, files }, inputs.get(config) ?? [], reader, cwd),
+            reader,
+            terminal,
+            onMissing,
+          )
     groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, all) })
   }
   noteNewerVersions(
@@ -98,7 +110,13 @@ export async function readFilesToCheck(
     terminal,
   )
   const uris = new Set(read.map(({ uri }) => uri))
-  return { groups, ignored: inputFiles.length - wanted.length, unread: wanted.filter(({ uri }) => !uris.has(uri)) }
+  return {
+    groups,
+    paths: words.map(word => resolve(cwd, word)),
+    reader,
+    ignored: [...ignored],
+    unread: wanted.filter(({ uri }) => !uris.has(uri)),
+  }
 }
 
 function inputOf(
@@ -146,7 +164,12 @@ function withFound(group: Files, inputs: readonly InputFile[], reader: ChartRead
 }
 
 /** With those deployments of the configuration that are built from one of the files. If there are none, the search remains. */
-async function withConfigured(found: FileGroup, reader: ChartReader, terminal: Terminal): Promise<FileGroup> {
+async function withConfigured(
+  found: FileGroup,
+  reader: ChartReader,
+  terminal: Terminal,
+  onMissing?: OnMissing,
+): Promise<FileGroup> {
   const { config, files } = found
   const { cwd } = terminal
   const deployments = deploymentsIn(config, cwd)
@@ -159,8 +182,9 @@ async function withConfigured(found: FileGroup, reader: ChartReader, terminal: T
   const inside = deployments.filter(deployment => !deployment.outside?.has(folderOf(deployment)))
   const used = inside.flatMap(deployment => {
     try {
-      const found = deployment.context === undefined ? [deploymentFiles(deployment, reader, cwd)] : []
-      return found.filter(({ manifests }) =>
+      if (deployment.context !== undefined) return []
+      const find = () => [deploymentFiles(deployment, reader, cwd, onMissing)]
+      return unlessMissing(optionOf(deployment), find, onMissing).filter(({ manifests }) =>
         [...manifests, ...(deployment.values ?? [])].some(uri => paths.has(resolve(cwd, uri))),
       )
     } catch (error) {

@@ -27,37 +27,47 @@ type Folders = Map<string, Map<string, Entry>>
 /** Makes the error for a baseline that cannot be read. */
 export type Failure = (reason: string, details?: string) => Error
 
-export interface RevisionTree extends FileTree {
-  /** What Git ignores, and what is outside of the repository, is the same in both versions. */
-  isFromDisk(path: string): boolean
+export interface EarlierTree extends FileTree {
+  /** The real path that it is read from. A revision only has one for what Git ignores, or what is outside of the repository. */
+  placeOnDisk(path: string): string | undefined
+  /** The submodules that are now at another commit, and that are not checked out. */
+  findChangedSubmodules(): string[]
 }
 
 export function openRevision(
   revision: string,
   { cwd, tree }: Pick<Terminal, 'cwd' | 'tree'>,
   failure: Failure,
-): RevisionTree {
+): EarlierTree {
   const ask = (args: string[], reason: string) => runGit(args, cwd, details => failure(reason, details)).toString()
   const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel'], NO_WORK_TREE)
   const [, isShallow, top = ''] = /^(?:(true)|false)\r?\n(.*?)\r?\n$/s.exec(place) ?? []
-  const unknown = revision === 'HEAD' ? NO_COMMIT : isShallow ? NOT_IN_SHALLOW_CLONE : UNKNOWN
-  const commit = ask(['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`], unknown).trim()
+  const commit = findCommit(revision, ask, isShallow ? ` ${SHALLOW_CLONE}` : '')
   return treeOf(resolve(top), commit, tree, details => failure(notFetched(revision), details))
+}
+
+/** As in "git diff REV...", three dots mean the merge base of REV and HEAD. `advice` follows the reason for a failure. */
+function findCommit(revision: string, ask: (args: string[], reason: string) => string, advice: string): string {
+  const name = revision.replace(/\.\.\.$/, '')
+  const unknown = name === 'HEAD' ? NO_COMMIT : UNKNOWN + advice
+  const commit = ask(['rev-parse', '--verify', '--quiet', '--end-of-options', `${name}^{commit}`], unknown).trim()
+  return name === revision ? commit : ask(['merge-base', commit, 'HEAD'], NO_MERGE_BASE + advice).trim()
 }
 
 const NO_WORK_TREE = 'this folder is not in a work tree that Git can read.'
 const NO_COMMIT = 'the repository has no commit yet, or it is damaged.'
 const UNKNOWN = 'Git does not know this revision.'
-const NOT_IN_SHALLOW_CLONE = `${UNKNOWN} The clone is shallow: "git fetch --unshallow" gets the rest of its history.`
+const NO_MERGE_BASE = 'Git finds no commit that this revision has in common with HEAD.'
+const SHALLOW_CLONE = 'The clone is shallow: "git fetch --unshallow" gets the rest of its history.'
 
 /** A partial clone has the files of the current commit, and gets others when a command asks for them. */
 const notFetched = (revision: string): string =>
   `the clone does not have all files of this revision. To fetch them, run "git diff ${revision}".`
 
-function treeOf(top: string, commit: string, workTree: FileTree, failure: (details?: string) => Error): RevisionTree {
+function treeOf(top: string, commit: string, workTree: FileTree, failure: (details?: string) => Error): EarlierTree {
   const folders: Folders = new Map()
   const load = (folder: string, commit: string) => addCommit(folders, commit, folder, openRepository(folder, failure))
-  load(top, commit)
+  const submodules = load(top, commit)
   const entryAt = (path: string) => folders.get(dirname(path))?.get(basename(path))
   const isOnDisk: (real: string) => boolean = memoize(
     (real: string) =>
@@ -91,7 +101,15 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
   }
   return {
     realPath,
-    isFromDisk: path => isOnDisk(realPath(path)),
+    placeOnDisk: path => (isOnDisk(realPath(path)) ? realPath(path) : undefined),
+    findChangedSubmodules() {
+      if (submodules.length === 0 && !existsSync(join(top, '.gitmodules'))) return []
+      const now = submodulesInIndex(top, openRepository(top, failure))
+      const paths = new Set([...submodules, ...now.keys()])
+      // A folder with content has replaced the submodule, or is its checkout.
+      const isEmpty = (path: string) => workTree.typeAt(path) !== 'folder' || workTree.entries(path).length === 0
+      return [...paths].filter(path => now.get(path) !== entryAt(path)?.id && isEmpty(path))
+    },
     isShared(path) {
       const real = realPath(path)
       return unchangedContent(workTree, real, entryAt(real)?.id ?? '', INPUT_LIMITS.foundFileBytes) !== undefined
@@ -121,6 +139,13 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
   }
 }
 
+/** Their commits, by their paths. A line of ls-files is "MODE ID STAGE\tNAME". */
+function submodulesInIndex(top: string, repository: Repository): Map<string, string> {
+  const lines = repository.run(['ls-files', '--stage', '-z']).toString().split('\0')
+  const matches = lines.map(line => /^160000 (\w+) \d\t(.+)$/s.exec(line)).filter(match => match !== null)
+  return new Map(matches.map(([, id = '', name = '']) => [join(top, name), id]))
+}
+
 /**
  * The content of the file in the work tree, if it is this blob. Git's own commands for changed files can run the filters of a
  * repository, so the id is computed here.
@@ -140,8 +165,9 @@ const blobIdOf = memoizeByObject((content: Buffer) =>
   ),
 )
 
-/** A line of ls-tree is "MODE TYPE ID\tNAME", and folders come before their content. */
-function addCommit(folders: Folders, commit: string, top: string, repository: Repository): void {
+/** A line of ls-tree is "MODE TYPE ID\tNAME", and folders come before their content. Returns the paths of the submodules. */
+function addCommit(folders: Folders, commit: string, top: string, repository: Repository): string[] {
+  const submodules: string[] = []
   const add = (name: string, type: Entry['type'], id = '') => {
     // A commit can have any name, also "..".
     if (/(?:^|[/\\])\.{0,2}(?:[/\\]|$)/.test(name)) return
@@ -150,6 +176,7 @@ function addCommit(folders: Folders, commit: string, top: string, repository: Re
     if (!siblings || siblings.has(basename(path))) return
     siblings.set(basename(path), { type, id, repository })
     if (type === 'folder') folders.set(path, new Map())
+    if (type === 'submodule') submodules.push(path)
   }
   const list = (...args: string[]) => repository.run(args).toString().split('\0')
   folders.set(top, new Map())
@@ -159,4 +186,5 @@ function addCommit(folders: Folders, commit: string, top: string, repository: Re
   }
   for (const name of list('ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'))
     add(name.replace(/\/$/, ''), 'ignored')
+  return submodules
 }

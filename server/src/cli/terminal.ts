@@ -11,6 +11,8 @@ import { createProgressLine } from './progress-line.ts'
 export interface Terminal {
   cwd: string
   tree: FileTree
+  /** Where .whichrule.yaml is read. Default: `tree`. */
+  configTree?: FileTree
   /** Whether stdout shows colors. */
   color: boolean
   /**

@@ -3,21 +3,24 @@
 import { formatShortList, identity } from '../analyzers/quoting.ts'
 import type { Diff } from '../api/diff.ts'
 import type { CheckOptions } from '../api/problem.ts'
-import { INPUT_LIMITS } from '../base/limits.ts'
 import { isGlob } from '../config/glob.ts'
-import { diffSnapshots, hasChanges, joinDiffs } from '../features/diff/diff.ts'
+import { diffSnapshots, joinDiffs, type UnreadChange } from '../features/diff/diff.ts'
 import { readingOnce } from '../node/files/tree.ts'
+import type { Versions } from '../objects/changes.ts'
 import { withAllFiles } from '../workspace/snapshot.ts'
 import { isSameFile } from '../workspace/source-file.ts'
-import { type Baseline, isTree, openBaseline, readBaselineFiles } from './baseline.ts'
+import { isTree, openBaseline, readBaselineFiles } from './baseline.ts'
+import { openBaselineConfiguration } from './baseline-configuration.ts'
+import { withBases } from './bases.ts'
 import { CommandError, type OnMissing } from './command.ts'
 import { chooseDeployment, type DeploymentValues, isExternal, pathsOrDefault, withDeployment } from './deployment.ts'
-import { descriptorOf, type InputFile } from './files.ts'
+import { descriptorOf } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { reportMissingBases } from './gaps.ts'
 import { type FileGroup, openTogether } from './group.ts'
 import { runWithProgress } from './progress.ts'
+import { createReferenceFinder } from './references.ts'
 import type { Terminal } from './terminal.ts'
+import { findUnreadChanges } from './unread-changes.ts'
 
 export interface Comparison {
   baseline: string
@@ -29,19 +32,15 @@ export interface Comparison {
 export async function compareVersions(comparison: Comparison, given: Terminal): Promise<Diff> {
   const terminal = { ...given, tree: readingOnce(given.tree) }
   if (!isTree(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
-  const { before, after, baseline } = await readVersions(comparison, terminal)
+  const versions = await readVersions(comparison, terminal)
+  const { before, after, baseline, configuration } = versions
   const files = after.groups.flatMap(group => group.files)
   const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
   const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, identity)}.`
   if (untracked.length > 0 && untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
-  const diff = compare(before.groups, after.groups, comparison, terminal)
-  // A file that only one version leaves unread is a changed gap. If both do, the engine cannot see that it has changed.
-  const skipped = after.unread.filter(
-    file => before.unread.some(({ uri }) => uri === file.uri) && hasChanged(file, baseline, terminal),
-  )
+  const unreadChanges = [...configuration.findChanges(after.paths), ...findUnreadChanges(versions)]
+  const diff = compare({ before: before.groups, after: after.groups }, comparison, terminal, unreadChanges)
   baseline.requireComplete()
-  for (const uri of new Set(skipped.map(file => file.uri)))
-    diff.notCompared.push({ deployment: '', reason: `${uri}, which is too large to be read in a folder` })
   if (untracked.length > 0) diff.notes.push(`${note} They count as unchanged.`)
   return diff
 }
@@ -53,12 +52,22 @@ export async function readVersions(comparison: Comparison, terminal: Terminal) {
     throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
   const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
   const baseline = openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
+  const configuration = openBaselineConfiguration(baseline, terminal)
+  const findReferences = createReferenceFinder()
+  const skippedFolders = new Set<string>()
+  const readVersion = async (version: Terminal, onMissing: OnMissing) => {
+    const tree = { ...version.tree, onSkipped: (folder: string) => void skippedFolders.add(folder) }
+    const files = await read(comparison, { ...version, tree }, onMissing)
+    return withBases(files, findReferences, terminal.cwd)
+  }
   const missing = new Map<string, CommandError>()
-  const after = await read(comparison, terminal, (input, error) => missing.set(input, error))
-  const before = await read(comparison, baseline, input => {
+  const after = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
+    missing.set(input, error),
+  )
+  const before = await readVersion(baseline, input => {
     if (missing.has(input)) throw missing.get(input)
   }).finally(baseline.requireComplete)
-  return { before, after, baseline }
+  return { before, after, baseline, configuration, findReferences, skippedFolders }
 }
 
 function read({ words, values: typed, given }: Comparison, terminal: Terminal, onMissing?: OnMissing) {
@@ -74,12 +83,18 @@ async function compareFiles(comparison: Comparison, terminal: Terminal): Promise
   if (others.length > 0 || groups.flatMap(({ files }) => files).length > 1)
     throw new CommandError(`--baseline ${comparison.baseline}: a file can only be compared with one file.`)
   const before = groups.map(group => ({ ...group, files: group.files.map(one => ({ ...one, text: old?.text ?? '' })) }))
-  return compare(before, groups, comparison, terminal)
+  return compare({ before, after: groups }, comparison, terminal)
 }
 
-function compare(old: FileGroup[], groups: FileGroup[], { values, given }: Comparison, terminal: Terminal): Diff {
-  if (values.deployment === undefined && isSameGroups(old, groups)) return joinDiffs([])
-  const [was, now] = [openTogether(old, given), openTogether(groups, given)]
+function compare(
+  groups: Versions<FileGroup[]>,
+  { values, given }: Comparison,
+  terminal: Terminal,
+  unreadChanges: readonly UnreadChange[] = [],
+): Diff {
+  const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
+  if (isSame && values.deployment === undefined) return joinDiffs([])
+  const [was, now] = [openTogether(groups.before, given), openTogether(groups.after, given)]
   // Both versions share equal files, except those whose objects only one of them has read.
   const isAround = new Set(was.group.around.map(({ uri }) => uri))
   const differing = [
@@ -89,10 +104,8 @@ function compare(old: FileGroup[], groups: FileGroup[], { values, given }: Compa
   const shared = now.snapshot.withFiles(differing.map(({ uri }) => [uri, undefined]))
   const before = withAllFiles(shared, [...was.snapshot.files.values()]).withDefinitions(was.group.definitions)
   const deployment = chooseDeployment([now, { snapshot: before }], values.deployment)[0]?.deployment
-  if (hasChanges({ before, after: now.snapshot }))
-    reportMissingBases([{ ...now, ...(deployment && { deployment }) }], terminal)
   return runWithProgress(
-    diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment }),
+    diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment, unreadChanges }),
     'Comparing the versions',
     terminal,
   )
@@ -109,17 +122,4 @@ function isSameGroups(before: readonly FileGroup[], after: readonly FileGroup[])
       isSameList(a.files, b.files, (was, now) => was.uri === now.uri && was.text === now.text) &&
       isSameList(a.around, b.around, (was, now) => was.uri === now.uri && isSameFile(was, now)),
   )
-}
-
-/** For a file that was skipped. A link that leads out of the folder is never read. */
-function hasChanged({ path, problem }: InputFile, baseline: Baseline, terminal: Terminal): boolean {
-  if (path === undefined || problem !== undefined || terminal.hasFailed()) return false
-  try {
-    const [old, now] = [baseline, terminal].map(
-      ({ tree }) => tree.typeAt(path) && tree.read(path, INPUT_LIMITS.namedFileBytes),
-    )
-    return !old || !now || !old.equals(now)
-  } catch {
-    return true
-  }
 }

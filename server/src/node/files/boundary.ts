@@ -75,7 +75,7 @@ function isLink(path: string): boolean {
 }
 
 /** For a path that does not exist, it is the place where it would be created. */
-function realPathOf(tree: FileTree, path: string): string {
+export function realPathOf(tree: FileTree, path: string): string {
   try {
     return tree.realPath(path)
   } catch {

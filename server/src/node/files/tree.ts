@@ -1,4 +1,5 @@
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import { readFile, TooLargeError } from './read-file.ts'
 
@@ -14,6 +15,8 @@ export interface FileTree {
   read(path: string, limit: number): Buffer
   /** Whether its content is that of another tree, and so needs no memory of its own. */
   isShared?(path: string): boolean
+  /** Gets each folder that a search for files does not enter: node_modules, and one that it has entered by another path. */
+  onSkipped?(folder: string): void
 }
 
 export const DISK: FileTree = {
@@ -41,12 +44,17 @@ function typeAt(path: string): FileType | undefined {
 /** For a command that reads the files twice, because the baseline takes the unchanged ones from the disk. */
 export function readingOnce(tree: FileTree): FileTree {
   const contents = new Map<string, Buffer>()
+  // Ignored files are also read, and no other limit counts them.
+  let room: number = INPUT_LIMITS.foundFilesLength
   return {
     ...tree,
     entries: memoize(tree.entries),
     read(path, limit) {
       const content = contents.get(path) ?? tree.read(path, limit)
-      contents.set(path, content)
+      if (!contents.has(path) && content.length <= room) {
+        contents.set(path, content)
+        room -= content.length
+      }
       if (content.length > limit) throw new TooLargeError(limit)
       return content
     },

@@ -2,7 +2,7 @@ import { sep } from 'node:path'
 import type { CheckPath } from './boundary.ts'
 import type { FileTree, FileType, FolderEntry } from './tree.ts'
 
-const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['.git', 'node_modules'])
+export const PACKAGES_FOLDER = 'node_modules'
 
 /** An entry of a folder. With a `problem` it is not read. */
 export interface FoundFile {
@@ -18,11 +18,15 @@ export interface FoundFile {
  */
 export function filesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
   const entered = new Set<string>()
+  const skip = (folder: string): FoundFile[] => {
+    tree.onSkipped?.(folder)
+    return []
+  }
   /** `known` is the real path, if no link leads there. */
   const below = (folder: string, known?: string): FoundFile[] => {
     try {
       const real = known ?? tree.realPath(folder)
-      if (entered.has(real)) return []
+      if (entered.has(real)) return skip(folder)
       entered.add(real)
       const entries = tree.entries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
       return entries.flatMap(entry => at(entry, childOf(folder, entry.name), real))
@@ -34,7 +38,8 @@ export function filesBelow(tree: FileTree, top: string, checkPath: CheckPath): F
     const type = typeOf(tree, entry, path)
     if (typeof type === 'object') return [{ path, isFile: false, ...type }]
     const isFile = type === 'file'
-    if (!isFile && (type !== 'folder' || SKIPPED_FOLDERS.has(entry.name))) return []
+    if (!isFile && (type !== 'folder' || entry.name === '.git')) return []
+    if (!isFile && entry.name === PACKAGES_FOLDER) return skip(path)
     const problem = entry.isFile() || entry.isDirectory() ? undefined : checkPath(path)
     if (problem) return [{ path, isFile, problem }]
     if (isFile) return [{ path, isFile }]
