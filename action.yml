@@ -7,11 +7,17 @@ inputs:
   args:
     description: The paths and options for "whichrule check", separated by spaces or line breaks.
     default: .
+  check:
+    description: Set it to false to skip "whichrule check".
+    default: "true"
   sarif:
     description: A file to which the problems are also written, for code scanning.
     default: ""
   diff:
-    description: The paths and options for "whichrule diff", such as "--baseline git:HEAD^ .". The result goes to the job summary.
+    description: The paths and options for "whichrule diff", such as "--fail-on danger .". Without --baseline, it compares a pull request with its base. The result goes to the job summary.
+    default: ""
+  download:
+    description: The paths and options for "whichrule download", such as ".". It runs first, and contacts the servers that the files name.
     default: ""
   package:
     description: The npm package to run.
@@ -26,7 +32,47 @@ runs:
       run: |
         cd "$RUNNER_TEMP"
         npm install --prefix whichrule --ignore-scripts --no-audit --no-fund "$PACKAGE"
-    - shell: bash
+    # It writes the option --baseline to a file, which is empty if there is no pull request or diff has its own.
+    - if: ${{ inputs.diff != '' }}
+      shell: bash
+      env:
+        ARGS: ${{ inputs.diff }}
+        BASE: ${{ github.event.pull_request.base.sha || github.event.merge_group.base_sha }}
+        TIP: ${{ github.event.pull_request.head.sha || github.event.merge_group.head_sha }}
+      run: |
+        option="$RUNNER_TEMP/whichrule/baseline"
+        rm -f -- "$option"
+        if [[ -z $BASE || $ARGS = *--baseline* ]]; then touch "$option"; exit 0; fi
+        fail() { echo "::error::Whichrule cannot find the base of the pull request: $1"; exit 2; }
+        fetch() {
+          git fetch --quiet --no-tags --no-recurse-submodules origin "$@" ||
+            fail 'Git cannot fetch it. Set fetch-depth: 0 for actions/checkout.'
+        }
+        has() { git cat-file -e "$1^{commit}" 2> /dev/null; }
+        [[ $BASE =~ ^[0-9a-f]{40,64}$ && $TIP =~ ^[0-9a-f]{40,64}$ ]] || fail 'the event does not name its commits.'
+        is_shallow=$(git rev-parse --is-shallow-repository) || fail 'the repository is not checked out.'
+        # In a shallow clone, only the text of a commit still has its parents.
+        parents=($(git cat-file commit HEAD | sed -n '1,/^$/s/^parent //p'))
+        if [[ ${parents[1]} = "$TIP" ]]; then
+          # HEAD merges the pull request into its first parent, which can be newer than the base in the event.
+          has "${parents[0]}" || fetch --depth=1 "${parents[0]}"
+          echo "--baseline=git:${parents[0]}" > "$option"
+          exit 0
+        fi
+        if [[ $is_shallow = true ]]; then fetch --unshallow "$BASE" "$(git rev-parse HEAD)"; else has "$BASE" || fetch "$BASE"; fi
+        # For pull_request_target, the checkout is the base branch by default, and would always be "No change".
+        git merge-base --is-ancestor "$TIP" HEAD 2> /dev/null || fail 'the checkout does not contain the pull request.'
+        echo "--baseline=git:$BASE..." > "$option"
+    - if: ${{ inputs.download != '' }}
+      shell: bash
+      env:
+        ARGS: ${{ inputs.download }}
+      run: |
+        set -o noglob
+        baseline=$(cat "$RUNNER_TEMP/whichrule/baseline" 2> /dev/null || true)
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" download $baseline $ARGS
+    - if: ${{ inputs.check != 'false' }}
+      shell: bash
       env:
         ARGS: ${{ inputs.args }}
       run: |
@@ -39,9 +85,14 @@ runs:
         ARGS: ${{ inputs.diff }}
       run: |
         set -o noglob
+        baseline=$(cat "$RUNNER_TEMP/whichrule/baseline")
+        if [[ -z $baseline && $ARGS != *--baseline* ]]; then
+          echo '::notice::Whichrule skips the diff, because this is not a pull request and there is no --baseline.'
+          exit 0
+        fi
         report="$RUNNER_TEMP/whichrule/diff.md"
         status=0
-        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" diff $ARGS --format markdown > "$report" || status=$?
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" diff $baseline $ARGS --format markdown > "$report" || status=$?
         cat "$report" >> "$GITHUB_STEP_SUMMARY"
         # Node also ends with status 1 if it cannot start the program, but then there is no report.
         if [[ $status = 1 && -s $report && $ARGS != *--fail-on* ]]; then exit 0; fi

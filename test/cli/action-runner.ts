@@ -22,6 +22,12 @@ interface Action {
 
 type Inputs = Record<string, string>
 
+/** The commits that the event of a pull request names. */
+export interface PullRequest {
+  base: string
+  head: string
+}
+
 export interface Job {
   /** The exit status of each step that was not skipped. */
   statuses: (number | null)[]
@@ -34,7 +40,7 @@ export interface Runner {
   path(name: string): string
   read(name: string): string
   write(name: string, text: string, mode?: number): void
-  run(steps: Step[], inputs: Inputs): Job
+  run(steps: Step[], inputs: Inputs, pullRequest?: PullRequest): Job
 }
 
 const ACTION: Action = parse(readFileSync(`${root}/action.yml`, 'utf8'))
@@ -57,17 +63,17 @@ export function createRunner(): Runner {
       mkdirSync(dirname(path(name)), { recursive: true })
       writeFileSync(path(name), text, { mode })
     },
-    run: (steps, inputs) => runSteps(steps, inputs, checkout),
+    run: (steps, inputs, pullRequest) => runSteps(steps, inputs, checkout, pullRequest),
   }
 }
 
-function runSteps(steps: Step[], inputs: Inputs, checkout: string): Job {
+function runSteps(steps: Step[], inputs: Inputs, checkout: string, pullRequest?: PullRequest): Job {
   const job: Job = { statuses: [], log: '' }
   for (const step of steps) {
     if (isSkipped(step, inputs, job)) continue
     const { status, stdout, stderr } = spawnSync('bash', ['--noprofile', '--norc', '-eo', 'pipefail', '-c', step.run], {
       cwd: checkout,
-      env: environmentOf(step, inputs, checkout),
+      env: environmentOf(step, inputs, checkout, pullRequest),
       encoding: 'utf8',
       timeout: 120_000,
     })
@@ -78,14 +84,23 @@ function runSteps(steps: Step[], inputs: Inputs, checkout: string): Job {
 }
 
 function isSkipped(step: Step, inputs: Inputs, job: Job): boolean {
-  if (step.if === undefined) return job.statuses.some(status => status !== 0)
-  return readInput(step.if, /^\$\{\{ !cancelled\(\) && inputs\.(\w+) != '' \}\}$/, inputs) === ''
+  const hasFailed = job.statuses.some(status => status !== 0)
+  if (step.if === undefined) return hasFailed
+  if (hasFailed && !step.if.includes('!cancelled()')) return true
+  const value = readInput(step.if, /^\$\{\{ (?:!cancelled\(\) && )?inputs\.(\w+) != '\w*' \}\}$/, inputs)
+  return step.if.endsWith(` != '${value}' }}`)
 }
 
-function environmentOf(step: Step, inputs: Inputs, checkout: string): NodeJS.ProcessEnv {
+function evaluate(expression: string, inputs: Inputs, pullRequest: PullRequest | undefined): string {
+  const commit = /^\$\{\{ github\.event\.pull_request\.(base|head)\.sha /.exec(expression)?.[1]
+  if (commit === 'base' || commit === 'head') return pullRequest?.[commit] ?? ''
+  return readInput(expression, /^\$\{\{ inputs\.(\w+) \}\}$/, inputs)
+}
+
+function environmentOf(step: Step, inputs: Inputs, checkout: string, pullRequest?: PullRequest): NodeJS.ProcessEnv {
   const variables = Object.entries(step.env).map(([name, expression]) => [
     name,
-    readInput(expression, /^\$\{\{ inputs\.(\w+) \}\}$/, inputs),
+    evaluate(expression, inputs, pullRequest),
   ])
   return {
     // npm needs the settings of the user who runs the tests, such as a registry or a proxy.

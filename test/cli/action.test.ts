@@ -1,8 +1,8 @@
 /** The steps of action.yml, also on a hostile pull request. installed.test.ts runs the step that installs the package. */
 import assert from 'node:assert/strict'
-import { lstatSync, readdirSync, symlinkSync } from 'node:fs'
+import { lstatSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
 import { test } from 'vitest'
-import { COMMAND_STEPS, createRunner, RUNNER_TEMP, type Runner, SUMMARY } from './action-runner.ts'
+import { COMMAND_STEPS, createRunner, type PullRequest, RUNNER_TEMP, type Runner, SUMMARY } from './action-runner.ts'
 import { FIXED, POLICY } from './workspace.ts'
 
 const PROGRAM = `${RUNNER_TEMP}/whichrule/node_modules/.bin/whichrule`
@@ -46,6 +46,64 @@ test('The action writes the diff to the job summary, and only fails for an error
   assert.match(runner.read(SUMMARY), /^### What this change[\s\S]*policy.yaml:3/)
 })
 
+/** The branch logs less in its first commit. Meanwhile, main removes a policy that the branch still has. */
+const HISTORY = `git init -q -b main ../origin; cd ../origin
+policy() { echo "{ apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{ level: $2 }] }" > $1.yaml; }
+commit() { git add -A; git commit -q --allow-empty -m change; }
+policy changed Metadata; policy removed Metadata; commit
+git checkout -qb branch; policy changed None; commit; commit
+git checkout -q main; rm removed.yaml; commit
+git checkout -qb merge; git merge -q --no-edit branch
+git rev-parse main branch`
+
+/** Like actions/checkout. */
+function checkOut(runner: Runner, branch: string, fetchOptions: string): PullRequest {
+  const run = `(${HISTORY})
+git init -q; git remote add origin "file://$PWD/../origin"; git fetch -q ${fetchOptions} origin ${branch}; git checkout -q FETCH_HEAD`
+  const { statuses, log } = runner.run([{ env: {}, run }], {})
+  assert.deepEqual(statuses, [0], log)
+  const [base = '', head = ''] = log.match(/^\w{40}$/gm) ?? []
+  return { base, head }
+}
+
+const ONLY_DIFF = { check: 'false', diff: '--fail-on opened' }
+
+test.each([
+  ['merge', '--depth=1'],
+  ['merge', ''],
+  ['branch', '--depth=1'],
+  ['branch', ''],
+])('The action finds the base of a pull request: %s %s', (branch, fetchOptions) => {
+  const runner = prepareRunner()
+  rmSync(runner.path('policy.yaml'))
+  const { statuses, log } = runner.run(COMMAND_STEPS, ONLY_DIFF, checkOut(runner, branch, fetchOptions))
+  assert.deepEqual(statuses, [0, 1], log)
+  assert.match(runner.read(SUMMARY), /changed\.yaml/)
+  assert.doesNotMatch(runner.read(SUMMARY), /removed\.yaml/)
+})
+
+test('The action fails if the checkout is not the pull request, and runs nothing that the event names', () => {
+  const runner = prepareRunner()
+  const pullRequest = checkOut(runner, 'main', '--depth=1')
+  const { statuses, log } = runner.run(COMMAND_STEPS, ONLY_DIFF, pullRequest)
+  assert.deepEqual(statuses, [2, 1])
+  assert.match(log, /^::error::.*does not contain the pull request/m)
+  const hostile = runner.run(COMMAND_STEPS, ONLY_DIFF, { ...pullRequest, base: '--upload-pack=$(echo run)' })
+  assert.match(hostile.log, /^::error::.*does not name its commits/m)
+})
+
+test('The action downloads for both versions first, and skips the diff without a pull request', () => {
+  const runner = prepareRunner('#!/bin/sh\necho "$@" >&2\n')
+  const pullRequest = checkOut(runner, 'merge', '')
+  const inputs = { download: 'deploy', diff: 'deploy' }
+  const baseline = `--baseline=git:${pullRequest.base}`
+  assert.equal(
+    runner.run(COMMAND_STEPS, inputs, pullRequest).log,
+    `download ${baseline} deploy\ncheck . --format github\ndiff ${baseline} deploy --format markdown\n`,
+  )
+  assert.match(runner.run(COMMAND_STEPS, inputs).log, /^download deploy\ncheck .*\n::notice::.*skips the diff.*\n$/)
+})
+
 test('The action replaces a link at the SARIF path, and does not write through it', () => {
   for (const target of [PROGRAM, RUNNER_TEMP, `${RUNNER_TEMP}/missing`]) {
     const runner = prepareRunner()
@@ -82,8 +140,12 @@ test('The action does not hide a failure of its own', () => {
   const failures = { 'echo report; exit 2': 2, 'kill -KILL $$': 137, 'exit 1': 1 }
   for (const [script, status] of Object.entries(failures)) {
     const runner = prepareRunner(`#!/bin/sh\n${script}\n`)
-    const { statuses } = runner.run(COMMAND_STEPS.slice(1), { diff: '.', sarif: 'whichrule.sarif' })
-    assert.deepEqual(statuses, [status, status], script)
+    const { statuses } = runner.run(COMMAND_STEPS, {
+      check: 'false',
+      diff: '--baseline old .',
+      sarif: 'whichrule.sarif',
+    })
+    assert.deepEqual(statuses, [0, status, status], script)
   }
 })
 
