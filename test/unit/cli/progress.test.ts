@@ -61,7 +61,7 @@ it.each([
   [['check'], 'Checking files: 3 of 3'],
   [['explain', 'shop/web -> shop/db 80'], 'Explaining the request'],
   [['allow', 'shop/web -> shop/db 80'], 'Looking for the smallest edit'],
-  [['diff', '--baseline', 'web.yaml', 'db.yaml'], 'Comparing the versions'],
+  [['diff', '--baseline'], 'Comparing the versions'],
   [['reach'], 'Listing connections'],
   [['permissions', '--as', 'alice'], 'Listing permissions'],
   [['permissions', 'get pods'], 'Listing permissions'],
@@ -69,9 +69,9 @@ it.each([
   [['served'], 'Checking files: 3 of 3'],
 ])('%s says what it is doing, and erases that at the end', async (args, title) => {
   const shown: string[] = []
-  await runIn(folderWith(FILES), args, text => shown.push(text))
-  const reading = args[0] === 'diff' ? 'Reading files: 1 of 1' : 'Reading files: 3 of 3'
-  for (const expected of [reading, title]) assert.ok(shown.includes(expected), expected)
+  const baseline = args[0] === 'diff' ? [folderWith({ ...FILES, 'policy.yaml': '' })] : []
+  await runIn(folderWith(FILES), [...args, ...baseline], text => shown.push(text))
+  for (const expected of ['Reading files: 3 of 3', title]) assert.ok(shown.includes(expected), expected)
   assert.equal(shown.at(-1), '')
 })
 
