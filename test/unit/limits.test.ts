@@ -180,6 +180,7 @@ const EXCEPTIONS: Record<string, readonly string[]> = {
     'analyzers/rbac/sdewan/',
   ],
   'a longer path of a patch is a gap, because it would overflow the stack': ['workspace/kustomize/json-patch.ts'],
+  'beyond it all lines of a template count as changed, so more is compared': ['workspace/charts/changed-statements.ts'],
   'follows from INPUT_LIMITS.documentProblems': ['analyzers/finding.ts'],
 }
 

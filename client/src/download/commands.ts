@@ -5,7 +5,7 @@ import { withoutLinks } from '../without-links.ts'
 import { provideDownloadedFiles } from './files.ts'
 import { failureList, summaryOf } from './texts.ts'
 
-/** "Download Remote Charts". The server reports that answers have changed, so views and pages ask again by themselves. */
+/** "Download Remote Charts". The server reports that answers have changed, so views and pages ask again automatically. */
 export function offerDownload(context: ExtensionContext, server: Server, runsPrograms: boolean): void {
   let isRunning = false
   commands.executeCommand('setContext', 'whichrule.runsPrograms', runsPrograms)

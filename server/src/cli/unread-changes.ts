@@ -87,7 +87,7 @@ const referencedFiles = ({ reference, referrer, files }: Target): Candidate[] =>
     reason: problem ? notRead(problem) : `is not among the compared files, although ${referrer} may read it`,
   }))
 
-/** Returns whether the engine can tell by itself that a file has changed, and how. */
+/** Returns whether the engine can tell without help that a file has changed, and how. */
 function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean {
   const { cwd } = versions.baseline
   const groupsOf = (version: Version) => versions[version].groups

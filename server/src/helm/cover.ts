@@ -3,7 +3,7 @@
 import { distinctBy } from '../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
-import { callGraphOf, type PathToStatement, type PlacedStatement } from './call-graph.ts'
+import { callGraphOf, isControl, type PathToStatement, type PlacedStatement } from './call-graph.ts'
 import { createBudget, RenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { attemptWithin, type RepositoryBudget } from './repository-budget.ts'
@@ -13,8 +13,12 @@ import type { ChartFile, Release } from './types.ts'
 
 export interface CoverageGoal {
   target: PlacedStatement
-  /** It is a condition, and the values that decide it are wanted too. */
+  /** The values that decide it are wanted too: for a condition those of its other branch, and for an action its booleans. */
   needsBothBranches: boolean
+  /** Something else than values decides it too, so it counts as not reached. */
+  isBeyondValues?: boolean
+  /** It has not changed itself, so nothing is missed if no values reach it. */
+  isOptional?: boolean
 }
 
 export interface Coverage {
@@ -42,6 +46,7 @@ export function* coverStatements(
   const successes: Attempt[] = []
   const renderings = new Map<string, Coverage['renderings'][number]>()
   const unreached: PlacedStatement[] = []
+  const undecided: PlacedStatement[] = []
   const addRendering = (assignments: readonly Assignment[], target: PlacedStatement) => {
     const set = assignments.map(formatAssignment)
     const rendering = renderings.get(set.join()) ?? { set, targets: [] }
@@ -49,7 +54,7 @@ export function* coverStatements(
     rendering.targets.push(target)
   }
 
-  for (const { target, needsBothBranches } of goals) {
+  for (const { target, needsBothBranches, isBeyondValues, isOptional } of goals) {
     // The statements of one branch would all repeat the same search.
     const isHopeless = unreached.some(failed => failed.file === target.file && isSameBranch(failed, target))
     const hasRoom = renderings.size < INPUT_LIMITS.alternatives
@@ -57,16 +62,17 @@ export function* coverStatements(
     const trace = createTrace(chart, release, repository)
     const known = successes.find(attempt => attempt.trace.reached.has(target.statement))
     const success = known ?? (hasRoom && !isHopeless ? yield* reach(target.statement, path, trace) : undefined)
+    if (isBeyondValues) undecided.push(target)
     if (!success) {
-      unreached.push(target)
+      if (!isOptional) unreached.push(target)
       continue
     }
     if (!known) successes.push(success)
     addRendering(success.assignments, target)
-    const flips = needsBothBranches && hasRoom ? yield* flip(target.statement, success, path, trace) : []
+    const flips = needsBothBranches && hasRoom ? yield* flipsOf(target.statement, success, path, trace) : []
     for (const assignments of flips) addRendering(assignments, target)
   }
-  return { renderings: [...renderings.values()], unreached }
+  return { renderings: [...renderings.values()], unreached: [...unreached, ...undecided] }
 }
 
 const isSameBranch = (a: PlacedStatement, b: PlacedStatement): boolean =>
@@ -116,6 +122,16 @@ function* reach(target: Statement, { templates, branches }: PathToStatement, tra
     queue.push(...extensionsOf(assignments, alternatives).map(extended => ({ assignments: extended, progress })))
   }
   return undefined
+}
+
+function* flipsOf(
+  statement: Statement,
+  start: Attempt,
+  path: PathToStatement,
+  trace: Trace,
+): Task<(readonly Assignment[])[]> {
+  if (isControl(statement)) return yield* flip(statement, start, path, trace)
+  return extensionsOf(start.assignments, start.trace.switchesOf(statement))
 }
 
 /** `and` and `or` hide their later operands, so the values that change a branch are followed by those that change it back. */

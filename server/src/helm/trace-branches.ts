@@ -1,7 +1,7 @@
 /** Runs some templates, and records their branches with the values that could decide them otherwise. */
 
 import { distinctBy } from '../base/distinct-by.ts'
-import { isControl, operandsIn } from './call-graph.ts'
+import { operandsIn } from './call-graph.ts'
 import type { LoadedChart } from './load.ts'
 import { textAt } from './metadata.ts'
 import { definitionsOf, planOf, runTemplate } from './plan.ts'
@@ -28,6 +28,8 @@ export interface Decision {
 export interface BranchTrace {
   reached: ReadonlySet<Statement>
   decisions: readonly Decision[]
+  /** The opposite of each boolean that an action has read, as for "ternary". */
+  switchesOf(action: Statement): Assignment[]
   /** The conditions of the dependencies, which switch whole subcharts on. */
   ofDependencies: readonly Assignment[]
 }
@@ -47,6 +49,10 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
   const constants: string[] = []
   const starts = new Map<Statement, { read: number; constant: number }>()
 
+  /** Where the reads of a statement end, without those of what it includes. */
+  const ends = new Map<Statement, number>()
+  let previous: Statement | undefined
+
   function onRead(dict: Dict, key: string): void {
     if (prefixes.has(dict))
       reads.push({ path: prefixes.get(dict) + escapeKey(key), value: dict.get(key)?.value ?? null })
@@ -54,7 +60,9 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
   const tracer: Tracer = {
     onStatement(statement) {
       reached.add(statement)
-      if (isControl(statement)) starts.set(statement, { read: reads.length, constant: constants.length })
+      starts.set(statement, { read: reads.length, constant: constants.length })
+      if (previous) ends.set(previous, reads.length)
+      previous = statement
     },
     onConstant: text => void constants.push(text),
     onBranch(control, branch) {
@@ -70,7 +78,12 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
   }
   for (const template of plan.templates)
     if (templates.has(template.file)) runTemplate(template, definitions, onRead, tracer)
-  return { reached, decisions, ofDependencies: conditionsOf(chart, '') }
+  const switchesOf = (action: Statement) =>
+    alternativesTo(
+      reads.slice(starts.get(action)?.read, ends.get(action)).filter(({ value }) => typeof value === 'boolean'),
+      [],
+    )
+  return { reached, decisions, switchesOf, ofDependencies: conditionsOf(chart, '') }
 }
 
 /** `$` and `.` with fields read the values themselves. */

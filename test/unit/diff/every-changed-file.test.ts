@@ -51,6 +51,38 @@ describe('a change behind a value is shown with its value', () => {
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), ['+secrets if vault=true is set'])
   })
 
+  test('a rule that only has an effect once a value chooses the kind', () => {
+    const chosen = (text: string) => text.replaceAll('kind: Cluster', 'kind: {{ if .Values.vault }}Cluster{{ end }}')
+    const before = {
+      ...CHART,
+      [ROLE]: chosen(role('')),
+      'chart/templates/binding.yaml': BINDING.replace('kind: ClusterRoleB', chosen('kind: ClusterRoleB')).replace(
+        '{kind: ClusterRole,',
+        '{kind: "{{ if .Values.vault }}Cluster{{ end }}Role",',
+      ),
+    }
+    assert.deepEqual(summaryOf(compare(before, { [ROLE]: chosen(role(rule('nodes'))) })), [
+      '+nodes if vault=true is set',
+    ])
+  })
+
+  test('a choice within a line', () => {
+    const template = role(rule('"{{ ternary `secrets` `pods` .Values.vault }}"'))
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), ['+secrets if vault=true is set'])
+  })
+
+  test('a file that the template of a ConfigMap prints as a further object', () => {
+    const before = {
+      ...CHART,
+      'chart/templates/map.yaml': `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: web}\n${when('.Values.vault', '{{ .Files.Get "extra.txt" }}\n')}`,
+      'chart/extra.txt': '',
+    }
+    const changes = {
+      'chart/extra.txt': `---\n${BINDING.replace('{name: web}', '{name: extra}').replace('name: ada', 'name: bob')}`,
+    }
+    assert.deepEqual(summaryOf(compare(before, changes)), ['+pods if vault=true is set'])
+  })
+
   test('a removed rule', () => {
     const before = { ...CHART, [ROLE]: role(when('.Values.vault', SECRETS)) }
     assert.deepEqual(summaryOf(compare(before, { [ROLE]: role('') })), ['-secrets if vault=true is set'])
@@ -78,7 +110,7 @@ describe('a change behind a value is shown with its value', () => {
   test('a file of values next to the chart', () => {
     const before = { ...CHART, [ROLE]: role(when('.Values.vault', SECRETS)) }
     for (const path of ['chart/ci/vault.yaml', 'production.yaml']) {
-      const { permissions } = compare(before, { [path]: 'vault: true\n' })
+      const { permissions } = compare(before, { [path]: 'vault: true\nkind: DaemonSet\nmode: none\n' })
       assert.deepEqual(
         permissions.map(({ deployment, rule, dependsOn }) => [deployment, rule.resources, dependsOn]),
         [[path, ['secrets'], undefined]],
@@ -92,6 +124,27 @@ describe('what cannot be switched on is not compared', () => {
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: role(when('.Release.IsUpgrade', SECRETS)) })), [
       `? ${ROLE}:7, for which no values were found that switch it on`,
     ])
+  })
+
+  test('a choice by the namespace of the release', () => {
+    const template = role(rule('"{{ ternary `secrets` `pods` (eq .Release.Namespace `prod`) }}"'))
+    assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [
+      `? ${ROLE}:6, for which no values were found that switch it on`,
+    ])
+  })
+
+  test('a template that fails in both versions is listed once, and is not an error', () => {
+    const failing = role('{{ fail "needs a license" }}\n')
+    const { notCompared } = compare({ ...CHART, [ROLE]: failing }, { [ROLE]: `# A comment\n${failing}` })
+    assert.deepEqual(
+      notCompared.map(({ isError }) => isError),
+      [undefined],
+    )
+  })
+
+  test('a binding in a ResourceSet', () => {
+    const set = `apiVersion: fluxcd.controlplane.io/v1\nkind: ResourceSet\nmetadata: {name: team}\nspec:\n  resources:\n    - ${BINDING.replaceAll('\n', '\n      ')}`
+    assert.deepEqual(summaryOf(compare({}, { 'set.yaml': set })), ['? the objects of ResourceSet team (not evaluated)'])
   })
 
   test('rules that the values have to supply', () => {

@@ -41,24 +41,13 @@ const byTitle = (manifests: readonly Manifest[]) =>
   Object.fromEntries(manifests.map(manifest => [`${manifest.kind} ${manifest.metadata.name}`, manifest]))
 
 describe('The objects are those that kustomize builds with', () => {
-  for (const project of BUILT_EXACTLY) {
+  for (const project of [...BUILT_EXACTLY, ...MOVED_CHARTS]) {
     it(project.title, () => {
       const { manifests, gaps } = build(project)
       assert.deepEqual(gaps, [])
       assert.deepEqual(byTitle(manifests), byTitle(recordedManifests(project)))
     })
   }
-})
-
-describe('Apart from their namespace, the objects are those that kustomize 5.8 builds with', () => {
-  const moved = (manifest: Manifest): Manifest => ({
-    ...manifest,
-    metadata: { ...manifest.metadata, namespace: 'prod' },
-  })
-  for (const project of MOVED_CHARTS)
-    it(project.title, () =>
-      assert.deepEqual(byTitle(build(project).manifests), byTitle(recordedManifests(project).map(moved))),
-    )
 })
 
 describe('Some objects are unknown, and the others are those that kustomize builds with', () => {

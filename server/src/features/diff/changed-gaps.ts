@@ -39,6 +39,8 @@ export interface ChangedGap {
 interface SameGaps {
   first: Gap
   inputs: GapInput[] | undefined
+  /** The texts of those that fail. */
+  templates: (string | undefined)[]
   deployment: Deployment
 }
 
@@ -54,31 +56,37 @@ export function changedGaps(
     deployment: snapshots.after.nameOf(deployment.path),
     reason: gap.reason + details,
     cause: gap.object && changes.causes([{ version, object: gap.object, path: [...gap.object.path, 'spec'] }])[0],
-    needsDownload: gap.remote !== undefined,
+    needsDownload:
+      gap.remote !== undefined ||
+      (gap.template !== undefined && deployment.gaps.some(({ dependency, remote }) => dependency && remote)),
   })
 
   function inOneVersion(version: Version, same: SameGaps): ChangedGap {
-    const { isError, template, dependency, missing, remote, namespace, reason, object } = same.first
-    const isOnlyHere = ![...gaps[otherVersion(version)].values()].some(({ first }) => first.reason === reason)
-    const isMistake = isOnlyHere && (isError || (template ?? missing) !== undefined)
-    const hides = isMistake || (isOnlyHere && (dependency ?? remote) !== undefined)
+    const { isError, template, dependency, missing, remote, namespace, object } = same.first
+    // A template can fail only because a dependency is missing.
+    const lacksDependency = template !== undefined && same.deployment.gaps.some(gap => gap.dependency !== undefined)
+    const isFailure = isError || (template ?? missing) !== undefined
+    const hides = isFailure || (dependency ?? remote) !== undefined
     return {
       ...describe(version, same, remote?.type === 'chart' ? `: version ${versionsIn(same.inputs ?? [])}` : ''),
-      ...(hides && { hidesIn: version, namespace: isMistake ? undefined : namespace }),
+      ...(hides && { hidesIn: version, namespace: isFailure ? undefined : namespace }),
       isOfKeptSource: !object || isKustomization(object.uri) || changes.counterpart(version, object) !== undefined,
-      isError: isMistake && version === 'after',
+      isError: isFailure && !lacksDependency && version === 'after',
     }
   }
 
   function inBothVersions(before: SameGaps, after: SameGaps): ChangedGap[] {
     if (!before.inputs || !after.inputs) {
       const isChanged =
+        before.templates.join() !== after.templates.join() ||
         hasChangedSource('after', after.first, snapshots, changes) ||
         hasChangedSource('before', before.first, snapshots, changes)
       return isChanged ? [describe('after', after)] : []
     }
     const details = describeInputs(before.inputs, after.inputs)
-    return details === undefined ? [] : [describe('after', after, `: ${details}`)]
+    if (details === undefined) return []
+    // An object that is gone from the files can have moved into the values.
+    return [{ ...describe('after', after, `: ${details}`), hidesIn: 'after', namespace: after.first.namespace }]
   }
 
   return [...keys].flatMap(key => {
@@ -89,18 +97,20 @@ export function changedGaps(
   })
 }
 
+/** The same while the line in its reason moves, or the version of a missing dependency changes. */
+const keyOfGap = ({ reason, dependency }: Gap): string =>
+  dependency === undefined ? reason.replace(/:\d+\b/g, '') : reason.replace(/ \(.*/s, '')
+
 function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
-  // The reason of a missing dependency has its version and its line, and both can change.
-  const keyOf = ({ reason, template, dependency }: Gap) =>
-    dependency === undefined ? `${reason} ${template}` : reason.split(' (')[0]
   const gaps = deployments.flatMap(deployment =>
     [...new Set([...deployment.gaps, ...allGapsOf(deployment, snapshot)])].map(gap => ({ gap, deployment })),
   )
   const byKey = new Map<string, SameGaps>()
   for (const { gap, deployment } of gaps) {
-    const key = keyOf(gap) ?? ''
-    const same = byKey.get(key) ?? { first: gap, inputs: gap.inputs && [], deployment }
+    const key = keyOfGap(gap)
+    const same = byKey.get(key) ?? { first: gap, inputs: gap.inputs && [], templates: [], deployment }
     same.inputs?.push(...(gap.inputs ?? []))
+    same.templates.push(gap.template)
     byKey.set(key, same)
   }
   return byKey

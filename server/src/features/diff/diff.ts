@@ -114,11 +114,10 @@ const distinct = <T>(all: readonly T[]): T[] => [...new Map(all.map(one => [JSON
 const dangerFirst = <T extends DiffEntry>(all: readonly T[]): T[] =>
   all.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
 
-function* diffCluster(
-  snapshots: Versions<Snapshot>,
-  pair: ClusterPair,
-  settings: DiffSettings,
-): Task<Partial<Diff> & { rejectedCount: number }> {
+/** With the number of policies that kube-apiserver rejects after the change. */
+type ClusterDiff = Partial<Diff> & { rejectedCount: number }
+
+function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<ClusterDiff> {
   const selections = forVersions(version => clusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
   const given =
@@ -210,30 +209,36 @@ function* diffWithHidden(snapshots: Versions<Snapshot>, pair: ClusterPair, setti
   const { switched, notCompared } = yield* findHiddenChanges(snapshots, pair)
   for (const switchedPair of switched) {
     const diff = yield* diffCluster(snapshots, switchedPair, settings)
-    const hasNewRejection = diff.rejectedCount > plain.rejectedCount
-    diffs.push(onlyNew({ ...joinDiffs([diff]), hasNewRejection }, joinDiffs(diffs), switchedPair))
+    const isBroken = switchedPair.after.some(isChart) && isBrokenByValues(diff, plain)
+    diffs.push(
+      isBroken
+        ? asNotCompared(switchedPair, snapshots.after)
+        : onlyNew(joinDiffs([diff]), joinDiffs(diffs), switchedPair),
+    )
   }
   return joinDiffs([...diffs, { notCompared }])
 }
 
-/** What a switch adds to a diff. If its values break an object, the entries would only be about these values. */
-function onlyNew(
-  diff: Diff & { hasNewRejection: boolean },
-  known: Diff,
-  { condition, places, after }: SwitchedPair,
-): Partial<Diff> {
+/** A template that prints its values as they are needs real ones. The entries would only be about those that were made up. */
+function isBrokenByValues(switched: ClusterDiff, plain: ClusterDiff): boolean {
+  const errorsIn = ({ notCompared = [] }: ClusterDiff) => notCompared.filter(({ isError }) => isError).length
+  return switched.rejectedCount > plain.rejectedCount || errorsIn(switched) > errorsIn(plain)
+}
+
+function asNotCompared({ places, after }: SwitchedPair, { nameOf }: Snapshot): Partial<Diff> {
+  const deployment = nameOf(after[0]?.path ?? '')
+  return {
+    notCompared: places.map(place => ({
+      deployment,
+      reason: `${place}, whose effect depends on values that are not known`,
+    })),
+  }
+}
+
+/** What a switch adds to a diff. */
+function onlyNew(diff: Diff, known: Diff, { condition }: SwitchedPair): Partial<Diff> {
   const knownReasons = new Set(known.notCompared.map(({ reason }) => reason))
   const notCompared = diff.notCompared.filter(({ reason }) => !knownReasons.has(reason))
-  const isBroken = after.some(isChart) && (notCompared.some(({ isError }) => isError) || diff.hasNewRejection)
-  const deployment = diff.notCompared[0]?.deployment ?? ''
-  if (isBroken)
-    return {
-      notCompared: places.map(place => ({
-        deployment,
-        reason: `${place}, whose effect depends on values that are not known`,
-      })),
-    }
-
   const keyOf = ({ location, relatedLocations, dependsOn, ...effect }: DiffEntry) => JSON.stringify(effect)
   const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(keyOf))
   const added = <Entry extends DiffEntry>(entries: readonly Entry[]) =>

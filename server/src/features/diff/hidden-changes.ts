@@ -72,6 +72,8 @@ function* behindValues(
       ...unreached.map(target => ({
         deployment,
         reason: `${placeOf(target)}, for which no values were found that switch it on`,
+        // A template that includes a helper of a missing dependency fails with any values.
+        ...(charts.after.gaps.some(({ remote }) => remote) && { needsDownload: true as const }),
       })),
       ...changedDependencies(charts).map(reason => ({ deployment, reason, needsDownload: true as const })),
     ],

@@ -34,7 +34,9 @@ export function* valuesFilePairs(
       !isRead(file.path) &&
       !isNamed(file.path),
   )
-  const uses = files.flatMap(file => chartsReading(file, charts).map(chart => ({ file, folder: chart.chart.folder })))
+  const uses = files.flatMap(file =>
+    chartsReading(file, charts, snapshots.after).map(({ folder }) => ({ file, folder })),
+  )
   return yield* mapTask(
     distinctBy(uses, ({ file, folder }) => `${file.path} ${folder}`),
     function* ({ file, folder }) {
@@ -49,35 +51,30 @@ export function* valuesFilePairs(
   )
 }
 
-/** The innermost chart around the file, or else the nearest ones that know most of its keys. */
-function chartsReading(file: SourceFile, charts: readonly InstallableChart[]): InstallableChart[] {
+/** The innermost chart around the file, or else the nearest ones that nothing installs and that know most of its keys. */
+function chartsReading(file: SourceFile, installable: readonly InstallableChart[], { project }: Snapshot): Chart[] {
   const keys = topKeysOf(file.text())
-  if (keys.length === 0 || keys.includes('apiVersion') || keys.includes('kind')) return []
-  const shareOf = (chart: InstallableChart) => keys.filter(key => knowsKey(chart, key)).length / keys.length
+  if (keys.length === 0 || keys.includes('apiVersion')) return []
+  const shareOf = (chart: Chart) => keys.filter(key => keysOfChart(chart).has(key)).length / keys.length
   for (const folder of foldersAround(file.path)) {
-    const around = charts.filter(({ chart }) => chart.folder === folder)
-    if (around.length > 0) return around.filter(chart => shareOf(chart) > 0)
-    const near = charts.filter(chart => isInside(chart.chart.folder, folder) && shareOf(chart) > 1 / 2)
-    if (near.length > 0) return mostFitting(near, shareOf)
+    const around = project().charts.at(folder)
+    if (around) return shareOf(around) > 0 ? [around] : []
+    const near = installable
+      .map(({ chart }) => chart)
+      .filter(chart => isInside(chart.folder, folder) && shareOf(chart) > 1 / 2)
+    const best = Math.max(...near.map(shareOf))
+    if (near.length > 0) return near.filter(chart => shareOf(chart) === best)
   }
   return []
 }
 
-function mostFitting(
-  charts: readonly InstallableChart[],
-  shareOf: (chart: InstallableChart) => number,
-): InstallableChart[] {
-  const best = Math.max(...charts.map(shareOf))
-  return charts.filter(chart => shareOf(chart) === best)
-}
+type Chart = InstallableChart['chart']
 
 const topKeysOf = (text: string): string[] =>
   Array.from(text.matchAll(/^["']?([\w.-]+)["']?:/gm), ([, key = '']) => key)
 
 /** A chart can read a key that its values.yaml lacks. */
-const knowsKey = (chart: InstallableChart, key: string): boolean => keysOfChart(chart).has(key)
-
-const keysOfChart = memoizeByObject(({ chart }: InstallableChart): ReadonlySet<string> => {
+const keysOfChart = memoizeByObject((chart: Chart): ReadonlySet<string> => {
   const files = [...chart.loaded.files]
   const declared = files.flatMap(([path, file]) => (path === 'values.yaml' ? topKeysOf(file.text()) : []))
   const used = files.flatMap(([path, file]) =>

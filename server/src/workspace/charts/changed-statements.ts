@@ -1,35 +1,83 @@
 /** The statements of a chart's templates that a change has touched, or that read a value which it has touched. */
+
 import { diffArrays } from 'diff'
-import { distinctBy } from '../../base/distinct-by.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { lastBefore } from '../../base/search.ts'
 import { type CallGraph, callGraphOf, isControl, operandsIn, type PlacedStatement } from '../../helm/call-graph.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { CoverageGoal } from '../../helm/cover.ts'
+import type { Statement } from '../../helm/template/parse.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { changedKeys, valuesText } from '../gap-inputs.ts'
+import { isAtReadField } from './workload-fields.ts'
 
 /** The text of a file in the other version; undefined if it has none. */
 export type CounterpartOf = (path: string) => string | undefined
 
 /** Only those that can change an object which an answer reads. Downloaded charts have the values that they get. */
 export function changedStatements(chart: Chart, counterpartOf: CounterpartOf): CoverageGoal[] {
-  const isSource = ({ path, download }: ChartFile) => !download && /(?:^|\/)(?:templates\/|values\.yaml$)/.test(path)
-  const changedFiles = chart.files.filter(file => isSource(file) && file.text() !== counterpartOf(file.path))
+  const changedFiles = chart.files.filter(
+    file => !file.download && !file.path.endsWith('.tgz') && file.text() !== counterpartOf(file.path),
+  )
   if (changedFiles.length === 0) return []
   const graph = callGraphOf(chart.loaded)
-  const edited = new Set(
-    changedFiles.flatMap(file => statementsOnChangedLines(file, graph, counterpartOf(file.path) ?? '')),
-  )
-  const reading = changedFiles
-    .filter(({ path }) => !path.includes('templates/'))
-    .flatMap(file =>
-      statementsReading(changedKeys([valuesText(file.text())], [valuesText(counterpartOf(file.path) ?? '')]), graph),
-    )
-  return [...new Set([...edited, ...reading])]
-    .filter(target => canChangeAnswer(target, graph))
-    .map(target => ({ target, needsBothBranches: edited.has(target) && guardsOldText(target, edited) }))
+  const counterpartText = (file: ChartFile) => counterpartOf(file.path) ?? ''
+  const edited = new Set(changedFiles.flatMap(file => statementsOnChangedLines(file, graph, counterpartText(file))))
+  const reading = changedFiles.flatMap(file => statementsReadingFile(file, counterpartText(file), graph))
+  const targets = [...new Set([...edited, ...reading])].filter(target => canChangeAnswer(target, graph))
+
+  const isInPolicy = (target: PlacedStatement) => contentsOf(target, graph).has('policy')
+  const decides = (target: PlacedStatement) =>
+    edited.has(target) && (isControl(target.statement) ? guardsOldText(target, edited) : isInPolicy(target))
+  // A new rule can be without effect in a Role, and dangerous in the ClusterRole that a value makes of it.
+  const templates = new Set(targets.filter(isInPolicy).flatMap(target => [...graph.pathTo(target).templates]))
+  const choosingKind = [...templates].flatMap(template => statementsChoosingKind(template, graph))
+  return [
+    ...targets.map(target => ({
+      target,
+      needsBothBranches: decides(target),
+      isBeyondValues: decides(target) && isInPolicy(target) && dependsOnInstallation(target),
+    })),
+    ...choosingKind.map(target => ({ target, needsBothBranches: true, isOptional: true })),
+  ]
+}
+
+const textOf = ({ file, statement }: PlacedStatement): string => file.text().slice(statement.start, statement.end)
+
+/** No value sets these, so only one of their cases is rendered. Printing the name or the namespace of a release decides nothing. */
+function dependsOnInstallation(target: PlacedStatement): boolean {
+  if (target.statement.type === 'text') return false
+  const code = textOf(target)
+  const comparesRelease =
+    /\.Release\.Name/.test(code) && /\b(?:eq|ne|has\w*|contains|get|index|regexMatch)\b/.test(code)
+  return comparesRelease || /\.Release\.(?:IsUpgrade|IsInstall|Revision)|\blookup\b/.test(code)
+}
+
+/** The code on a line with "kind:", and the conditions with such a line in both of their branches. */
+function statementsChoosingKind(template: ChartFile, graph: CallGraph): PlacedStatement[] {
+  const text = template.text()
+  const hasKind = (branch: readonly Statement[]) =>
+    branch.some(inner => inner.type === 'text' && /^kind:/m.test(inner.text))
+  return graph.statementsIn(template).filter(({ statement }) => {
+    if (statement.type === 'text') return false
+    const isOnKindLine = text.startsWith('kind:', text.lastIndexOf('\n', statement.start) + 1)
+    return isOnKindLine || (isControl(statement) && hasKind(statement.body) && hasKind(statement.otherwise))
+  })
+}
+
+const POLICY_FIELD = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
+
+/** A template can read the values, and with .Files any other file of its chart. */
+function statementsReadingFile(file: ChartFile, counterpart: string, graph: CallGraph): PlacedStatement[] {
+  if (graph.statementsIn(file).length > 0) return []
+  if (/(?:^|\/)values\.yaml$/.test(file.path))
+    return statementsReading(changedKeys([valuesText(file.text())], [valuesText(counterpart)]), graph)
+  if (!POLICY_FIELD.test(file.text())) return []
+  const readsFiles = ({ statement }: PlacedStatement) =>
+    operandsIn(statement).some(({ fields }) => fields.includes('Files'))
+  return graph.statements.filter(readsFiles)
 }
 
 function statementsOnChangedLines(file: ChartFile, graph: CallGraph, counterpart: string): PlacedStatement[] {
@@ -85,47 +133,81 @@ const statementsOf = memoizeByObject(
 
 /** `keys` are paths with dots. Inside a "with", and after a variable, a template only names the end of a path. */
 function statementsReading(keys: readonly string[], graph: CallGraph): PlacedStatement[] {
-  const contains = (outer: string, inner: string) => `${inner}.`.startsWith(`${outer}.`)
+  // The values of a subchart are below its name.
+  const changed = new Set(keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')]))
+  const restsByPrefix = groupBy(
+    [...changed].flatMap(key =>
+      prefixesOf(key.split('.')).map(prefix => ({ prefix, rest: key.slice(prefix.length + 1) })),
+    ),
+    ({ prefix }) => prefix,
+  )
   const fieldsIn = ({ statement }: PlacedStatement) => operandsIn(statement).map(({ fields }) => fields)
-  const matchesOf = (fields: readonly string[]) => {
-    const path = fields.slice(fields.indexOf('Values') + 1).join('.')
-    if (!fields.includes('Values') || path === '') return []
-    // The values of a subchart are below its name.
-    return keys
-      .flatMap(key => [key, key.replace(/^[^.]*\./, '')])
-      .flatMap(key => (contains(path, key) || contains(key, path) ? key.slice(path.length + 1) : []))
-  }
-  const direct = graph.statements.flatMap(placed =>
-    fieldsIn(placed)
-      .flatMap(matchesOf)
-      .map(rest => ({ placed, rest })),
-  )
-  const indirect = distinctBy(
-    direct.filter(({ rest }) => rest !== ''),
-    ({ placed, rest }) => `${placed.file.path} ${rest}`,
-  ).flatMap(({ placed, rest }) =>
-    graph
-      .statementsIn(placed.file)
-      .filter(later => fieldsIn(later).some(fields => fields.length > 0 && contains(fields.join('.'), rest))),
-  )
-  return [...direct.map(({ placed }) => placed), ...indirect]
+  const valuesIn = (placed: PlacedStatement) =>
+    fieldsIn(placed).flatMap(fields => (fields.includes('Values') ? [fields.slice(fields.indexOf('Values') + 1)] : []))
+  const isChanged = (path: readonly string[]) =>
+    restsByPrefix.has(path.join('.')) || prefixesOf(path).some(prefix => changed.has(prefix))
+
+  const direct = graph.statements.filter(placed => valuesIn(placed).some(isChanged))
+  const indirect = [...groupBy(direct, ({ file }) => file)].flatMap(([file, readers]) => {
+    const paths = new Set(readers.flatMap(valuesIn).map(path => path.join('.')))
+    const rests = [...paths].flatMap(path => restsByPrefix.get(path) ?? [])
+    const relative = new Set(rests.flatMap(({ rest }) => prefixesOf(rest.split('.'))))
+    return graph
+      .statementsIn(file)
+      .filter(placed => fieldsIn(placed).some(fields => fields.length > 0 && relative.has(fields.join('.'))))
+  })
+  return [...direct, ...indirect]
 }
 
+/** ["a", "b"] to "a" and "a.b". */
+const prefixesOf = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
+
 function canChangeAnswer(target: PlacedStatement, graph: CallGraph): boolean {
-  const { templates } = graph.pathTo(target)
+  if (
+    target.statement.type === 'text' &&
+    /^kind:.*(?:Role|NetworkPolicy)/m.test(textOf(target)) &&
+    !isTestHook(target.file)
+  )
+    return true
+  const contents = contentsOf(target, graph)
   // Nothing includes its definition by name, so only its own text tells what it is for.
-  if (templates.size === 0) return /\b(?:verbs|podSelector|roleRef|subjects):/.test(target.file.text())
-  const contents = new Set(Array.from(templates, contentOf))
-  return contents.has('policy') || (contents.has('workload') && isAtFieldOfWorkload(target))
+  if (contents.size === 0) return POLICY_FIELD.test(textOf(target))
+  if (contents.has('policy') || canStartDocument(target)) return true
+  return contents.has('workload') && isAtReadField(target.file, target.statement)
 }
+
+const contentsOf = (target: PlacedStatement, graph: CallGraph) =>
+  new Set(Array.from(graph.pathTo(target).templates, contentOf))
+
+/** What is printed at the start of a line, and is not indented, can be any further object. */
+function canStartDocument(target: PlacedStatement): boolean {
+  const { file, statement, definition } = target
+  const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
+  const isAtLineStart = statement.start === 0 || file.text()[statement.start - 1] === '\n'
+  const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(textOf(target))
+  return (
+    prints &&
+    definition === undefined &&
+    isAtLineStart &&
+    !isHarmless &&
+    !file.path.endsWith('NOTES.txt') &&
+    !isTestHook(file)
+  )
+}
+
+/** `helm test` creates these objects, and an installation does not. */
+const isTestHook = memoizeByObject(
+  (template: ChartFile): boolean =>
+    /["']?helm\.sh\/hook["']?: *["']?test[\w-]*["']? *$/m.test(template.text()) &&
+    !/^---/m.test(template.text().slice(4)),
+)
 
 const WORKLOAD_KINDS = /^(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|Job|CronJob|Service|Namespace)$/
 
 /** The most important thing that a template can print. */
 const contentOf = memoizeByObject((template: ChartFile): 'policy' | 'workload' | 'nothing' => {
   const text = template.text()
-  if (template.path.endsWith('NOTES.txt') || /["']?helm\.sh\/hook["']?: *["']?test[\w-]*["']? *$/m.test(text))
-    return 'nothing'
+  if (template.path.endsWith('NOTES.txt') || isTestHook(template)) return 'nothing'
   const written = Array.from(text.matchAll(/^kind: *(.*)/gm), ([, kind = '']) => kind.replace(/["'\s]/g, ''))
   const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
   if (written.length === 0 || written.some(isPolicy) || /^items:|audit\.k8s\.io/m.test(text)) return 'policy'
@@ -133,46 +215,3 @@ const contentOf = memoizeByObject((template: ChartFile): 'policy' | 'workload' |
     return /^(?:rules|roleRef):|podSelector:/m.test(text) ? 'policy' : 'workload'
   return written.some(kind => WORKLOAD_KINDS.test(kind)) ? 'workload' : 'nothing'
 })
-
-const ON_THE_WAY = /^(?:spec|template|metadata|jobTemplate|containers|initContainers|volumes)$/
-const READ_BY_ANSWERS =
-  /^(?:kind|name|namespace|labels|selector|ports|serviceAccount|serviceAccountName|hostNetwork|csi)$/
-
-/**
- * Most of a workload is arguments, probes and the like. This is a heuristic: a template is not YAML, so the indentation of its
- * lines has to tell which field a statement is in.
- */
-function isAtFieldOfWorkload({ file, statement }: PlacedStatement): boolean {
-  const text = file.text()
-  const lines = text.slice(statement.start, statement.end).split('\n')
-  let offset = statement.start
-  return lines.some(line => {
-    const field = keysAround(text, offset).find(key => !ON_THE_WAY.test(key))
-    offset += line.length + 1
-    return line.trim() !== '' && (field === undefined || READ_BY_ANSWERS.test(field))
-  })
-}
-
-/** The keys that contain the line at an offset, the outermost first. A condition counts for the line after it. */
-function keysAround(text: string, offset: number): string[] {
-  const lineStart = text.lastIndexOf('\n', offset - 1) + 1
-  const conditions = /(?:[ \t]*\{\{-?\s*(?:if|else|with|range|end|\$\w+ :?=)[^\n]*\}\}[ \t\r]*\n)*[^\n]*/y
-  conditions.lastIndex = lineStart
-  const lines = text
-    .slice(0, lineStart + (conditions.exec(text)?.[0].length ?? 0))
-    .split('\n')
-    .reverse()
-  const keys: string[] = []
-  let depth = Number.POSITIVE_INFINITY
-  for (const [i, line] of lines.entries()) {
-    const [, indent = '', key] = /^([ -]*)(?:([\w./-]+):(?:\s|$))?/.exec(line) ?? []
-    const printedDepth =
-      i === 0 && key === undefined ? Number(/indent (\d+)/.exec(line)?.[1] ?? indent.length) + 1 : undefined
-    if (printedDepth !== undefined) depth = printedDepth
-    if (key === undefined || indent.length >= depth) continue
-    keys.unshift(key)
-    depth = indent.length
-    if (depth === 0) break
-  }
-  return keys
-}

@@ -140,9 +140,14 @@ const isBallast = memoizeByObject((file: ChartFile): boolean => {
   return (
     kinds?.every(kind => BALLAST_KINDS.includes(kind)) === true &&
     !file.text().includes('audit.k8s.io') &&
+    !UNINDENTED_OUTPUT.test(file.text()) &&
     !/\b(?:set|unset|merge\w*) +\(?\$?\.Values\b/.test(file.text())
   )
 })
+
+/** An action at the start of a line that prints without indenting. It can print any further object. */
+const UNINDENTED_OUTPUT =
+  /^\{\{-?\s*(?![-\s]|(?:if|else|end|with|range|define|fail)\b|\$\w* *:?=|\/\*)(?!.*indent +[1-9])/m
 
 const BALLAST_KINDS = ['CustomResourceDefinition', 'ConfigMap', 'Secret', 'PrometheusRule']
 

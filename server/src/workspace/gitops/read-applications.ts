@@ -3,6 +3,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../choice/alternatives.ts'
+import { fieldInputs } from '../gap-inputs.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import { type Build, nameOf } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
@@ -18,6 +19,7 @@ const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined ||
   object.apiVersion?.startsWith('kyverno.io/') === true ||
   object.kind === 'ClusterServiceVersion' ||
+  isResourceSet(object) ||
   isUnreadList(object)
 
 /** What controllers apply because an object is in a cluster. */
@@ -41,6 +43,7 @@ function readByKind(object: KubernetesObject, reading: Reading): Application[] {
       return readApplicationSet(object, reading)
     default:
       if (isUnreadList(object)) return object.memo(readDeepList)
+      if (isResourceSet(object)) return object.memo(readResourceSet)
       if (object.kind === 'ClusterServiceVersion') return object.memo(readOperatorBundle)
       return hasApplications(object) ? object.memo(readKyvernoRules) : []
   }
@@ -76,12 +79,25 @@ function readDeepList(object: KubernetesObject): Application[] {
 
 function readOperatorBundle(object: KubernetesObject): Application[] {
   const accounts = accountsOfOperator(object)
-  const title = `ClusterServiceVersion ${nameOf(object).name}`
-  const gap = { reason: `the permissions in ${title} (not evaluated)`, kinds: RBAC_KINDS, accounts }
+  // The name ends with the version, which each release changes.
+  const title = `ClusterServiceVersion ${nameOf(object).name.replace(/\.v?\d+\.\d.*/, '')}`
+  const inputs = fieldInputs(object, ['spec', 'install', 'spec'], ['permissions', 'clusterPermissions'])
+  const gap = { reason: `the permissions in ${title} (not evaluated)`, kinds: RBAC_KINDS, accounts, inputs }
   return accounts.length === 0 ? [] : [asGap({ object, title, cluster: '' }, gap)]
 }
 
 const GENERATED = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
+
+const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
+  kind === 'ResourceSet' && apiVersion?.startsWith('fluxcd.controlplane.io/') === true
+
+/** The Flux Operator fills its objects in with inputs from the cluster, so its roles and policies are a gap. */
+function readResourceSet(object: KubernetesObject): Application[] {
+  const kinds = GENERATED.filter(kind => new RegExp(`kind["']?: *["']?${kind}\\b`).test(object.document.text))
+  const title = titleOfObject(object)
+  const gap = { reason: `the objects of ${title} (not evaluated)`, kinds, isClusterWide: true }
+  return kinds.length === 0 ? [] : [asGap({ object, title, cluster: '' }, gap)]
+}
 
 /** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
 function readKyvernoRules(object: KubernetesObject): Application[] {

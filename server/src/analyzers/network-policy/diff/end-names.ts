@@ -48,7 +48,7 @@ function without(members: readonly Member[], excluded: readonly Member[]): Membe
   return members.filter(member => !excludedSet.has(member))
 }
 
-/** It stands for the pods of its namespace that no selector tells apart. */
+/** It represents the pods of its namespace that no selector tells apart. */
 export const isWithoutLabels = ({ pod }: Member): boolean => !pod.workload && pod.labels.size === 0
 
 /** "pods with app=web" already includes "pods with app=web and tier=front". */

@@ -13,7 +13,7 @@ import { podFor } from '../reach/unseen-peers.ts'
 
 export interface UnseenPod {
   pod: PodEndpoint
-  /** Set if the pod stands for those that a selector matches: whether it also matches another pod. */
+  /** Set if the pod represents those that a selector matches: whether it also matches another pod. */
   selects?: (pod: PodEndpoint) => boolean
 }
 

@@ -1,0 +1,55 @@
+/**
+ * Most of a workload is arguments, probes and the like, which no answer reads. This is a heuristic: a template is not YAML, so
+ * the indentation of its lines has to tell which field they are in.
+ */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { ChartFile } from '../../helm/types.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import type { Span } from '../../yaml/tree.ts'
+
+const ON_THE_WAY = /^(?:spec|template|metadata|jobTemplate|containers|initContainers|volumes)$/
+const READ_BY_ANSWERS =
+  /^(?:kind|name|namespace|labels|selector|ports|serviceAccount|serviceAccountName|hostNetwork|csi)$/
+
+/** It prints nothing itself. */
+const CODE_LINE = /^\s*(?:\{\{-?\s*(?:if|else|with|range|end|\$\w+ :?=).*\}\}\s*)?$/
+
+/** Whether a part of the template of a workload can be in a field that an answer reads. */
+export function isAtReadField(template: ChartFile, { start, end }: Span): boolean {
+  const { lineStarts, isRead } = linesOf(template)
+  const text = template.text().slice(start, end)
+  const [first, last] = [start + text.length - text.trimStart().length, start + text.trimEnd().length - 1]
+  return isRead.slice(lineAt(lineStarts, first), lineAt(lineStarts, last) + 1).includes(true)
+}
+
+const linesOf = memoizeByObject((template: ChartFile) => {
+  const text = template.text()
+  const lineStarts = lineStartsOf(text)
+  const lines = lineStarts.map((start, i) => text.slice(start, lineStarts[i + 1]))
+  return { lineStarts, isRead: markReadLines(lines) }
+})
+
+/** A condition counts for the next line that prints something. */
+function markReadLines(lines: readonly string[]): boolean[] {
+  const isRead: boolean[] = []
+  /** The keys around the current line. `field` is the outermost one that is not only on the way to the pod. */
+  const open: { depth: number; field: string | undefined }[] = []
+  for (const [number, line] of lines.entries()) {
+    if (CODE_LINE.test(line)) continue
+    const [, indent = '', key] = /^([ -]*)(?:([\w./-]+):(?:\s|$))?/.exec(line) ?? []
+    // The items of a list can be as far left as its key.
+    const depth = key === undefined ? Number(/indent (\d+)/.exec(line)?.[1] ?? indent.length) + 1 : indent.length
+    const around = key === undefined ? open.findLast(outer => outer.depth < depth) : closeUpTo(open, depth)
+    const field = around?.field ?? (key === undefined || ON_THE_WAY.test(key) ? undefined : key)
+    if (key !== undefined) open.push({ depth, field })
+    while (isRead.length <= number) isRead.push(field === undefined || READ_BY_ANSWERS.test(field))
+  }
+  return isRead
+}
+
+/** Returns the key that stays open. */
+function closeUpTo<Key extends { depth: number }>(open: Key[], depth: number): Key | undefined {
+  while ((open.at(-1)?.depth ?? -1) >= depth) open.pop()
+  return open.at(-1)
+}
