@@ -157,7 +157,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     placeOf: object =>
       byDocument()
         .get(object.outer)
-        ?.find(one => isSameObject(one.object, object)),
+        ?.find(located => isSameObject(located.object, object)),
     get serviceAccounts() {
       return serviceAccounts()
     },

@@ -3,7 +3,8 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../analyzers/diff.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import type { Diff, DiffEntry, DiffLocation, DiffOptions } from '../../api/diff.ts'
+import type { ConnectionChange, Diff, DiffEntry, DiffLocation, DiffOptions, NotCompared } from '../../api/diff.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { EMPTY_CLUSTER, EMPTY_PART } from '../../cluster/cluster.ts'
@@ -34,7 +35,7 @@ import { describeUnread, type UnreadChange, unaccountedFiles } from './account.t
 import { changedGaps, isOfHalfDownloadedChart, notDeployed, withFailures } from './changed-gaps.ts'
 import { withoutOtherCharts } from './chart-scope.ts'
 import { type ClusterPair, clusterPairs } from './cluster-pairs.ts'
-import { findHiddenChanges, type SwitchedPair } from './hidden-changes.ts'
+import { type ChangedLine, findHiddenChanges, type SwitchedPair } from './hidden-changes.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 import { valuesFilePairs } from './values-files.ts'
@@ -207,16 +208,15 @@ function* diffWithHidden(snapshots: Versions<Snapshot>, pair: ClusterPair, setti
   const plain = yield* diffCluster(snapshots, pair, settings)
   const diffs: Partial<Diff>[] = [plain]
   const { switched, notCompared } = yield* findHiddenChanges(snapshots, pair)
+  const broken: ChangedLine[] = []
   for (const switchedPair of switched) {
     const diff = yield* diffCluster(snapshots, switchedPair, settings)
-    const isBroken = switchedPair.after.some(isChart) && isBrokenByValues(diff, plain)
-    diffs.push(
-      isBroken
-        ? asNotCompared(switchedPair, snapshots.after)
-        : onlyNew(joinDiffs([diff]), joinDiffs(diffs), switchedPair),
-    )
+    const { place } = switchedPair
+    if (place && isBrokenByValues(diff, plain)) broken.push(place)
+    else diffs.push(onlyNew(joinDiffs([diff]), joinDiffs(diffs), switchedPair))
   }
-  return joinDiffs([...diffs, { notCompared }])
+  const firstOfEachFile = distinctBy(broken, ({ path }) => path)
+  return joinDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
 }
 
 /** A template that prints its values as they are needs real ones. The entries would only be about those that were made up. */
@@ -225,25 +225,27 @@ function isBrokenByValues(switched: ClusterDiff, plain: ClusterDiff): boolean {
   return switched.rejectedCount > plain.rejectedCount || errorsIn(switched) > errorsIn(plain)
 }
 
-function asNotCompared({ places, after }: SwitchedPair, { nameOf }: Snapshot): Partial<Diff> {
-  const deployment = nameOf(after[0]?.path ?? '')
-  return {
-    notCompared: places.map(place => ({
-      deployment,
-      reason: `${place}, whose effect depends on values that are not known`,
-    })),
-  }
+const asNotCompared = ({ deployment, path, line }: ChangedLine): NotCompared => ({
+  deployment,
+  reason: `${path}:${line}, whose effect depends on values that are not known`,
+})
+
+/** A new workload is listed once, and not again for each value that changes one of its ports. */
+function effectOf(entry: DiffEntry | ConnectionChange): string {
+  if ('workload' in entry && entry.workload)
+    return JSON.stringify([entry.from.name, entry.workload.change, entry.danger])
+  const { location, relatedLocations, dependsOn, ...effect } = entry
+  return JSON.stringify(effect)
 }
 
 /** What a switch adds to a diff. */
 function onlyNew(diff: Diff, known: Diff, { condition }: SwitchedPair): Partial<Diff> {
   const knownReasons = new Set(known.notCompared.map(({ reason }) => reason))
   const notCompared = diff.notCompared.filter(({ reason }) => !knownReasons.has(reason))
-  const keyOf = ({ location, relatedLocations, dependsOn, ...effect }: DiffEntry) => JSON.stringify(effect)
-  const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(keyOf))
+  const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(effectOf))
   const added = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
     entries
-      .filter(entry => !knownEffects.has(keyOf(entry)))
+      .filter(entry => !knownEffects.has(effectOf(entry)))
       .map(entry => ({ ...entry, dependsOn: [condition, ...(entry.dependsOn ?? [])] }))
   return {
     permissions: added(diff.permissions),

@@ -19,8 +19,14 @@ import { type ClusterPair, isUnchanged } from './cluster-pairs.ts'
 export interface SwitchedPair extends ClusterPair {
   /** What its entries depend on: "whether vault.enabled=true is set". */
   condition: string
-  /** The changed lines that it is for: "templates/role.yaml:12". */
-  places: readonly string[]
+  /** The first changed line of a chart that its values are for. */
+  place?: ChangedLine | undefined
+}
+
+export interface ChangedLine {
+  deployment: string
+  path: string
+  line: number
 }
 
 export interface HiddenChanges {
@@ -49,8 +55,12 @@ function* behindValues(
     const chart = charts[version]
     return chart ? yield* chart.coverChanges(path => fileAt(path)?.text()) : { renderings: [], unreached: [] }
   })
-  const placeOf = ({ file, statement }: PlacedStatement) =>
-    `${nameOf(file.path)}:${firstLineOf(file.text(), statement)}`
+  const deployment = nameOf(charts.after.path)
+  const placeOf = ({ file, statement }: PlacedStatement): ChangedLine => ({
+    deployment,
+    path: nameOf(file.path),
+    line: firstLineOf(file.text(), statement),
+  })
   const renderings = distinctBy(
     coverages.flatMap(coverage => coverage.renderings),
     ({ set }) => set.toSorted().join(),
@@ -59,19 +69,18 @@ function* behindValues(
     const before = charts.before ? [yield* charts.before.withValues(set)] : []
     const after = [yield* charts.after.withValues(set)]
     const condition = `whether ${listAnd(set)} ${set.length > 1 ? 'are' : 'is'} set`
-    return { before, after, condition, places: targets.slice(0, 1).map(placeOf) }
+    return { before, after, condition, place: targets[0] && placeOf(targets[0]) }
   })
   const unreached = distinctBy(
     coverages.flatMap(coverage => coverage.unreached),
     ({ file }) => file.path,
   )
-  const deployment = nameOf(charts.after.path)
   return {
     switched,
     notCompared: [
-      ...unreached.map(target => ({
+      ...unreached.map(placeOf).map(({ path, line }) => ({
         deployment,
-        reason: `${placeOf(target)}, for which no values were found that switch it on`,
+        reason: `${path}:${line}, for which no values were found that switch it on`,
         // A template that includes a helper of a missing dependency fails with any values.
         ...(charts.after.gaps.some(({ remote }) => remote) && { needsDownload: true as const }),
       })),
@@ -117,5 +126,5 @@ function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): Sw
   if (parts.length === 0) return []
   const names = parts.map(snapshots.after.nameOf)
   const condition = `whether ${formatShortList(names, identity)} ${names.length > 1 ? 'are' : 'is'} applied`
-  return [{ ...pair, parts, condition, places: names }]
+  return [{ ...pair, parts, condition }]
 }

@@ -43,7 +43,7 @@ export function* groupEntries(started: readonly Entry[]): Task<{ groups: Group[]
     all.filter(({ root }) => root !== undefined),
     ({ root }) => root,
   )
-  const found = yield* mapTask(byRoot.values(), function* (entries) {
+  const ofRoots = yield* mapTask(byRoot.values(), function* (entries) {
     const clusters = entries.filter(({ isCluster }) => isCluster)
     const isUnused = (one: Entry) =>
       !one.isCluster &&
@@ -61,8 +61,8 @@ export function* groupEntries(started: readonly Entry[]): Task<{ groups: Group[]
     return { groups: [...groups, ...rest], unused: entries.filter(isUnused).map(alone) }
   })
   return {
-    groups: found.flatMap(one => one.groups),
-    unused: [...found.flatMap(({ unused }) => unused), ...started.filter(isRetired).map(alone)],
+    groups: ofRoots.flatMap(({ groups }) => groups),
+    unused: [...ofRoots.flatMap(({ unused }) => unused), ...started.filter(isRetired).map(alone)],
   }
 }
 

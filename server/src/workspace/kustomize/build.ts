@@ -235,7 +235,7 @@ export function createBuilder(
     let all: Build = {
       resources: withGenerated([...taken.flatMap(one => one.resources), ...optional.flat()], by, project.fileAt),
       hasVars: by.hasVars || taken.some(one => one.hasVars),
-      gaps: distinct(taken.flatMap(one => one.gaps)),
+      gaps: distinct(taken.flatMap(({ gaps }) => gaps)),
       assumptions: taken.flatMap(({ assumptions = [] }) => assumptions),
       unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,
     }
