@@ -40,7 +40,9 @@ export const identityOfGap = ({ reason, namespace, remote, inputs = [] }: Gap): 
 /** The paths with dots whose values differ. A list counts as one value. */
 export function changedKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
   const [old, current] = [flatten(before), flatten(after)]
-  return [...new Set([...current.keys(), ...old.keys()])].filter(key => !isSameValues(old.get(key), current.get(key))).sort()
+  return [...new Set([...current.keys(), ...old.keys()])]
+    .filter(key => !isSameValues(old.get(key), current.get(key)))
+    .sort()
 }
 
 const isSameValues = (a: readonly (Node | string)[] = [], b: readonly (Node | string)[] = []): boolean =>

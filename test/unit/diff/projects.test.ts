@@ -68,7 +68,9 @@ it.each<[string, Files, Files, string[]]>([
     'another version of a remote chart',
     { 'a.yaml': release('1.0.0') },
     { 'a.yaml': release('2.0.0') },
-    ['a.yaml:6 Changed, but not compared ? the chart of HelmRelease shop/cache (not in these files): version 1.0.0 → 2.0.0'],
+    [
+      'a.yaml:6 Changed, but not compared ? the chart of HelmRelease shop/cache (not in these files): version 1.0.0 → 2.0.0',
+    ],
   ],
   [
     'a policy of Calico',
