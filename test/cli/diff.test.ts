@@ -231,7 +231,7 @@ test.each(sampleOf(projects, 6))(
     )
     const files = new Map([...Object.entries(before).map(([name, text]) => [`old/${name}`, text] as const), ...added])
     const removed = Object.keys(after).filter(name => after[name] === null)
-    const options = ['', ...Object.keys(failOn).map(one => `--fail-on ${one}`)]
+    const options = ['', ...Object.keys(failOn).map(level => `--fail-on ${level}`)]
     const script = [
       `cd old; git init -q; git add .; git commit -qm first; rm -f ${removed.join(' ')}; cp -r ../new/. .`,
       ...options.map(option => `whichrule diff ${args.join(' ')} ${option} > /dev/null; echo $?`),

@@ -48,9 +48,9 @@ export function treeRowsOf({ request, result }: Explained, canDownload = false):
     ...reasonRows(verdict, canDownload),
     ...followUps.map(({ title, request }) => ({ ...leaf(title, 'fix'), request })),
     ...(answers.length > 1 ? answers.map((one, i) => requestRow(one, i, i === deciding)) : stepRows(first)),
-    ...[...more, ...others].map(one => ({
-      ...verdictRow(one, one.engine),
-      children: [...reasonRows(one, canDownload), ...stepRows(one)],
+    ...[...more, ...others].map(explanation => ({
+      ...verdictRow(explanation, explanation.engine),
+      children: [...reasonRows(explanation, canDownload), ...stepRows(explanation)],
     })),
   ]
 }

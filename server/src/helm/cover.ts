@@ -15,7 +15,7 @@ export interface CoverageGoal {
   target: PlacedStatement
   /** The values that decide it are wanted too: for a condition those of its other branch, and for an action its booleans. */
   needsBothBranches: boolean
-  /** Something else than values decides it too, so it counts as not reached. */
+  /** Something other than values decides it too, so it counts as not reached. */
   isBeyondValues?: boolean
   /** It has not changed itself, so nothing is missed if no values reach it. */
   isOptional?: boolean
@@ -24,7 +24,7 @@ export interface CoverageGoal {
 export interface Coverage {
   /** The arguments of --set for each further rendering, with the statements that it is for. */
   renderings: { set: string[]; targets: PlacedStatement[] }[]
-  /** Those for which no values were found. */
+  /** Those for which no values were found, or not all were tried. */
   unreached: PlacedStatement[]
 }
 
@@ -69,8 +69,10 @@ export function* coverStatements(
     }
     if (!known) successes.push(success)
     addRendering(success.assignments, target)
-    const flips = needsBothBranches && hasRoom ? yield* flipsOf(target.statement, success, path, trace) : []
-    for (const assignments of flips) addRendering(assignments, target)
+    if (!needsBothBranches) continue
+    const flips = hasRoom ? yield* flipsOf(target.statement, success, path, trace) : undefined
+    if (!flips && !isOptional) undecided.push(target)
+    for (const assignments of flips ?? []) addRendering(assignments, target)
   }
   return { renderings: [...renderings.values()], unreached: [...unreached, ...undecided] }
 }
@@ -124,12 +126,13 @@ function* reach(target: Statement, { templates, branches }: PathToStatement, tra
   return undefined
 }
 
+/** undefined if there are too many values to try. */
 function* flipsOf(
   statement: Statement,
   start: Attempt,
   path: PathToStatement,
   trace: Trace,
-): Task<(readonly Assignment[])[]> {
+): Task<(readonly Assignment[])[] | undefined> {
   if (isControl(statement)) return yield* flip(statement, start, path, trace)
   return extensionsOf(start.assignments, start.trace.switchesOf(statement))
 }
@@ -143,7 +146,7 @@ function* flip(
   start: Attempt,
   { templates }: PathToStatement,
   trace: Trace,
-): Task<(readonly Assignment[])[]> {
+): Task<(readonly Assignment[])[] | undefined> {
   const decisionIn = ({ decisions }: BranchTrace) => decisions.find(decision => decision.control === control)
   const flips: (readonly Assignment[])[] = []
   const queue = [{ assignments: start.assignments, decision: decisionIn(start.trace), earlier: new Set<string>() }]
@@ -156,7 +159,7 @@ function* flip(
       assignments,
       alternatives.filter(({ path }) => !earlier.has(path)),
     )) {
-      if (++tries > INPUT_LIMITS.alternatives) return flips
+      if (++tries > INPUT_LIMITS.alternatives) return undefined
       const result = trace(extended, templates)
       const changed = result && decisionIn(result)
       if (changed && changed.branch !== decision.branch) flips.push(extended)

@@ -84,5 +84,8 @@ function leavesOf(name: string, root: Node | undefined): Leaf[] {
     for (const entry of value.entries)
       nodes.push({ path: [path, keyName(entry.key)].filter(Boolean).join('.'), value: entry.value })
   }
-  return nodes.flatMap(({ path, value }) => (value.type === 'mapping' ? [] : { path, value: deref(value) ?? value }))
+  // An empty map can mean something, as in "podSelector: {}". No values at all are the same as an empty map of them.
+  const isLeaf = ({ path, value }: (typeof nodes)[number]) =>
+    value.type !== 'mapping' || (value.entries.length === 0 && path !== '')
+  return nodes.filter(isLeaf).map(({ path, value }) => ({ path, value: deref(value) ?? value }))
 }

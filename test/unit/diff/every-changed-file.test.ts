@@ -186,6 +186,25 @@ test.each<[string, Files]>([
   assert.deepEqual([connections, summaryOf({ ...rest, connections })], [[], []])
 })
 
+test('a label in a helper is not compared if no value switches it on', () => {
+  const helper = (labels: string) => ({
+    'chart/templates/_labels.tpl': `{{- define "labels" }}\napp: web\n${labels}{{- end }}\n`,
+  })
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n  labels: {{ include "labels" . | nindent 4 }}\n'
+  const before = { ...CHART, ...helper(''), 'chart/templates/pod.yaml': pod }
+  assert.deepEqual(summaryOf(compare(before, helper(when('.Release.IsUpgrade', 'role: admin\n')))), [
+    '? chart/templates/_labels.tpl:4, for which no values were found that switch it on',
+  ])
+})
+
+test('a changed condition with more values than are tried is not compared', () => {
+  const switches = Array.from({ length: 70 }, (_, i) => `(not .Values.off${i})`).join(' ')
+  const before = { ...CHART, [ROLE]: role(SECRETS) }
+  assert.deepEqual(summaryOf(compare(before, { [ROLE]: role(when(`and ${switches}`, SECRETS)) })), [
+    `? ${ROLE}:6, for which no values were found that switch it on`,
+  ])
+})
+
 describe('a remote chart that is not in the cache', () => {
   const release = (version: string, interval: string, values: string) => ({
     'release.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web, namespace: shop}\nspec:\n  interval: ${interval}\n  chartRef: {kind: OCIRepository, name: web}\n  values: ${values}\n`,
@@ -204,6 +223,11 @@ describe('a remote chart that is not in the cache', () => {
         ],
       ],
     )
+  })
+
+  test('sees a new empty map', () => {
+    const { notCompared } = compare(before, release('1.0.0', '1h', '{image: {tag: a}, password: old, podSelector: {}}'))
+    assert.match(notCompared[0]?.reason ?? '', /podSelector changed$/)
   })
 
   test('stays quiet if neither its version nor its values change', () => {

@@ -106,7 +106,7 @@ function* searchEdits(
       const removals = yield* remove(obstacle, current, open as Question, { start, questions, options, isPasted })
       if (removals.length > 0) best = current === start ? removals : removals.slice(0, 1)
       else open = open.filter(one => !obstacle.requests.includes(one))
-      if (removals.length > 0) for (const one of obstacle.requests) edited.add(one)
+      if (removals.length > 0) for (const request of obstacle.requests) edited.add(request)
       else if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
     }
   }

@@ -9,8 +9,33 @@ import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 
 const ON_THE_WAY = /^(?:spec|template|metadata|jobTemplate|containers|initContainers|volumes)$/
-const READ_BY_ANSWERS =
-  /^(?:kind|name|namespace|labels|selector|ports|serviceAccount|serviceAccountName|hostNetwork|csi)$/
+
+/** Any other key counts as read, because a helper can print the labels or the ports without the key above them. */
+const NEVER_READ = new Set([
+  ...['annotations', 'replicas', 'strategy', 'updateStrategy', 'revisionHistoryLimit', 'minReadySeconds', 'schedule'],
+  ...['affinity', 'nodeSelector', 'tolerations', 'topologySpreadConstraints', 'priorityClassName', 'imagePullSecrets'],
+  ...[
+    'image',
+    'imagePullPolicy',
+    'command',
+    'args',
+    'env',
+    'envFrom',
+    'value',
+    'valueFrom',
+    'resources',
+    'volumeMounts',
+  ],
+  ...[
+    'livenessProbe',
+    'readinessProbe',
+    'startupProbe',
+    'lifecycle',
+    'securityContext',
+    'terminationGracePeriodSeconds',
+  ],
+  ...['configMap', 'secret', 'emptyDir'],
+])
 
 /** It prints nothing itself. */
 const CODE_LINE = /^\s*(?:\{\{-?\s*(?:if|else|with|range|end|\$\w+ :?=).*\}\}\s*)?$/
@@ -43,7 +68,7 @@ function markReadLines(lines: readonly string[]): boolean[] {
     const around = key === undefined ? open.findLast(outer => outer.depth < depth) : closeUpTo(open, depth)
     const field = around?.field ?? (key === undefined || ON_THE_WAY.test(key) ? undefined : key)
     if (key !== undefined) open.push({ depth, field })
-    while (isRead.length <= number) isRead.push(field === undefined || READ_BY_ANSWERS.test(field))
+    while (isRead.length <= number) isRead.push(field === undefined || !NEVER_READ.has(field))
   }
   return isRead
 }
