@@ -18,6 +18,11 @@ export interface Remedy {
   /** In the imperative. */
   title: string
   edits: readonly ObjectEdit[]
+  /**
+   * A maintainer would write this, although it can open more than the requests. Such remedies are offered first, in their
+   * order. They are left out if the user asks for an exact edit.
+   */
+  isUsual?: boolean
   /** What the requested permission allows, after "can", if it is in the table of escalations. */
   danger?: string | undefined
   /** Whether the title already says that it grants this. */

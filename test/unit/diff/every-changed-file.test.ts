@@ -248,6 +248,17 @@ test('a patch for remote resources is not compared, but an image tag next to the
   ])
 })
 
+test('a role that is lost is shown although its overlay is no longer an alternative to another one', () => {
+  const before = {
+    'a/kustomization.yaml': 'resources: [role.yaml]',
+    'a/role.yaml': role(''),
+    'b/kustomization.yaml': 'resources: [role.yaml]',
+    'b/role.yaml': role(SECRETS),
+    'people/binding.yaml': BINDING,
+  }
+  assert.deepEqual(summaryOf(compare(before, { 'b/kustomization.yaml': 'resources: []' })), ['-pods,secrets'])
+})
+
 const NAMESPACES = ['shop', 'blog']
 const namespace = fc.constantFrom(...NAMESPACES)
 const app = fc.constantFrom('web', 'db')

@@ -43,7 +43,22 @@ export function* clusterPairs(
   })
   const paired = new Set(pairs.flatMap(({ before }) => before))
   const left = withRemoved.filter(set => set.some(one => !paired.has(one)))
-  return [...pairs, ...left.map(before => ({ before, after: counterparts('before', before) }))]
+  const merged = sets.before.filter(set => set.some(deployment => isOnlyPairedWithAlternatives(deployment, set, pairs)))
+  const further = [...new Set([...left, ...merged])]
+  return [...pairs, ...further.map(before => ({ before, after: counterparts('before', before) }))]
+}
+
+/**
+ * A change can end the conflict between two alternatives, so that they share a cluster afterwards. In the old version of that
+ * cluster, the objects of one hide those of the other. So the cluster in which a changed deployment used to be is compared too.
+ */
+function isOnlyPairedWithAlternatives(
+  deployment: Deployment,
+  cluster: readonly Deployment[],
+  pairs: readonly ClusterPair[],
+): boolean {
+  const changedIn = pairs.filter(({ before, after }) => before.includes(deployment) && !after.includes(deployment))
+  return changedIn.length > 0 && changedIn.every(({ before }) => before.some(member => !cluster.includes(member)))
 }
 
 const keyOf = ({ source, path }: Deployment): string => `${source === 'chart'} ${path}`
