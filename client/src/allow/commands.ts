@@ -12,7 +12,7 @@ export function offerEdits(context: ExtensionContext, server: Server, session: E
 
   async function edit({ uri, request, document }: ExplainedRequest, level?: string): Promise<void> {
     const result = await window.withProgress(
-      { location: ProgressLocation.Notification, title: l10n.t('Looking for the smallest edit'), cancellable: true },
+      { location: ProgressLocation.Notification, title: l10n.t('Looking for an edit'), cancellable: true },
       (_, token) =>
         server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
     )

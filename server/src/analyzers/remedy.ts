@@ -12,6 +12,8 @@ export interface Obstacle {
   remedies: readonly Remedy[]
   /** If there is no remedy, or none passes: why, as a sentence without its period. */
   reason?: string | undefined
+  /** Whether a part of a template that is switched off could remove it. Each such part is tried. Default: any part. */
+  isPromising?(text: string): boolean
 }
 
 export interface Remedy {
@@ -25,17 +27,25 @@ export interface Remedy {
   isUsual?: boolean
   /** What the requested permission allows, after "can", if it is in the table of escalations. */
   danger?: string | undefined
-  /** Whether the title already says that it grants this. */
+  /** Whether the title already says this, so that it is not a side effect. */
   isStated?(change: PermissionChange): boolean
 }
 
 /** An edit of built objects. It does not know the files that they are built from. */
 export type ObjectEdit = { object: KubernetesObject; changes: readonly Change[] } | NewObjects
 
+/** The object that an edit changes, or the neighbors of new ones. */
+export const objectsOfEdit = (edit: ObjectEdit): readonly KubernetesObject[] =>
+  'object' in edit ? [edit.object] : edit.near
+
 export interface NewObjects {
   values: readonly NewObject[]
   /** The objects that they belong next to, the best first. */
   near: readonly KubernetesObject[]
+  /** The service account that they are for. Without a neighbor, they go next to the application that installs it. */
+  account?: { namespace: string; name: string } | undefined
+  /** The items of their main list. A chart may print such objects from a list in its values. */
+  items?: readonly Json[]
 }
 
 export interface NewObject {
@@ -51,4 +61,16 @@ export function freeName(words: readonly string[], isTaken: (name: string) => bo
     const name = count === 1 ? base : `${base}-${count}`
     if (!isTaken(name)) return name
   }
+}
+
+/**
+ * An edit can have several parts, each with its own alternatives. Returns the first alternative of each part, then the second,
+ * and so on. A part that has no further one repeats its last. There is no result if a part has no alternative.
+ */
+export function zipAlternatives<T>(parts: readonly (readonly T[])[]): T[][] {
+  if (parts.some(({ length }) => length === 0)) return []
+  const count = Math.max(0, ...parts.map(({ length }) => length))
+  return Array.from({ length: count }, (_, i) =>
+    parts.flatMap(part => part.slice(Math.min(i, part.length - 1)).slice(0, 1)),
+  )
 }

@@ -1,13 +1,19 @@
 import type { Diff } from './diff.ts'
+import type { ExplainOptions } from './explanation.ts'
 import type { RequestProblem } from './request.ts'
+
+export interface AllowOptions extends ExplainOptions {
+  /** Grant only the requests, also to a service account. Default: what a program needs to go on working. */
+  exact?: boolean | undefined
+}
 
 /** The edits that allow some requests. */
 export interface Allowance {
-  /** The one that opens least comes first, then the shortest. Each allows all requests that an edit can allow. */
+  /** The one that a maintainer would merge comes first. Each allows all requests that an edit can allow. */
   edits: AllowEdit[]
   /** Whether all requests are allowed without an edit. */
   isAllowed: boolean
-  /** If so: what that assumes, and what would change it: "With networkPolicy.enabled=true: denied". */
+  /** What the answer assumes, and what would change it: "With networkPolicy.enabled=true: denied". */
   notes?: string[]
   /** The requests that no edit allows. */
   remaining: { request: string; reason: string }[]
@@ -29,4 +35,6 @@ export interface AllowEdit {
   dangers: string[]
   /** How many different users it grants to, and sources it allows to connect. */
   subjectCount: number
+  /** The deployments that still deny a request, because they have their own copy of the edited object. */
+  otherCopies?: string[]
 }

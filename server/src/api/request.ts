@@ -11,6 +11,8 @@ export interface ApiRequest {
   isPasted?: boolean
   /** The authorizer of a cluster has denied it, according to its 403 or an audit event. Admission errors do not count. */
   wasDenied?: boolean
+  /** An audit event shows that it has passed authorization and admission, so no permission is missing. */
+  wasAllowed?: boolean
   /** The impersonated user: authorization evaluates this one, the audit policy sees `user`. */
   actingAs?: { name: string; groups?: string[] }
   verb: string

@@ -1,4 +1,4 @@
-import type { Allowance } from './allow.ts'
+import type { Allowance, AllowOptions } from './allow.ts'
 import type { DeploymentDefinition, DeploymentSummary } from './deployment.ts'
 import type { Diff, DiffOptions } from './diff.ts'
 import type { FindDownload } from './download.ts'
@@ -64,16 +64,13 @@ export interface Workspace {
   explain(request: Request | string, options?: QuestionOptions<ExplainOptions>): Explanations
 
   /**
-   * The smallest edits that allow requests that are denied. Several requests are allowed by one edit.
+   * The edits that allow requests that are denied, the best first. Several requests are allowed by one edit.
    *
    * @example
    * const [best] = workspace.allow('list pods -n shop --as alice').edits
    * best?.files // [{ uri: 'role.yaml', text: 'the whole new text' }]
    */
-  allow(
-    requests: Request | string | readonly (Request | string)[],
-    options?: QuestionOptions<ExplainOptions>,
-  ): Allowance
+  allow(requests: Request | string | readonly (Request | string)[], options?: QuestionOptions<AllowOptions>): Allowance
 
   /**
    * What a user can do, with the lines that allow it. If deployments differ, it is the longest list, and `dependsOn` says so.

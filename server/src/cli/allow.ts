@@ -18,7 +18,7 @@ import { openQuestions, QUESTION_OPTIONS, questionHelp } from './questions.ts'
 import type { Terminal } from './terminal.ts'
 import { type TextFile, writeText } from './text-file.ts'
 
-const HELP = `whichrule allow: find the smallest edit that allows a request, and print it as a patch.
+const HELP = `whichrule allow: find the edit that allows a request, and print it as a patch.
 
 Usage: whichrule allow REQUEST [OPTIONS] [PATH…]
        whichrule allow --requests FILE|- [OPTIONS] [PATH…]
@@ -27,6 +27,8 @@ ${PATHS_HELP}
 
 ${questionHelp(`  --write                    Apply the first edit to the files. With --requests, an edit that is dangerous
                              or for several subjects is only printed.
+  --exact                    Grant only the request. By default, a service account gets what it needs to go
+                             on working: other objects, the scope of its role, and related verbs.
   --format FORMAT            ${ALLOW_FORMATS.join(', ')}. Default: text.`)}
 
 A request has the same forms as for "whichrule explain". Several requests get one edit.
@@ -39,11 +41,11 @@ Examples:
   kubectl logs deploy/web | whichrule allow --requests -
 `
 
-const OPTIONS = { ...QUESTION_OPTIONS, write: { type: 'boolean' } } as const
+const OPTIONS = { ...QUESTION_OPTIONS, write: { type: 'boolean' }, exact: { type: 'boolean' } } as const
 
 export const allowCommand: Command = {
   name: 'allow',
-  summary: 'find the smallest edit that allows a request',
+  summary: 'find the edit that allows a request',
   help: HELP,
   run,
 }
@@ -66,8 +68,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { snapshot, options, deployment } = together
   const isLog = values.requests !== undefined
   const allowance = runWithProgress(
-    allowRequests(requests, snapshot, { ...options, deployment, isLog }),
-    'Looking for the smallest edit',
+    allowRequests(requests, snapshot, { ...options, deployment, isLog, exact: values.exact }),
+    'Looking for an edit',
     terminal,
   )
   const changes = (allowance.edits[0]?.files ?? []).map(({ uri, text }) => ({

@@ -1,6 +1,6 @@
 /** The functions of the library that are about several files. */
 
-import type { Allowance } from '../api/allow.ts'
+import type { Allowance, AllowOptions } from '../api/allow.ts'
 import type { Diff, DiffOptions } from '../api/diff.ts'
 import type { ExplainOptions, Explanations } from '../api/explanation.ts'
 import type { HoldersResult, Permissions, Who } from '../api/permissions.ts'
@@ -124,7 +124,7 @@ export const diff = (files: readonly SourceText[], baseline: readonly SourceText
   openWorkspace(files, options).diff(baseline)
 
 /**
- * A shortcut for {@link Workspace.allow}: the smallest edits that allow requests.
+ * A shortcut for {@link Workspace.allow}: the edits that allow requests.
  *
  * @example
  * allow(files, 'shop/web -> shop/db 5432').edits[0]?.title // 'Allow TCP 5432 from shop/web to shop/db in NetworkPolicy shop/db'
@@ -132,5 +132,5 @@ export const diff = (files: readonly SourceText[], baseline: readonly SourceText
 export const allow = (
   files: readonly SourceText[],
   requests: Parameters<Workspace['allow']>[0],
-  options: ExplainOptions = {},
-): Allowance => openWorkspace(files, options).allow(requests)
+  options: AllowOptions = {},
+): Allowance => openWorkspace(files, options).allow(requests, { exact: options.exact })

@@ -23,7 +23,7 @@ export interface CoverageGoal {
 
 export interface Coverage {
   /** The arguments of --set for each further rendering, with the statements that it is for. */
-  renderings: { set: string[]; targets: PlacedStatement[] }[]
+  renderings: { set: string[]; targets: PlacedStatement[]; isMadeUp: boolean }[]
   /** Those for which no values were found, or not all were tried. */
   unreached: PlacedStatement[]
 }
@@ -49,7 +49,11 @@ export function* coverStatements(
   const undecided: PlacedStatement[] = []
   const addRendering = (assignments: readonly Assignment[], target: PlacedStatement) => {
     const set = assignments.map(formatAssignment)
-    const rendering = renderings.get(set.join()) ?? { set, targets: [] }
+    const rendering = renderings.get(set.join()) ?? {
+      set,
+      targets: [],
+      isMadeUp: assignments.some(({ isMadeUp }) => isMadeUp),
+    }
     if (set.length > 0) renderings.set(set.join(), rendering)
     rendering.targets.push(target)
   }

@@ -16,6 +16,8 @@ export interface Assignment {
   /** "rbac.create" */
   path: string
   text: string
+  /** Only its truth matters to the condition, so the chart would not work with it. */
+  isMadeUp?: boolean
 }
 
 export interface Decision {
@@ -116,12 +118,13 @@ const ANY = 'x'
 /** `words` are the texts that the condition compares with. */
 function assignmentsFor({ path, value }: Read, words: readonly string[]): Assignment[] {
   const to = (texts: readonly string[]) => texts.map(text => ({ path, text }))
+  const madeUp = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
   if (typeof value === 'boolean') return to([String(!value)])
-  if (typeof value === 'string') return to([...words.filter(word => word !== value), value === '' ? ANY : ''])
-  if (value === null) return to(['true', ...words, `{${ANY}}`])
-  if (isDict(value)) return value.size === 0 ? [{ path: `${path}.${ANY}`, text: ANY }] : to(['null'])
-  if (!isList(value)) return to([isTrue(value) ? '0' : '1'])
+  if (typeof value === 'string') return [...to(words.filter(word => word !== value)), madeUp(value === '' ? ANY : '')]
+  if (value === null) return [...to(['true', ...words]), madeUp(`{${ANY}}`)]
+  if (isDict(value)) return [value.size === 0 ? madeUp(ANY, `${path}.${ANY}`) : madeUp('null')]
+  if (!isList(value)) return [madeUp(isTrue(value) ? '0' : '1')]
   const withWord = to(words.map(word => `{${word}}`))
-  if (value.length > 0) return [...withWord, ...to(['null'])]
-  return [...withWord, ...to([`{${ANY}}`]), { path: `${path}[0].name`, text: ANY }]
+  if (value.length > 0) return [...withWord, madeUp('null')]
+  return [...withWord, madeUp(`{${ANY}}`), madeUp(ANY, `${path}[0].name`)]
 }

@@ -36,7 +36,7 @@ type ProgressWindow = Pick<Connection['window'], 'createWorkDoneProgress' | 'att
 
 const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
   [ExplainRequest.method, 'Explaining the request'],
-  [AllowRequest.method, 'Looking for the smallest edit'],
+  [AllowRequest.method, 'Looking for an edit'],
   [DiffRequest.method, 'Comparing the versions'],
   [ReachRequest.method, 'Listing connections'],
   [PermissionsRequest.method, 'Listing permissions'],

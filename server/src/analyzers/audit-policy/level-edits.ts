@@ -1,4 +1,5 @@
 /** The edits after which a policy logs a request at a level. */
+
 import type { AuditLevel } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Minor } from '../../kubernetes/version.ts'
@@ -7,6 +8,7 @@ import { formatRequest, formatTarget } from '../../request/format-request.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { isDefaultUser } from '../../request/user.ts'
 import type { FixPlan } from '../../yaml/change.ts'
+import { operations, type TypicalRequest } from './coverage/operations.ts'
 import { ruleAnswer } from './evaluate/answer.ts'
 import { outcomeFor, ruleOutcome } from './evaluate/evaluate.ts'
 import { exactRule } from './exact-rule.ts'
@@ -33,14 +35,19 @@ export function levelEdits(
     (rule?.level ?? 'None') === level && (level === 'None' || outcomeOf(rule).events?.length !== 0)
   if (first === old && isAtLevel(old)) return undefined
   // Only the level changes, unless the old rule omits all stages of the request.
-  const exact = exactRule(request, level)
+  const covered = coveredRequests(request, level)
+  const exact = exactRule(covered, level)
   const isKept = old && level !== 'None' && isAtLevel({ ...old, level })
   const rule = isKept ? { ...exact, omitStages: old.omitStages, omitManagedFields: old.omitManagedFields } : exact
   if (!isAtLevel(rule)) return 'omitStages of the policy has all stages of this request'
-  const what = isDefaultUser(request) ? `${formatTarget(attributes)} by anyone` : formatRequest(request)
+  const what = isDefaultUser(request) ? `${formatTarget(normalizeRequest(covered))} by anyone` : formatRequest(covered)
   const action = level === 'None' ? `Do not log ${what}` : `Log ${what} at level ${level}`
   const leak = leakedBy(attributes, outcomeOf(rule))
-  const titled = (how: string) => `${action} (${how})${leak ? `. Dangerous: writes ${leak.what} to the audit log` : ''}`
+  const warnings = [
+    ...(leak ? [`Dangerous: writes ${leak.what} to the audit log`] : []),
+    ...(level === 'None' ? blindSpotsOf(covered).map(spot => `Blind spot: ${spot}`) : []),
+  ]
+  const titled = (how: string) => [`${action} (${how})`, ...warnings].join('. ')
   const value = ruleValue(rule) ?? ruleValue(exact) ?? {}
   const added: FixPlan = {
     title: titled(first ? `new rule before rule ${first.index + 1}` : 'new last rule'),
@@ -50,4 +57,24 @@ export function levelEdits(
   if (!old || object.document.template) return [added]
   const path = [...old.path, 'level']
   return [{ title: titled(`change rule ${old.index + 1}`), changes: [{ op: 'set', path, value: level }] }, added]
+}
+
+/** An event that fills the log repeats with other names and in other namespaces. A typed request means what it says. */
+const coveredRequests = (request: ApiRequest, level: AuditLevel): ApiRequest =>
+  level === 'None' && request.wasAllowed ? { ...request, name: '', namespace: '' } : request
+
+/** A sentence for each security-relevant operation that has this verb and resource. */
+function blindSpotsOf(request: ApiRequest): string[] {
+  const { verb, apiGroup, resource, subresource } = normalizeRequest(request)
+  const isAlike = ({ request: typical }: TypicalRequest) =>
+    typical.verb === verb &&
+    typical.apiGroup === apiGroup &&
+    typical.resource === resource &&
+    typical.subresource === subresource
+  const hidden = operations().filter(({ isBlindSpot, requests }) => isBlindSpot && requests.some(isAlike))
+  return resource === ''
+    ? []
+    : hidden.map(
+        ({ title }) => `requests of this user to ${title.charAt(0).toLowerCase()}${title.slice(1)} leave no trace`,
+      )
 }

@@ -29,6 +29,7 @@ export function formatAllowance(
     .join('')
     .replace(/^[-+].*/gm, line => paint.result(line.startsWith('+') ? 'match' : 'no-match', line))
   return [
+    notes.map(comment).join(''),
     ...(best ? [titleComment(best) + patch, objectsToApply(best), sideEffectsComment(best)] : []),
     section(
       'Other edits:',

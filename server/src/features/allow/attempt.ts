@@ -1,26 +1,19 @@
-/** A snapshot with some edits, and what is still denied in it. */
+/** A snapshot with some edits, and what they open. */
 
-import { analyzerById } from '../../analyzers/index.ts'
-import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
-import type { Diff } from '../../api/diff.ts'
+import type { Remedy } from '../../analyzers/remedy.ts'
+import type { Diff, DiffEntry } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
-import type { Request } from '../../api/request.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
-import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/candidate.ts'
-import { chooseClusters } from '../../workspace/choice/clusters.ts'
-import { hasTarget, mayHaveTarget } from '../../workspace/choice/question.ts'
-import { type QueryTarget, targetsOf } from '../../workspace/choice/targets.ts'
-import { policyObjects } from '../../workspace/cluster.ts'
-import type { Deployment } from '../../workspace/deployment.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
-import { toResource } from '../../workspace/kustomize/resource.ts'
-import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
+import { createDocument, printDocument } from '../../yaml/print.ts'
 import { type ClusterPair, clusterPairs } from '../diff/cluster-pairs.ts'
 import { diffClusters, joinDiffs } from '../diff/diff.ts'
-import { analyzersFor } from '../query/answers.ts'
+import { textsAfter } from './file-edit.ts'
+import type { Placement } from './files.ts'
+import { withoutUnknown } from './new-objects.ts'
+import { findCluster, type Question } from './question.ts'
 
 export interface AppliedRemedy extends Remedy {
   /** The user or the source of the requests that it is for. */
@@ -40,95 +33,49 @@ export interface Attempt {
   lines: number
 }
 
-/** Requests about the same subjects in the same namespaces. They are asked in the same clusters. */
-export type Question = readonly [Request, ...Request[]]
-
-export const questionKey = (request: Request): string =>
-  JSON.stringify([analyzersFor(request), targetsOf(request), namespacesIn(request)])
-
-interface AskedCluster {
-  selection: ClusterCandidate
-  /** The one that objects without a namespace are applied to. */
-  namespace: string
-  selected: readonly Deployment[]
-  hasPlace: boolean
+/** An attempt that has removed an obstacle. */
+export interface ProvedAttempt extends Attempt {
+  alsoOpens: Diff
 }
 
-function* clustersOf(
-  { snapshot, printed }: Attempt,
-  [request]: Question,
-  options: ExplainOptions,
-): Task<AskedCluster[]> {
-  const targets = targetsOf(request)
-  const given = options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
-  const resources = fileOfText({ uri: '', text: printed.join('---\n') })
-    .objects()
-    .map(toResource)
-  const applied: Deployment = { source: 'output', path: '', files: new Set(), resources, gaps: [], assumptions: [] }
-  const analyzer = analyzersFor(request).at(-1) ?? 'rbac'
-  const { clusters, selected, isEmpty } = yield* chooseClusters(snapshot, { analyzer, targets, request }, options)
-  return clusters.map(cluster => ({
-    selection:
-      printed.length > 0 ? clusterCandidate(snapshot, [...cluster.deployments, applied], cluster.parts) : cluster,
-    namespace: given ?? (targetNamespaces(cluster, targets, namespacesIn(request))[0] as string),
-    selected,
-    hasPlace: !isEmpty && targets.every(target => target.type !== 'account' || isAccountOf(cluster, target)),
-  }))
-}
+export const firstAttempt = (snapshot: Snapshot): ProvedAttempt => ({
+  snapshot,
+  texts: new Map(),
+  printed: [],
+  remedies: [],
+  inBases: 0,
+  lines: 0,
+  alsoOpens: joinDiffs([]),
+})
 
-/** Every namespace has the account "default". */
-const isAccountOf = ({ deployments }: ClusterCandidate, account: QueryTarget): boolean =>
-  account.name === 'default' ||
-  deployments.some(deployment => hasTarget(deployment, account) || mayHaveTarget(deployment, account))
-
-export interface FoundObstacle extends Obstacle {
-  deployments: readonly Deployment[]
-  /** Those of them that the user has named. */
-  chosen: readonly Deployment[]
-  /** False if the files have nothing about the requests, or lack their account. New objects are then only printed. */
-  hasPlace: boolean
-}
-
-/** If deployments are alternatives, a request has to be allowed in each. */
-export function* firstObstacle(
-  attempt: Attempt,
-  question: Question,
-  options: ExplainOptions,
-): Task<FoundObstacle | undefined> {
-  const analyzer = analyzerById(analyzersFor(question[0]).at(-1) ?? 'rbac')
-  const server = serverSettingsOf(options)
-  for (const [i, { selection, namespace, selected, hasPlace }] of (yield* clustersOf(
-    attempt,
-    question,
-    options,
-  )).entries()) {
-    const cluster = admittedPolicies(selection.cluster(), analyzer, server).accepted.appliedTo(namespace)
-    const obstacle = analyzer.obstacle?.(
-      cluster.memo(policyObjects),
-      { ...server, cluster: cluster.manifests },
-      question,
-    )
-    if (obstacle)
-      return {
-        ...obstacle,
-        key: `${i} ${obstacle.key}`,
-        deployments: selection.deployments,
-        chosen: selected,
-        hasPlace,
-      }
-    yield
+export function withFileEdits(attempt: Attempt, remedy: AppliedRemedy, { edits, isInBase }: Placement): Attempt {
+  const { snapshot } = attempt
+  const texts = textsAfter(edits, snapshot)
+  const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
+  return {
+    ...attempt,
+    snapshot: snapshot.withFiles(files),
+    texts: new Map([...attempt.texts, ...texts]),
+    remedies: [...attempt.remedies, remedy],
+    inBases: attempt.inBases + Number(isInBase),
+    lines: attempt.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0),
   }
-  return undefined
 }
 
-/** The names of the asked deployments that are built from an edited file. */
-export function* editedDeployments(attempt: Attempt, questions: readonly Question[], options: ExplainOptions) {
-  const clusters = yield* mapTask(questions, question => clustersOf(attempt, question, options))
-  const isEdited = ({ files, resources }: Deployment) =>
-    resources.some(({ object }) => object.kind) && [...attempt.texts.keys()].some(uri => files.has(pathOf(uri)))
-  const edited = clusters.flat().flatMap(({ selection }) => selection.deployments.filter(isEdited))
-  return [...new Set(edited.map(({ path }) => attempt.snapshot.nameOf(path)))].sort()
+/** The remedy only has new objects. */
+export function withPrintedObjects(attempt: Attempt, remedy: AppliedRemedy): Attempt {
+  const values = remedy.edits.flatMap(edit => ('values' in edit ? edit.values : []))
+  const printed = values.map(value => printDocument(createDocument(withoutUnknown(value)), {}))
+  return {
+    ...attempt,
+    printed: [...attempt.printed, ...printed],
+    remedies: [...attempt.remedies, remedy],
+    lines: attempt.lines + linesIn(printed.join('')),
+  }
 }
+
+/** Without separators of documents, so that a new file and a new document have the same length. */
+const linesIn = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0
 
 /** What changes apart from the requests: in the clusters that they are about, and in all other deployments. */
 export function* sideEffects(
@@ -137,32 +84,47 @@ export function* sideEffects(
   questions: readonly Question[],
   options: ExplainOptions,
 ): Task<Diff> {
-  const asked = new Map<string, ClusterPair>()
-  const except = questions.flat()
-  for (const question of questions) {
-    const old = yield* clustersOf(before, question, options)
-    for (const [i, { selection, namespace }] of (yield* clustersOf(after, question, options)).entries()) {
-      const [was, is] = [old[i]?.selection ?? selection, selection]
-      const key = JSON.stringify([namespace, is.parts, is.deployments.map(one => [one.path, one.assumptions])])
-      asked.set(key, { before: was.deployments, after: is.deployments, parts: is.parts, namespace, except })
-    }
-  }
+  const asked = yield* askedPairs(before, after, questions, options)
   const snapshots = { before: before.snapshot, after: after.snapshot }
   const settings = { ...options, deployment: undefined, openFile: undefined }
-  const paths = new Set([...asked.values()].flatMap(pair => pair.after.map(({ path }) => path)))
-  const others = (yield* clusterPairs(snapshots, settings)).filter(pair =>
-    pair.after.some(({ path }) => !paths.has(path)),
+  const askedPaths = new Set(asked.flatMap(pair => pair.after.map(({ path }) => path)))
+  const except = questions.flatMap(({ requests }) => requests)
+  const otherPairs = (yield* clusterPairs(snapshots, settings)).filter(pair =>
+    pair.after.some(({ path }) => !askedPaths.has(path)),
+  )
+  const inOthers = yield* diffClusters(
+    snapshots,
+    otherPairs.map(pair => ({ ...pair, except })),
+    settings,
+  )
+  const inAsked = yield* diffClusters(
+    snapshots,
+    asked.map(pair => ({ ...pair, except })),
+    settings,
   )
   // Another cluster can also contain a deployment that was asked.
-  const names = new Set(Array.from(paths, after.snapshot.nameOf))
-  const isOther = ({ deployment }: { deployment: string }) => !names.has(deployment)
-  const { permissions, connections, drivers } = yield* diffClusters(snapshots, others, settings)
+  const askedNames = new Set(Array.from(askedPaths, after.snapshot.nameOf))
+  const isElsewhere = ({ deployment }: DiffEntry) => !askedNames.has(deployment)
   return joinDiffs([
-    yield* diffClusters(snapshots, [...asked.values()], settings),
     {
-      permissions: permissions.filter(isOther),
-      connections: connections.filter(isOther),
-      drivers: drivers.filter(isOther),
+      ...inAsked,
+      notCompared: inAsked.notCompared.filter(({ location }) => !location || after.texts.has(location.uri)),
+    },
+    {
+      permissions: inOthers.permissions.filter(isElsewhere),
+      connections: inOthers.connections.filter(isElsewhere),
+      drivers: inOthers.drivers.filter(isElsewhere),
     },
   ])
+}
+
+function* askedPairs(before: Attempt, after: Attempt, questions: readonly Question[], options: ExplainOptions) {
+  const pairs = yield* mapTask(questions, function* (question): Task<ClusterPair> {
+    const old = yield* findCluster(before, question, options)
+    const { candidate, namespace } = yield* findCluster(after, question, options)
+    return { before: old.candidate.deployments, after: candidate.deployments, parts: candidate.parts, namespace }
+  })
+  return distinctBy(pairs, ({ namespace, parts, after: deployments }) =>
+    JSON.stringify([namespace, parts, deployments.map(({ path, assumptions }) => [path, assumptions])]),
+  )
 }

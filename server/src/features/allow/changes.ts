@@ -1,9 +1,7 @@
-/** Where a change of a built object is written: in its own file, a patch, a template or the values of a chart. */
+/** Where a change of a built object is written: in its own file, a patch, a template or the values that have it. */
+
 import { groupBy } from '../../base/group-by.ts'
 import { type KubernetesObject, labelsAddedToSelectors, sourceOf } from '../../objects/object.ts'
-import { textObject } from '../../objects/text-object.ts'
-import { prefixOf } from '../../workspace/charts/find-charts.ts'
-import { installedChartOf } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { itemLines } from '../../yaml/edit/render.ts'
@@ -12,7 +10,6 @@ import { editsFor } from '../../yaml/edit.ts'
 import { nodeAt, pathAt, spanOf } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import { type FileEdit, inFile, mapStrings, offsetOf } from './file-edit.ts'
-import { inNamedValues, valuesFilesOf } from './named-values.ts'
 import { forAnyRelease } from './release.ts'
 import {
   blocksAt,
@@ -21,19 +18,20 @@ import {
   insertAfter,
   isInRange,
   isTemplate,
+  itemInTemplate,
   keyInTemplate,
-  linesOfValue,
 } from './template.ts'
 
-/** The ways to write all changes, the best first. */
-export function placesForChanges(built: KubernetesObject, given: readonly Change[], snapshot: Snapshot): FileEdit[][] {
-  const changes = given.map(one => ('value' in one ? { ...one, value: withoutAddedLabels(one.value, built) } : one))
-  if (!built.rendered) return [whereWritten(built, changes, snapshot)]
+/** [] if one of the changes has no place. */
+export function writeChanges(built: KubernetesObject, given: readonly Change[], snapshot: Snapshot): FileEdit[] {
+  const changes = given.map(change =>
+    'value' in change ? { ...change, value: withoutAddedLabels(change.value, built) } : change,
+  )
+  if (!built.rendered) return whereWritten(built, changes, snapshot)
   if (changes.some(change => widensLogic(built, change, snapshot))) return []
-  const lists = [...groupBy(changes, ({ path }) => path.join()).values()]
-  const ways = [inExtraValues, inChart].map(write => lists.map(same => write(built, same, snapshot)))
-  const places = ways.flatMap(all => (all.every(({ length }) => length > 0) ? [all.flat()] : []))
-  return [...places.map(edits => inNamedValues(edits, built, snapshot)), ...places]
+  const byPlace = groupBy(changes, change => [...change.path, change.op === 'append' && change.index].join())
+  const edits = Array.from(byPlace.values(), samePlace => inChart(built, samePlace, snapshot))
+  return edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
 /** With other values, such an item can have further resources or ports, which the change would also open. */
@@ -52,62 +50,47 @@ export const withoutAddedLabels = (value: Json, built: KubernetesObject): Json =
 
 function whereWritten(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const written = changes.flatMap(change => {
-    const found = writtenAt(built, change.path)
-    return found ? { object: found.object, change: { ...change, path: found.path } } : []
+    const place = writtenAt(built, change.path)
+    if (!place) return []
+    // The list that is written can have other items than the one that is built.
+    const position = change.op === 'append' && (built.rendered || built.patches?.length) ? { index: undefined } : {}
+    return { object: place.object, change: { ...change, ...position, path: place.path } }
   })
   const edits = Array.from(
     groupBy(written, ({ object }) => object),
-    ([object, own]) => {
-      const all = own.map(({ change }) => change)
-      return inFile(object.uri, offsetOf(object, built, snapshot), editsFor(object.document, all))
+    ([object, ofObject]) => {
+      const objectChanges = ofObject.map(({ change }) => change)
+      return inFile(object.uri, offsetOf(object, built, snapshot), editsFor(object.document, objectChanges))
     },
   )
   return written.length === changes.length && edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
-/** The changes have the same path. The text in a "range" is also that of other objects. */
+/** The changes have the same place. The text in a "range" is also that of other objects. */
 function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
-  const { path } = changes[0] as Change
+  const [first] = changes
+  if (!first) return []
+  const { path } = first
+  const neighbor =
+    first.op === 'append' && first.index ? itemInTemplate(built, [...path, first.index - 1], snapshot) : undefined
   const source = writtenAt(built, path)?.object
-  if (source && !isTemplate(source, built)) return whereWritten(built, changes, snapshot)
-  const key = keyInTemplate(built, path, snapshot)
+  if (!neighbor && source && !isTemplate(source, built)) return whereWritten(built, changes, snapshot)
+  const key = neighbor ?? keyInTemplate(built, path, snapshot)
   if (!key || isInRange(key)) return []
   const { hide, reveal } = forAnyRelease([built], key, snapshot)
-  const hidden = changes.map(one => ('value' in one ? { ...one, value: hide(one.value, path) } : one))
+  const hidden = changes.map(change => ('value' in change ? { ...change, value: hide(change.value, path) } : change))
   const { root, text } = built.document
   const list = nodeAt(root, path)
   if (list?.type !== 'sequence' || list.flow || changes.some(({ op }) => op !== 'append'))
     return whereWritten(built, hidden, snapshot).map(reveal)
-  const style = styleAround(built.document, list, String(path.at(-1)), [built.root])
-  const dash = columnAt(text, list.start) - columnAt(text, spanOf(root, { path, part: 'key' }).start)
-  const column = columnAt(key.text, key.offset)
-  const lines = hidden.flatMap(one => ('value' in one ? itemLines(one.value, String(path.at(-1)), style) : []))
-  const indented = lines.map(line => ' '.repeat(Math.max(column + dash, 0)) + line)
-  return [reveal(insertAfter(key, column, indented))]
-}
 
-/** A list in the values that the template prints among the items, such as `extraRules`. */
-function inExtraValues(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
-  const key = keyInTemplate(built, (changes[0] as Change).path, snapshot)
-  const installed = installedChartOf(built)
-  if (!key || isInRange(key) || !installed || changes.some(({ op }) => op !== 'append')) return []
-  const value = changes.flatMap(one => ('value' in one ? [one.value] : []))
-  // Values cannot refer to the release.
-  if (JSON.stringify(forAnyRelease([built], key, snapshot).hide(value, [])) !== JSON.stringify(value)) return []
-  const { lines } = linesOfValue(key, columnAt(key.text, key.offset))
-  const names = Array.from(lines.join('\n').matchAll(/(?:with|toYaml) \$?\.Values\.([\w.]+)/g), ([, name = '']) => name)
-  for (const file of [...valuesFilesOf(built).toReversed(), `${prefixOf(installed.chart.folder)}values.yaml`]) {
-    const [source] = snapshot.project().fileAt(file)?.documents() ?? []
-    const object = source && textObject(source.uri, source.document)
-    const path = names
-      .map(name => name.split('.'))
-      .findLast(one => nodeAt(object?.document.root, one)?.type === 'sequence')
-    const list = path && nodeAt(object?.document.root, path)
-    if (!object || !path || list?.type !== 'sequence') continue
-    const all: Change[] = list.items.length > 0 ? changes.map(one => ({ ...one, path })) : [{ op: 'set', path, value }]
-    return inFile(object.uri, offsetOf(object, built, snapshot), editsFor(object.document, all))
-  }
-  return []
+  const style = styleAround(built.document, list, String(path.at(-1)), [built.root])
+  const lines = hidden.flatMap(change => ('value' in change ? itemLines(change.value, String(path.at(-1)), style) : []))
+  const indentedTo = (column: number) => lines.map(line => ' '.repeat(Math.max(column, 0)) + line)
+  const column = columnAt(key.text, key.offset)
+  if (neighbor) return [reveal(insertAfter(neighbor, column + 1, indentedTo(column)))]
+  const dashIndent = columnAt(text, list.start) - columnAt(text, spanOf(root, { path, part: 'key' }).start)
+  return [reveal(insertAfter(key, column, indentedTo(column + dashIndent)))]
 }
 
 /** The first scalar of a value leads to the place where it is written. */

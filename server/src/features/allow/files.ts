@@ -1,18 +1,22 @@
 /** Converts edits of built objects to edits of the files that they are built from. */
+
 import type { NewObjects, ObjectEdit } from '../../analyzers/remedy.ts'
+import { zipAlternatives } from '../../analyzers/remedy.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
+import { appliedObjects } from '../../workspace/choice/contents.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { type Kustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { FoundObstacle } from './attempt.ts'
-import { placesForChanges } from './changes.ts'
+import type { Change } from '../../yaml/change.ts'
+import { writeChanges } from './changes.ts'
 import { type FileEdit, isInFolder } from './file-edit.ts'
-import { valuesFilesOf } from './named-values.ts'
 import { placesForObjects } from './new-objects.ts'
+import type { AskedCluster } from './question.ts'
 
 export interface Placement {
   edits: FileEdit[]
@@ -21,39 +25,65 @@ export interface Placement {
 }
 
 /** The ways to write all edits, the best first. */
-export function placements(edits: readonly ObjectEdit[], snapshot: Snapshot, found: FoundObstacle): Placement[] {
-  const all = [...groupBy(edits, one => ('object' in one ? one.object : one)).values()].map(same => {
-    const [edit] = same as [ObjectEdit]
-    const changes = same.flatMap(one => ('object' in one ? one.changes : []))
-    return ('object' in edit ? [[edit.object]] : neighborsFor(edit, found, snapshot)).flatMap(near => {
-      const [object] = near
-      if (!object) return []
-      const overlays = kustomizationsAbove(object, snapshot, found.deployments)
-      const places =
-        'object' in edit
-          ? placesForChanges(object, changes, snapshot)
-          : placesForObjects({ ...edit, near }, overlays, snapshot)
-      const isNamed = snapshot.settings.deployments !== undefined
-      const top = 'values' in edit || isNamed ? overlays.at(-1) : undefined
-      const below = isNamed
-        ? overlays.filter(({ folder }) => top && folder.startsWith(prefixOf(top.folder)) && folder !== top.folder)
-        : []
-      const values = isNamed ? valuesFilesOf(object) : []
-      const isInBase = ({ uri }: FileEdit) =>
-        top
-          ? !isInFolder(uri, top.folder) || below.some(({ folder }) => isInFolder(uri, folder))
-          : values.length > 0 && !values.includes(pathOf(uri))
-      return places
-        .filter(({ length }) => length > 0)
-        .map(edits => ({ edits, isInBase: edits.some(isInBase) }))
-        .toSorted((a, b) => Number(a.isInBase) - Number(b.isInBase))
-    })
+export function placements(edits: readonly ObjectEdit[], snapshot: Snapshot, cluster: AskedCluster): Placement[] {
+  const objectEdits = edits.filter(edit => 'object' in edit)
+  const ofChanges = Array.from(
+    groupBy(objectEdits, ({ object }) => object),
+    ([object, ofObject]) =>
+      placeChanges(
+        object,
+        ofObject.flatMap(({ changes }) => changes),
+        snapshot,
+        cluster,
+      ),
+  )
+  const ofNewObjects = edits.filter(edit => 'values' in edit).map(edit => placeNewObjects(edit, snapshot, cluster))
+  return zipAlternatives([...ofChanges, ...ofNewObjects]).map(parts => ({
+    edits: parts.flatMap(part => part.edits),
+    isInBase: parts.some(({ isInBase }) => isInBase),
+  }))
+}
+
+function placeChanges(
+  object: KubernetesObject,
+  changes: readonly Change[],
+  snapshot: Snapshot,
+  { candidate }: AskedCluster,
+): Placement[] {
+  const edits = writeChanges(object, changes, snapshot)
+  // Without a named deployment all overlays were read, so the diff shows what a change of their base opens.
+  const overlays = hasNamedDeployments(snapshot) ? kustomizationsAbove(object, snapshot, candidate.deployments) : []
+  return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []
+}
+
+function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedCluster): Placement[] {
+  return neighborsFor(edit, cluster, snapshot).flatMap(near => {
+    const [neighbor] = near
+    if (!neighbor) return []
+    const overlays = kustomizationsAbove(neighbor, snapshot, cluster.candidate.deployments)
+    const isInBase = createBaseTest(neighbor, overlays, snapshot)
+    return placesForObjects({ ...edit, near }, overlays, snapshot)
+      .filter(({ length }) => length > 0)
+      .map(edits => ({ edits, isInBase: edits.some(isInBase) }))
+      .toSorted((a, b) => Number(a.isInBase) - Number(b.isInBase))
   })
-  if (all.some(({ length }) => length === 0)) return []
-  return Array.from({ length: Math.max(...all.map(({ length }) => length)) }, (_, i) => {
-    const chosen = all.flatMap(places => places[i] ?? places.slice(-1))
-    return { edits: chosen.flatMap(one => one.edits), isInBase: chosen.some(one => one.isInBase) }
-  })
+}
+
+const hasNamedDeployments = ({ settings }: Snapshot): boolean => settings.deployments !== undefined
+
+/** Returns whether an edit is outside of the outermost overlay, or outside of the values that the user has named. */
+function createBaseTest(object: KubernetesObject, overlays: readonly Kustomization[], snapshot: Snapshot) {
+  const top = overlays.at(-1)
+  const isNamed = hasNamedDeployments(snapshot)
+  if (!top) {
+    const layers = installedChartOf(object)?.release.values ?? []
+    const valuesFiles = isNamed ? layers.flatMap(layer => ('file' in layer ? layer.file.path : [])) : []
+    return ({ uri }: FileEdit) => valuesFiles.length > 0 && !valuesFiles.includes(pathOf(uri))
+  }
+  const nested = overlays.filter(
+    ({ folder }) => isNamed && folder !== top.folder && folder.startsWith(prefixOf(top.folder)),
+  )
+  return ({ uri }: FileEdit) => !isInFolder(uri, top.folder) || nested.some(({ folder }) => isInFolder(uri, folder))
 }
 
 /** Overlays build different objects from the same text. */
@@ -64,25 +94,34 @@ const hasObject = ({ resources }: Deployment, object: KubernetesObject): boolean
     return a.name === b.name && ['', b.namespace].includes(a.namespace)
   })
 
-/** The last resort is what else is written for the namespace, such as a HelmRelease. */
-function neighborsFor({ values, near }: NewObjects, { deployments, chosen }: FoundObstacle, snapshot: Snapshot) {
-  const isOfUser = ({ uri }: KubernetesObject) => !snapshot.project().fileAt(pathOf(uri))?.download
-  const namespace = values.map(({ metadata }) => ('namespace' in metadata ? metadata.namespace : undefined))[0]
-  const [first] = near
-  const writtenIn = (all: readonly Deployment[]) =>
-    all.flatMap(({ resources }) =>
-      resources.flatMap(({ object, optional }) => (optional === undefined && isOfUser(object) ? object : [])),
-    )
-  const isElsewhere = namespace === undefined && first && !chosen.some(one => hasObject(one, first))
-  const wanted = namespace ?? (first && nameOf(first).namespace)
-  const other = writtenIn(deployments.filter(({ source }) => source === 'entry point')).find(
-    one => !one.rendered && nameOf(one)[one.kind === 'Namespace' ? 'name' : 'namespace'] === wanted,
-  )
+/**
+ * Groups of objects that new ones can be written next to, the best first. Any other file belongs to another application, and
+ * would take the new objects with it when that is removed.
+ */
+function neighborsFor({ near, account }: NewObjects, cluster: AskedCluster, snapshot: Snapshot): KubernetesObject[][] {
+  const isWritable = ({ uri }: KubernetesObject) => snapshot.files.has(uri)
+  const { candidate, selected } = cluster
+  const installers = near.flatMap(object => installedChartOf(object)?.inlineValues?.object ?? [])
+  const installer = installers[0] ?? (account && installerOfAccount(account, candidate.deployments))
+  const isOutsideOfSelection = !near.some(object => selected.some(deployment => hasObject(deployment, object)))
+  const inSelection = selected.flatMap(appliedObjects).filter(isWritable).slice(0, 1)
   return [
-    isElsewhere ? writtenIn(chosen).slice(0, 1) : [],
-    near.filter(isOfUser),
-    other && !near.includes(other) ? [other] : [],
+    isOutsideOfSelection && !account ? inSelection : [],
+    near.filter(isWritable),
+    installer && isWritable(installer) ? [installer] : [],
   ]
+}
+
+/** Charts name an account after their release. So of the applications in its namespace, the name tells which one it is from. */
+function installerOfAccount(
+  { namespace, name }: { namespace: string; name: string },
+  deployments: readonly Deployment[],
+): KubernetesObject | undefined {
+  const gaps = deployments.flatMap(deployment => deployment.gaps).filter(gap => gap.namespace === namespace)
+  const installers = [...new Set(gaps.flatMap(({ object }) => object ?? []))]
+  const namesakes = installers.filter(object => name.includes(nameOf(object).name) && nameOf(object).name !== '')
+  const [longest] = namesakes.toSorted((a, b) => nameOf(b).name.length - nameOf(a).name.length)
+  return longest ?? (installers.length === 1 ? installers[0] : undefined)
 }
 
 /** The innermost first. */

@@ -1,4 +1,4 @@
-/** The smallest edit after which an audit policy logs requests at a level. It is proved like those of `allowRequests`. */
+/** The edit after which an audit policy logs requests at a level. It is proved like those of `allowRequests`. */
 
 import { levelEdits } from '../../analyzers/audit-policy/level-edits.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'

@@ -1,9 +1,10 @@
 /** Where new objects are written. */
+
 import { freeName, type NewObject, type NewObjects } from '../../analyzers/remedy.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import { installedChartOf } from '../../workspace/charts/install.ts'
+import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import type { Kustomization } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -61,7 +62,9 @@ export function placesForObjects(
 
 /** They get the condition of a neighbor, if possible of the same API group: a chart can have a switch for all roles. */
 function inTemplate(values: readonly NewObject[], near: readonly KubernetesObject[], snapshot: Snapshot): FileEdit[] {
-  const own = near.filter(one => installedChartOf(one) === installedChartOf(near[0] as KubernetesObject))
+  const installed = installedChartOf(near[0] as KubernetesObject)
+  if (!installed || values.some(value => isForOneCustomer(value, near, installed))) return []
+  const own = near.filter(one => installedChartOf(one) === installed)
   const similar = own.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
   const keys = (similar.length > 0 ? similar : own).map(neighbor => ({
     neighbor,
@@ -76,6 +79,16 @@ function inTemplate(values: readonly NewObject[], near: readonly KubernetesObjec
     return [reveal({ ...newFile(hidden, key.uri, neighbor, snapshot), uri })]
   }
   return []
+}
+
+/** A chart that no application of these files installs is for many users. A namespace of one of them does not belong into it. */
+function isForOneCustomer(
+  { metadata }: NewObject,
+  near: readonly KubernetesObject[],
+  { release, inlineValues }: InstalledChart,
+): boolean {
+  const known = [FILES_NAMESPACE, release.namespace, ...near.map(object => nameOf(object).namespace)]
+  return inlineValues === undefined && 'namespace' in metadata && !known.includes(metadata.namespace)
 }
 
 /** Each has a "---" before it. */

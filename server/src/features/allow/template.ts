@@ -6,6 +6,8 @@ import { installedChartOf } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { breakOf, lineEnd, lineStart } from '../../yaml/edit/lines.ts'
 import { applyEdits, deletion } from '../../yaml/edit/span-edit.ts'
+import { keyName } from '../../yaml/key.ts'
+import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
 import { findParts } from '../../yaml/template/find-parts.ts'
@@ -30,6 +32,17 @@ export function keyInTemplate(built: KubernetesObject, path: Path, snapshot: Sna
   if (start === undefined || !at.span) return undefined
   const key = { uri: object.uri, text: snapshot.files.get(object.uri)?.text() ?? '', offset: start + at.span.start }
   return key.text.startsWith(`${path.at(-1)}:`, key.offset) ? key : undefined
+}
+
+/** The dash of an item that is a mapping. undefined unless a template has it literally, and outside of a loop. */
+export function itemInTemplate(built: KubernetesObject, path: Path, snapshot: Snapshot): TemplateKey | undefined {
+  const item = nodeAt(built.document.root, path)
+  const firstKey = item?.type === 'mapping' && !item.flow ? item.entries[0]?.key : undefined
+  const key = firstKey && keyInTemplate(built, [...path, keyName(firstKey)], snapshot)
+  if (!key || isInRange(key)) return undefined
+  const start = lineStart(key.text, key.offset)
+  const beforeKey = key.text.slice(start, key.offset)
+  return /^ *- +$/.test(beforeKey) ? { ...key, offset: start + beforeKey.indexOf('-') } : undefined
 }
 
 export const columnAt = (text: string, offset: number): number => offset - lineStart(text, offset)

@@ -28,7 +28,14 @@ export function auditedRequest(event: JsonObject): ApiRequest | Misread {
   const name = textIn(acting, 'username')
   const actingAs = name === '' ? {} : { actingAs: { name, groups: textsIn(acting, 'groups') } }
   const wasDenied = textIn(fieldsIn(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
-  return { ...user, ...actingAs, verb, path, ...target, ...(labels && { labels }), ...(wasDenied && { wasDenied }) }
+  const outcome = { ...(wasDenied && { wasDenied }), ...(!wasDenied && hasPassed(event) && { wasAllowed: true }) }
+  return { ...user, ...actingAs, verb, path, ...target, ...(labels && { labels }), ...outcome }
+}
+
+/** An event of the stage RequestReceived has no status yet. */
+function hasPassed(event: JsonObject): boolean {
+  const { code } = fieldsIn(event, 'responseStatus')
+  return typeof code === 'number' && code !== 401 && code !== 403
 }
 
 /** A patch contains only the labels that it changes, a create or update all of them. */

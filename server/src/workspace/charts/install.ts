@@ -12,6 +12,7 @@ import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import type { Path } from '../../yaml/path.ts'
 import { inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../kustomize/resource.ts'
@@ -36,6 +37,14 @@ interface PrintedObjects extends Pick<Output, 'origin' | 'text'> {
 export interface InstalledChart {
   chart: Chart
   release: Release
+  /** Where the HelmRelease, Application or kustomization that installs it has its own values, or can get them. */
+  inlineValues?: InlineValues | undefined
+}
+
+export interface InlineValues {
+  object: KubernetesObject
+  /** From the root of its document. */
+  path: Path
 }
 
 const installedCharts = new WeakMap<Rendered, InstalledChart>()
@@ -44,7 +53,7 @@ const installedCharts = new WeakMap<Rendered, InstalledChart>()
 export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart | undefined =>
   rendered && installedCharts.get(rendered)
 
-interface InstallSettings {
+interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   /** Objects without a namespace do not get that of the release, as in `helm template`. */
   keepsNamespaces?: boolean
   /** The same release before a template was switched on. It has the output of all files that no answer reads. */
@@ -57,12 +66,12 @@ export function* install(
   fileAt: FileAt,
   settings: InstallSettings = {},
 ): Task<Installation> {
-  const { keepsNamespaces = false, base } = settings
+  const { keepsNamespaces = false, base, inlineValues } = settings
   const { outputs, borrowed, ranges, silent, asked, ...rendering } = yield* renderChart(chart, {
     ...release,
     skips: file => (base !== undefined || file.download !== undefined) && isBallast(file),
   })
-  const installed = { chart, release }
+  const installed = { chart, release, inlineValues }
   const read = (output: Output): PrintedObjects => {
     const known = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
     if (known) return known

@@ -9,6 +9,7 @@ import type { ChartFile, Release } from '../../helm/types.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
+import type { Path } from '../../yaml/path.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { install } from '../charts/install.ts'
 import { inputsOfValues } from '../gap-inputs.ts'
@@ -119,6 +120,8 @@ export function buildEdited(folder: string, edit: Edit, { project, build, reuse 
 
 interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   object: KubernetesObject
+  /** The path of its own values, also if it has none. */
+  valuesPath: Path
   title: string
   /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
   unknown: readonly string[]
@@ -131,12 +134,17 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
 
 export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
   const { project, kubernetesVersion, reuse } = context
-  const { object, title, unknown, unknownInputs = [], assumed = [], inputs, ...release } = settings
+  const { object, valuesPath, title, unknown, unknownInputs = [], assumed = [], inputs, ...release } = settings
   const layers = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
   const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
   return reuse('chart', [chart, ...files, ...inputs, ...unknown], () =>
     onceTask(function* (): Task<Applied> {
-      const { resources, gaps, assumptions } = yield* install(chart, { ...release, kubernetesVersion }, project.fileAt)
+      const { resources, gaps, assumptions } = yield* install(
+        chart,
+        { ...release, kubernetesVersion },
+        project.fileAt,
+        { inlineValues: { object, path: valuesPath } },
+      )
       const [first] = unknown
       const missing = unknown.map(one => ({
         values: first,

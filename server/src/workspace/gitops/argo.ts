@@ -251,6 +251,7 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
   const others = helm.items('fileParameters').map(({ node }) => readerOf(node, []).text('path'))
   return {
     object,
+    valuesPath: [...source.path, 'helm', own ? key : 'valuesObject'],
     title: `Application ${name}`,
     name: helm.text('releaseName') || name,
     namespace: helm.text('namespace') || structAt(spec, 'destination').text('namespace') || 'default',

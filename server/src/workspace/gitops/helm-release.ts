@@ -135,6 +135,7 @@ function withChart(object: KubernetesObject, { chart, root, template }: ReleaseC
     const own = nodeAt(object.root, ['spec', 'values'])
     const settings = {
       ...common,
+      valuesPath: [...spec.path, 'values'],
       name: spec.text('releaseName') || [target, nameOf(object).name].filter(Boolean).join('-'),
       namespace: namespace || 'default',
       defaults: files.length > 0 ? files.filter(one => typeof one !== 'string') : undefined,

@@ -86,7 +86,10 @@ export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion
       values: valuesOf(item, layers, by, files.fileAt),
     }
     const inflate = function* (): Task<Build> {
-      const { resources, gaps, assumptions } = yield* install(chart, release, files.fileAt, { keepsNamespaces: true })
+      const { resources, gaps, assumptions } = yield* install(chart, release, files.fileAt, {
+        keepsNamespaces: true,
+        inlineValues: { object: by.object, path: [...item.path, 'valuesInline'] },
+      })
       return { resources: resources.map(resource => ({ ...resource, isInflated: true })), gaps, assumptions }
     }
     return reuse(`helm ${by.folder} ${index} ${release.namespace}`, [chart, by.object, ...layers], () =>

@@ -4,7 +4,7 @@ import { joined } from '../../analyzers/quoting.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { isChart } from '../charts/chart-deployment.ts'
-import { kindsIn } from '../charts/install.ts'
+import { canPrintKind } from '../charts/policy-templates.ts'
 import { type ClusterCandidate, clusterCandidate } from '../choice/candidate.ts'
 import { isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
@@ -43,11 +43,7 @@ export function* switchesOf(
   const templates = deployments
     .filter(isChart)
     .flatMap(chart => chart.silent.map(template => ({ chart, template })))
-    .filter(
-      ({ template }) =>
-        kindsIn(template.text())?.some(kind => kinds.includes(kind)) ??
-        kinds.some(kind => template.text().includes(kind)),
-    )
+    .filter(({ template }) => canPrintKind(template, kinds))
   const switches = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
     title: snapshot.nameOf(part),
     candidate: clusterCandidate(snapshot, deployments, [...parts, part]),

@@ -1,0 +1,88 @@
+/** The user who lacks a permission in one namespace, and the roles that could give it. */
+
+import type { PermissionChange } from '../../../api/diff.ts'
+import type { GrantedRule } from '../../../api/request.ts'
+import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { aggregatedInto, isStoredDefault } from '../default-roles.ts'
+import { accountOf } from '../defaults.ts'
+import type { AnyRole, IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
+import { RBAC_GROUP } from '../names.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+
+export interface Grantee {
+  user: string
+  /** "" for all. */
+  namespace: string
+  index: RbacIndex
+}
+
+export function subjectOfUser(user: string): PermissionChange['subject'] {
+  const account = serviceAccountOf(user)
+  if (account) return { kind: 'ServiceAccount', name: account.name, namespace: account.namespace }
+  return { ...{ apiGroup: RBAC_GROUP }, kind: 'User', name: user }
+}
+
+export const isOnlyFor = (user: string, { model }: IndexedBinding): boolean =>
+  model.subjects.every(subject =>
+    subject.kind === 'ServiceAccount'
+      ? accountOf(subject, model) === user
+      : subject.kind === 'User' && subject.name === user,
+  )
+
+/** The roles in the files whose rules apply to the user in the namespace. An aggregated role stands for those that it collects. */
+export function applicableRoles({ user, namespace, index }: Grantee): IndexedRole[] {
+  const bindings = index.boundUser(user).map(({ binding }) => binding)
+  const roles = bindings
+    .filter(binding => binding.namespace === '' || binding.namespace === namespace)
+    .flatMap(binding => index.roleOf(binding).role ?? [])
+    .filter(role => !isOfKubernetes(role, index))
+  const sourcesOf = (role: IndexedRole) =>
+    isAggregated(role) ? index.rulesOf(role).flatMap(({ from }) => from ?? []) : [role]
+  return [...new Set(roles.flatMap(sourcesOf))].filter(role => !isAggregated(role))
+}
+
+const isAggregated = ({ model }: IndexedRole): boolean =>
+  model.kind === 'ClusterRole' && model.aggregationRule !== undefined
+
+/** kube-apiserver restores its default roles at each start. Other roles can also have a name that starts with "system:". */
+const isOfKubernetes = (role: IndexedRole, { defaults }: RbacIndex): boolean =>
+  defaults.has(role.title) || isStoredDefault(role)
+
+/** Whether a rule in this role reaches no one but the user. */
+export function isPrivateRole(role: IndexedRole, { user, index }: Grantee): boolean {
+  if (aggregatedInto(role.model) !== undefined) return false
+  const collecting = index.roles.filter(
+    candidate => isAggregated(candidate) && index.rulesOf(candidate).some(({ from }) => from === role),
+  )
+  return [role, ...collecting].flatMap(index.bindingsOf).every(binding => isOnlyFor(user, binding))
+}
+
+/** The roles in which a rule grants only what it names: to this user, and in this namespace. */
+export const exactRoles = (grantee: Grantee): IndexedRole[] =>
+  applicableRoles(grantee).filter(role => {
+    const bindings = grantee.index.bindingsOf(role)
+    const hasScope = bindings.length > 0 && bindings.every(({ namespace }) => namespace === grantee.namespace)
+    return hasScope && isPrivateRole(role, grantee)
+  })
+
+/** The rules of a role that name a resource of the wanted rule, or with `widen`, also another subresource of it. */
+export function rulesOnResource({ model }: IndexedRole, wanted: GrantedRule, widen = false): PolicyRule[] {
+  const nameOf = (resource: string) => (widen ? resource.split('/')[0] : resource)
+  const resources = (wanted.resources ?? []).map(nameOf)
+  return rulesOnGroup(model, wanted).filter(rule => rule.resources.some(name => resources.includes(nameOf(name))))
+}
+
+export const rulesOnGroup = ({ rules }: AnyRole, { apiGroups = [] }: GrantedRule): PolicyRule[] =>
+  rules.filter(rule => rule.apiGroups.some(group => apiGroups.includes(group)))
+
+/** The role with the most verbs on the resource, and else the one with the most rules. This is what maintainers choose. */
+export function bestRoleFor(wanted: GrantedRule, roles: readonly IndexedRole[]): IndexedRole | undefined {
+  const verbsIn = (role: IndexedRole, widen: boolean) =>
+    new Set(rulesOnResource(role, wanted, widen).flatMap(({ verbs }) => verbs)).size
+  return roles.toSorted(
+    (a, b) =>
+      verbsIn(b, false) - verbsIn(a, false) ||
+      verbsIn(b, true) - verbsIn(a, true) ||
+      b.model.rules.length - a.model.rules.length,
+  )[0]
+}

@@ -1,0 +1,76 @@
+/** A new role with its binding. */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { podTexts } from '../../../cluster/read-containers.ts'
+import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { ExplainContext } from '../../context.ts'
+import { subjectName } from '../../granted-rule.ts'
+import { freeName, type NewObject, type Remedy } from '../../remedy.ts'
+import type { IndexedBinding } from '../model.ts'
+import { RBAC_GROUP } from '../names.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { type Grantee, isOnlyFor, subjectOfUser } from './grantee.ts'
+
+/** `what` are the rules in words, and `metadata` is what the role has in addition to its name. */
+export function withNewRole(
+  rules: readonly GrantedRule[],
+  what: string,
+  grantee: Grantee,
+  { cluster }: ExplainContext,
+  metadata = {},
+): Remedy {
+  const { user, namespace, index } = grantee
+  const kind = namespace === '' ? 'ClusterRole' : 'Role'
+  const subject = subjectOfUser(user)
+  const [resource = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
+  const taken = takenNames(index)
+  const name = freeName([subject.name, resource], candidate => taken.has(candidate))
+  const header = (kind: string, more = {}): NewObject => ({
+    apiVersion: `${RBAC_GROUP}/v1`,
+    kind,
+    metadata: { name, ...(namespace !== '' && { namespace }), ...more },
+  })
+  const values = [
+    { ...header(kind, metadata), rules: [...rules] },
+    { ...header(`${kind}Binding`), roleRef: { apiGroup: RBAC_GROUP, kind, name }, subjects: [subject] },
+  ]
+  const place = ['', FILES_NAMESPACE, subject.namespace].includes(namespace) ? '' : ` in ${namespace}`
+  return {
+    title: `Grant ${what} to ${subjectName(subject)} (new ${kind}${place})`,
+    edits: [{ values, near: objectsOfUser(grantee, cluster), account: serviceAccountOf(user), items: rules }],
+  }
+}
+
+const takenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
+  new Set([
+    ...[...roles, ...bindings].map(({ model }) => model.metadata.name),
+    ...bindings.map(({ model }) => model.roleRef.name),
+  ])
+
+/** The best neighbor comes first. A binding that also has other subjects may belong to another application, so it is the last. */
+function objectsOfUser({ user, namespace, index }: Grantee, cluster: ManifestCluster): KubernetesObject[] {
+  const bindings = index.boundUser(user).map(({ binding }) => binding)
+  const exclusive = bindings.filter(binding => isOnlyFor(user, binding))
+  const inNamespace = (binding: IndexedBinding) => binding.namespace === namespace
+  const account = serviceAccountOf(user)
+  const ofAccount = account ? objectsOfAccount(account, index, cluster) : []
+  const shared = ofAccount.length > 0 ? [] : [...bindings.filter(inNamespace).slice(-1), ...bindings.slice(-1)]
+  const located = [...exclusive.filter(inNamespace).slice(-1), ...exclusive.slice(-1), ...shared]
+  return [...located.map(({ object }) => object), ...ofAccount]
+}
+
+/** The ServiceAccount, and the workloads that run with it. */
+export function objectsOfAccount(
+  { namespace, name }: { namespace: string; name: string },
+  { serviceAccounts }: RbacIndex,
+  cluster: ManifestCluster,
+): KubernetesObject[] {
+  const accounts = serviceAccounts.filter(
+    account => account.namespace === namespace && account.model.metadata.name === name,
+  )
+  const workloads = cluster.workloadsIn(namespace).filter(workload => podTexts(workload).serviceAccountName === name)
+  return [...accounts, ...workloads].map(({ object }) => object)
+}

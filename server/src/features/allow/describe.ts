@@ -1,0 +1,77 @@
+/** An edit in words: what it grants, what else it opens, and what it leaves alone. */
+
+import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { Remedy } from '../../analyzers/remedy.ts'
+import type { AllowEdit } from '../../api/allow.ts'
+import type { PermissionChange } from '../../api/diff.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
+import { isSwitchedOn } from '../../workspace/deployment.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Attempt, ProvedAttempt } from './attempt.ts'
+import { findOtherDenying } from './question.ts'
+import type { Search } from './remove-obstacle.ts'
+
+export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Search): Task<AllowEdit> {
+  const { texts, printed, remedies, alsoOpens } = attempt
+  const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
+  const denied = questions.filter(({ copy }) => copy)
+  const copies = yield* mapTask(printed.length > 0 ? [] : denied, question =>
+    findOtherDenying(attempt.snapshot, question, options),
+  )
+  const otherCopies = [...new Set(copies.flat())]
+  const switches = new Set(denied.flatMap(({ copy }) => copy?.switchTitle ?? []))
+  const sentences = [
+    ...remediesInWords(remedies),
+    ...Array.from(switches, title => `This applies with ${title}`),
+    ...sentenceAbout('It changes', yield* changedDeployments(attempt), 2),
+    ...sentenceAbout('It also allows', unstatedEffects(attempt)),
+    ...dangersIn(sideChanges)
+      .filter(danger => !dangersIn(remedies).includes(danger))
+      .map(warn),
+    ...sentenceAbout('Other copies are not changed:', otherCopies),
+  ]
+  return {
+    title: sentences.join('. '),
+    files: Array.from(texts, ([uri, text]) => ({ uri, text })),
+    ...(printed.length > 0 && { objects: printed.join('---\n') }),
+    alsoOpens,
+    dangers: dangersIn([...remedies, ...sideChanges]),
+    subjectCount: new Set(remedies.map(({ subject }) => subject)).size,
+    ...(otherCopies.length > 0 && { otherCopies }),
+  }
+}
+
+const sentenceAbout = (start: string, items: readonly string[], fewest = 1): string[] =>
+  items.length >= fewest ? [`${start} ${formatShortList(items, identity)}`] : []
+
+const dangersIn = (causes: readonly { danger?: string | undefined }[]): string[] => [
+  ...new Set(causes.flatMap(({ danger }) => danger ?? [])),
+]
+
+const warn = (danger: string): string => `Dangerous: can ${danger}`
+
+const remediesInWords = (remedies: readonly Remedy[]): string[] =>
+  [...groupBy(remedies, ({ title }) => title)].flatMap(([title, alike]) => [title, ...dangersIn(alike).map(warn)])
+
+function unstatedEffects({ alsoOpens, remedies }: ProvedAttempt): string[] {
+  const permissions = alsoOpens.permissions.filter(entry => !remedies.some(({ isStated }) => isStated?.(entry)))
+  const connections = alsoOpens.connections.map(({ from, to }) => `${from.name} -> ${to.name}`)
+  return [...new Set([...permissions.map(grantInWords), ...connections])]
+}
+
+const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
+  `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${subjectName(subject)}`
+
+/** The names of the deployments that are built from an edited file, such as the overlays of a base. */
+function* changedDeployments({ snapshot, texts }: Attempt): Task<string[]> {
+  const { built } = yield* snapshot.deployments()
+  const paths = [...texts.keys()].map(uri => pathOf(uri))
+  const changed = built.filter(
+    deployment =>
+      isSwitchedOn(deployment) && deployment.resources.length > 0 && paths.some(path => deployment.files.has(path)),
+  )
+  return changed.map(({ path }) => snapshot.nameOf(path)).sort()
+}

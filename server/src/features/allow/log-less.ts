@@ -1,0 +1,25 @@
+/** An audit event that was not denied needs no permission. Whoever pastes it usually has too many of them in the log. */
+
+import type { Allowance } from '../../api/allow.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { ApiRequest, Request } from '../../api/request.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { requestTitle } from '../../request/format-request.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { logRequest } from './log.ts'
+
+export const NOT_DENIED = 'The event was not denied, so no permission is missing'
+
+export const wasAuthorized = (request: Request): request is ApiRequest =>
+  'verb' in request && request.wasAllowed === true
+
+/** For each audit policy that logs the request, the edit that stops this. */
+export function* logLess(request: ApiRequest, snapshot: Snapshot, options: ExplainOptions): Task<Allowance> {
+  const policies = snapshot.written().policies.filter(({ analyzer }) => analyzer.id === 'audit-policy')
+  const allowances = yield* mapTask(policies, ({ object }) =>
+    logRequest(snapshot, { uri: object.uri, document: object.index }, [request], 'None', options),
+  )
+  const edits = allowances.flatMap(allowance => allowance.edits)
+  if (edits.length > 0) return { edits, isAllowed: false, notes: [`${NOT_DENIED}.`], remaining: [] }
+  return { edits, isAllowed: false, remaining: [{ request: requestTitle(request), reason: NOT_DENIED }] }
+}

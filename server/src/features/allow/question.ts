@@ -1,0 +1,164 @@
+/** The cluster in which requests are allowed. If deployments are alternatives, an edit is for one of them. */
+
+import type { Analyzer } from '../../analyzers/analyzer.ts'
+import { analyzerById } from '../../analyzers/index.ts'
+import { type Obstacle, objectsOfEdit } from '../../analyzers/remedy.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
+import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/candidate.ts'
+import { chooseClusters } from '../../workspace/choice/clusters.ts'
+import { policyKindsOf } from '../../workspace/choice/contents.ts'
+import { hasTarget, mayHaveTarget } from '../../workspace/choice/question.ts'
+import { type QueryTarget, targetsOf } from '../../workspace/choice/targets.ts'
+import { policyObjects } from '../../workspace/cluster.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { toResource } from '../../workspace/kustomize/resource.ts'
+import { sourcesOf } from '../../workspace/scenarios/alternatives.ts'
+import { type Switch, switchesOf } from '../../workspace/scenarios/switches.ts'
+import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { fileOfText } from '../../workspace/source-file.ts'
+import { analyzersFor } from '../query/answers.ts'
+
+/** Requests about the same subjects in the same namespaces. They are asked in the same cluster. */
+export interface Question {
+  requests: readonly [Request, ...Request[]]
+  /** Absent if nothing denies them. */
+  copy?: Copy | undefined
+}
+
+/** One of the clusters that deny a question. Each edit makes new deployments, so it is known by their paths. */
+export interface Copy {
+  /** That of the deployment with the object at fault. */
+  name: string
+  paths: ReadonlySet<string>
+  /** What has to be switched on before anything denies: "networkPolicy.enabled=true". */
+  switchTitle?: string
+}
+
+export function groupIntoQuestions(requests: readonly Request[]): Question[] {
+  const keyOf = (request: Request) => JSON.stringify([analyzersFor(request), targetsOf(request), namespacesIn(request)])
+  return [...groupBy(requests, keyOf).values()].flatMap(([first, ...rest]) =>
+    first ? { requests: [first, ...rest] } : [],
+  )
+}
+
+export const analyzerOf = ({ requests }: Question): Analyzer => analyzerById(analyzersFor(requests[0]).at(-1) ?? 'rbac')
+
+export interface AskedCluster {
+  candidate: ClusterCandidate
+  /** The one that objects without a namespace are applied to. */
+  namespace: string
+  /** The deployments that the user has named. */
+  selected: readonly Deployment[]
+  /** False if the files have nothing about the requests, or lack their account. New objects are then only printed. */
+  hasPlace: boolean
+}
+
+function* listClusters(snapshot: Snapshot, question: Question, options: ExplainOptions) {
+  const [request] = question.requests
+  const targets = targetsOf(request)
+  const given = options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
+  const choice = yield* chooseClusters(snapshot, { analyzer: analyzerOf(question).id, targets, request }, options)
+  const toAsked = (candidate: ClusterCandidate): AskedCluster => ({
+    candidate,
+    namespace: given ?? (targetNamespaces(candidate, targets, namespacesIn(request))[0] as string),
+    selected: choice.selected,
+    hasPlace: !choice.isEmpty && targets.every(target => target.type !== 'account' || isAccountOf(candidate, target)),
+  })
+  return { choice, clusters: choice.clusters.map(toAsked), toAsked }
+}
+
+/** Every namespace has the account "default". */
+const isAccountOf = ({ deployments }: ClusterCandidate, account: QueryTarget): boolean =>
+  account.name === 'default' ||
+  deployments.some(deployment => hasTarget(deployment, account) || mayHaveTarget(deployment, account))
+
+/** The cluster of the question's copy. `printed` are further documents that count as applied. */
+export function* findCluster(
+  { snapshot, printed }: { snapshot: Snapshot; printed: readonly string[] },
+  question: Question,
+  options: ExplainOptions,
+): Task<AskedCluster> {
+  const { copy } = question
+  const { clusters } = yield* listClusters(snapshot, question, options)
+  const overlap = ({ candidate }: AskedCluster) =>
+    candidate.deployments.filter(({ path }) => copy?.paths.has(path)).length
+  const cluster = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
+  const switches = copy?.switchTitle === undefined ? [] : yield* switchesIn(cluster, question, snapshot)
+  const { deployments, parts } =
+    switches.find(({ title }) => title === copy?.switchTitle)?.candidate ?? cluster.candidate
+  const applied = printed.length > 0 ? [deploymentOfDocuments(printed)] : []
+  return { ...cluster, candidate: clusterCandidate(snapshot, [...deployments, ...applied], parts) }
+}
+
+function deploymentOfDocuments(documents: readonly string[]): Deployment {
+  const objects = fileOfText({ uri: '', text: documents.join('---\n') }).objects()
+  return { source: 'output', path: '', files: new Set(), resources: objects.map(toResource), gaps: [], assumptions: [] }
+}
+
+function* switchesIn({ candidate }: AskedCluster, question: Question, snapshot: Snapshot): Task<Switch[]> {
+  return (yield* switchesOf(snapshot, candidate, policyKindsOf(analyzerOf(question).id))).switches
+}
+
+/** What denies the first request that is denied in a cluster. */
+export function obstacleIn(cluster: AskedCluster, question: Question, options: ExplainOptions): Obstacle | undefined {
+  const analyzer = analyzerOf(question)
+  const server = serverSettingsOf(options)
+  const stored = admittedPolicies(cluster.candidate.cluster(), analyzer, server).accepted.appliedTo(cluster.namespace)
+  return analyzer.obstacle?.(stored.memo(policyObjects), { ...server, cluster: stored.manifests }, question.requests)
+}
+
+/** The policies that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
+export function countFaults({ candidate }: AskedCluster, question: Question, options: ExplainOptions): number {
+  const { rejected } = admittedPolicies(candidate.cluster(), analyzerOf(question), serverSettingsOf(options))
+  return rejected.length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(({ isError }) => isError).length
+}
+
+/** The clusters that deny a question, the one with the shortest name first. */
+export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
+  const { clusters } = yield* listClusters(snapshot, question, options)
+  const copiesIn = (cluster: AskedCluster): Copy[] => {
+    const obstacle = obstacleIn(cluster, question, options)
+    return obstacle ? [copyOf(cluster, obstacle, snapshot)] : []
+  }
+  const denying = yield* flatMapTask(clusters, copiesIn)
+  if (denying.length > 0 || analyzerOf(question).id !== 'network-policy') return byShortestName(denying)
+
+  // Whoever asks for an edit was denied, so a policy that the files switch off is on in their cluster.
+  const switchedOn = yield* mapTask(clusters, function* (cluster) {
+    return (yield* switchesIn(cluster, question, snapshot))
+      .flatMap(({ title, candidate }) =>
+        copiesIn({ ...cluster, candidate }).map(copy => ({ ...copy, switchTitle: title })),
+      )
+      .slice(0, 1)
+  })
+  return byShortestName(switchedOn.flat())
+}
+
+function copyOf({ candidate }: AskedCluster, { remedies }: Obstacle, { nameOf }: Snapshot): Copy {
+  const paths = candidate.deployments.map(({ path }) => path)
+  const blamed = remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
+  const home = sourcesOf(blamed, candidate).find(path => paths.includes(path)) ?? paths[0] ?? ''
+  return { name: nameOf(home), paths: new Set(paths) }
+}
+
+/** Past releases, examples and tests usually lie deeper than what they are copies of. */
+function byShortestName(copies: readonly Copy[]): Copy[] {
+  const depthOf = ({ name }: Copy) => name.split('/').length
+  return distinctBy(copies, ({ name }) => name).sort((a, b) => depthOf(a) - depthOf(b) || a.name.length - b.name.length)
+}
+
+/** The names of the deployments that deny a question although they are not its copy: alternatives, and what has lost to them. */
+export function* findOtherDenying(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<string[]> {
+  const { choice, clusters, toAsked } = yield* listClusters(snapshot, question, options)
+  const outranked = (yield* choice.outranked()).map(({ cluster }) => toAsked(cluster))
+  return yield* flatMapTask([...clusters, ...outranked], cluster => {
+    const obstacle = obstacleIn(cluster, question, options)
+    return obstacle ? [copyOf(cluster, obstacle, snapshot).name] : []
+  })
+}

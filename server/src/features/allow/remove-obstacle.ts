@@ -1,0 +1,177 @@
+/** Tries the edits that can remove one obstacle, and ranks those that do. */
+
+import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
+import type { AllowOptions } from '../../api/allow.ts'
+import type { Diff } from '../../api/diff.ts'
+import type { Request } from '../../api/request.ts'
+import type { Task } from '../../base/task.ts'
+import { policyKindsOf } from '../../workspace/choice/contents.ts'
+import {
+  type AppliedRemedy,
+  type Attempt,
+  type ProvedAttempt,
+  sideEffects,
+  withFileEdits,
+  withPrintedObjects,
+} from './attempt.ts'
+import { placements } from './files.ts'
+import { isForEveryone } from './pasted-text.ts'
+import { type AskedCluster, analyzerOf, countFaults, findCluster, obstacleIn, type Question } from './question.ts'
+import { type ValuesEdit, valuesEdits } from './values.ts'
+
+/** What stays the same while edits are searched. */
+export interface Search {
+  start: ProvedAttempt
+  questions: readonly Question[]
+  options: AllowOptions
+  /** Whether any request is from pasted text. */
+  isPasted: boolean
+}
+
+/** An obstacle, and where it was found. */
+export interface Denial {
+  obstacle: Obstacle
+  cluster: AskedCluster
+  question: Question
+}
+
+/** The order in which a maintainer would consider edits. Within `unusual`, the one that opens least comes first. */
+const PREFERENCES = ['switch', 'list', 'object at fault', 'list for users', 'new object', 'unusual'] as const
+
+type Preference = (typeof PREFERENCES)[number]
+
+interface Candidate {
+  remedy: Remedy
+  preference: Preference
+  /** Each way to write the remedy, the best first. They are only made when they are tried. */
+  attempts(): Iterable<Attempt>
+}
+
+interface Removal {
+  attempt: ProvedAttempt
+  preference: Preference
+}
+
+/** The attempts without the obstacle, the best first. After an earlier edit, only the best one is needed. */
+export function* removeObstacle(denial: Denial, current: ProvedAttempt, search: Search): Task<ProvedAttempt[]> {
+  const removals = new Map<string, Removal>()
+  const isExact = ({ attempt }: Removal) =>
+    attempt.printed === current.printed && sizeOf(attempt.alsoOpens) <= sizeOf(current.alsoOpens)
+  const isUnbeatable = (removal: Removal) =>
+    removal.preference !== 'unusual' || (isExact(removal) && removal.attempt.inBases === current.inBases)
+
+  for (const candidate of yield* listCandidates(denial, current, search)) {
+    if (current !== search.start && [...removals.values()].some(isUnbeatable)) break
+    const { title } = candidate.remedy
+    for (const attempt of candidate.attempts()) {
+      const known = removals.get(title)
+      if (known && (known.preference !== 'unusual' || isExact(known))) break
+      // Objects are only printed if no file can take them.
+      if (
+        attempt.printed !== current.printed &&
+        (known || (candidate.preference === 'unusual' && [...removals.values()].some(isExact)))
+      )
+        break
+      const proved = yield* prove(attempt, denial, search)
+      const removal = proved && { attempt: proved, preference: preferenceAfterProof(candidate, proved) }
+      if (removal && (!known || compareRemovals(removal, known) < 0)) removals.set(title, removal)
+    }
+  }
+  return [...removals.values()].sort(compareRemovals).map(({ attempt }) => attempt)
+}
+
+function* listCandidates(
+  { obstacle, cluster, question }: Denial,
+  current: Attempt,
+  { options }: Search,
+): Task<Candidate[]> {
+  const remedies = obstacle.remedies.filter(({ isUsual }) => !(isUsual && options.exact))
+  const applied = (remedy: Remedy): AppliedRemedy => ({ ...remedy, subject: senderOf(obstacle.requests[0]) })
+  const { id } = analyzerOf(question)
+  const inValues = yield* valuesEdits({ ...obstacle, remedies }, policyKindsOf(id), current.snapshot)
+  const ofValues = inValues.map(
+    (edit): Candidate => ({
+      remedy: edit.remedy,
+      preference: preferenceOfValues(edit, remedies, id),
+      attempts: () => [withFileEdits(current, applied(edit.remedy), { edits: edit.edits, isInBase: false })],
+    }),
+  )
+  const ofObjects = remedies.map((remedy): Candidate => {
+    const isNew = remedy.edits.every(edit => 'values' in edit)
+    const usual = isNew ? 'new object' : 'object at fault'
+    return {
+      remedy,
+      preference: remedy.isUsual ? usual : 'unusual',
+      *attempts() {
+        const places = cluster.hasPlace ? placements(remedy.edits, current.snapshot, cluster) : []
+        for (const placement of places) yield withFileEdits(current, applied(remedy), placement)
+        if (isNew) yield withPrintedObjects(current, applied(remedy))
+      },
+    }
+  })
+  const candidates = [...ofValues, ...ofObjects]
+  if (options.exact) return candidates.map(candidate => ({ ...candidate, preference: 'unusual' }))
+  return candidates.sort((a, b) => rankOf(a) - rankOf(b))
+}
+
+function preferenceOfValues(
+  { type, remedy, isDefault }: ValuesEdit,
+  remedies: readonly Remedy[],
+  analyzer: AnalyzerId,
+): Preference {
+  if (type === 'switch') return 'switch'
+  if (!remedy.isUsual && remedies.some(({ isUsual }) => isUsual)) return 'unusual'
+  // The authors of a chart leave its list of further permissions to their users.
+  return isDefault && analyzer === 'rbac' ? 'list for users' : 'list'
+}
+
+/** A switch that grants everything, such as one that binds cluster-admin, allows any request without being meant for it. */
+function preferenceAfterProof({ preference }: Candidate, { alsoOpens }: ProvedAttempt): Preference {
+  const isSweeping =
+    alsoOpens.permissions.some(({ rule }) => rule.resources?.includes('*')) ||
+    alsoOpens.connections.some(({ danger }) => danger !== undefined)
+  return preference === 'switch' && isSweeping ? 'unusual' : preference
+}
+
+/** undefined unless the attempt removes the obstacle, breaks nothing, and closes nothing. */
+function* prove(attempt: Attempt, denial: Denial, search: Search): Task<ProvedAttempt | undefined> {
+  const { start, questions, options, isPasted } = search
+  const { obstacle, question } = denial
+  const cluster = yield* findCluster(attempt, question, options)
+  if (countFaults(cluster, question, options) > countFaults(denial.cluster, question, options)) return undefined
+  if (obstacleIn(cluster, question, options)?.key === obstacle.key) return undefined
+  const proved = { ...attempt, alsoOpens: yield* sideEffects(start, attempt, questions, options) }
+  if (isPasted && proved.alsoOpens.permissions.some(isForEveryone)) return undefined
+  return closesAny(proved) ? undefined : proved
+}
+
+const closesAny = ({ alsoOpens, remedies }: ProvedAttempt): boolean =>
+  alsoOpens.permissions.some(entry => entry.change === 'lost' && !remedies.some(({ isStated }) => isStated?.(entry))) ||
+  alsoOpens.connections.some(({ before, workload }) => before.length > 0 || workload)
+
+/** Identifies the user of a request, or the source of a connection. */
+function senderOf(request: Request | undefined): string {
+  if (!request) return ''
+  if ('from' in request) return JSON.stringify(request.from)
+  if ('volume' in request) return `${request.pod.namespace}/${request.pod.name}`
+  const sender = request.actingAs ?? request.user
+  return typeof sender === 'string' ? sender : (sender?.name ?? '')
+}
+
+const rankOf = ({ preference }: { preference: Preference }): number => PREFERENCES.indexOf(preference)
+
+/** How much an edit opens apart from the requests. */
+export const sizeOf = ({ permissions, connections, notCompared }: Diff): number =>
+  [...permissions, ...connections].reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
+
+/** The remedies for the object at fault keep the order in which the analyzer has proposed them. */
+function compareRemovals(a: Removal, b: Removal): number {
+  if (a.preference !== b.preference || a.preference === 'object at fault') return rankOf(a) - rankOf(b)
+  return (
+    sizeOf(a.attempt.alsoOpens) - sizeOf(b.attempt.alsoOpens) ||
+    a.attempt.printed.length - b.attempt.printed.length ||
+    a.attempt.inBases - b.attempt.inBases ||
+    a.attempt.lines - b.attempt.lines
+  )
+}

@@ -1,0 +1,114 @@
+/** Removes one obstacle after the other, until the requests are allowed in their copy. */
+
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { renewBudget, type Snapshot } from '../../workspace/snapshot.ts'
+import { answersTo } from '../query/answers.ts'
+import { verdictOf } from '../query/verdict.ts'
+import type { Attempt, ProvedAttempt } from './attempt.ts'
+import { findCluster, obstacleIn, type Question } from './question.ts'
+import { removeObstacle, type Search } from './remove-obstacle.ts'
+
+export interface SearchResult {
+  /** The best first. If there are several obstacles, the best edit for each is joined into one. */
+  attempts: ProvedAttempt[]
+  /** The requests that stay denied, with the reason. */
+  denied: Map<Request, string>
+}
+
+export function* searchEdits(search: Search): Task<SearchResult> {
+  const { attempts, reasons, edited } = yield* removeAllObstacles(search)
+  const denied = new Map([
+    ...reasons,
+    ...(yield* deniedByExplain(attempts[0] ?? search.start, search, { reasons, edited })),
+  ])
+  if (![...edited].some(request => denied.has(request))) return { attempts, denied }
+  // Nothing is opened for a request that stays denied for another reason.
+  const questions = search.questions.flatMap(
+    question => withoutRequests(question, request => denied.has(request)) ?? [],
+  )
+  const rest = yield* searchEdits({ ...search, questions })
+  return { attempts: rest.attempts, denied: new Map([...denied, ...rest.denied]) }
+}
+
+function withoutRequests(question: Question, isLeftOut: (request: Request) => boolean): Question | undefined {
+  const [first, ...rest] = question.requests.filter(request => !isLeftOut(request))
+  return first && { ...question, requests: [first, ...rest] }
+}
+
+interface Progress {
+  /** Why no edit removes the obstacle of a request. */
+  reasons: Map<Request, string>
+  edited: Set<Request>
+}
+
+function* removeAllObstacles(search: Search): Task<Progress & { attempts: ProvedAttempt[] }> {
+  const { start, questions, options } = search
+  const progress: Progress = { reasons: new Map(), edited: new Set() }
+  let attempts: ProvedAttempt[] = []
+  for (const whole of questions.filter(({ copy }) => copy)) {
+    renewBudget(start.snapshot)
+    for (let question: Question | undefined = whole; question; ) {
+      const current = attempts[0] ?? start
+      const cluster = yield* findCluster(current, question, options)
+      const obstacle = obstacleIn(cluster, question, options)
+      if (!obstacle) break
+      const removals = yield* removeObstacle({ obstacle, cluster, question }, current, search)
+      if (removals.length > 0) {
+        attempts = current === start ? removals : removals.slice(0, 1)
+        for (const request of obstacle.requests) progress.edited.add(request)
+        continue
+      }
+      const { reason, requests } = obstacle
+      if (reason !== undefined) for (const request of requests) progress.reasons.set(request, reason)
+      question = withoutRequests(question, request => requests.includes(request))
+    }
+  }
+  return { ...progress, attempts: yield* asCompleteAsFirst(attempts, search) }
+}
+
+/** The best edit can remove further obstacles that another one leaves, as a ClusterRole does for other namespaces. */
+function* asCompleteAsFirst(attempts: readonly ProvedAttempt[], { questions, options }: Search): Task<ProvedAttempt[]> {
+  if (attempts.length < 2) return [...attempts]
+  const obstaclesLeft = yield* mapTask(attempts, function* (attempt) {
+    const keys = yield* mapTask(questions, function* (question) {
+      return obstacleIn(yield* findCluster(attempt, question, options), question, options)?.key
+    })
+    return keys.join()
+  })
+  return attempts.filter((_, i) => obstaclesLeft[i] === obstaclesLeft[0])
+}
+
+/** The last word is that of `explain`. What depends on a gap counts as allowed if an edit has removed what denied it. */
+function* deniedByExplain(attempt: Attempt, { questions, options }: Search, { reasons, edited }: Progress) {
+  const denied = new Map<Request, string>()
+  for (const question of questions) {
+    for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
+      const alone: Question = { ...question, requests: [request] }
+      const isObstructed = obstacleIn(yield* findCluster(attempt, alone, options), alone, options) !== undefined
+      // `explain` does not see printed objects, or what is switched off.
+      if (attempt.printed.length > 0 && !isObstructed) continue
+      const verdict = yield* verdictUnlessAllowed(request, attempt.snapshot, edited.has(request), options)
+      if (verdict !== undefined || isObstructed) denied.set(request, verdict ?? 'No file can take the edit')
+    }
+  }
+  return denied
+}
+
+export function* verdictUnlessAllowed(
+  request: Request,
+  snapshot: Snapshot,
+  isEdited: boolean,
+  options: ExplainOptions,
+): Task<string | undefined> {
+  // An error is about the cluster before the edit.
+  const asked = 'verb' in request && isEdited ? { ...request, wasDenied: false } : request
+  const answers = yield* answersTo(asked, snapshot, { ...options, auditPolicies: [] })
+  if (answers.length === 0) return 'The files have no objects that decide it'
+  const denying = answers.findLast(({ outcome }) => {
+    const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
+    return result === false || (result === 'depends' && !isEdited)
+  })
+  return denying && verdictOf(denying).verdict
+}

@@ -1,0 +1,100 @@
+/** Writes values where the user of a chart has them. */
+import { groupBy } from '../../base/group-by.ts'
+import { nestValues, type ValueChange } from '../../helm/offered-values.ts'
+import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import type { InlineValues, InstalledChart } from '../../workspace/charts/install.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import type { Change } from '../../yaml/change.ts'
+import { breakOf } from '../../yaml/edit/lines.ts'
+import { editsFor } from '../../yaml/edit.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import type { Path } from '../../yaml/path.ts'
+import { createDocument, printDocument } from '../../yaml/print.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { isCollection } from '../../yaml/tree.ts'
+import { type FileEdit, inFile } from './file-edit.ts'
+
+/** A mapping of values in a document. It does not have to exist yet. */
+export interface ValuesPlace {
+  file: SourceFile
+  /** [] if the whole file is values. */
+  path: Path
+  /** The index of the document in the file. */
+  document: number
+  /** They are the defaults of the chart itself, so all of its users get a change. */
+  isDefault: boolean
+}
+
+/** The values with the last word, if they are the user's. Otherwise the chart's values.yaml, or new values for a downloaded chart. */
+export function valuesPlaceOf(installed: InstalledChart, snapshot: Snapshot): ValuesPlace | undefined {
+  const { chart, release, inlineValues } = installed
+  const inFile = (path: string | undefined, isDefault: boolean): ValuesPlace | undefined => {
+    const file = path === undefined ? undefined : snapshot.project().fileAt(path)
+    return file && snapshot.files.has(file.uri) ? { file, path: [], document: 0, isDefault } : undefined
+  }
+  const inline = inlineValues && inlinePlace(inlineValues, snapshot)
+  const hasInline = release.values.some(layer => 'root' in layer)
+  const files = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
+  if (hasInline && inline) return inline
+  return (
+    inFile(files.at(-1)?.path, false) ??
+    inFile(release.defaults?.at(-1)?.path ?? `${prefixOf(chart.folder)}values.yaml`, inlineValues === undefined) ??
+    inline
+  )
+}
+
+function inlinePlace({ object, path }: InlineValues, { files }: Snapshot): ValuesPlace | undefined {
+  const file = files.get(object.uri)
+  if (!file || object.rendered || object.embedding) return undefined
+  return { file, path, document: object.index, isDefault: false }
+}
+
+/** [] if the text cannot be edited. */
+export function writeValues({ file, path, document: index }: ValuesPlace, values: readonly ValueChange[]): FileEdit[] {
+  const { document, offset } = file.stream().documents[index] ?? {}
+  if (!document?.root || !isCollection(document.root)) return path.length === 0 ? [appendValues(file, values)] : []
+  const holder = nodeAt(document.root, path)
+  if (holder?.type !== 'scalar' || typeof holder.value !== 'string')
+    return inFile(file.uri, offset, editsFor(document, changesAt(document.root, path, values)))
+  // The field "values" of an Application is YAML in a string.
+  const inner = parseDocument(holder.text)
+  const edits = inner.root ? editsFor(inner, changesAt(inner.root, [], values)) : []
+  return edits.length > 0 ? inFile(file.uri, offset, editsFor(document, [{ op: 'edit', path, edits }])) : []
+}
+
+/** The file is empty, or only has comments. */
+function appendValues(file: SourceFile, values: readonly ValueChange[]): FileEdit {
+  const text = file.text()
+  const printed = printDocument(createDocument(nestValues(values)), {}).replaceAll('\n', breakOf(text))
+  const separator = text === '' || text.endsWith('\n') ? '' : breakOf(text)
+  return { uri: file.uri, span: { start: text.length, end: text.length }, newText: separator + printed }
+}
+
+/** Each value goes into the deepest mapping that the document has on its way. */
+function changesAt(root: Node, start: Path, values: readonly ValueChange[]): Change[] {
+  const hasEntries = (path: Path) => {
+    const node = nodeAt(root, path)
+    return node?.type === 'mapping' && node.entries.length > 0
+  }
+  const placed = values.map(change => {
+    const path = [...start, ...change.keys]
+    const depth = path.findLastIndex((_, length) => hasEntries(path.slice(0, length)))
+    return { path: path.slice(0, depth + 1), change: { ...change, keys: path.slice(depth + 1).map(String) } }
+  })
+  return [...groupBy(placed, ({ path }) => JSON.stringify(path)).values()].flatMap(([first, ...rest]) =>
+    first ? changesOfEntry(root, first.path, [first.change, ...rest.map(({ change }) => change)]) : [],
+  )
+}
+
+function changesOfEntry(root: Node, path: Path, below: readonly ValueChange[]): Change[] {
+  const leaf = below.find(({ keys }) => keys.length === 0)
+  const node = nodeAt(root, path)
+  if (leaf?.addedItems && node?.type === 'sequence' && node.items.length > 0)
+    return leaf.addedItems.map(value => ({ op: 'append', path, value }))
+  const value = leaf ? leaf.value : nestValues(below)
+  return [
+    node ? { op: 'set', path, value } : { op: 'insert', path: path.slice(0, -1), key: String(path.at(-1)), value },
+  ]
+}

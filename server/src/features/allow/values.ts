@@ -1,0 +1,106 @@
+/** The edits that only change the values of a chart: a switch, or a list that a template prints. */
+
+import { type Obstacle, objectsOfEdit, type Remedy } from '../../analyzers/remedy.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
+import { findListValues, findSwitchValues, type ValueChange, type ValueSearch } from '../../helm/offered-values.ts'
+import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
+import { searchInTemplates } from '../../workspace/charts/policy-templates.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Json } from '../../yaml/change.ts'
+import type { FileEdit } from './file-edit.ts'
+import { valuesPlaceOf, writeValues } from './user-values.ts'
+
+/** A remedy that is written as values. */
+export interface ValuesEdit {
+  remedy: Remedy
+  edits: FileEdit[]
+  type: 'switch' | 'list'
+  /** The values are the chart's own, and not those of one of its users. */
+  isDefault: boolean
+}
+
+/** They are only candidates. `kinds` are those of the objects that decide. */
+export function* valuesEdits(obstacle: Obstacle, kinds: readonly string[], snapshot: Snapshot): Task<ValuesEdit[]> {
+  const charts = new Set(
+    obstacle.remedies
+      .flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
+      .flatMap(object => installedChartOf(object) ?? []),
+  )
+  const byChart = yield* mapTask(charts, installed => editsForChart(installed, obstacle, kinds, snapshot))
+  return byChart.flat()
+}
+
+function* editsForChart(
+  installed: InstalledChart,
+  { remedies, isPromising = () => true }: Obstacle,
+  kinds: readonly string[],
+  snapshot: Snapshot,
+): Task<ValuesEdit[]> {
+  const place = valuesPlaceOf(installed, snapshot)
+  if (!place) return []
+  const search = searchInTemplates(installed, kinds)
+  const where = snapshot.nameOf(place.file.path)
+  const toEdit = (type: ValuesEdit['type'], remedy: Remedy, values: readonly ValueChange[]): ValuesEdit => ({
+    type,
+    remedy,
+    edits: writeValues(place, values),
+    isDefault: place.isDefault,
+  })
+
+  const switches = yield* findSwitchValues(search, isPromising)
+  const edits = switches.map(values =>
+    toEdit(
+      'switch',
+      { title: `Set ${listAnd(values.map(formatSwitch))} in ${where}`, edits: [], isUsual: true },
+      values,
+    ),
+  )
+  for (const remedy of remedies) {
+    const items = itemsFor(installed, remedy)
+    if (!items || (place.isDefault && namesRelease(items, installed))) continue
+    const isNewObject = remedy.edits.some(edit => 'values' in edit)
+    for (const values of yield* listsFor(search, items, isNewObject ? switches : [])) {
+      const title = `${remedy.title} with ${listAnd(values.map(formatPath))} in ${where}`
+      edits.push(toEdit('list', { ...remedy, title }, values))
+    }
+  }
+  return edits.filter(edit => edit.edits.length > 0)
+}
+
+/** A list can belong to an object that is switched off, so it is also searched for with each switch. */
+function* listsFor(
+  search: ValueSearch,
+  items: readonly Json[],
+  switches: readonly (readonly ValueChange[])[],
+): Task<ValueChange[][]> {
+  const bySwitch = yield* mapTask([[], ...switches], function* (values) {
+    return (yield* findListValues(search, items, values)).map(list => [...values, list])
+  })
+  return distinctBy(bySwitch.flat(), values => values.at(-1)?.keys.join())
+}
+
+/** What a list of values would have to supply: whole items for one list of an object of the chart, or those of new objects. */
+function itemsFor(installed: InstalledChart, { edits: [edit, ...further] }: Remedy): readonly Json[] | undefined {
+  if (!edit || further.length > 0 || !objectsOfEdit(edit).some(object => installedChartOf(object) === installed))
+    return undefined
+  if ('values' in edit) return edit.items
+  const items = edit.changes.flatMap(change =>
+    change.op === 'append' && typeof change.value === 'object' ? [change.value] : [],
+  )
+  const paths = new Set(edit.changes.map(({ path }) => path.join()))
+  return items.length === edit.changes.length && paths.size === 1 ? items : undefined
+}
+
+/** Values cannot refer to the release, and the name or namespace of one user's release does not belong into a chart. */
+function namesRelease(items: readonly Json[], { chart, release }: InstalledChart): boolean {
+  const names = [release.name, release.namespace].filter(name => name !== chart.name && name !== 'default')
+  const text = JSON.stringify(items).replaceAll('"', '-')
+  return names.some(name => text.includes(`-${name}-`))
+}
+
+const formatPath = ({ keys }: ValueChange): string => keys.join('.')
+
+const formatSwitch = (change: ValueChange): string =>
+  `${formatPath(change)}=${Array.isArray(change.value) ? `{${change.value.join(',')}}` : change.value}`

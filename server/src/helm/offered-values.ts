@@ -1,0 +1,126 @@
+/** The values with which the user of a chart can change its policies. They are found by trying, and never by their names. */
+import { groupBy } from '../base/group-by.ts'
+import { flatMapTask, type Task } from '../base/task.ts'
+import type { Json } from '../yaml/change.ts'
+import { parseDocument } from '../yaml/parse-document.ts'
+import type { Node } from '../yaml/tree.ts'
+import { callGraphOf } from './call-graph.ts'
+import type { Chart } from './chart.ts'
+import { coverStatements } from './cover.ts'
+import { attempt, createBudget, RenderError } from './failure.ts'
+import { toJson } from './format.ts'
+import { definitionsOf, planOf, runTemplate } from './plan.ts'
+import { applySet } from './read-values.ts'
+import { attemptWithin } from './repository-budget.ts'
+import { escapeKey, prefixesOf } from './switch-on.ts'
+import type { ChartFile, Release } from './types.ts'
+import type { Value } from './value.ts'
+import { copyDict, type Dict, type Item, isDict, isList, valueAt } from './value.ts'
+
+export interface ValueChange {
+  keys: readonly string[]
+  value: Json
+  /** For a list: the items at its end that are new. */
+  addedItems?: readonly Json[]
+}
+
+/** The templates of one release that are searched. */
+export interface ValueSearch {
+  chart: Chart
+  release: Release
+  templates: ReadonlySet<ChartFile>
+}
+
+/** For each text of the templates that is promising and switched off, the values that switch it on. */
+export function* findSwitchValues(
+  { chart, release, templates }: ValueSearch,
+  isPromising: (text: string) => boolean,
+): Task<ValueChange[][]> {
+  const graph = callGraphOf(chart.loaded)
+  const goals = graph.statements
+    .filter(({ statement, parent }) => parent && statement.type === 'text' && isPromising(statement.text))
+    .filter(target => [...graph.pathTo(target).templates].some(file => templates.has(file)))
+    .map(target => ({ target, needsBothBranches: false }))
+  const { renderings } = yield* coverStatements(chart.loaded, release, goals, chart.budget)
+  const current = readTemplates({ chart, release, templates: new Set() }, [])?.values
+  return renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set.map(text => changeOf(text, current)))
+}
+
+/** A condition asks whether a list has a word, so the list keeps its other items. */
+function changeOf(setArgument: string, current: Dict | undefined): ValueChange {
+  const keys: string[] = []
+  const root: Dict = new Map()
+  attempt(createBudget(), () => applySet(root, setArgument, false))
+  let value: Value = root
+  while (isDict(value)) {
+    const [[key, item] = ['', { value: null }]]: Iterable<[string, Item]> = value
+    keys.push(key)
+    value = item.value
+  }
+  const json = asJson(value)
+  return Array.isArray(json) ? appendTo(keys, json, current) : { keys, value: json }
+}
+
+const asJson = (value: Value): Json => {
+  const text = attempt(createBudget(), () => toJson(value))
+  return typeof text === 'string' ? JSON.parse(text) : null
+}
+
+/** Helm merges maps but replaces lists, so a list has to repeat the items that it has now. */
+function appendTo(keys: readonly string[], addedItems: readonly Json[], current: Dict | undefined): ValueChange {
+  const present = asJson(valueAt(current, keys) ?? null)
+  return { keys, value: [...(Array.isArray(present) ? present : []), ...addedItems], addedItems }
+}
+
+/** Each list whose items the templates print, with these items added. `switches` are set before. */
+export function* findListValues(
+  search: ValueSearch,
+  items: readonly Json[],
+  switches: readonly ValueChange[] = [],
+): Task<ValueChange[]> {
+  const start = readTemplates(search, switches)
+  if (!start) return []
+  const outputWith = (keys: readonly string[], added: readonly Json[]) =>
+    readTemplates(search, [...switches, appendTo(keys, added, start.values)])?.output
+  return yield* flatMapTask(start.possibleLists, path => {
+    const { keys } = changeOf(`${path}=true`, undefined)
+    const output = outputWith(keys, items)
+    // A condition only asks whether there are items, so it prints the same for more of them.
+    const isPrinted =
+      output !== undefined && output !== start.output && output !== outputWith(keys, [...items, ...items])
+    return isPrinted ? [appendTo(keys, items, start.values)] : []
+  })
+}
+
+/** undefined if a template fails. `possibleLists` are the paths of the lists and missing values that were read. */
+function readTemplates({ chart, release, templates }: ValueSearch, changes: readonly ValueChange[]) {
+  const layer = { root: parseDocument(JSON.stringify(nestValues(changes))).root as Node, originOf: () => undefined }
+  const result = attemptWithin(chart.budget, createBudget(), () => {
+    const plan = planOf(chart.loaded, { ...release, values: [...release.values, layer] })
+    const [prefixes, definitions, values] = [prefixesOf(plan.values), definitionsOf(plan), copyDict(plan.values)]
+    const possibleLists = new Set<string>()
+    const onRead = (dict: Dict, key: string) => {
+      const value = dict.get(key)?.value ?? null
+      if (prefixes.has(dict) && (value === null || isList(value)))
+        possibleLists.add(prefixes.get(dict) + escapeKey(key))
+    }
+    const planned = plan.templates.filter(({ file }) => templates.has(file))
+    const output = planned.map(template => runTemplate(template, definitions, onRead).text).join('\n')
+    return { values, possibleLists, output }
+  })
+  return result instanceof RenderError ? undefined : result
+}
+
+type JsonMap = { [key: string]: Json }
+
+/** The changes as the content of a file of values. */
+export function nestValues(changes: readonly ValueChange[]): JsonMap {
+  const entries = Array.from(
+    groupBy(changes, ({ keys }) => keys[0] ?? ''),
+    ([key, below]) => {
+      const leaf = below.findLast(({ keys }) => keys.length === 1)
+      return [key, leaf ? leaf.value : nestValues(below.map(change => ({ ...change, keys: change.keys.slice(1) })))]
+    },
+  )
+  return Object.fromEntries(entries)
+}
