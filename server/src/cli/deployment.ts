@@ -43,7 +43,7 @@ export interface NamedDeployment extends Deployment {
 /** The values of these options, and of --namespace. */
 export interface DeploymentValues extends Omit<NamedDeployment, 'name' | 'kustomize'> {
   kustomize?: readonly string[]
-  deployment?: string
+  deployment?: string | undefined
   external?: boolean
 }
 

@@ -1,10 +1,12 @@
 /** What explain and allow share: their options, and reading the requests and the files. */
+
 import type { RequestProblem } from '../api/request.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { requestFilesOf } from '../workspace/request-files.ts'
 import type { readArguments } from './arguments.ts'
 import { CommandError } from './command.ts'
-import { chooseDeployment, DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
+import { withConcernedChart } from './concerned-chart.ts'
+import { chooseDeployment, DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, withDeployment } from './deployment.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
 import { openGroup, openTogether } from './group.ts'
@@ -58,24 +60,25 @@ type Arguments = ReturnType<typeof readArguments<typeof QUESTION_OPTIONS>>
 export async function openQuestions(command: string, { values: typed, positionals }: Arguments, terminal: Terminal) {
   const isAsked = (typed.request ?? typed.requests) !== undefined
   const { request: first, paths } = isAsked ? { paths: positionals } : splitRequest(positionals, terminal.cwd)
-  const values = withDeployment(typed, terminal)
-  const { request = first === undefined ? [] : [first], requests } = values
+  const named = withDeployment(typed, terminal)
+  const { request = first === undefined ? [] : [first], requests } = named
   const given = {
-    kubernetesVersion: oneVersion(values['kubernetes-version'], command),
-    featureGates: gatesOption(values['feature-gates']),
-    bucketPermission: bucketOption(values['bucket-permission']),
-    namespace: namespaceOption(values.namespace),
+    kubernetesVersion: oneVersion(named['kubernetes-version'], command),
+    featureGates: gatesOption(named['feature-gates']),
+    bucketPermission: bucketOption(named['bucket-permission']),
+    namespace: namespaceOption(named.namespace),
   }
   if ((request.length === 0) === (requests === undefined)) {
     const message = `${command} needs either a request in quotes, such as 'get pods -n shop', or --requests FILE.`
     throw new CommandError(message)
   }
   if (requests === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
+  const { values, folders } = await withConcernedChart(named, { paths, request, given }, terminal)
   const question =
     values.context === undefined || requests === undefined
       ? questionOf(request)
       : await questionOfFile(requests, terminal)
-  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given, question)
+  const { groups } = await readFilesToCheck(folders, terminal, values, given, question)
   const opened = groups.map(group => openGroup(group, given))
   const chosen = chooseDeployment(opened, values.deployment)
   reportMissingBases(chosen, terminal)

@@ -25,7 +25,11 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
   if ('problem' in parsed) return { edits: [], reason: parsed.problem.message }
   const level = AUDIT_LEVELS.find(one => one === optionalTextIn(params, 'level'))
   const policy = { uri: text.uri, document: loneObjects(text.uri, text.stream, params)[0]?.object.index ?? 0 }
-  const { edits, remaining } = yield* level
+  const {
+    edits,
+    remaining,
+    notes = [],
+  } = yield* level
     ? logRequest(snapshot, policy, parsed.requests, level, options)
     : allowRequests(parsed.requests, snapshot, options)
   const done = level ? `The request already has level ${level}.` : 'Nothing in the files denies the request.'
@@ -36,7 +40,7 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
       objects: edit.objects && titleComment(edit) + sideEffectsComment(edit) + objectsToApply(edit),
       files: edit.files.map(({ uri, text: after }) => editedFile(uri, snapshot.files.get(uri)?.text(), after, text)),
     })),
-    reason: reasons.join(' ') || (edits.length === 0 ? done : undefined),
+    reason: [...reasons, ...(edits.length > 0 ? notes : [])].join(' ') || (edits.length === 0 ? done : undefined),
   }
 }
 

@@ -7,9 +7,11 @@ import { denyAll, workload } from './manifests.ts'
 
 const LIST_JOBS = 'list jobs.batch -n news --as system:serviceaccount:news:blog-web'
 
-/** The files that the first edit writes, and whether any edit has objects to apply. */
+/** The files that the first exact edit writes, and whether any edit has objects to apply. */
 function firstEdit(files: Files, request = LIST_JOBS, deployment?: DeploymentDefinition) {
-  const { edits } = openWorkspace(sourcesOf(files), { deployments: deployment && [deployment] }).allow(request)
+  const { edits } = openWorkspace(sourcesOf(files), { deployments: deployment && [deployment] }).allow(request, {
+    exact: true,
+  })
   assert.ok(edits[0])
   const texts = Object.fromEntries(edits[0].files.map(({ uri, text }) => [uri.replace('file:///project/', ''), text]))
   return { texts, paths: Object.keys(texts), isPrinted: edits.some(one => one.objects) }
@@ -41,13 +43,19 @@ describe('in a chart', () => {
   it.each([
     ['after the condition of the last item', PODS + optional(PODS)],
     ['after a condition in the last item', PODS + optional('  resourceNames: [a]\n')],
-    ['and leaves an item with a condition alone', PODS + optional(JOBS.replace('list', 'get'))],
     [
       'and leaves an item with a conditional part alone',
       JOBS.replace('list', 'get').replace('jobs', 'jobs{{ if not .Values.more }}, cronjobs{{ end }}'),
     ],
   ])('adds a rule %s', (_, rules) => {
     assert.deepEqual(written(chart(withRules(rules))), { 'chart/templates/rbac.yaml': withRules(rules + JOBS) })
+  })
+
+  it('keeps a new rule inside the condition of the rule for the same resource', () => {
+    const conditional = JOBS.replace('list', 'get').replace('jobs', 'jobs, cronjobs')
+    assert.deepEqual(written(chart(withRules(optional(conditional) + PODS))), {
+      'chart/templates/rbac.yaml': withRules(optional(conditional + JOBS) + PODS),
+    })
   })
 
   it('widens an item without logic next to one with logic', () => {
@@ -86,11 +94,9 @@ describe('in a chart', () => {
     assert.deepEqual(written(chart(text(PODS))), { 'chart/templates/rbac.yaml': text(PODS + JOBS) })
   })
 
-  it.each([
-    ['the list comes from there', '{{ toYaml .Values.rules }}\n', `rules:\n${PODS}`],
-    ['they have a list for more', `${PODS}{{- with .Values.rules }}\n{{ toYaml . }}\n{{- end }}\n`, 'rules: []\n'],
-  ])('adds a rule to the values if %s', (_, rules, values) => {
-    assert.deepEqual(Object.keys(written(chart(withRules(rules), values))), ['chart/values.yaml'])
+  it('adds a rule to the values if the list comes from there', () => {
+    const files = chart(withRules('{{ toYaml .Values.rules }}\n'), `rules:\n${PODS}`)
+    assert.deepEqual(Object.keys(written(files)), ['chart/values.yaml'])
   })
 
   it('adds objects inside the condition of the binding, for any release', () => {
@@ -120,7 +126,7 @@ describe('in a chart', () => {
       ...sourcesOf({ 'chart/Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n' }),
       { uri: `${helm.helm}/charts/blog-1.0.0.tgz`, text: '', bytes },
     ]
-    const { edits } = openWorkspace(files, { deployments: [helm] }).allow(LIST_JOBS)
+    const { edits } = openWorkspace(files, { deployments: [helm] }).allow(LIST_JOBS, { exact: true })
     assert.deepEqual(
       edits.map(({ files, objects }) => [files, objects !== undefined]),
       [[[], true]],
@@ -217,13 +223,17 @@ describe('in other files', () => {
     'Argo CD':
       'apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: a, namespace: argocd}\nspec: {source: {repoURL: https://example.com/a.git, path: apps}, destination: {namespace: news}}\n',
   }
-  it('adds objects next to what Flux applies to their namespace', () => {
+  it('prints objects that Flux would move to another namespace, instead of using a file of another application', () => {
     const files = {
       'clusters/prod/apps.yaml': ENTRY_POINTS.Flux,
       'clusters/prod/ops.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: ops\n',
       'apps/rbac.yaml': `${account('blog-web')}---\n${binding('blog-web', VIEW)}`,
     }
-    assert.deepEqual(firstEdit(files, LIST_JOBS.replace('-n news', '-n ops')).paths, ['clusters/prod/ops.yaml'])
+    assert.deepEqual(firstEdit(files, LIST_JOBS.replace('-n news', '-n ops')), {
+      texts: {},
+      paths: [],
+      isPrinted: true,
+    })
   })
 
   it.each(Object.entries(ENTRY_POINTS))('adds objects where %s finds them', (_, entry) => {

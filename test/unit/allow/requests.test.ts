@@ -1,4 +1,4 @@
-/** For each form of a request: the title of the first edit, after which explain allows it, or why there is none. */
+/** For each form of a request: the title of the first exact edit, after which explain allows it, or why there is none. */
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { openWorkspace, type SourceText } from '../../../server/src/index.ts'
@@ -10,7 +10,7 @@ const sourcesOf = (files: Files): SourceText[] =>
   Object.entries(typeof files === 'string' ? { 'a.yaml': files } : files).map(([uri, text]) => ({ uri, text }))
 
 function allow(files: Files, request: string): string {
-  const { edits, remaining } = openWorkspace(sourcesOf(files)).allow(request)
+  const { edits, remaining } = openWorkspace(sourcesOf(files)).allow(request, { exact: true })
   assert.equal(edits.length === 0, remaining.length > 0)
   for (const edit of edits) {
     const after = new Map([...sourcesOf(files), ...edit.files].map(one => [one.uri, one]))
@@ -114,7 +114,7 @@ table('permissions', [
 it('A title does not repeat a permission for all names', () => {
   const { edits } = openWorkspace(sourcesOf(PLACED)).allow(`delete pods a -n shop ${WEB}`)
   const edit = edits.find(({ alsoOpens }) => alsoOpens.permissions.length > 0)
-  assert.equal(edit?.title, 'Add delete on pods with any name to Role shop/web')
+  assert.equal(edit?.title, 'Add delete on pods to Role shop/web')
 })
 
 const GROUP = 'batch.sdewan.akraino.org'

@@ -111,6 +111,7 @@ it.each(rows)('$id', row => {
   const workspace = openWorkspace(sourcesOf(row.files), { deployments: row.args && deployments.slice(0, 1) })
   const { edits, isAllowed, remaining } = workspace.allow(
     row.request ?? row.log?.filter(line => line.includes('forbidden')) ?? [],
+    { exact: true },
   )
   assert.equal(isAllowed, row.expect === 'already allowed')
   if (row.expect !== 'edit or none') assert.equal(edits.length === 0, isAllowed)

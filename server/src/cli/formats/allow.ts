@@ -29,8 +29,8 @@ export function formatAllowance(
     .join('')
     .replace(/^[-+].*/gm, line => paint.result(line.startsWith('+') ? 'match' : 'no-match', line))
   return [
-    notes.map(comment).join(''),
     ...(best ? [titleComment(best) + patch, objectsToApply(best), sideEffectsComment(best)] : []),
+    notes.map(comment).join(''),
     section(
       'Other edits:',
       others.map(({ title }) => title),

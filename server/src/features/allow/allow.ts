@@ -3,7 +3,8 @@
  * Each is applied to a snapshot, asked again, and compared with the files as they are.
  */
 
-import type { Allowance, AllowOptions } from '../../api/allow.ts'
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { Allowance, AllowEdit, AllowOptions } from '../../api/allow.ts'
 import { deploymentLines } from '../../api/answer-notes.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
@@ -71,7 +72,7 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
     const [attempt] = (yield* searchEdits({ ...common, questions: ofCopy })).attempts
     if (attempt) edits.push(yield* describeEdit(attempt, { ...common, questions: ofCopy }))
   }
-  const notes = yield* adviseDownload(best, search)
+  const notes = [...nameOtherCopies(edits[0]), ...(yield* adviseDownload(best, search))]
   const distinct = distinctBy(edits, ({ files, objects }) => JSON.stringify([files, objects]))
   return { edits: distinct, isAllowed: false, remaining, ...(notes.length > 0 && { notes }) }
 }
@@ -107,6 +108,11 @@ function* withExactSecond(attempts: readonly ProvedAttempt[], search: Search): T
   const [least] = alternatives.toSorted((a, b) => sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens))
   const isWorthIt = least && sizeOf(least.alsoOpens) < sizeOf(best.alsoOpens)
   return [...new Set([best, ...(isWorthIt ? [least] : []), ...rest])]
+}
+
+function nameOtherCopies({ otherCopies = [] }: Partial<AllowEdit> = {}): string[] {
+  if (otherCopies.length === 0) return []
+  return [`Other copies still deny it: ${formatShortList(otherCopies, identity)}. To edit one, use --deployment.`]
 }
 
 /** Without the chart, neither its role nor its values are known, so the edit can only be new objects. */

@@ -26,12 +26,11 @@ export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Se
   const sentences = [
     ...remediesInWords(remedies),
     ...Array.from(switches, title => `This applies with ${title}`),
-    ...sentenceAbout('It changes', yield* changedDeployments(attempt), 2),
+    ...sentenceAbout('It changes', yield* changedDeployments(attempt), otherCopies.length > 0 ? 1 : 2),
     ...sentenceAbout('It also allows', unstatedEffects(attempt)),
     ...dangersIn(sideChanges)
       .filter(danger => !dangersIn(remedies).includes(danger))
       .map(warn),
-    ...sentenceAbout('Other copies are not changed:', otherCopies),
   ]
   return {
     title: sentences.join('. '),
@@ -45,7 +44,7 @@ export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Se
 }
 
 const sentenceAbout = (start: string, items: readonly string[], fewest = 1): string[] =>
-  items.length >= fewest ? [`${start} ${formatShortList(items, identity)}`] : []
+  items.length >= fewest ? [`${start} ${items.length === 2 ? listAnd(items) : formatShortList(items, identity)}`] : []
 
 const dangersIn = (causes: readonly { danger?: string | undefined }[]): string[] => [
   ...new Set(causes.flatMap(({ danger }) => danger ?? [])),
@@ -67,11 +66,9 @@ const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string
 
 /** The names of the deployments that are built from an edited file, such as the overlays of a base. */
 function* changedDeployments({ snapshot, texts }: Attempt): Task<string[]> {
-  const { built } = yield* snapshot.deployments()
+  const { built, charts } = yield* snapshot.deployments()
   const paths = [...texts.keys()].map(uri => pathOf(uri))
-  const changed = built.filter(
-    deployment =>
-      isSwitchedOn(deployment) && deployment.resources.length > 0 && paths.some(path => deployment.files.has(path)),
-  )
+  const applied = built.filter(deployment => isSwitchedOn(deployment) && deployment.resources.length > 0)
+  const changed = [...applied, ...charts].filter(({ files }) => paths.some(path => files.has(path)))
   return changed.map(({ path }) => snapshot.nameOf(path)).sort()
 }

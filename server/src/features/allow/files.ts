@@ -56,6 +56,7 @@ function placeChanges(
   return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []
 }
 
+/** They go into the outermost overlay. But if several overlays have the request, their common base serves all of them. */
 function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedCluster): Placement[] {
   return neighborsFor(edit, cluster, snapshot).flatMap(near => {
     const [neighbor] = near
@@ -64,7 +65,7 @@ function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedClu
     const isInBase = createBaseTest(neighbor, overlays, snapshot)
     return placesForObjects({ ...edit, near }, overlays, snapshot)
       .filter(({ length }) => length > 0)
-      .map(edits => ({ edits, isInBase: edits.some(isInBase) }))
+      .map(edits => ({ edits, isInBase: !cluster.hasAlternatives && edits.some(isInBase) }))
       .toSorted((a, b) => Number(a.isInBase) - Number(b.isInBase))
   })
 }

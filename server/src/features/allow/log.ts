@@ -61,7 +61,8 @@ export function* logRequest(
       proved.push({ text, object: policy.object, titles: [...best.titles, plan.title], alsoOpens })
     }
     const sizeOf = ({ alsoOpens }: typeof best) => alsoOpens.audit.length + alsoOpens.notCompared.length
-    const [first] = proved.toSorted((a, b) => sizeOf(a) - sizeOf(b))
+    // Changing a rule can affect far more than its diff has entries, so it only comes before a new rule if it is exact.
+    const first = proved.find(candidate => sizeOf(candidate) === 0) ?? proved.at(-1)
     if (first) best = first
     else leave(request, typeof plans === 'string' ? plans : 'The rules cannot be edited safely')
   }

@@ -57,6 +57,8 @@ export interface AskedCluster {
   selected: readonly Deployment[]
   /** False if the files have nothing about the requests, or lack their account. New objects are then only printed. */
   hasPlace: boolean
+  /** Other clusters have the same account or ends. */
+  hasAlternatives: boolean
 }
 
 function* listClusters(snapshot: Snapshot, question: Question, options: ExplainOptions) {
@@ -68,6 +70,7 @@ function* listClusters(snapshot: Snapshot, question: Question, options: ExplainO
     candidate,
     namespace: given ?? (targetNamespaces(candidate, targets, namespacesIn(request))[0] as string),
     selected: choice.selected,
+    hasAlternatives: choice.clusters.length > 1,
     hasPlace: !choice.isEmpty && targets.every(target => target.type !== 'account' || isAccountOf(candidate, target)),
   })
   return { choice, clusters: choice.clusters.map(toAsked), toAsked }

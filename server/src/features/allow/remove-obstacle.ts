@@ -5,6 +5,7 @@ import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
 import type { AllowOptions } from '../../api/allow.ts'
 import type { Diff } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
 import { policyKindsOf } from '../../workspace/choice/contents.ts'
 import {
@@ -55,30 +56,32 @@ interface Removal {
 
 /** The attempts without the obstacle, the best first. After an earlier edit, only the best one is needed. */
 export function* removeObstacle(denial: Denial, current: ProvedAttempt, search: Search): Task<ProvedAttempt[]> {
-  const removals = new Map<string, Removal>()
+  const byTitle = new Map<string, Removal>()
   const isExact = ({ attempt }: Removal) =>
     attempt.printed === current.printed && sizeOf(attempt.alsoOpens) <= sizeOf(current.alsoOpens)
   const isUnbeatable = (removal: Removal) =>
     removal.preference !== 'unusual' || (isExact(removal) && removal.attempt.inBases === current.inBases)
 
   for (const candidate of yield* listCandidates(denial, current, search)) {
-    if (current !== search.start && [...removals.values()].some(isUnbeatable)) break
+    if (current !== search.start && [...byTitle.values()].some(isUnbeatable)) break
+    if (
+      candidate.preference === 'new object' &&
+      [...byTitle.values()].some(removal => rankOf(removal) < rankOf(candidate))
+    )
+      continue
     const { title } = candidate.remedy
+    const hasExactRival = candidate.preference === 'unusual' && [...byTitle.values()].some(isExact)
     for (const attempt of candidate.attempts()) {
-      const known = removals.get(title)
-      if (known && (known.preference !== 'unusual' || isExact(known))) break
+      const known = byTitle.get(title)
+      if (known && (known.preference === 'object at fault' || isExact(known))) break
       // Objects are only printed if no file can take them.
-      if (
-        attempt.printed !== current.printed &&
-        (known || (candidate.preference === 'unusual' && [...removals.values()].some(isExact)))
-      )
-        break
+      if (attempt.printed !== current.printed && (known || hasExactRival)) break
       const proved = yield* prove(attempt, denial, search)
       const removal = proved && { attempt: proved, preference: preferenceAfterProof(candidate, proved) }
-      if (removal && (!known || compareRemovals(removal, known) < 0)) removals.set(title, removal)
+      if (removal && (!known || compareRemovals(removal, known) < 0)) byTitle.set(title, removal)
     }
   }
-  return [...removals.values()].sort(compareRemovals).map(({ attempt }) => attempt)
+  return [...byTitle.values()].sort(compareRemovals).map(({ attempt }) => attempt)
 }
 
 function* listCandidates(
@@ -161,9 +164,14 @@ function senderOf(request: Request | undefined): string {
 
 const rankOf = ({ preference }: { preference: Preference }): number => PREFERENCES.indexOf(preference)
 
-/** How much an edit opens apart from the requests. */
-export const sizeOf = ({ permissions, connections, notCompared }: Diff): number =>
-  [...permissions, ...connections].reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
+/** How much an edit opens apart from the requests. The same effect in several overlays counts once. */
+export function sizeOf({ permissions, connections, notCompared }: Diff): number {
+  const effects = distinctBy(
+    [...permissions, ...connections],
+    ({ deployment, location, relatedLocations, ...effect }) => JSON.stringify(effect),
+  )
+  return effects.reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
+}
 
 /** The remedies for the object at fault keep the order in which the analyzer has proposed them. */
 function compareRemovals(a: Removal, b: Removal): number {

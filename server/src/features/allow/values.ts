@@ -8,7 +8,7 @@ import { findListValues, findSwitchValues, type ValueChange, type ValueSearch } 
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import { searchInTemplates } from '../../workspace/charts/policy-templates.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Json } from '../../yaml/change.ts'
+import type { Change, Json } from '../../yaml/change.ts'
 import type { FileEdit } from './file-edit.ts'
 import { valuesPlaceOf, writeValues } from './user-values.ts'
 
@@ -86,11 +86,16 @@ function itemsFor(installed: InstalledChart, { edits: [edit, ...further] }: Reme
   if (!edit || further.length > 0 || !objectsOfEdit(edit).some(object => installedChartOf(object) === installed))
     return undefined
   if ('values' in edit) return edit.items
-  const items = edit.changes.flatMap(change =>
-    change.op === 'append' && typeof change.value === 'object' ? [change.value] : [],
-  )
-  const paths = new Set(edit.changes.map(({ path }) => path.join()))
-  return items.length === edit.changes.length && paths.size === 1 ? items : undefined
+  const [first, ...rest] = edit.changes
+  if (!first || rest.some(({ path }) => path.join() !== first.path.join())) return undefined
+  const items = edit.changes.flatMap(itemsAddedBy)
+  return items.length > 0 && items.every(item => typeof item === 'object') ? items : undefined
+}
+
+/** A template can leave out a key whose list is empty. The change then adds the whole list. */
+function itemsAddedBy(change: Change): Json[] {
+  if (change.op === 'append') return [change.value]
+  return 'value' in change && Array.isArray(change.value) ? change.value : []
 }
 
 /** Values cannot refer to the release, and the name or namespace of one user's release does not belong into a chart. */

@@ -11,6 +11,7 @@ import type { RbacIndex } from '../rbac-index.ts'
 
 export interface Grantee {
   user: string
+  groups: readonly string[]
   /** "" for all. */
   namespace: string
   index: RbacIndex

@@ -3,7 +3,7 @@
 import type { GrantedRule } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { podTexts } from '../../../cluster/read-containers.ts'
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { impliedGroups, serviceAccountOf } from '../../../kubernetes/identities.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { ExplainContext } from '../../context.ts'
@@ -51,8 +51,9 @@ const takenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
   ])
 
 /** The best neighbor comes first. A binding that also has other subjects may belong to another application, so it is the last. */
-function objectsOfUser({ user, namespace, index }: Grantee, cluster: ManifestCluster): KubernetesObject[] {
-  const bindings = index.boundUser(user).map(({ binding }) => binding)
+function objectsOfUser({ user, groups, namespace, index }: Grantee, cluster: ManifestCluster): KubernetesObject[] {
+  const teams = groups.filter(group => !impliedGroups(user).includes(group))
+  const bindings = [...teams.flatMap(index.boundGroup), ...index.boundUser(user)].map(({ binding }) => binding)
   const exclusive = bindings.filter(binding => isOnlyFor(user, binding))
   const inNamespace = (binding: IndexedBinding) => binding.namespace === namespace
   const account = serviceAccountOf(user)

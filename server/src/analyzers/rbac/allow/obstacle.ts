@@ -49,8 +49,8 @@ export function permissionObstacle(
   const unknown = unknownAccount(user, index, context.cluster)
   if (mistakeReasons(unknown).length > 0) return { ...obstacle, reason: unknownNamesInWords(unknown) }
 
-  const grantee = { user, namespace, index }
-  const grant = createGrant(grantee, first.permission.groups, context)
+  const grantee = { user, groups: first.permission.groups, namespace, index }
+  const grant = createGrant(grantee, context)
   const remedies = [
     ...correctSubjects(first.permission, grantee, context.cluster),
     ...(serviceAccountOf(user) ? remediesForProgram(needs, grantee, grant) : []),
@@ -103,8 +103,8 @@ interface Grant {
   inNewRole(rules: readonly GrantedRule[]): Remedy
 }
 
-function createGrant(grantee: Grantee, groups: readonly string[], context: ExplainContext): Grant {
-  const { user, index } = grantee
+function createGrant(grantee: Grantee, context: ExplainContext): Grant {
+  const { user, groups, index } = grantee
   const held = () => grantsOf(user, groups, index).rules.map(({ effective }) => effective.rule)
   const describe = (rules: readonly GrantedRule[], namespace: string): Pick<Remedy, 'danger' | 'isStated'> => ({
     danger:
@@ -151,7 +151,7 @@ function bucketObstacle(
   const { user, namespace, resource, bucket } = write
   const obstacle = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], remedies: [] }
   if (user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
-  const grantee = { user, namespace, index }
+  const grantee = { user, groups: [], namespace, index }
   const what = `bucket ${bucket} of ${resource}`
   const inRoles = exactRoles(grantee).map(role => ({
     title: `Add ${what} to the annotation of ${role.title}`,

@@ -1,0 +1,30 @@
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { isChart } from '../../workspace/charts/chart-deployment.ts'
+import { chooseClusters } from '../../workspace/choice/clusters.ts'
+import { hasTarget } from '../../workspace/choice/question.ts'
+import { targetsOf } from '../../workspace/choice/targets.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { analyzersFor } from './answers.ts'
+
+/** The folders of the charts that requests are about. If the files have only one chart, it is that one. */
+export function* findConcernedCharts(
+  requests: readonly Request[],
+  snapshot: Snapshot,
+  options: ExplainOptions,
+): Task<string[]> {
+  const { charts } = yield* snapshot.deployments()
+  if (requests.length === 0 || charts.length === 1) return [...new Set(charts.map(({ chart }) => chart.folder))]
+  const byRequest = yield* mapTask(requests, function* (request) {
+    const targets = targetsOf(request)
+    const { clusters } = yield* chooseClusters(
+      snapshot,
+      { analyzer: analyzersFor(request).at(-1), targets, request },
+      options,
+    )
+    const releases = clusters.flatMap(({ deployments }) => deployments.filter(isChart))
+    return releases.filter(release => targets.some(target => hasTarget(release, target)))
+  })
+  return [...new Set(byRequest.flat().map(({ chart }) => chart.folder))]
+}
