@@ -1,4 +1,5 @@
 import { INPUT_LIMITS } from '../base/limits.ts'
+import { memoizeByObject } from '../base/memoize.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -33,24 +34,30 @@ export const isLargeWithoutObjects = (text: string): boolean =>
   text.length > INPUT_LIMITS.smallFileBytes && !API_VERSION.test(text)
 
 /** false if no object in the text can be supported. A quick search for words, for files with many documents. */
-export const mayContainSupportedObject = (
+export function mayContainSupportedObject(
   text: string,
   analyzers: readonly Analyzer[],
   settings: DetectionSettings = {},
-): boolean =>
-  HOSTS.some(word => text.includes(word)) ||
-  analyzers.some(
-    ({ group, kinds: names, applyDefaults, words, also = [], groupBesides }) =>
-      text.includes(group) ||
-      (applyDefaults && names.some(name => text.includes(name))) ||
-      words.some(word => text.includes(word)) ||
-      also.some(other => other.kinds.some(name => mentionsKind(text, name))) ||
-      (groupBesides !== undefined && text.includes(groupBesides(settings))),
+): boolean {
+  return (
+    patternsOf(analyzers).some(pattern => pattern.test(text)) ||
+    analyzers.some(({ groupBesides }) => groupBesides !== undefined && text.includes(groupBesides(settings)))
   )
+}
 
-/** Another case only counts after "kind", because most workloads have a serviceAccountName. */
-const mentionsKind = (text: string, name: string): boolean =>
-  text.includes(name) || new RegExp(`kind["']?: *["']?${name}`, 'i').test(text)
+/** One pattern for all words reads a text once, and not once for each word. */
+const patternsOf = memoizeByObject((analyzers: readonly Analyzer[]): RegExp[] => {
+  const kindsOfOtherGroups = analyzers.flatMap(({ also = [] }) => also.flatMap(({ kinds }) => kinds))
+  const words = analyzers.flatMap(({ group, kinds, applyDefaults, words }) => [
+    group,
+    ...(applyDefaults ? kinds : []),
+    ...words,
+  ])
+  const anyWord = [...HOSTS, ...words, ...kindsOfOtherGroups].map(word => word.replace(/\W/g, '\\$&')).join('|')
+  // Another case only counts after "kind", because most workloads have a serviceAccountName.
+  const afterKind = kindsOfOtherGroups.map(kind => new RegExp(`kind["']?: *["']?${kind}`, 'i'))
+  return [new RegExp(anyWord), ...afterKind]
+})
 
 function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionSettings): boolean {
   if (analyzer.isOwn) return analyzer.isOwn(object)

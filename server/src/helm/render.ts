@@ -3,6 +3,7 @@ import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
 import { shorten } from '../base/wording.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
+import type { Span } from '../yaml/tree.ts'
 import { canPrint } from './can-print.ts'
 import { attempt, createBudget, RenderError, toRenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
@@ -19,7 +20,7 @@ import {
 } from './plan.ts'
 import { attemptWithin, OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
 import { isBlank } from './template/parse.ts'
-import { filesOf, rewrite, type Traced, traced } from './trace.ts'
+import { filesOf, replaceSpans, rewrite, type Traced, traced } from './trace.ts'
 import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from './types.ts'
 
 const originOf = (chart: LoadedChart, file: ChartFile): Origin =>
@@ -29,8 +30,24 @@ const originOf = (chart: LoadedChart, file: ChartFile): Origin =>
  * Helm splits an output at each line that starts with "---", even at "---kind: Role". It trims each document, except for the
  * end of the last one, and adds a line break (SplitManifests).
  */
-const separateDocuments = (printed: Traced): Traced =>
-  rewrite(rewrite(rewrite(printed, /(?<!\s)\s*(?<=^|\n)---\s*/g, '\n---\n'), /^\s+/g, ''), /$/g, '\n')
+function separateDocuments(printed: Traced): Traced {
+  const separated = replaceSpans(printed, separatorsIn(printed.text), '\n---\n')
+  const trimmed = rewrite(separated, /^\s+/g, '')
+  const end = trimmed.text.length
+  return replaceSpans(trimmed, [{ start: end, end }], '\n')
+}
+
+/** Each has the white space around it. The search is for the dashes, because much of a large output is white space. */
+function separatorsIn(text: string): Span[] {
+  const separators: Span[] = []
+  for (const { 0: match, index } of text.matchAll(/---\s*/g)) {
+    if (index > 0 && text[index - 1] !== '\n') continue
+    const start = text.slice(0, index).trimEnd().length
+    // If the separator before it has taken its line break, it is a part of the next document.
+    if (start >= (separators.at(-1)?.end ?? 0)) separators.push({ start, end: index + match.length })
+  }
+  return separators
+}
 
 function outputOf(printed: Traced, origin: Origin): Output {
   const result = rewrite(printed, /\ue000{2,}/g, PLACEHOLDER)

@@ -97,14 +97,25 @@ export function derive(text: string, inputs: readonly Traced[]): Traced {
 
 /** Replaces what a global pattern matches. */
 export function rewrite(input: Traced, pattern: RegExp, replacement: string): Traced {
+  const spans = Array.from(input.text.matchAll(pattern), ({ 0: match, index }) => ({
+    start: index,
+    end: index + match.length,
+  }))
+  return replaceSpans(input, spans, replacement)
+}
+
+/** The spans are in order, and do not overlap. */
+export function replaceSpans(input: Traced, spans: readonly Span[], replacement: string): Traced {
+  if (spans.length === 0) return input
   const moves = [{ start: 0, by: 0 }]
-  let by = 0
-  const text = input.text.replace(pattern, (match: string, at: number) => {
-    by += match.length - replacement.length
-    moves.push({ start: at + match.length - by, by })
-    return replacement
-  })
-  if (moves.length === 1) return input
+  let text = ''
+  let reached = 0
+  for (const { start, end } of spans) {
+    text += input.text.slice(reached, start) + replacement
+    reached = end
+    moves.push({ start: text.length, by: end - text.length })
+  }
+  text += input.text.slice(reached)
   const back = (offset: number) => offset + (moves[lastBefore(moves, offset)]?.by ?? 0)
   const locate = ({ start, end }: Span) =>
     input.locate({ start: back(start), end: end > start ? back(end - 1) + 1 : back(start) })

@@ -2,16 +2,12 @@ import type { Position, Range } from '../api/text.ts'
 import type { StreamDocument } from './document.ts'
 import type { Span } from './tree.ts'
 
-const LF = 0x0a
-const CR = 0x0d
-
 /** The offset of each line's first character, as editors count them: LF, CR LF or CR ends a line. */
 export function lineStartsOf(text: string): number[] {
+  // With only one kind of line end, the search can skip whole lines.
+  const lines = text.includes('\r') ? text.replace(/\r(?!\n)/g, '\n') : text
   const starts = [0]
-  for (let i = 0; i < text.length; i++) {
-    const code = text.charCodeAt(i)
-    if (code === LF || (code === CR && text.charCodeAt(i + 1) !== LF)) starts.push(i + 1)
-  }
+  for (let end = lines.indexOf('\n'); end >= 0; end = lines.indexOf('\n', end + 1)) starts.push(end + 1)
   return starts
 }
 

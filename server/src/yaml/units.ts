@@ -1,6 +1,7 @@
-import { CR, isRejected, LF } from './scan/characters.ts'
+import { lineStartsOf } from './lines.ts'
+import { isRejected } from './scan/characters.ts'
 
-/** The result of one pass over a text. */
+/** A text as the scanner reads it. */
 export interface TextUnits {
   /** The UTF-16 units, followed by NUL. U+FFFD replaces those that go-yaml always rejects. */
   codes: Uint16Array
@@ -12,18 +13,23 @@ export interface TextUnits {
 
 const REPLACEMENT = 0xfffd
 
+const BEYOND_PRINTABLE_ASCII = /[^\t\n\r -~]/
+const UTF_8 = new TextEncoder()
+
 export function unitsOf(text: string): TextUnits {
   const { length } = text
   const codes = new Uint16Array(length + 1)
-  const lineStarts = [0]
+  const lineStarts = lineStartsOf(text)
   let rejected = -1
+  // The units of ASCII are its bytes, which are copied much faster than one character after another.
+  if (!BEYOND_PRINTABLE_ASCII.test(text)) {
+    codes.set(UTF_8.encode(text))
+    return { codes, lineStarts, rejected }
+  }
   for (let i = 0; i < length; i++) {
     const code = text.charCodeAt(i)
     codes[i] = code
-    if (code === LF) lineStarts.push(i + 1)
-    else if (code === CR) {
-      if (text.charCodeAt(i + 1) !== LF) lineStarts.push(i + 1)
-    } else if (isRejected(code)) {
+    if (isRejected(code)) {
       codes[i] = REPLACEMENT
       if (rejected < 0) rejected = i
     }

@@ -89,11 +89,24 @@ const DIRECTIVE =
 const SQUARE =
   /\[\[(?:- | ?\.[A-Z][a-z]| (?:include|template|toYaml) |(?<=^ {0,80}\[\[) (?:if|else|end|range|with) )[^\n]{0,300}?\]\]/
 
+/** The first character of each alternative of `START`, which is too slow to be tried at every offset. */
+const FIRST_CHARACTER = /[_<@%#({$[\ue000]/g
+
 /** A whole part, or the start of one in braces. */
 const START = new RegExp(
   `(?<placeholder>${IN_NAMESPACE}|${AS_VALUE}|${NAME_VARIABLE.source})|[{${PLACEHOLDER}]|${DIRECTIVE.source}|${SQUARE.source}`,
-  'gm',
+  'my',
 )
+
+function findStart(text: string, from: number): RegExpExecArray | undefined {
+  FIRST_CHARACTER.lastIndex = from
+  while (FIRST_CHARACTER.test(text)) {
+    START.lastIndex = FIRST_CHARACTER.lastIndex - 1
+    const match = START.exec(text)
+    if (match) return match
+  }
+  return undefined
+}
 
 /** Most texts have no part, and this is faster to find out. */
 const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|namespace: ["']?[a-z\d-]{0,63}[_<@%#({]/
@@ -102,10 +115,10 @@ const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|
 export function findParts(text: string): TemplatePart[] {
   const parts: TemplatePart[] = []
   if (!MARKS.test(text)) return parts
-  const next = new RegExp(START)
   /** The second characters of brackets that are not closed from here on. */
   const unclosed = new Set<string>()
-  for (let match = next.exec(text); match; match = next.exec(text)) {
+  let match = findStart(text, 0)
+  while (match) {
     const start = match.index
     const variable = variableAt(text, start)
     if (variable) parts.push(variable)
@@ -118,8 +131,7 @@ export function findParts(text: string): TemplatePart[] {
       if (end < 0) unclosed.add(text[start + 1] as string)
       else parts.push(partAt(text, start, end))
     }
-    const last = parts[parts.length - 1]
-    if (last && last.end > next.lastIndex) next.lastIndex = last.end
+    match = findStart(text, Math.max(start + match[0].length, parts.at(-1)?.end ?? 0))
   }
   return parts
 }
