@@ -5,7 +5,7 @@ import type { SourceText } from '../api/text.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { isKustomization, pathOf } from '../workspace/kustomize/kustomization.ts'
+import { isKustomization, KUSTOMIZATION_FILES, pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { kustomizeFileAt } from './deployment-files.ts'
 import type { FilesToCheck } from './files-to-check.ts'
@@ -18,13 +18,16 @@ export function withBases(input: FilesToCheck, findReferences: FindReferences, c
   if (!texts.some(({ uri }) => isKustomization(uri))) return input
   const inPath = new Set(texts.map(({ uri }) => pathOf(uri)))
 
+  /** Most references are to these, and then nothing has to be looked up on the disk. */
+  const isInPath = (path: string) => inPath.has(path) || inPath.has(`${path}/${KUSTOMIZATION_FILES[0]}`)
+
   function basesOf(group: FileGroup): SourceFile[] {
     const bases = new Map<string, SourceFile>()
     const kustomizations: SourceText[] = group.files.filter(({ uri }) => isKustomization(uri))
     for (const kustomization of kustomizations) {
       const folder = dirname(resolve(cwd, kustomization.uri))
       for (const reference of findReferences(kustomization)) {
-        if (reference.reader !== 'kustomize' || inPath.has(reference.path)) continue
+        if (reference.reader !== 'kustomize' || isInPath(reference.path)) continue
         const uri = kustomizeFileAt(reader.tree, reference.path, cwd)
         if (uri === undefined || inPath.has(uri) || bases.has(uri)) continue
         const base = readBase(uri, folder, reader, cwd)

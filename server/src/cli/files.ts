@@ -34,11 +34,17 @@ export function findFiles(words: readonly string[], terminal: Terminal, onMissin
   const files = new Map<string | number, InputFile>()
   for (const file of words.flatMap(word => unlessMissing(word, () => filesOf(word, terminal), onMissing))) {
     const key = file.path ?? file.descriptor
-    const { limit, depth = 0 } = files.get(key) ?? file
-    files.set(key, { ...file, limit: Math.max(file.limit, limit), depth: Math.min(file.depth ?? 0, depth) })
+    const earlier = files.get(key)
+    files.set(key, earlier ? namedTwice(earlier, file) : file)
   }
   return [...files.values()]
 }
+
+const namedTwice = (first: InputFile, second: InputFile): InputFile => ({
+  ...second,
+  limit: Math.max(first.limit, second.limit),
+  depth: Math.min(first.depth ?? 0, second.depth ?? 0),
+})
 
 const DESCRIPTOR = /^(?:-|\/dev\/stdin|\/(?:dev|proc\/self)\/fd\/(\d+))$/
 
@@ -52,14 +58,22 @@ function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   if (word === '') throw new CommandError('PATH cannot be empty.')
   const descriptor = descriptorOf(word)
   if (descriptor !== undefined) {
-    return [{ uri: word === '-' ? STDIN_URI : word, path: undefined, descriptor, limit: INPUT_LIMITS.namedFileBytes }]
+    return [
+      {
+        uri: word === '-' ? STDIN_URI : word,
+        path: undefined,
+        descriptor,
+        limit: INPUT_LIMITS.namedFileBytes,
+        depth: 0,
+      },
+    ]
   }
   const path = resolve(cwd, word)
   const type = typeOf(tree, path)
   if (type || isDamaged(path)) {
     const problem = createPathCheck(tree, { cwd, named: [path] })(path)
     if (type === 'folder' && !problem) return inFolder(tree, word, cwd)
-    return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem }]
+    return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem, depth: 0 }]
   }
   if (isGlob(word)) return ofGlob(tree, word, cwd)
   throw new MissingError(`${word}: no such file or folder.`)
@@ -96,8 +110,8 @@ function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
   return wanted.map(file => {
     const below = withSlashes(pathBelow(path, file.path))
-    if (below === '') return inputOf(withSlashes(word), file)
-    return { ...inputOf(prefix === '.' ? below : `${prefix}/${below}`, file), depth: below.split('/').length }
+    if (below === '') return inputOf(withSlashes(word), file, 0)
+    return inputOf(prefix === '.' ? below : `${prefix}/${below}`, file, below.split('/').length)
   })
 }
 
@@ -112,12 +126,13 @@ function ofGlob(tree: FileTree, word: string, cwd: string): InputFile[] {
     .map(file => ({ file, name: withSlashes(relative(folder, file.path)) }))
     .filter(({ file, name }) => !file.isFile || matches(name))
   if (found.length === 0) throw new MissingError(`${word}: no matching files.`)
-  return found.map(({ file, name }) => ({ ...inputOf(prefix + name, file), depth: 0 }))
+  return found.map(({ file, name }) => inputOf(prefix + name, file, 0))
 }
 
-const inputOf = (uri: string, { path, problem }: FoundFile): InputFile => ({
+const inputOf = (uri: string, { path, problem }: FoundFile, depth: number): InputFile => ({
   uri,
   limit: INPUT_LIMITS.foundFileBytes,
   path,
   problem,
+  depth,
 })

@@ -47,7 +47,8 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   for (const file of countFiles(files, 'Reading files', terminal)) {
     const isFound = file.limit === INPUT_LIMITS.foundFileBytes
     try {
-      const input = await readInput(file, terminal)
+      if (file.problem !== undefined) throw file.problem
+      const input = file.path === undefined ? await readDescriptor(file, terminal) : readPath(file, terminal)
       const needsRoom = isFound && !terminal.tree.isShared?.(input.path ?? '')
       const reason = needsRoom ? whyNoRoom(file.uri, input.text) : undefined
       if (reason === undefined) read.push(input)
@@ -88,11 +89,14 @@ function describeSkipped([first, ...others]: readonly string[], reason: string):
   return `${first} was skipped: ${reason}. To read it, pass its path.${more}`
 }
 
-async function readInput(file: InputFile, { tree, stdin }: Terminal): Promise<TextFile> {
-  if (file.problem !== undefined) throw file.problem
-  if (file.path !== undefined) return { ...file, ...decodeText(tree.read(file.path, file.limit)) }
+function readPath({ uri, path, limit }: InputFile & { path: string }, { tree }: Terminal): TextFile {
+  const { text, byteOrderMark, writable } = decodeText(tree.read(path, limit))
+  return { uri, path, text, byteOrderMark, writable }
+}
+
+async function readDescriptor(file: InputFile & { descriptor: number }, { stdin }: Terminal): Promise<TextFile> {
   const bytes = await readStream(streamOf(file.descriptor, stdin), file.limit)
-  return { ...file, ...decodeText(bytes), writable: false }
+  return { uri: file.uri, path: undefined, ...decodeText(bytes), writable: false }
 }
 
 /** The content of an open descriptor. */

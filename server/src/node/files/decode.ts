@@ -20,8 +20,8 @@ export const decodeText = memoizeByObject((bytes: Buffer): DecodedText => {
         ? 'utf-16be'
         : undefined
   if (utf16) return { ...unmark(new TextDecoder(utf16, { ignoreBOM: true }).decode(bytes)), writable: false }
-  const whole = bytes.toString('utf8')
-  return { ...unmark(whole), writable: isUtf8(bytes) }
+  const { text, byteOrderMark } = unmark(bytes.toString('utf8'))
+  return { text, byteOrderMark, writable: isUtf8(bytes) }
 })
 
 function unmark(whole: string): Omit<DecodedText, 'writable'> {

@@ -10,14 +10,17 @@ export class TooLargeError extends Error {
  * Opens a regular file for reading, and returns its descriptor. A repository can contain links to devices and pipes, which
  * never end or never begin: they throw, as everything does that cannot be opened.
  */
-export function openRegularFile(path: string): number {
+export const openRegularFile = (path: string): number => openWithSize(path).descriptor
+
+function openWithSize(path: string): { descriptor: number; size: number } {
   // Opening a device can already have an effect, so its type is checked before, too.
   requireRegular(statSync(path))
   // Windows has no O_NONBLOCK, and no pipes among its files.
   const descriptor = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0))
   try {
-    requireRegular(fstatSync(descriptor))
-    return descriptor
+    const stats = fstatSync(descriptor)
+    requireRegular(stats)
+    return { descriptor, size: stats.size }
   } catch (error) {
     closeSync(descriptor)
     throw error
@@ -30,9 +33,8 @@ function requireRegular(stats: Stats): void {
 
 /** Reads a regular file. It may grow meanwhile, and files of /proc have size 0: the limit applies to what is read. */
 export function readFile(path: string, limit: number): Buffer {
-  const descriptor = openRegularFile(path)
+  const { descriptor, size } = openWithSize(path)
   try {
-    const { size } = fstatSync(descriptor)
     if (size > limit) throw new TooLargeError(limit)
     const chunks: Buffer[] = []
     let length = 0
