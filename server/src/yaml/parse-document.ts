@@ -28,12 +28,13 @@ function parseYaml(text: string): YamlDocument {
 /** Parses a text with marks in place of template parts, which keep all offsets the same. */
 function parseTemplate(text: string, parts: readonly TemplatePart[]): YamlDocument {
   const masked = maskParts(text, parts)
+  const units = unitsOf(masked.text)
   const { root, problems, comments, broken, unread } = readText({
     text: masked.text,
-    units: unitsOf(masked.text),
+    units,
     templateLines: masked.lines,
   })
-  openCollections(root, masked)
+  openCollections(root, masked, units.lineStarts)
   // An anchor or a tag may come from a template, so only syntax errors are certain.
   const errors = broken ? problems : []
   const certain = safeProblems(errors, masked)
@@ -90,6 +91,7 @@ export function staysReadable({ problems, unread, guessedFrom, format }: YamlDoc
  * or the last one with content before it. Problems after the first uncertain one may follow from it.
  */
 function safeProblems(problems: readonly SyntaxProblem[], { text, parts }: Masked): SyntaxProblem[] {
+  if (problems.length === 0) return []
   const starts = lineStartsOf(text)
   const regions = regionsOf(parts)
   const isEmpty = (line: number) => /^\s*(?:#|$)/.test(text.slice(starts[line], starts[line + 1]))

@@ -16,8 +16,8 @@ const KEY = 'openAPIV3Schema'
 /** A shorter schema is parsed at once, because little would be saved. */
 const MIN_LENGTH = 2_000
 
-/** An anchor in a schema could be the target. */
-const ALIAS = /[\s,[{]\*[\w-]/
+/** An anchor in a schema could be the target. The asterisk comes first, because spaces have replaced the schemas. */
+const ALIAS = /\*(?<=[\s,[{]\*)[\w-]/
 
 /** The content of the lines from `from` on that are indented by more than `column`, without comments at its ends. */
 function blockAt(text: string, from: number, column: number): Span {

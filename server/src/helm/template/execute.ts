@@ -216,7 +216,8 @@ function callFunction(
     }
     return piped.length > 0 ? piped[0] : result
   }
-  const given = args.map(arg => evaluateOperand(frame, arg, dot)).concat(piped)
+  const given = args.map(arg => evaluateOperand(frame, arg, dot))
+  given.push(...piped)
   if (name === 'include')
     return call(
       name,

@@ -5,7 +5,8 @@
 
 /** Whether the text is exactly one JSON object. */
 export function isJsonObject(text: string): boolean {
-  if (/\S/.exec(text)?.[0] !== '{') return false
+  // Most templates also start with a brace, and an exception is slow.
+  if (!/^\s*\{\s*["}]/.test(text)) return false
   try {
     JSON.parse(text)
     return true

@@ -1,6 +1,6 @@
 import { lastBefore } from '../../base/search.ts'
 import { deref } from '../fields.ts'
-import { lineAt, lineStartsOf } from '../lines.ts'
+import { lineAt } from '../lines.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../placeholder.ts'
 import { type Collection, childrenOf, type Item, isCollection, type Node, type ScalarNode } from '../tree.ts'
 import type { LinePart, Masked } from './mask.ts'
@@ -141,12 +141,15 @@ function openForLines(
   for (const { place } of nearest.values()) markOutput(place)
 }
 
-/** Marks the collections of a new tree that template parts can extend. */
-export function openCollections(root: Node | undefined, { text, parts, lines }: Masked): void {
+/** Marks the collections of a new tree that template parts can extend. `lineStarts` are those of the masked text. */
+export function openCollections(
+  root: Node | undefined,
+  { text, parts, lines }: Masked,
+  lineStarts: readonly number[],
+): void {
   const top = deref(root)
   if (top === undefined || !isCollection(top)) return
-  const starts = lineStartsOf(text)
-  const columnAt: ColumnAt = offset => offset - (starts[lineAt(starts, offset)] ?? 0)
+  const columnAt: ColumnAt = offset => offset - (lineStarts[lineAt(lineStarts, offset)] ?? 0)
   const regions = regionsOf(parts)
   const places: CollectionRange[] = []
   const filled = new Set<LinePart>()
