@@ -43,9 +43,9 @@ function changedConfigurations(
   const [findBefore, findAfter] = [findConfigurations(baseline, named), findConfigurations(terminal, named)]
   const uris = paths.flatMap(path => {
     const [before, after] = [findBefore({ path }), findAfter({ path })]
-    if (isDeepStrictEqual(settingsOf(before), settingsOf(after))) return []
     // A folder without a file of its own only inherits the change.
-    return [after?.uri, before?.uri].find(uri => uri !== undefined && resolve(terminal.cwd, uri) === path) ?? []
+    const fileHere = [after, before].find(file => file && resolve(terminal.cwd, file.uri) === path)
+    return fileHere && !isDeepStrictEqual(settingsOf(before), settingsOf(after)) ? fileHere.uri : []
   })
   return uris.map(uri => ({ uri, reason: "has other settings (both versions were read with the baseline's)" }))
 }
