@@ -16,13 +16,16 @@ const REPLACEMENT = 0xfffd
 const BEYOND_PRINTABLE_ASCII = /[^\t\n\r -~]/
 const UTF_8 = new TextEncoder()
 
+/** For a shorter text, calling the encoder takes longer than the loop. */
+const MIN_ENCODED_LENGTH = 2_000
+
 export function unitsOf(text: string): TextUnits {
   const { length } = text
   const codes = new Uint16Array(length + 1)
   const lineStarts = lineStartsOf(text)
   let rejected = -1
   // The units of ASCII are its bytes, which are copied much faster than one character after another.
-  if (!BEYOND_PRINTABLE_ASCII.test(text)) {
+  if (length >= MIN_ENCODED_LENGTH && !BEYOND_PRINTABLE_ASCII.test(text)) {
     codes.set(UTF_8.encode(text))
     return { codes, lineStarts, rejected }
   }
