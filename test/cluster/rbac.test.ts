@@ -68,7 +68,7 @@ test('escalation prevention gives the recorded answers', async () => {
   }
 })
 
-test('an edit allows a denied request, and changes no other answer', async () => {
+test('an exact edit allows a denied request, and changes no other answer', async () => {
   const answersTo = async (objects: readonly RbacObject[], requests: readonly AccessRequest[]) => {
     await applyObjects(cluster, objects)
     await waitForAuthorizer(cluster)
@@ -84,10 +84,10 @@ test('an edit allows a denied request, and changes no other answer', async () =>
     for (const request of denied) {
       if (answers[requests.indexOf(request)]) continue
       const files = [{ uri: 'file:///rbac.yaml', text: formatObjects(objects) }]
-      const { edits } = allow(files, { ...request, isNameAuthorized: true }, { kubernetesVersion })
+      const { edits } = allow(files, { ...request, isNameAuthorized: true }, { kubernetesVersion, exact: true })
       const texts = new Map([...files, ...(edits[0]?.files ?? [])].map(({ uri, text }) => [uri, text]))
       const documents = [...texts.values(), edits[0]?.objects ?? ''].flatMap(text => [...parseAllDocuments(text)])
-      objects = documents.map(one => one.toJS())
+      objects = documents.map(document => document.toJS())
       const expected = requests.map((other, i) => answers[i] || isPartOf(other, request))
       answers = await answersTo(objects, requests)
       const wrong = requests.filter((_, i) => answers[i] !== expected[i]).map(formatRequest)
@@ -95,6 +95,37 @@ test('an edit allows a denied request, and changes no other answer', async () =>
     }
     await deleteObjects(cluster, objects)
   }
+})
+
+test('after the first edit, a program can go on working', async () => {
+  const [home = '', tenant = ''] = NAMESPACES
+  const user = `system:serviceaccount:${home}:manager`
+  const header = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: manager}'
+  let text = [
+    `${header}\nkind: ClusterRole\nrules:\n- {apiGroups: [""], resources: [pods], verbs: [get]}\n`,
+    `${header}\nkind: ClusterRoleBinding\nroleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: manager}`,
+  ].join('---\n')
+  text += `\nsubjects: [{kind: ServiceAccount, name: manager, namespace: ${home}}]\n`
+  const ask = (verb: string, resource: string, namespace: string, name = ''): AccessRequest => ({
+    ...{ user, groups: [], isResourceRequest: true },
+    ...{ verb, apiGroup: '', resource, subresource: '', namespace, name },
+  })
+  const steps = [
+    { denied: ask('delete', 'pods', tenant, 'a'), next: ask('delete', 'pods', home, 'b') },
+    { denied: ask('list', 'services', tenant), next: ask('watch', 'services', '') },
+    { denied: ask('create', 'events', tenant), next: ask('patch', 'events', home, 'a') },
+  ]
+  for (const { denied, next } of steps) {
+    text = allow([{ uri: 'file:///rbac.yaml', text }], denied, { kubernetesVersion }).edits[0]?.files[0]?.text ?? text
+    await applyObjects(
+      cluster,
+      [...parseAllDocuments(text)].map(document => document.toJS()),
+    )
+    await waitForAuthorizer(cluster)
+    for (const request of [denied, next])
+      assert.ok((await reviewAccess(cluster, request)).allowed, formatRequest(request))
+  }
+  assert.equal((await reviewAccess(cluster, ask('delete', 'services', tenant, 'a'))).allowed, false)
 })
 
 /** Clients send no request for nodes in a namespace. */

@@ -60,7 +60,7 @@ const FILES = { 'web.yaml': pod('web'), 'db.yaml': pod('db'), 'policy.yaml': POL
 it.each([
   [['check'], 'Checking files: 3 of 3'],
   [['explain', 'shop/web -> shop/db 80'], 'Explaining the request'],
-  [['allow', 'shop/web -> shop/db 80'], 'Looking for the smallest edit'],
+  [['allow', 'shop/web -> shop/db 80'], 'Looking for an edit'],
   [['diff', '--baseline'], 'Comparing the versions'],
   [['reach'], 'Listing connections'],
   [['permissions', '--as', 'alice'], 'Listing permissions'],

@@ -36,6 +36,8 @@ export interface Copy {
   /** That of the deployment with the object at fault. */
   name: string
   paths: ReadonlySet<string>
+  /** It has a role, binding or policy that can be repaired, and does not need new objects. */
+  hasObjectAtFault: boolean
   /** What has to be switched on before anything denies: "networkPolicy.enabled=true". */
   switchTitle?: string
 }
@@ -122,7 +124,7 @@ export function countFaults({ candidate }: AskedCluster, question: Question, opt
   return rejected.length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(({ isError }) => isError).length
 }
 
-/** The clusters that deny a question, the one with the shortest name first. */
+/** The clusters that deny a question, the most likely one first. */
 export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
   const { clusters } = yield* listClusters(snapshot, question, options)
   const copiesIn = (cluster: AskedCluster): Copy[] => {
@@ -130,7 +132,7 @@ export function* findDenyingCopies(snapshot: Snapshot, question: Question, optio
     return obstacle ? [copyOf(cluster, obstacle, snapshot)] : []
   }
   const denying = yield* flatMapTask(clusters, copiesIn)
-  if (denying.length > 0 || analyzerOf(question).id !== 'network-policy') return byShortestName(denying)
+  if (denying.length > 0 || analyzerOf(question).id !== 'network-policy') return rankCopies(denying)
 
   // Whoever asks for an edit was denied, so a policy that the files switch off is on in their cluster.
   const switchedOn = yield* mapTask(clusters, function* (cluster) {
@@ -140,20 +142,26 @@ export function* findDenyingCopies(snapshot: Snapshot, question: Question, optio
       )
       .slice(0, 1)
   })
-  return byShortestName(switchedOn.flat())
+  return rankCopies(switchedOn.flat())
 }
 
 function copyOf({ candidate }: AskedCluster, { remedies }: Obstacle, { nameOf }: Snapshot): Copy {
   const paths = candidate.deployments.map(({ path }) => path)
   const blamed = remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
   const home = sourcesOf(blamed, candidate).find(path => paths.includes(path)) ?? paths[0] ?? ''
-  return { name: nameOf(home), paths: new Set(paths) }
+  const hasObjectAtFault = remedies.some(({ edits }) => edits.some(edit => 'object' in edit))
+  return { name: nameOf(home), paths: new Set(paths), hasObjectAtFault }
 }
 
 /** Past releases, examples and tests usually lie deeper than what they are copies of. */
-function byShortestName(copies: readonly Copy[]): Copy[] {
+function rankCopies(copies: readonly Copy[]): Copy[] {
   const depthOf = ({ name }: Copy) => name.split('/').length
-  return distinctBy(copies, ({ name }) => name).sort((a, b) => depthOf(a) - depthOf(b) || a.name.length - b.name.length)
+  return distinctBy(copies, ({ name }) => name).sort(
+    (a, b) =>
+      Number(b.hasObjectAtFault) - Number(a.hasObjectAtFault) ||
+      depthOf(a) - depthOf(b) ||
+      a.name.length - b.name.length,
+  )
 }
 
 /** The names of the deployments that deny a question although they are not its copy: alternatives, and what has lost to them. */

@@ -29,6 +29,7 @@ export function textFindings(place: StreamDocument, options: CheckOptions, analy
 const mentionsUs = ({ document: { text } }: StreamDocument): boolean =>
   analyzers.some(
     ({ group, kinds: names }) =>
+      text.includes(`${group}/v`) &&
       text.replaceAll(`.${group}/`, '').includes(`${group}/v`) &&
       (names.some(name => text.includes(name)) || !text.includes('kind:')),
   )

@@ -12,16 +12,7 @@ import { RBAC_KINDS } from './alternatives.ts'
 import { ANYWHERE, appliedObjects, canBeSame, hasKindOf, policyKindsOf } from './contents.ts'
 import { canSelect, describeEnd, podsOfService, policiesIn } from './policies.ts'
 import { type ClusterQuestion, hasAnyTarget } from './question.ts'
-import {
-  groupsIn,
-  isBinding,
-  isNamed,
-  type Member,
-  membersFor,
-  membersIn,
-  membersOf,
-  type QueryTarget,
-} from './targets.ts'
+import { groupsIn, isBinding, isNamed, type Member, membersIn, membersOf, type QueryTarget } from './targets.ts'
 
 type Test = (deployment: Deployment) => boolean
 
@@ -153,7 +144,7 @@ function createConnectionTest(deployments: readonly Deployment[], targets: reado
     policiesIn(deployment).filter(policy => ends.some(end => canSelect(policy, end, deployment))),
   )
   const policies = deployments.flatMap(deployment => selects(deployment))
-  const services = targets.flatMap(target => deployments.flatMap(deployment => membersFor(target, deployment)))
+  const services = ends.flatMap(({ members }) => members)
   const pods = new Set(services.flatMap(service => podsOfService(service, deployments)))
   const referredKinds = Object.entries(KINDS_BY_FIELD).flatMap(([field, kind]) =>
     policies.some(({ document }) => document.text.includes(field)) ? kind : [],
@@ -165,7 +156,7 @@ function createConnectionTest(deployments: readonly Deployment[], targets: reado
       : referredKinds.includes(object.kind ?? '')
   return deployment =>
     selects(deployment).length > 0 ||
-    membersOf(deployment).some(member => pods.has(member)) ||
+    (pods.size > 0 && membersOf(deployment).some(member => pods.has(member))) ||
     appliedObjects(deployment).some(isReferred)
 }
 

@@ -25,6 +25,8 @@ export interface EndPods {
   labels: readonly Labels[]
   /** Those of the deployments that have the end. */
   homes: readonly Deployment[]
+  /** The workloads or Services that the end names. */
+  members: readonly Member[]
 }
 
 export function describeEnd(target: QueryTarget, deployments: readonly Deployment[]): EndPods {
@@ -40,6 +42,7 @@ export function describeEnd(target: QueryTarget, deployments: readonly Deploymen
       ? [new Map(Object.entries(target.labels))]
       : workloads.flatMap(({ labels }) => (labels ? [labels] : [])),
     homes,
+    members,
   }
 }
 
