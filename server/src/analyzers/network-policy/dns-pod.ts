@@ -9,6 +9,10 @@ export const DNS_LABELS: Labels = new Map([
   ['app.kubernetes.io/name', 'coredns'],
 ])
 
+/** Kubernetes names the Service of the cluster DNS kube-dns, and its Deployment coredns. */
+export const isDnsName = (namespace: string, name: string): boolean =>
+  namespace === 'kube-system' && (name === 'kube-dns' || name === 'coredns')
+
 export const dnsPorts = (number: number): ContainerPort[] => [
   { path: [], name: 'dns', port: number, protocol: 'UDP' },
   { path: [], name: 'dns-tcp', port: number, protocol: 'TCP' },

@@ -8,7 +8,7 @@ import { parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
 import { canDiffer } from '../../../objects/object.ts'
 import { type Labels, selects } from '../../../objects/selectors.ts'
-import { DNS_POD } from '../dns-pod.ts'
+import { DNS_POD, isDnsName } from '../dns-pod.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { API_SERVER, type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
 
@@ -79,7 +79,7 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
   if (!found && !given) {
     const isService =
       cluster.servicesIn(namespace).some(one => one.name === name) ||
-      isDns(namespace, name) ||
+      isDnsName(namespace, name) ||
       isApiService(namespace, name)
     if (isService) return serviceEndpoint(namespace, name, cluster)
     if (namespace === 'kube-system' && name === API_SERVER.title) return { end: API_SERVER }
@@ -89,15 +89,13 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
   return { end: podEndpoint({ title, namespace, workload: found?.workload, given, podName }, cluster) }
 }
 
-const isDns = (namespace: string, name: string): boolean => namespace === 'kube-system' && name === 'kube-dns'
-
 const isApiService = (namespace: string, name: string): boolean => namespace === 'default' && name === 'kubernetes'
 
 /** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
 function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
   const service = cluster.servicesIn(namespace).find(one => one.name === name)
   const title = titleIn(namespace, name)
-  if (!service && isDns(namespace, name)) return { end: { ...DNS_POD, title } }
+  if (!service && isDnsName(namespace, name)) return { end: { ...DNS_POD, title } }
   const isApiServer = isApiService(namespace, name)
   if (service ? service.selector.size === 0 && !service.incomplete : isApiServer)
     return { end: { type: 'address', title, ip: undefined, unknown: true, isApiServer }, isService: isApiServer }
@@ -187,7 +185,8 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   return { end: { type: 'address', title: text, ip, isNode: !!ip && ofNodes.some(isSameAddress(ip)) } }
 }
 
-const formatLabels = (labels: Labels): string => Array.from(labels, ([key, value]) => `${key}=${value}`).join(',')
+export const formatLabels = (labels: Labels): string =>
+  Array.from(labels, ([key, value]) => `${key}=${value}`).join(',')
 
 const isSamePort = (a: ContainerPort, b: ContainerPort): boolean =>
   a.name === b.name && a.port === b.port && a.protocol === b.protocol

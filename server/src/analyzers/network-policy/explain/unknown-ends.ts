@@ -5,11 +5,16 @@ import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { titleIn } from '../../../objects/applied-to.ts'
 import { canBecome } from '../../../yaml/placeholder.ts'
 import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
+import { isDnsName } from '../dns-pod.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { ResolvedConnection } from './side-result.ts'
 
 /** The ends that the request names and that no file has. `asked` is the connection before it got namespaces. */
-export function unknownEnds(asked: Connection, resolved: ResolvedConnection, cluster: ManifestCluster): UnknownName[] {
+export function unknownEnds(
+  asked: Connection,
+  resolved: Pick<ResolvedConnection, 'from' | 'to'>,
+  cluster: ManifestCluster,
+): UnknownName[] {
   const names = (['from', 'to'] as const).flatMap(side => unknownEnd(asked[side], resolved[side], cluster))
   return names
     .filter(({ title }, i) => i === 0 || title !== names[0]?.title)
@@ -23,8 +28,8 @@ function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): Unknow
   const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))
   const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]
   const services = 'workload' in end ? [] : cluster.services
-  const isDns = name === 'kube-dns' && found.namespace === 'kube-system'
-  if (isDns || services.some(one => one.namespace === found.namespace && one.name === name)) return []
+  if (isDnsName(found.namespace, name)) return []
+  if (services.some(one => one.namespace === found.namespace && one.name === name)) return []
   if (mayProvide(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
   const known = [...(isService ? [] : cluster.workloads), ...services]
   // A template that is not rendered can write this name.
