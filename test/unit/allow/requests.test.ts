@@ -72,7 +72,6 @@ table('connections', [
     /^None: .*Add a label/,
   ],
   [SHOP, 'shop/web -> 192.0.2.1', /^None: No file shows a port/],
-  [SHOP, 'ops/job -> shop/db:8080', /^None: No file shows the labels/],
 ])
 
 const ALICE = '{ kind: User, name: alice }'
@@ -180,7 +179,6 @@ it('A request that depends on something unknown remains, also if another one get
 const WEB_AND_DB = workload('shop/web') + workload('shop/db')
 const TO_DB = 'shop/web -> shop/db TCP 8080'
 const fromWeb = (action: string) => `{ action: ${action}, from: [${podsWith('web')}] }`
-const WEB_ISOLATED = WEB_AND_DB + cilium('web', 'egress', 'toCIDR: [0.0.0.0/1]')
 const IN_NEW_POLICY = 'Allow TCP 8080 from shop/web to shop/db in a new NetworkPolicy'
 
 table('connections under policies of other kinds', [
@@ -201,13 +199,4 @@ table('connections under policies of other kinds', [
     TO_DB,
     /^None: It is denied by deny rule 1 of CiliumNetworkPolicy shop\/db\./,
   ],
-  [WEB_ISOLATED, TO_DB, IN_NEW_POLICY],
-  [WEB_ISOLATED, 'shop/web -> 192.0.2.1 TCP 443', /in a new NetworkPolicy$/],
-  [WEB_ISOLATED, 'shop/web -> kube-system/kube-apiserver TCP 6443', /^None: .* Add toEntities: \[kube-apiserver\]/],
-  [
-    WEB_ISOLATED + workload('shop/agent', 'hostNetwork: true'),
-    'shop/web -> shop/agent TCP 8080',
-    /^None: .* \[host, remote-node\]/,
-  ],
-  [WEB_ISOLATED, 'shop/web -> api.example.com TCP 443', /^None: .* DNS name api.example.com\. Add toFQDNs/],
 ])

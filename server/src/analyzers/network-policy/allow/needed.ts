@@ -1,11 +1,15 @@
+/** What a request needs from the policies. */
 import type { Connection, Request } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { API_SERVER_PORTS } from '../api-server-ports.ts'
 import { isDnsWorkload } from '../dns.ts'
-import { type Endpoint, isSameAddress } from '../evaluate/endpoint.ts'
+import { type AddressEndpoint, type Endpoint, isSameAddress } from '../evaluate/endpoint.ts'
 import type { Protocol } from '../evaluate/port-set.ts'
 import { destinationOf, endpointsOf } from '../explain/resolve-ends.ts'
 import { suggestConnections } from '../explain/suggested-ends.ts'
-import { hasAll, isWholeWorkload, stableLabels } from './selectors.ts'
+import { hasAll, isWholeWorkload, lacksLabels, stableLabels } from './selectors.ts'
+
+export type NeededPort = { protocol: Protocol; port: number }
 
 /** A connection as policies see it. */
 export interface NeededConnection {
@@ -13,10 +17,20 @@ export interface NeededConnection {
   from: Endpoint
   to: Endpoint
   /** Those of the pods. Empty if neither the request nor the files name any. */
-  ports: { protocol: Protocol; port: number }[]
+  ports: NeededPort[]
 }
 
-/** `namespaces`: those that have policies. A request without a port means the ports that its destination declares. */
+/** A client repeats a DNS query over TCP if the answer is too large. */
+export const DNS_PORTS: NeededPort[] = [
+  { protocol: 'UDP', port: 53 },
+  { protocol: 'TCP', port: 53 },
+]
+
+export const formatPort = ({ protocol, port }: NeededPort): string => `${protocol} ${port}`
+
+export const isApiServer = (end: Endpoint): boolean => end.type === 'address' && end.isApiServer === true
+
+/** `namespaces` are those that have policies. */
 export const neededConnections = (
   requests: readonly Request[],
   cluster: ManifestCluster,
@@ -27,35 +41,38 @@ export const neededConnections = (
     const connection = suggestConnections(request, cluster, namespaces)[0]?.connection ?? request
     const { protocol = 'TCP', port = 0 } = connection
     const { from, to } = endpointsOf({ ...connection, protocol, port }, cluster)
-    const { service } = destinationOf(connection, cluster)
-    const declared = (service?.ports ?? (to.type === 'pod' ? to.ports : [])).filter(
-      one => one.protocol === (connection.protocol ?? one.protocol),
-    )
-    // A client repeats a DNS query over TCP if the answer is too large.
-    const isDns = port === 53 && to.type === 'pod' && isDnsWorkload(to)
-    const asked = isDns
-      ? ['UDP', 'TCP'].map(protocol => ({ protocol, port }))
-      : port > 0
-        ? [{ protocol, port }]
-        : declared
-    const ports = asked.map(one => {
-      const seen = endpointsOf(
-        { ...connection, protocol: one.protocol as Protocol, port: one.port },
-        cluster,
-      ).connection
+    const portsOfPods = dialedPorts(connection, to, cluster).map(dialed => {
+      const seen = endpointsOf({ ...connection, ...dialed }, cluster).connection
       return { protocol: seen.protocol, port: seen.port }
     })
-    return { request, from, to, ports: [...new Map(ports.map(one => [`${one.protocol} ${one.port}`, one])).values()] }
+    const ports = [...new Map(portsOfPods.map(podPort => [formatPort(podPort), podPort])).values()]
+    return { request, from, to, ports }
   })
 
+/** A request without a port means the ports that its destination declares. */
+function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestCluster): NeededPort[] {
+  const { protocol, port = 0 } = connection
+  if (port === 53 && to.type === 'pod' && isDnsWorkload(to)) return DNS_PORTS
+  if (isApiServer(to) && (port === 0 || to.targetPort !== undefined)) return API_SERVER_PORTS
+  if (port > 0) return [{ protocol: protocol ?? 'TCP', port }]
+  const { service } = destinationOf(connection, cluster)
+  const declaredPorts = service?.ports ?? (to.type === 'pod' ? to.ports : [])
+  return declaredPorts
+    .filter(declared => protocol === undefined || declared.protocol === protocol)
+    .map(declared => ({ protocol: declared.protocol as Protocol, port: declared.port }))
+}
+
 /** Whether some pods are an end of a request: its workload, or else any with the labels that it names. */
-export function isEnd(end: Endpoint, other: Endpoint): boolean {
-  if (end.type === 'address' || other.type === 'address')
-    return (
-      end.type === 'address' && other.type === 'address' && !!end.ip && !!other.ip && isSameAddress(end.ip)(other.ip)
-    )
-  if (end.namespace !== other.namespace) return false
+export function isEnd(end: Endpoint, candidate: Endpoint): boolean {
+  if (end.type === 'address') return candidate.type === 'address' && isSameHost(end, candidate)
+  if (candidate.type === 'address' || end.namespace !== candidate.namespace || lacksLabels(end)) return false
   if (isWholeWorkload(end))
-    return end.workload?.kind === other.workload?.kind && end.workload?.name === other.workload?.name
-  return hasAll(other.labels, stableLabels(end))
+    return end.workload?.kind === candidate.workload?.kind && end.workload?.name === candidate.workload?.name
+  return hasAll(candidate.labels, stableLabels(end))
+}
+
+function isSameHost(end: AddressEndpoint, candidate: AddressEndpoint): boolean {
+  if (end.ip) return candidate.ip !== undefined && isSameAddress(end.ip)(candidate.ip)
+  if (end.hostName) return end.hostName === candidate.hostName
+  return isApiServer(end) && isApiServer(candidate)
 }

@@ -1,10 +1,12 @@
-/** Why no NetworkPolicy can allow a connection, and what can. */
-import type { Reason } from '../evaluate/decision.ts'
+/** Why no edit can allow a connection, and what can. */
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import { CLUSTER_IPS } from '../defaults.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import { isNode } from '../evaluate/locations.ts'
-import type { TrafficSide } from '../evaluate/selection.ts'
 import { ruleTitle } from '../explain/trace/side-words.ts'
 import type { Tier } from '../model.ts'
+import type { NeededConnection } from './needed.ts'
+import { lacksLabels, writeCidr } from './selectors.ts'
+import type { DenyingSide } from './sides.ts'
 
 const ADVICE: Readonly<Record<Tier, string>> = {
   Admin: 'No NetworkPolicy overrides it. Change it, or add an earlier rule that accepts or passes the connection',
@@ -14,16 +16,34 @@ const ADVICE: Readonly<Record<Tier, string>> = {
 }
 
 /** Names the first rule in these tiers that denies it. */
-export function whyDenied(denials: readonly Reason[], tiers: readonly Tier[]): string | undefined {
-  const found = denials.find(({ action, rule, indexed }) => action === 'Deny' && rule && tiers.includes(indexed.tier))
-  return found?.rule && `It is denied by ${ruleTitle(found.rule, found.indexed)}. ${ADVICE[found.indexed.tier]}`
+export function whyDenied(sides: readonly DenyingSide[], tiers: readonly Tier[]): string | undefined {
+  const denial = sides
+    .flatMap(({ denials }) => denials)
+    .find(({ action, rule, indexed }) => action === 'Deny' && rule && tiers.includes(indexed.tier))
+  return denial?.rule && `It is denied by ${ruleTitle(denial.rule, denial.indexed)}. ${ADVICE[denial.indexed.tier]}`
 }
 
-/** With Cilium, this is better than a rule for all peers. */
-export function whyUnselectable(side: TrafficSide, end: Endpoint): string | undefined {
-  if (end.type === 'address' && end.hostName && side === 'egress')
-    return `A NetworkPolicy cannot select the DNS name ${end.title}. Add toFQDNs and a dns rule to a CiliumNetworkPolicy`
-  const entities = end.type === 'address' && end.isApiServer ? 'kube-apiserver' : isNode(end) && 'host, remote-node'
-  const remedy = `Add ${side === 'egress' ? 'toEntities' : 'fromEntities'}: [${entities}] to a CiliumNetworkPolicy`
-  return entities ? `With Cilium, no ipBlock or selector matches ${end.title}. ${remedy}` : undefined
+/** What a rule needs, and neither the files nor the request show. */
+export function whyUnwritable(
+  { from, to, ports }: NeededConnection,
+  sides: readonly DenyingSide[],
+): string | undefined {
+  if (to.type === 'address' && to.ip && CLUSTER_IPS.includes(writeCidr(to.ip)))
+    return `Most network plugins never match the cluster IP of kube-apiserver. Ask for "${from.title} -> kube-apiserver"`
+  if (ports.length === 0) return `No file shows a port of ${to.title}. Add one to the request`
+  if (to.type === 'pod' && to.targetPort !== undefined)
+    return `No file shows which port of its pods ${to.title} forwards to`
+  const unlabeled = sides.flatMap(({ subject, peer }) => [subject, peer]).find(isWorkloadWithoutLabels)
+  if (unlabeled) return `The pods of ${unlabeled.title} have no labels. Add a label, so that a policy can select them`
+  if (sides.some(lacksPeerNamespace)) return 'The files do not name the namespace of one end. Add it to the request'
+  return undefined
+}
+
+const isWorkloadWithoutLabels = (end: Endpoint): boolean =>
+  end.type === 'pod' && end.workload?.labels.size === 0 && !end.hostNetwork
+
+function lacksPeerNamespace({ subject, peer, isPeerNamespaceGiven }: DenyingSide): boolean {
+  if (peer.type === 'address') return false
+  if (lacksLabels(peer)) return !isPeerNamespaceGiven
+  return peer.namespace === FILES_NAMESPACE && subject.namespace !== FILES_NAMESPACE
 }

@@ -1,11 +1,9 @@
 /** Selectors for one end of a connection, and for as few other pods as labels permit. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { formatIp } from '../../../kubernetes/ip.ts'
+import { formatIp, type IpAddress } from '../../../kubernetes/ip.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import { readerOf } from '../../../objects/struct-reader.ts'
-import type { Json } from '../../../yaml/change.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 
@@ -26,42 +24,36 @@ export function stableLabels(pod: PodEndpoint): Labels {
   return selector && selector.size > 0 && hasAll(labels, selector) ? selector : new Map([...labels].slice(0, 1))
 }
 
-/** It starts with the stable labels and with `required`, and adds one condition for each workload that it would also select. */
-export function podSelectorFor(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()) {
-  const wanted = new Map([...stableLabels(pod), ...required])
-  const absent = new Set<string>()
-  const isSelected = ({ labels }: Workload) => hasAll(labels, wanted) && ![...absent].some(key => labels.has(key))
-  const others = isWholeWorkload(pod) ? cluster.workloadsIn(pod.namespace) : []
-  for (const other of others) {
-    if (other === pod.workload || !isSelected(other)) continue
-    const own = [...pod.labels].find(([key, value]) => other.labels.get(key) !== value)
-    const foreign = [...other.labels.keys()].find(key => !pod.labels.has(key))
-    if (own) wanted.set(...own)
-    else if (foreign !== undefined) absent.add(foreign)
-  }
-  return {
-    ...(wanted.size > 0 && { matchLabels: Object.fromEntries(wanted) }),
-    ...(absent.size > 0 && { matchExpressions: Array.from(absent, key => ({ key, operator: 'DoesNotExist' })) }),
-  }
+/** The request gives a name that no file has, so only the namespace of the pods is known. */
+export const lacksLabels = (end: Endpoint): boolean => end.type === 'pod' && end.unknown && end.labels.size === 0
+
+/** The pods that have all of `labels`, and none of `absentKeys`. */
+export interface PodChoice {
+  labels: Labels
+  absentKeys: readonly string[]
 }
 
-/**
- * For a policy in `namespace`, to whose matchLabels kustomize adds `added`. undefined if only a rule for all peers can match,
- * because no file shows the address.
- */
-export function peerFor(end: Endpoint, namespace: string, cluster: ManifestCluster, added: Labels): Json | undefined {
-  if (end.type === 'address')
-    return end.ip && { ipBlock: { cidr: `${formatIp(end.ip)}/${end.ip.family === 4 ? 32 : 128}` } }
-  if (end.hostNetwork) return undefined
-  const selector = podSelectorFor(end, cluster)
-  const listed = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => ({
-    key,
-    operator: 'In',
-    values: [value],
-  }))
-  const podSelector = hasAll(end.labels, added)
-    ? selector
-    : { matchExpressions: [...listed, ...(selector.matchExpressions ?? [])] }
-  if (end.namespace === namespace) return { podSelector }
-  return { namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: end.namespace } }, podSelector }
+/** It starts with the stable labels and with `required`, and adds one condition for each workload that it would also select. */
+export function choosePods(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()): PodChoice {
+  const labels = new Map([...stableLabels(pod), ...required])
+  const absentKeys: string[] = []
+  const isSelected = (workload: Workload) =>
+    hasAll(workload.labels, labels) && !absentKeys.some(key => workload.labels.has(key))
+  const neighbors = isWholeWorkload(pod) ? cluster.workloadsIn(pod.namespace) : []
+  for (const neighbor of neighbors) {
+    if (neighbor === pod.workload || !isSelected(neighbor)) continue
+    const differingLabel = [...pod.labels].find(([key, value]) => neighbor.labels.get(key) !== value)
+    const foreignKey = [...neighbor.labels.keys()].find(key => !pod.labels.has(key))
+    if (differingLabel) labels.set(...differingLabel)
+    else if (foreignKey !== undefined) absentKeys.push(foreignKey)
+  }
+  return { labels, absentKeys }
 }
+
+export const writeSelector = ({ labels, absentKeys }: PodChoice) => ({
+  ...(labels.size > 0 && { matchLabels: Object.fromEntries(labels) }),
+  ...(absentKeys.length > 0 && { matchExpressions: absentKeys.map(key => ({ key, operator: 'DoesNotExist' })) }),
+})
+
+/** The range that contains only this address. */
+export const writeCidr = (ip: IpAddress): string => `${formatIp(ip)}/${ip.family === 4 ? 32 : 128}`

@@ -117,10 +117,11 @@ function withAddresses(subject: EndClass, side: TrafficSide, comparison: Compari
   const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, subject[version]))
   return outsideGroups(policies, side, comparison).flatMap(addresses => {
     const { ranges, example } = addresses
+    // A group without ranges is one end that rules name, such as a DNS name.
     const peer = {
       before: example,
       after: example,
-      members: countAddresses(ranges) === 1n ? [{ pod: example }] : [],
+      members: countAddresses(ranges) <= 1n ? [{ pod: example }] : [],
     }
     const change =
       side === 'egress' ? changeBetween(subject, peer, comparison) : changeBetween(peer, subject, comparison)

@@ -6,6 +6,7 @@ import { type LabelSelector, selectsAll } from '../../../../objects/selectors.ts
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
+import { API_SERVER_PORTS } from '../../api-server-ports.ts'
 import { CLUSTER_IPS, isolates } from '../../defaults.ts'
 import { API_SERVER, type PodEndpoint } from '../../evaluate/endpoint.ts'
 import { reasonsAt } from '../../evaluate/port-set.ts'
@@ -39,10 +40,9 @@ export default defineCheck<PolicyContext>()({
     )
     const isNeeded = blocked.some(({ workload }) => isCertain || (workload && isApiClient(workload, cluster)))
     if (!isNeeded) return
-    const value = { ports: [443, 6443].map(port => ({ protocol: 'TCP', port })) }
     const fix: FixPlan = {
       title: 'Allow TCP 443 and 6443 (to every destination)',
-      changes: [{ op: 'append', path: sectionPath(policy, 'Egress'), value }],
+      changes: [{ op: 'append', path: sectionPath(policy, 'Egress'), value: { ports: API_SERVER_PORTS } }],
     }
     report(
       peer.ipBlock ? 'address' : 'selector',

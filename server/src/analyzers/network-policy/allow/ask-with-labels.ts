@@ -1,0 +1,57 @@
+/** A policy selects its pods by their labels. If no file shows them, the user has to give them in the request. */
+import { listAnd } from '../../../base/wording.ts'
+import { titleIn } from '../../../objects/applied-to.ts'
+import type { Labels } from '../../../objects/selectors.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { SIDES, selectPolicies, type TrafficSide } from '../evaluate/selection.ts'
+import { formatLabels } from '../explain/resolve-ends.ts'
+import { formatPort, type NeededConnection } from './needed.ts'
+import { lacksLabels } from './selectors.ts'
+import { denyingSides, ENDS } from './sides.ts'
+
+/** The advice for the ends without known labels whose policies deny the connection, or do so with the suggested labels. */
+export function whySubjectIsUnknown(needed: NeededConnection, evaluator: Evaluator): string | undefined {
+  const isDenied = (side: TrafficSide, connection: NeededConnection) =>
+    denyingSides(connection, evaluator).some(denying => denying.side === side)
+  const sides = SIDES.filter(side => lacksLabels(needed[ENDS[side].subject])).filter(
+    side => isDenied(side, needed) || isDenied(side, withSuggestedLabels(needed, [side], evaluator)),
+  )
+  return sides.length > 0 ? askWithLabels(needed, sides, evaluator) : undefined
+}
+
+/** Prints the request with labels for the subjects of these sides. */
+export function askWithLabels(needed: NeededConnection, sides: readonly TrafficSide[], evaluator: Evaluator): string {
+  const titles = sides.map(side => needed[ENDS[side].subject].title)
+  const { from, to, ports } = withSuggestedLabels(needed, sides, evaluator)
+  const request = [from.title, '->', to.title, ...ports.slice(0, 1).map(formatPort)].join(' ')
+  return `No file shows the labels of ${listAnd(titles)}. Name the pods by their labels, as in "${request}"`
+}
+
+function withSuggestedLabels(
+  needed: NeededConnection,
+  sides: readonly TrafficSide[],
+  evaluator: Evaluator,
+): NeededConnection {
+  const suggested = { ...needed }
+  for (const side of sides) {
+    const pod = needed[ENDS[side].subject]
+    if (pod.type === 'address') continue
+    const labels = suggestLabels(pod, evaluator)
+    const title = titleIn(pod.namespace, `(${formatLabels(labels)})`)
+    suggested[ENDS[side].subject] = { ...pod, title, labels, unknown: false }
+  }
+  return suggested
+}
+
+/** A name proves nothing about labels, so these are only shown as an example, and no edit relies on them. */
+function suggestLabels(pod: PodEndpoint, { index }: Evaluator): Labels {
+  const name = pod.title.slice(pod.title.lastIndexOf('/') + 1)
+  const policies = selectPolicies(pod, index)
+    .map(({ indexed }) => indexed.policy)
+    .filter(({ podSelector }) => podSelector.matchLabels.size > 0)
+  const namesake =
+    policies.find(({ podSelector }) => [...podSelector.matchLabels.values()].includes(name)) ??
+    policies.find(({ metadata }) => metadata.name === name)
+  return namesake?.podSelector.matchLabels ?? new Map([['app.kubernetes.io/name', name]])
+}

@@ -1,0 +1,60 @@
+/** How a rule of Cilium names an end of a connection. */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { Json } from '../../../yaml/change.ts'
+import { isDropped, NAMESPACE_KEY } from '../cilium/labels.ts'
+import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
+import { isNode } from '../evaluate/locations.ts'
+import { isApiServer } from './needed.ts'
+import { choosePods, type PodChoice, writeCidr, writeSelector } from './selectors.ts'
+import { type DenyingSide, ENDS } from './sides.ts'
+
+/** A list of peers in a rule, such as `toEntities: [kube-apiserver]`. */
+export interface PeerList {
+  key: string
+  items: Json[]
+}
+
+/** With Cilium, no ipBlock or selector of a NetworkPolicy can single out such a peer. */
+export const needsCiliumRule = (denying: DenyingSide): boolean =>
+  isApiServer(denying.peer) || isNode(denying.peer) || dialedName(denying) !== undefined
+
+/** The DNS name that the subject connects to. */
+export const dialedName = ({ side, peer }: DenyingSide): string | undefined =>
+  (side === 'egress' && peer.type === 'address' && peer.hostName) || undefined
+
+/**
+ * `homeNamespace` is the one that a selector means if it names none. The result is undefined if only a rule for all peers
+ * can match, because no file shows the address.
+ */
+export function writePeers(
+  denying: DenyingSide,
+  homeNamespace: string | undefined,
+  cluster: ManifestCluster,
+): PeerList | undefined {
+  const { side, peer } = denying
+  const listOf = (name: string, items: Json[]): PeerList => ({ key: ENDS[side].peer + name, items })
+  const matchName = dialedName(denying)
+  if (matchName !== undefined) return listOf('FQDNs', [{ matchName }])
+  const entities = entitiesOf(peer)
+  if (entities.length > 0) return listOf('Entities', entities)
+  if (peer.type === 'pod') return listOf('Endpoints', [writeEndpoints(peer, homeNamespace, cluster)])
+  return peer.ip && listOf('CIDR', [writeCidr(peer.ip)])
+}
+
+function entitiesOf(end: Endpoint): string[] {
+  if (isApiServer(end)) return ['kube-apiserver']
+  if (isNode(end)) return ['host', 'remote-node']
+  // Cilium knows no DNS names of sources.
+  return end.type === 'address' && end.hostName ? ['world'] : []
+}
+
+export function writeEndpoints(pod: PodEndpoint, homeNamespace: string | undefined, cluster: ManifestCluster): Json {
+  const { labels, absentKeys } = withoutDroppedLabels(choosePods(pod, cluster))
+  if (pod.namespace === homeNamespace) return writeSelector({ labels, absentKeys })
+  return writeSelector({ labels: new Map([[`k8s:${NAMESPACE_KEY}`, pod.namespace], ...labels]), absentKeys })
+}
+
+export const withoutDroppedLabels = ({ labels, absentKeys }: PodChoice): PodChoice => ({
+  labels: new Map([...labels].filter(([key]) => !isDropped(key))),
+  absentKeys: absentKeys.filter(key => !isDropped(key)),
+})

@@ -1,0 +1,64 @@
+/** Joins the edits for the sides that deny a connection, and words their titles. */
+import { listAnd } from '../../../base/wording.ts'
+import type { Remedy } from '../../remedy.ts'
+import { API_SERVER_PORTS } from '../api-server-ports.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import { writeLookupRules } from './cilium-writer.ts'
+import { formatPort, isApiServer, type NeededConnection } from './needed.ts'
+import { lacksLabels } from './selectors.ts'
+import { editsForSide, type SideEdit } from './side-edits.ts'
+import { type DenyingSide, denyingSides } from './sides.ts'
+import type { EditContext } from './writer.ts'
+
+export function remediesFor(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
+  if (sides.some(({ peer }) => lacksLabels(peer))) return usualRemedies(needed, sides, context)
+  const editsOfSides = sides.map(side => editsForSide(side, context))
+  const narrowRemedies = joinSides(needed, editsOfSides)
+  // A dns rule opens more than the request, but no narrower edit works, so it is offered in both ways.
+  if (context.evaluator.index.isCilium && sides.some(side => writeLookupRules(side, context).length > 0))
+    return [...usualRemedies(needed, sides, context), ...narrowRemedies]
+  return [...bothApiServerPorts(needed, context), ...narrowRemedies]
+}
+
+/** Nothing if the request already needs each of the two ports that is denied, or is for a third one. */
+function bothApiServerPorts(needed: NeededConnection, context: EditContext): Remedy[] {
+  const otherPorts = API_SERVER_PORTS.filter(port => !needed.ports.map(formatPort).includes(formatPort(port)))
+  if (!isApiServer(needed.to) || otherPorts.length !== 1) return []
+  if (denyingSides({ ...needed, ports: otherPorts }, context.evaluator).every(({ ports }) => ports.length === 0))
+    return []
+  const withBothPorts = { ...needed, ports: API_SERVER_PORTS }
+  return usualRemedies(withBothPorts, denyingSides(withBothPorts, context.evaluator), context)
+}
+
+/** They are not ranked by what they open, so none of them may open more than its title says. */
+function usualRemedies(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
+  const editsOfSides = sides.map(side => editsForSide(side, context).filter(({ reusesPeer }) => !reusesPeer))
+  return joinSides(needed, editsOfSides).map(remedy => ({ ...remedy, isUsual: true }))
+}
+
+/** All sides go together from their shortest edit to a new policy. */
+function joinSides(needed: NeededConnection, editsOfSides: readonly SideEdit[][]): Remedy[] {
+  const length = Math.max(...editsOfSides.map(edits => edits.length))
+  return Array.from({ length }, (_, rank) => {
+    const chosenEdits = editsOfSides.flatMap(edits => edits[rank] ?? edits.slice(-1))
+    return { title: titleOf(needed, chosenEdits), edits: chosenEdits.map(({ edit }) => edit) }
+  })
+}
+
+function titleOf({ from, to, ports }: NeededConnection, edits: readonly SideEdit[]): string {
+  const connection = `${listAnd(ports.map(formatPort))} from ${endInWords(from)} to ${endInWords(to)}`
+  const unlabeled = [from, to].find(lacksLabels)
+  const remark = unlabeled ? ` (no file shows the labels of ${unlabeled.title})` : ''
+  return `Allow ${connection} in ${placesInWords(edits)}${remark}`
+}
+
+const endInWords = (end: Endpoint): string =>
+  end.type === 'pod' && lacksLabels(end) ? `all pods of namespace ${end.namespace}` : end.title
+
+function placesInWords(edits: readonly SideEdit[]): string {
+  const places = [...new Set(edits.map(({ place }) => place))]
+  const newKinds = edits.flatMap(({ edit }) => ('values' in edit ? edit.values.map(({ kind }) => `${kind}`) : []))
+  const [firstKind, secondKind] = newKinds
+  if (firstKind !== undefined && firstKind === secondKind) return `two new ${firstKind.replace(/y$/, 'ies')}`
+  return listAnd(places)
+}

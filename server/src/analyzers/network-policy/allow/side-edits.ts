@@ -1,0 +1,116 @@
+/** Which policies get the rule for one side of a connection. */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { type Labels, selects, selectsAll } from '../../../objects/selectors.ts'
+import { freeName, type ObjectEdit } from '../../remedy.ts'
+import { holdsAsWritten } from '../../truth.ts'
+import { ACCOUNT_KEY } from '../cilium/labels.ts'
+import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
+import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
+import { matchSubject, type SelectedPolicy, selectPolicies } from '../evaluate/selection.ts'
+import { endpointOfWorkload } from '../explain/resolve-ends.ts'
+import { apiOf } from '../kinds.ts'
+import { needsCiliumRule } from './cilium-peers.ts'
+import { createCiliumWriter } from './cilium-writer.ts'
+import { createKubernetesWriter } from './kubernetes-writer.ts'
+import { choosePods, lacksLabels } from './selectors.ts'
+import { type DenyingSide, ENDS } from './sides.ts'
+import type { EditContext, PolicyWriter } from './writer.ts'
+
+export interface SideEdit {
+  /** "NetworkPolicy shop/web", or "a new NetworkPolicy". */
+  place: string
+  edit: ObjectEdit
+  /** It adds ports to a rule, whose peer can match more than this end. */
+  reusesPeer?: boolean
+}
+
+/** From the shortest edit to a new policy. A policy is only changed if it selects no other workload. */
+export function editsForSide(denying: DenyingSide, context: EditContext): SideEdit[] {
+  const { side, subject } = denying
+  const { evaluator, cluster } = context
+  const isolatingPolicies = asWritten(evaluator.policies(side, subject).filter(({ isolates }) => isolates))
+  const isCiliumRequired = evaluator.index.isCilium && needsCiliumRule(denying)
+  const prefersCilium = isCiliumRequired || isolatingPolicies.some(isCiliumPolicy)
+  // The pod is already isolated, so a policy of Cilium for its other direction can also get the rule.
+  const ciliumPolicies = prefersCilium ? asWritten(selectPolicies(subject, evaluator.index)).filter(isCiliumPolicy) : []
+  const policies = [...new Set([...isolatingPolicies, ...ciliumPolicies])]
+  const dedicatedPolicies = policies.filter(policy => isDedicated(policy, subject, cluster))
+
+  const ciliumWriter = createCiliumWriter(denying, context)
+  const kubernetesWriter = createKubernetesWriter(denying, context)
+  const changedPolicies = dedicatedPolicies
+    .filter(policy => isCiliumPolicy(policy) || !isCiliumRequired)
+    .flatMap(policy => changePolicy(policy, isCiliumPolicy(policy) ? ciliumWriter : kubernetesWriter))
+
+  const { apiVersion, kind, writeSpec } = prefersCilium ? ciliumWriter : kubernetesWriter
+  const metadata = { name: nameNewPolicy(denying, context), namespace: subject.namespace }
+  const spec = writeSpec(choosePods(subject, cluster, labelsOfIsolatedPods(isolatingPolicies)))
+  const near = neighborsOf(subject, [...new Set([...dedicatedPolicies, ...policies])], cluster)
+  return [
+    ...changedPolicies,
+    { place: `a new ${kind}`, edit: { values: [{ apiVersion, kind, metadata, spec }], near } },
+  ]
+}
+
+const asWritten = (policies: readonly SelectedPolicy[]): IndexedPolicy[] =>
+  policies.filter(selected => holdsAsWritten(selected.selects)).map(({ indexed }) => indexed)
+
+const isCiliumPolicy = ({ object }: IndexedPolicy): boolean => apiOf(object) === 'cilium'
+
+/** Whether a policy that selects the pod is for no other workload. */
+function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: ManifestCluster): boolean {
+  const { podSelector, extension } = indexed.policy
+  const isClusterWide = indexed.namespace === CLUSTER_WIDE
+  if (selectsAll(podSelector) || (isClusterWide && !extension?.namespaceSelector)) return false
+  const workloads = isClusterWide ? cluster.workloads : cluster.workloadsIn(pod.namespace)
+  const otherWorkloads = workloads.filter(workload => workload !== pod.workload)
+  if (!extension) return !otherWorkloads.some(({ labels }) => selects(podSelector, labels))
+  return !otherWorkloads.some(workload => holdsAsWritten(matchSubject(indexed, endpointOfWorkload(workload, cluster))))
+}
+
+function changePolicy(policy: IndexedPolicy, writer: PolicyWriter): SideEdit[] {
+  const { object, title } = policy
+  const place = isCiliumPolicy(policy) ? title : `NetworkPolicy ${title}`
+  return [
+    ...writer.addPorts(policy).map(changes => ({ place, edit: { object, changes }, reusesPeer: true })),
+    ...[...writer.addPeer(policy), writer.addRule(policy)].map(changes => ({ place, edit: { object, changes } })),
+  ]
+}
+
+/** A new policy also requires these labels, so that it selects no pod that was not isolated. */
+const labelsOfIsolatedPods = (isolatingPolicies: readonly IndexedPolicy[]): Labels | undefined =>
+  isolatingPolicies
+    .map(({ policy }) => policy.podSelector.matchLabels)
+    .filter(labels => !labels.has(ACCOUNT_KEY))
+    .toSorted((a, b) => a.size - b.size)[0]
+
+/** A cluster-wide policy comes last, because its folder usually belongs to the administrators. */
+function neighborsOf(
+  pod: PodEndpoint,
+  policies: readonly IndexedPolicy[],
+  cluster: ManifestCluster,
+): KubernetesObject[] {
+  const namespaced = policies.filter(({ namespace }) => namespace !== CLUSTER_WIDE).map(({ object }) => object)
+  const clusterWide = policies.filter(({ namespace }) => namespace === CLUSTER_WIDE).map(({ object }) => object)
+  const origin = originOf(pod, cluster)
+  return [...namespaced, ...(origin ? [origin] : []), ...clusterWide]
+}
+
+/** The workload of the pod, or else the only object that can install it, such as a HelmRelease. */
+function originOf({ workload, namespace }: PodEndpoint, { gaps }: ManifestCluster): KubernetesObject | undefined {
+  if (workload) return workload.object
+  const installers = new Set(gaps.filter(gap => gap.namespace === namespace).map(({ object }) => object))
+  return installers.size === 1 ? [...installers][0] : undefined
+}
+
+function nameNewPolicy({ side, subject, peer }: DenyingSide, { evaluator }: EditContext): string {
+  const takenNames = new Set(evaluator.index.around(subject.namespace).map(({ policy }) => policy.metadata.name))
+  return freeName([shortName(subject), ENDS[side].peer, shortName(peer)], name => takenNames.has(name))
+}
+
+function shortName(end: Endpoint): string {
+  if (end.type === 'address') return end.title
+  if (lacksLabels(end)) return end.namespace
+  return end.workload?.name ?? [...end.labels.values()][0] ?? ''
+}

@@ -1,0 +1,54 @@
+/** Which ends of a connection deny it. */
+import type { End } from '../../../api/request.ts'
+import type { Reason } from '../evaluate/decision.ts'
+import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { differenceOf, EVERY_PORT, includesPort, unionOf } from '../evaluate/port-set.ts'
+import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
+import { denialsOf, portsAsWritten } from '../reach/sides.ts'
+import type { NeededConnection, NeededPort } from './needed.ts'
+
+/** One end whose policies deny some ports. */
+export interface DenyingSide {
+  side: TrafficSide
+  /** The pods that these policies select. */
+  subject: PodEndpoint
+  peer: Endpoint
+  ports: NeededPort[]
+  /** Why it denies them. */
+  denials: readonly Reason[]
+  isPeerNamespaceGiven: boolean
+  /** Whether only the request puts the peer in its namespace, so that the subject may be applied to another one. */
+  mayBeApart: boolean
+}
+
+/** The ends of a connection that are the subject and the peer of each side. */
+export const ENDS = {
+  egress: { subject: 'from', peer: 'to' },
+  ingress: { subject: 'to', peer: 'from' },
+} as const
+
+export function denyingSides(needed: NeededConnection, evaluator: Evaluator): DenyingSide[] {
+  const sides = SIDES.flatMap(side => findDenial(side, needed, evaluator) ?? [])
+  // Without a port, the question is whether any is allowed.
+  const isAllowed = (port: NeededPort) => sides.every(({ ports }) => !ports.includes(port))
+  return needed.request.port === undefined && needed.ports.some(isAllowed) ? [] : sides
+}
+
+function findDenial(side: TrafficSide, needed: NeededConnection, evaluator: Evaluator): DenyingSide | undefined {
+  const ends = ENDS[side]
+  const [subject, peer] = [needed[ends.subject], needed[ends.peer]]
+  if (subject.type === 'address') return undefined
+  const decision = evaluator.side(side, needed.from, needed.to)
+  const allowedRanges = portsAsWritten(decision)
+  const ports = needed.ports.filter(port => !allowedRanges.some(range => includesPort(range, port)))
+  if (ports.length === 0 && allowedRanges.length > 0) return undefined
+  const deniedRanges = unionOf(ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })))
+  const denials = denialsOf(decision, differenceOf(EVERY_PORT, deniedRanges))
+  const isPeerNamespaceGiven = hasNamespace(needed.request[ends.peer])
+  const mayBeApart =
+    peer.type === 'pod' && !peer.workload && isPeerNamespaceGiven && !hasNamespace(needed.request[ends.subject])
+  return { side, subject, peer, ports, denials, isPeerNamespaceGiven, mayBeApart }
+}
+
+const hasNamespace = (end: End): boolean => 'namespace' in end && !!end.namespace

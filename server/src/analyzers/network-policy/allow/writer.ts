@@ -1,0 +1,47 @@
+/** What the two APIs that get edits have in common. */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { Change, Json } from '../../../yaml/change.ts'
+import { protocolOf } from '../defaults.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { matchPeers } from '../evaluate/peer.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
+import type { NeededPort } from './needed.ts'
+import type { PodChoice } from './selectors.ts'
+import type { DenyingSide } from './sides.ts'
+
+export interface EditContext {
+  evaluator: Evaluator
+  cluster: ManifestCluster
+}
+
+/** Writes the rule for one side of a connection in one API. Each list of changes is an alternative. */
+export interface PolicyWriter {
+  apiVersion: string
+  kind: string
+  /** Adds the ports to a rule that is for the peer. */
+  addPorts(policy: IndexedPolicy): Change[][]
+  /** Adds the peer to a rule that has the ports. */
+  addPeer(policy: IndexedPolicy): Change[][]
+  addRule(policy: IndexedPolicy): Change[]
+  /** The spec of a new policy for these pods. */
+  writeSpec(pods: PodChoice): Json
+}
+
+/** Whether the rule lists ports, and has one peer, which matches. */
+export const isOnlyForPeer = (
+  rule: NetworkPolicyRule,
+  policy: IndexedPolicy,
+  { subject, peer }: DenyingSide,
+): boolean =>
+  rule.peers.length === 1 &&
+  rule.ports.length > 0 &&
+  matchPeers(rule, peer, { namespace: subject.namespace, api: policy.api }) === true
+
+/** Whether the rule lists peers, and has exactly these ports. */
+export function isOnlyForPorts(rule: NetworkPolicyRule, ports: readonly NeededPort[]): boolean {
+  const isNeeded = (written: PolicyPort) =>
+    written.endPort === undefined &&
+    ports.some(({ protocol, port }) => protocolOf(written) === protocol && written.port === port)
+  return rule.peers.length > 0 && rule.ports.length === ports.length && rule.ports.every(isNeeded)
+}
