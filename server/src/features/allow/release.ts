@@ -55,7 +55,8 @@ const linesOfOtherRelease = memoizeByObject((installed: InstalledChart) => {
 
 function withRelease(text: string, key: string, installed: InstalledChart, root: string): string {
   const { name, namespace } = installed.release
-  if (text === namespace && /^namespace$|\/metadata\.name$/.test(key)) return `{{ ${root}.Release.Namespace }}`
+  if (text === namespace && /(?:^|\.pod\.)namespace$|\/metadata\.name$/.test(key))
+    return `{{ ${root}.Release.Namespace }}`
   const withName = (other: string) => `-${text}-`.replaceAll(`-${name}-`, `-${other}-`).slice(1, -1)
   // The result is written without quotes, so it must have no character that means something in YAML.
   if (withName('') === text || !/^\w[\w.:/-]*(?<!:)$/.test(text)) return text

@@ -165,12 +165,12 @@ function senderOf(request: Request | undefined): string {
 const rankOf = ({ preference }: { preference: Preference }): number => PREFERENCES.indexOf(preference)
 
 /** How much an edit opens apart from the requests. The same effect in several overlays counts once. */
-export function sizeOf({ permissions, connections, notCompared }: Diff): number {
+export function sizeOf({ permissions, connections }: Diff): number {
   const effects = distinctBy(
     [...permissions, ...connections],
     ({ deployment, location, relatedLocations, ...effect }) => JSON.stringify(effect),
   )
-  return effects.reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
+  return effects.reduce((sum, { danger }) => sum + (danger ? 2 : 1), 0)
 }
 
 /** The remedies for the object at fault keep the order in which the analyzer has proposed them. */
