@@ -1,5 +1,5 @@
 import type { PermissionChange } from '../api/diff.ts'
-import type { Request } from '../api/request.ts'
+import type { GrantedRule, Request } from '../api/request.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Change, Json } from '../yaml/change.ts'
 
@@ -32,7 +32,14 @@ export interface Remedy {
 }
 
 /** An edit of built objects. It does not know the files that they are built from. */
-export type ObjectEdit = { object: KubernetesObject; changes: readonly Change[] } | NewObjects
+export type ObjectEdit = ChangedObject | NewObjects
+
+export interface ChangedObject {
+  object: KubernetesObject
+  changes: readonly Change[]
+  /** For a role: what the changes grant. If the role is generated, its markers get the same. */
+  addedRules?: readonly GrantedRule[]
+}
 
 /** The object that an edit changes, or the neighbors of new ones. */
 export const objectsOfEdit = (edit: ObjectEdit): readonly KubernetesObject[] =>

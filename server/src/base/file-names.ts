@@ -15,9 +15,12 @@ const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
 
 export const otherToolOf = (name: string): string | undefined => OTHER_TOOLS.find(([, file]) => file.test(name))?.[0]
 
+/** It has no YAML documents, and only matters for its markers. */
+export const isGoFile = (path: string): boolean => path.endsWith('.go')
+
 /** A file that controller-gen can read. Like the go command, it skips tests, vendored code, and folders that start with "_". */
 export const isGoSource = (path: string): boolean =>
-  path.endsWith('.go') && !/_test\.go$|(?:^|[/\\])(?:vendor|testdata|_[^/\\]*)[/\\]/.test(path)
+  isGoFile(path) && !/_test\.go$|(?:^|[/\\])(?:vendor|testdata|_[^/\\]*)[/\\]/.test(path)
 
 /** Whether a Go file is worth keeping. It is also true for a marker with a typo in one of its words. */
 export const mayHaveMarkers = (text: string): boolean => /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text)

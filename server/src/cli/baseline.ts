@@ -7,7 +7,7 @@ import { systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { CommandError } from './command.ts'
 import { type DeploymentValues, pathsOrDefault } from './deployment.ts'
-import { descriptorOf, findFiles } from './files.ts'
+import { descriptorOf, findFiles, isFoundGoFile } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { type EarlierTree, type Failure, openRevision } from './revision.ts'
 import type { Terminal } from './terminal.ts'
@@ -83,7 +83,12 @@ function folderTree(old: string, input: string, failure: Failure): EarlierTree {
 
 export async function readBaselineFiles(option: string, terminal: Terminal) {
   if (option === '-') throw new CommandError('--baseline needs a file, a folder or git:REV, not standard input.')
-  return (await readFiles(findFiles([option], terminal), terminal)).read
+  return (
+    await readFiles(
+      findFiles([option], terminal).filter(file => !isFoundGoFile(file)),
+      terminal,
+    )
+  ).read
 }
 
 /** For check, which pairs objects by their names, and so does not need to know what a folder is the earlier version of. */

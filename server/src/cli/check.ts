@@ -1,5 +1,6 @@
 import type { CheckOptions, Preset, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
+import { isGoFile } from '../base/file-names.ts'
 import { listOr } from '../base/wording.ts'
 import { isCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
@@ -115,7 +116,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (isExternal(values) && (values.fix || values.baseline?.startsWith('git:')))
     throw new CommandError('--fix and --baseline git:REV cannot be used with --external or --context.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
-  const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
+  const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
+    needsMarkers: true,
+  })
   const presets = workload.groups.flatMap(group => optionsOf(group, given).presets ?? [])
   const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const baseline =
@@ -255,7 +258,8 @@ function toReport(
     files: files.map(({ uri }) => uri),
     writable: new Set(files.filter(({ writable }) => writable).map(({ uri }) => uri)),
     notUtf8: new Set(files.filter(({ path, writable }) => path !== undefined && !writable).map(({ uri }) => uri)),
-    documents: () => texts.reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
+    documents: () =>
+      texts.filter(({ uri }) => !isGoFile(uri)).reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
     empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], optionsOf(group, given)), 0),
     ignored: ignored.length,
     unread: unread.length,
@@ -266,7 +270,7 @@ function toReport(
 /** The number of files without supported objects, by a quick text search where that is enough. */
 function emptyFiles(result: GroupResult | undefined, options: CheckOptions): number {
   const odd = new Set(result?.problems.map(({ uri }) => uri))
-  const quiet = result?.texts.filter(({ uri }) => !odd.has(uri)) ?? []
+  const quiet = result?.texts.filter(({ uri }) => !odd.has(uri) && !isGoFile(uri)) ?? []
   return options.as
     ? 0
     : quiet.filter(source => !hasSupportedObjects(source, result?.snapshot.files.get(source.uri)?.stream)).length

@@ -21,12 +21,12 @@ import {
 } from './deployment.ts'
 import { type DeploymentFiles, deploymentFiles } from './deployment-files.ts'
 import { readOutput } from './external.ts'
-import { findFiles, type InputFile } from './files.ts'
+import { findFiles, type InputFile, isFoundGoFile } from './files.ts'
 import { chartsAround, kustomizationsAround } from './files-around.ts'
 import { type FileGroup, missingIn, optionsOf, versionOf } from './group.ts'
 import { noteNewerVersions } from './options.ts'
 import type { Terminal } from './terminal.ts'
-import { readFiles, reportUnread, type TextFile } from './text-file.ts'
+import { readFiles, readMarkerFiles, reportUnread, type TextFile } from './text-file.ts'
 
 export interface FilesToCheck {
   groups: FileGroup[]
@@ -40,13 +40,18 @@ export interface FilesToCheck {
   unread: InputFile[]
 }
 
+interface FilesQuestion extends ClusterQuestion {
+  /** A role can be in question, so the Go files with markers are read too. */
+  needsMarkers?: boolean
+}
+
 /** Reads all readable files that the command line names, those of its deployments, and what it asks kubectl or Helm for. */
 export async function readFilesToCheck(
   words: readonly string[],
   terminal: Terminal,
   values: DeploymentValues = {},
   given: CheckOptions = {},
-  question: ClusterQuestion = {},
+  question: FilesQuestion = {},
   onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
   const { cwd, tree } = terminal
@@ -68,11 +73,14 @@ export async function readFilesToCheck(
   const listed = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
   const isOfOtherTool = ({ uri, depth }: InputFile) =>
     Boolean(depth) && !isManifest(uri) && otherToolOf(uri) !== undefined
-  const inputFiles = listed.filter(file => !isOfOtherTool(file))
+  const inputFiles = listed.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
   const ignored = new Set(inputFiles.filter(file => configOf(file)?.ignores(file)))
   const wanted = inputFiles.filter(file => !ignored.has(file))
   const { read, unread } = await readFiles(wanted, terminal)
   for (const { uri } of unread) reported.add(uri)
+  const goFiles = listed.filter(file => question.needsMarkers && isFoundGoFile(file) && !configOf(file)?.ignores(file))
+  if (goFiles.length > 0 && read.some(({ text }) => text.includes('Role')))
+    read.push(...(await readMarkerFiles(goFiles, terminal)))
 
   // All files of a deployment are in one group, even if a base has a configuration of its own.
   const namedBy = groupBy(named, ({ definition }) => configIn(definition.helm ?? definition.kustomize))

@@ -1,5 +1,5 @@
 import { relative, resolve } from 'node:path'
-import { isManifest, otherToolOf } from '../base/file-names.ts'
+import { isGoFile, isGoSource, isManifest, otherToolOf } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { cacheFolder, entriesFolder } from '../node/download/cache.ts'
@@ -108,7 +108,8 @@ function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
     file => !file.isFile || isManifest(file.path) || (samples.has(file) && otherToolOf(file.path)),
   )
   if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
-  return wanted.map(file => {
+  const goFiles = all.filter(file => file.isFile && isGoFile(file.path) && isGoSource(pathBelow(path, file.path)))
+  return [...wanted, ...goFiles].map(file => {
     const below = withSlashes(pathBelow(path, file.path))
     if (below === '') return inputOf(withSlashes(word), file, 0)
     return inputOf(prefix === '.' ? below : `${prefix}/${below}`, file, below.split('/').length)
@@ -136,3 +137,6 @@ const inputOf = (uri: string, { path, problem }: FoundFile, depth: number): Inpu
   problem,
   depth,
 })
+
+/** It is only read for its markers. */
+export const isFoundGoFile = ({ uri, depth }: InputFile): boolean => Boolean(depth) && isGoFile(uri)

@@ -78,7 +78,8 @@ export async function openQuestions(command: string, { values: typed, positional
     values.context === undefined || requests === undefined
       ? questionOf(request)
       : await questionOfFile(requests, terminal)
-  const { groups } = await readFilesToCheck(folders, terminal, values, given, question)
+  const needsMarkers = requests !== undefined || question.analyzers?.includes('rbac') === true
+  const { groups } = await readFilesToCheck(folders, terminal, values, given, { ...question, needsMarkers })
   const opened = groups.map(group => openGroup(group, given))
   const chosen = chooseDeployment(opened, values.deployment)
   reportMissingBases(chosen, terminal)

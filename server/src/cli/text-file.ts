@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs'
+import { mayHaveMarkers } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
 import { OutsideError } from '../node/files/boundary.ts'
@@ -116,4 +117,14 @@ export async function writeText(file: TextFile, text: string): Promise<string | 
   } catch (error) {
     return systemReason(error)
   }
+}
+
+/** The Go files that can have markers. Each is read alone, so that the others take no memory. */
+export async function readMarkerFiles(files: readonly InputFile[], terminal: Terminal): Promise<TextFile[]> {
+  const withMarkers: TextFile[] = []
+  for (const file of countFiles(files, 'Reading Go files', terminal)) {
+    const { read } = await readFiles([file], { ...terminal, progress: () => {} })
+    withMarkers.push(...read.filter(({ text }) => mayHaveMarkers(text)))
+  }
+  return withMarkers
 }

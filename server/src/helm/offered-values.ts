@@ -1,11 +1,13 @@
 /** The values with which the user of a chart can change its policies. They are found by trying, and never by their names. */
+
 import { groupBy } from '../base/group-by.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import type { Json } from '../yaml/change.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import type { Node } from '../yaml/tree.ts'
-import { callGraphOf } from './call-graph.ts'
+import { callGraphOf, isControl } from './call-graph.ts'
 import type { Chart } from './chart.ts'
+import type { Coverage } from './cover.ts'
 import { coverStatements } from './cover.ts'
 import { attempt, createBudget, RenderError } from './failure.ts'
 import { toJson } from './format.ts'
@@ -13,6 +15,7 @@ import { definitionsOf, planOf, runTemplate } from './plan.ts'
 import { applySet } from './read-values.ts'
 import { attemptWithin } from './repository-budget.ts'
 import { escapeKey, prefixesOf } from './switch-on.ts'
+import type { Statement } from './template/parse.ts'
 import type { ChartFile, Release } from './types.ts'
 import type { Value } from './value.ts'
 import { copyDict, type Dict, type Item, isDict, isList, valueAt } from './value.ts'
@@ -31,18 +34,26 @@ export interface ValueSearch {
   templates: ReadonlySet<ChartFile>
 }
 
-/** For each text of the templates that is promising and switched off, the values that switch it on. */
-export function* findSwitchValues(
+/** The values with which the templates run each wanted statement that is inside a condition. */
+export function coverTemplates(
   { chart, release, templates }: ValueSearch,
-  isPromising: (text: string) => boolean,
-): Task<ValueChange[][]> {
+  isWanted: (statement: Statement) => boolean,
+): Task<Coverage> {
   const graph = callGraphOf(chart.loaded)
   const goals = graph.statements
-    .filter(({ statement, parent }) => parent && statement.type === 'text' && isPromising(statement.text))
+    .filter(({ statement, parent }) => parent && !isControl(statement) && isWanted(statement))
     .filter(target => [...graph.pathTo(target).templates].some(file => templates.has(file)))
     .map(target => ({ target, needsBothBranches: false }))
-  const { renderings } = yield* coverStatements(chart.loaded, release, goals, chart.budget)
-  const current = readTemplates({ chart, release, templates: new Set() }, [])?.values
+  return coverStatements(chart.loaded, release, goals, chart.budget)
+}
+
+/** For each text of the templates that is promising and switched off, the values that switch it on. */
+export function* findSwitchValues(search: ValueSearch, isPromising: (text: string) => boolean): Task<ValueChange[][]> {
+  const { renderings } = yield* coverTemplates(
+    search,
+    statement => statement.type === 'text' && isPromising(statement.text),
+  )
+  const current = readTemplates({ ...search, templates: new Set() }, [])?.values
   return renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set.map(text => changeOf(text, current)))
 }
 

@@ -11,6 +11,7 @@ import type { Task } from '../base/task.ts'
 import { navigationAt } from '../features/editor/navigation.ts'
 import { prepareRenaming, renameEdits } from '../features/editor/rename.ts'
 import { valuesDefinitions, valuesReferenceAt } from '../features/editor/values-definition.ts'
+import { markerLinksAtPosition } from '../features/markers/links.ts'
 import { answeringPlaces } from '../features/query/comments/definition.ts'
 import { type KubernetesObject, sourceOf } from '../objects/object.ts'
 import { rangeOfPlace } from '../objects/ranges.ts'
@@ -39,7 +40,8 @@ const atCursor =
   }
 
 /** On a line of a template with a reference and a value, the cursor decides. */
-export const definition = atCursor(({ found, answering, values, toLocations }): Location[] => {
+export const definition = atCursor(({ found, answering, values, markers, toLocations }): Location[] => {
+  if (markers().length > 0) return markers()
   const objects = found?.origin ? found.definitions : []
   const { places = [], isAtCursor = false } = values() ?? {}
   return toLocations([answering(), isAtCursor ? places : [], objects, places].find(some => some.length > 0) ?? [])
@@ -102,6 +104,11 @@ function* navigate(text: OpenText, params: unknown) {
     found: at && navigationAt(snapshot, at.document, position, deployed),
     answering: () =>
       at ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, position.line, { ...options, snapshot }) : [],
+    markers: (): Location[] =>
+      markerLinksAtPosition(uri, document.stream(), { line, character }, snapshot).map(({ uri, range }) => ({
+        uri,
+        range,
+      })),
     values() {
       const reference = deployed && at && valuesReferenceAt(at.document, position)
       return reference && { ...reference, places: valuesDefinitions(deployed, uri, reference.keys) }

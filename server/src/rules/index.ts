@@ -2,6 +2,7 @@ import { analyzers } from '../analyzers/index.ts'
 import { apiServerRules } from './api-server.ts'
 import { configRules } from './config.ts'
 import { expectRules } from './expect.ts'
+import { markerRules } from './markers.ts'
 import type { RulePage } from './rule-page.ts'
 import { suppressionRules } from './suppression.ts'
 import { yamlRules } from './yaml.ts'
@@ -9,6 +10,7 @@ import { yamlRules } from './yaml.ts'
 /** All rules in the order of the documentation: advice first, then what the API server reports. */
 export const rulePages: readonly RulePage[] = [
   ...analyzers.flatMap(analyzer => analyzer.rules),
+  ...markerRules,
   ...expectRules,
   ...apiServerRules,
   ...yamlRules,

@@ -5,6 +5,7 @@
 
 import type { Analyzer } from '../analyzers/analyzer.ts'
 import { analyzers } from '../analyzers/index.ts'
+import { isGoFile } from '../base/file-names.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { EMPTY_PART } from '../cluster/cluster.ts'
 import { isWorkload } from '../cluster/pod-places.ts'
@@ -44,6 +45,7 @@ export function revise(old: Revisions, change: FileChange, project: () => Projec
   const latest = old.latest + 1
   const { before, after } = change
   if (!before || !after) return { ...old, latest, ofAll: latest, structure: {} }
+  if (isGoFile(after.path)) return { ...old, latest, ofAll: latest }
   // The code of a template is not in its tree, and a chart can print any of its files.
   if (project().charts.isOfChart(after.path))
     return { ...old, latest, ofAll: latest, structure: isChartFile(after.path) ? {} : old.structure }

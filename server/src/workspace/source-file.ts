@@ -2,6 +2,7 @@ import type { AnalyzerId } from '../analyzers/explanation.ts'
 import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
+import { isGoFile } from '../base/file-names.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
 import type { Gap } from '../cluster/gap.ts'
 import type { DownloadOrigin } from '../helm/types.ts'
@@ -61,7 +62,7 @@ export function fileOfText(
   settings: DetectionSettings = {},
 ): SourceFile {
   const { uri, text, bytes, cluster, outputOf } = source
-  const stream = once(() => parseStream(text))
+  const stream = once(() => (isGoFile(uri) ? { documents: [] } : parseStream(text)))
   const documents = once(() => stream().documents.map(document => ({ uri, document })))
   const objects = once(() => (mayBeManifest(source, settings) ? documents().flatMap(objectsIn) : []))
   return { uri, path: pathOf(uri), cluster, outputOf, text: () => text, bytes, stream, documents, objects }
@@ -76,7 +77,7 @@ export const editedFile = (uri: string, stream: YamlStream): SourceFile => fileO
 /** The same for a file that can be opened later, and is parsed on demand. `objects` tells when its objects count. */
 export function savedFile(uri: string, content: string | Uint8Array, objects: 'all' | 'if named' | 'none'): SourceFile {
   const [text, bytes] = typeof content === 'string' ? [content, undefined] : ['', content]
-  const parsed = once(() => editedFile(uri, parseStream(text)))
+  const parsed = once(() => editedFile(uri, isGoFile(uri) ? { documents: [] } : parseStream(text)))
   return {
     uri,
     path: pathOf(uri),

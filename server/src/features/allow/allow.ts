@@ -12,6 +12,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { renewBudget, type Snapshot, snapshotFor } from '../../workspace/snapshot.ts'
+import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answersTo } from '../query/answers.ts'
 import { readInput } from '../query/explain.ts'
 import { type Attempt, firstAttempt, type ProvedAttempt } from './attempt.ts'
@@ -72,7 +73,12 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
     const [attempt] = (yield* searchEdits({ ...common, questions: ofCopy })).attempts
     if (attempt) edits.push(yield* describeEdit(attempt, { ...common, questions: ofCopy }))
   }
-  const notes = [...nameOtherCopies(edits[0]), ...(yield* adviseDownload(best, search))]
+  const objectEdits = best.remedies.flatMap(remedy => remedy.edits)
+  const notes = [
+    ...(yield* adviseOnMarkers(objectEdits, start.snapshot, options)),
+    ...nameOtherCopies(edits[0]),
+    ...(yield* adviseDownload(best, search)),
+  ]
   const distinct = distinctBy(edits, ({ files, objects }) => JSON.stringify([files, objects]))
   return { edits: distinct, isAllowed: false, remaining, ...(notes.length > 0 && { notes }) }
 }

@@ -1,7 +1,7 @@
 /** Converts edits of built objects to edits of the files that they are built from. */
 
 import type { NewObjects, ObjectEdit } from '../../analyzers/remedy.ts'
-import { zipAlternatives } from '../../analyzers/remedy.ts'
+import { type ChangedObject, zipAlternatives } from '../../analyzers/remedy.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
@@ -12,7 +12,8 @@ import type { Deployment } from '../../workspace/deployment.ts'
 import { type Kustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { Change } from '../../yaml/change.ts'
+import { findGeneratedRole } from '../markers/generated-roles.ts'
+import { editMarkers } from '../markers/marker-edits.ts'
 import { writeChanges } from './changes.ts'
 import { type FileEdit, isInFolder } from './file-edit.ts'
 import { placesForObjects } from './new-objects.ts'
@@ -29,13 +30,7 @@ export function placements(edits: readonly ObjectEdit[], snapshot: Snapshot, clu
   const objectEdits = edits.filter(edit => 'object' in edit)
   const ofChanges = Array.from(
     groupBy(objectEdits, ({ object }) => object),
-    ([object, ofObject]) =>
-      placeChanges(
-        object,
-        ofObject.flatMap(({ changes }) => changes),
-        snapshot,
-        cluster,
-      ),
+    ([object, ofObject]) => placeChanges(object, ofObject, snapshot, cluster),
   )
   const ofNewObjects = edits.filter(edit => 'values' in edit).map(edit => placeNewObjects(edit, snapshot, cluster))
   return zipAlternatives([...ofChanges, ...ofNewObjects]).map(parts => ({
@@ -46,11 +41,23 @@ export function placements(edits: readonly ObjectEdit[], snapshot: Snapshot, clu
 
 function placeChanges(
   object: KubernetesObject,
-  changes: readonly Change[],
+  ofObject: readonly ChangedObject[],
   snapshot: Snapshot,
   { candidate }: AskedCluster,
 ): Placement[] {
-  const edits = writeChanges(object, changes, snapshot)
+  const edits = writeChanges(
+    object,
+    ofObject.flatMap(({ changes }) => changes),
+    snapshot,
+  )
+  const generated = edits.some(({ uri }) => uri === object.uri) ? findGeneratedRole(object, snapshot) : undefined
+  if (generated)
+    edits.push(
+      ...editMarkers(
+        ofObject.flatMap(({ addedRules = [] }) => addedRules),
+        generated,
+      ),
+    )
   // Without a named deployment all overlays were read, so the diff shows what a change of their base opens.
   const overlays = hasNamedDeployments(snapshot) ? kustomizationsAbove(object, snapshot, candidate.deployments) : []
   return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []

@@ -4,6 +4,8 @@ import type { Finding } from '../../analyzers/finding.ts'
 import { objectsOf } from '../../analyzers/objects.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { Position } from '../../api/text.ts'
+import { isGoFile } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
@@ -26,6 +28,10 @@ import { mayBeManifest, type SupportedObject, supportedObjects } from '../../wor
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFile } from '../../yaml/open-file.ts'
 import { createRiskFinder } from '../fix/fix-safety.ts'
+import { listMarkers } from '../markers/generated-roles.ts'
+import { DEAD_ENTRY_RULES, goFileProblems } from '../markers/go-problems.ts'
+import { markerLinksAt } from '../markers/links.ts'
+import { findingsFromMarkers } from '../markers/role-findings.ts'
 import { checkExpectations } from '../query/comments/expectations.ts'
 import { builtFindings } from './built-findings.ts'
 import { editedDocument, firstAccepted } from './first-accepted.ts'
@@ -54,7 +60,14 @@ export function checkSnapshot(all: Snapshot, given: CheckOptions = {}, isChecked
         ),
       ),
     ...files.flatMap(file => documentsOf(file, options).flatMap(at => checkDocument(file.uri, at, settings))),
+    ...problemsInGoFiles(files, snapshot, options),
   ]
+}
+
+function problemsInGoFiles(files: readonly SourceFile[], snapshot: Snapshot, options: CheckOptions): Problem[] {
+  const goFiles = files.filter(({ path }) => isGoFile(path))
+  const byUri = groupBy(goFiles.length > 0 ? goFileProblems(snapshot, options) : [], ({ uri }) => uri)
+  return goFiles.flatMap(({ uri }) => byUri.get(uri) ?? [])
 }
 
 /** With `as`, the first document is read literally, like kube-apiserver's file. The other documents are still checked. */
@@ -142,7 +155,28 @@ function* findIn(
   const { snapshot, isIncomplete, as, onLookUp } = settings
   const isFirst = document.index === 0 && snapshot && !isIncomplete && !as
   const ofFile = isFirst ? namedPolicyFindings(uri, supported, snapshot, onLookUp) : []
-  return [...broken, ...foundInText(uri, document, 'audit-policy', ofFile), ...held, ...found.filter(isReadable)]
+  const ofObjects = yield* withMarkers(found.filter(isReadable), uri, document, settings)
+  return [...broken, ...foundInText(uri, document, 'audit-policy', ofFile), ...held, ...ofObjects]
+}
+
+/** An entry of a generated role that grants nothing is reported at its marker, because a fix here would not last. */
+function* withMarkers(
+  findings: readonly LocatedFinding[],
+  uri: string,
+  document: StreamDocument,
+  { snapshot, isIncomplete, onLookUp, ...options }: CheckSettings,
+): Task<readonly LocatedFinding[]> {
+  if (!snapshot || isIncomplete || snapshot.memo(listMarkers).length === 0) return findings
+  if (document.document.text.includes('Role')) onLookUp?.()
+  const isOfMarker = ({ object, finding }: LocatedFinding) =>
+    DEAD_ENTRY_RULES.includes(finding.rule) &&
+    finding.severity === 'warning' &&
+    markerLinksAt(object, finding.at.path, snapshot).length > 0
+  const added = yield* findingsFromMarkers(uri, document, snapshot, options)
+  return [
+    ...findings.filter(located => !isOfMarker(located)),
+    ...added.flatMap(({ object, finding }) => foundIn(object, 'rbac', [finding])),
+  ]
 }
 
 /** What no deployment builds is checked as it is written: audit policies, patches, and objects in strings. */

@@ -1,6 +1,8 @@
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import { fieldDocs, valueDocs } from '../../analyzers/schema-docs.ts'
 import { schemaOf } from '../../analyzers/schemas.ts'
 import type { Position, Range } from '../../api/text.ts'
+import { escapeMarkdown } from '../../base/markdown.ts'
 import { schemaAt } from '../../objects/schema-terms.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
@@ -14,6 +16,7 @@ import type { Path } from '../../yaml/path.ts'
 import { displayText, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { type Spot, spotAt } from '../../yaml/spot.ts'
+import { type MarkerLink, markerLinksAt } from '../markers/links.ts'
 import { printedAt } from './deployed-objects.ts'
 import { type ObjectAt, objectAt } from './object-at.ts'
 
@@ -35,8 +38,16 @@ export function hoverAt(
   // The indentation of an embedded text is not part of it.
   if (position.line === range.start.line && position.character < range.start.character) return undefined
   const markdown = markdownFor(found, spot, options)
-  return markdown === undefined ? undefined : { markdown, range }
+  const links = markerLinksAt(found.object, spot.path, options.snapshot)
+  const parts = [
+    markdown ?? [],
+    links.length > 0 ? `Generated from ${formatShortList(links.map(linkTo), identity)}.` : [],
+  ].flat()
+  return parts.length === 0 ? undefined : { markdown: parts.join('\n\n'), range }
 }
+
+const linkTo = ({ uri, range, place }: MarkerLink): string =>
+  `[${escapeMarkdown(place)}](<${uri}#L${range.start.line + 1}>)`
 
 function markdownFor(found: SupportedObject, spot: Spot, options: FeatureOptions): string | undefined {
   const { analyzer, object } = found

@@ -19,6 +19,7 @@ import { requestFilesOf } from '../../workspace/request-files.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { renewBudget, snapshotFor } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
+import { markerSteps } from '../markers/links.ts'
 import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
 import { underSentRequests } from './command-answers.ts'
 import { verdictOf } from './verdict.ts'
@@ -42,8 +43,9 @@ export function* explainRequest(
   const { locate = object => object, mostSteps } = settings
   renewBudget(snapshotFor(snapshot, settings))
   const answers = yield* answersTo(request, snapshot, settings)
-  return yield* mapTask(answers, function* (one) {
-    return toExplanation(shortAnswer(one, mostSteps), yield* one.about(), locate)
+  const furtherSteps: FurtherSteps = (object, step) => markerSteps(object, step, request, snapshot)
+  return yield* mapTask(answers, function* (answer) {
+    return toExplanation(shortAnswer(answer, mostSteps), yield* answer.about(), locate, furtherSteps)
   })
 }
 
@@ -92,7 +94,15 @@ const STEPS: TreeShape<StepDraft> = {
   }),
 }
 
-function toExplanation(answer: DeployedAnswer, about: AboutDeployments, locate: Locate): Explanation {
+/** The steps below a step whose places are not in a YAML document. */
+type FurtherSteps = (object: KubernetesObject, step: StepDraft) => TraceStep[]
+
+function toExplanation(
+  answer: DeployedAnswer,
+  about: AboutDeployments,
+  locate: Locate,
+  furtherSteps: FurtherSteps,
+): Explanation {
   const known = new Map<KubernetesObject, ObjectWithRanges>()
   const locatedOf = (one: KubernetesObject): ObjectWithRanges => {
     const before = known.get(one)
@@ -103,7 +113,7 @@ function toExplanation(answer: DeployedAnswer, about: AboutDeployments, locate: 
     return located
   }
   const { object, trace, reason: _, about: __, ...result } = answer
-  const steps = trace().map(step => toStep(object, step, locatedOf))
+  const steps = trace().map(step => toStep(object, step, locatedOf, furtherSteps))
   return {
     ...result,
     ...about,
@@ -123,9 +133,14 @@ function toStep(
   around: KubernetesObject,
   step: StepDraft,
   locatedOf: (object: KubernetesObject) => ObjectWithRanges,
+  furtherSteps: FurtherSteps,
 ): TraceStep {
   const { role = 'condition', label, result, reason, subject, brief, at, near, denies, steps, object = around } = step
   const written = sourceOf(object, at)
+  const below = [
+    ...(steps ?? []).map(inner => toStep(object, inner, locatedOf, furtherSteps)),
+    ...furtherSteps(object, step),
+  ]
   return {
     role: at.path.length <= object.path.length && !at.span ? 'note' : role,
     label,
@@ -138,6 +153,6 @@ function toStep(
     path: formatPlace(object.outerPath, at),
     ...(near && { near }),
     ...(denies && { denies }),
-    ...(steps && { steps: steps.map(inner => toStep(object, inner, locatedOf)) }),
+    ...((steps || below.length > 0) && { steps: below }),
   }
 }

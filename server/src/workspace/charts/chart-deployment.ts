@@ -7,6 +7,7 @@ import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { type Chart, switchOn } from '../../helm/chart.ts'
 import { type Coverage, coverStatements } from '../../helm/cover.ts'
+import { coverTemplates } from '../../helm/offered-values.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import type { Deployment } from '../deployment.ts'
@@ -16,8 +17,10 @@ import { versionsOf } from '../options.ts'
 import { type CounterpartOf, changedStatements } from './changed-statements.ts'
 import { prefixOf, relativePath } from './find-charts.ts'
 import { type Installation, install } from './install.ts'
+import { searchInTemplates } from './policy-templates.ts'
 
 export type { PlacedStatement } from '../../helm/call-graph.ts'
+export { compareChartVersions } from '../../helm/chart.ts'
 
 /** What the definition of a chart may leave open. What it has comes first. */
 export interface ReleaseChoice {
@@ -53,6 +56,8 @@ export interface ChartDeployment extends Deployment {
   withTemplate(template: ChartFile): Task<{ set: readonly string[]; deployment: ChartDeployment } | undefined>
   /** The further values with which it runs the statements that differ from another version. */
   coverChanges(counterpartOf: CounterpartOf): Task<Coverage>
+  /** The further values with which it runs all conditional statements of its templates for these kinds. */
+  coverKinds(kinds: readonly string[]): Task<Coverage>
 }
 
 export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
@@ -128,6 +133,7 @@ function createInstallable(
       withValues,
       coverChanges: counterpartOf =>
         coverStatements(chart.loaded, release, changedStatements(chart, counterpartOf), chart.budget),
+      coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
       *withTemplate(template) {
         const set = yield* switches(template)()
         return set && { set, deployment: yield* withValues(set) }

@@ -1,4 +1,5 @@
 import type { RemoteSource } from '../../api/download.ts'
+import { isGoFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -105,7 +106,7 @@ export function readProject(
   const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
   const assertions = findAssertionFiles(all)
   const others = all
-    .filter(({ path }) => !assertions.has(path))
+    .filter(({ path }) => !assertions.has(path) && !isGoFile(path))
     .filter(({ path, outputOf }) => !outputOf && !taken.has(path) && !charts.isOfChart(path))
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
   const othersIn = once(() => groupBy(others, folderOf))

@@ -126,7 +126,7 @@ function createGrant(grantee: Grantee, context: ExplainContext): Grant {
       namespace,
     )
     const ways = extensions.map(({ role, rules }) =>
-      waysToExtend(role, rules).map(changes => ({ object: role.object, changes })),
+      waysToExtend(role, rules).map(changes => ({ object: role.object, changes, addedRules: rules })),
     )
     return zipAlternatives(ways).map(edits => ({ title, edits, ...described }))
   }

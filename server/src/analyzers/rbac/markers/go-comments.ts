@@ -1,0 +1,48 @@
+/** Finds the comments of a Go file, and where each is. This needs no parser: only strings and brackets are followed. */
+import type { Span } from '../../../yaml/tree.ts'
+
+export interface GoComment extends Span {
+  /** controller-gen only reads the first kind (controller-tools 0.21, pkg/markers/collect.go). */
+  place: 'free' | 'above declaration' | 'inside declaration' | 'block'
+  /** For a comment inside a declaration: an offset on that declaration's first line. */
+  declarationStart: number
+}
+
+/** Each alternative also ends at the end of the text, so an unclosed string cannot make the search start again. */
+const TOKEN = /\/\/[^\r\n]*|\/\*[\s\S]*?(?:\*\/|$)|`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|[{}()]/g
+
+const DECLARATION = /^(?:func|type|var|const|import)\b/
+
+export function findGoComments(text: string): GoComment[] {
+  const comments: GoComment[] = []
+  const documentsDeclaration = createDocumentationTest(text)
+  let depth = 0
+  let declarationStart = 0
+  for (const { 0: token, index: start } of text.matchAll(TOKEN)) {
+    const end = start + token.length
+    if (token === '{' || token === '(') {
+      if (depth++ === 0) declarationStart = start
+    } else if (token === '}' || token === ')') depth = Math.max(depth - 1, 0)
+    else if (token.startsWith('/*')) comments.push({ start, end, place: 'block', declarationStart: start })
+    else if (token.startsWith('//') && depth > 0)
+      comments.push({ start, end, place: 'inside declaration', declarationStart })
+    else if (token.startsWith('//')) {
+      const place = documentsDeclaration(end) ? 'above declaration' : 'free'
+      comments.push({ start, end, place, declarationStart: start })
+    }
+  }
+  return comments
+}
+
+/** Returns whether only further comment lines are between the end of a comment and a declaration. Offsets have to increase. */
+function createDocumentationTest(text: string): (commentEnd: number) => boolean {
+  const furtherComment = /\r?\n[ \t]*\/\/[^\r\n]*/y
+  let groupEnd = -1
+  return commentEnd => {
+    if (commentEnd > groupEnd) {
+      groupEnd = furtherComment.lastIndex = commentEnd
+      while (furtherComment.test(text)) groupEnd = furtherComment.lastIndex
+    }
+    return DECLARATION.test(text.slice(groupEnd, groupEnd + 12).replace(/^\r?\n/, ''))
+  }
+}

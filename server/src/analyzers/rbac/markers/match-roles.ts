@@ -1,0 +1,78 @@
+/**
+ * Decides which roles controller-gen has written. Its command line is in a Makefile, behind variables, so this is a heuristic: a
+ * role is generated if the markers of some packages give nearly its permissions.
+ */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { createGrantTest, splitRules } from './permissions.ts'
+
+export interface RoleCandidate {
+  rules: readonly GrantedRule[]
+  /** It looks like the output of controller-gen: its file only has roles, and these have no labels or annotations. */
+  isBare: boolean
+}
+
+/** The markers of one Go package that are for the same role. The option "paths" of controller-gen takes or leaves whole packages. */
+export interface MarkerPackage {
+  rules: readonly GrantedRule[]
+}
+
+/** Two sets of permissions are nearly the same if at least this share of all of them is in both. */
+const LEAST_SIMILARITY = { bare: 0.5, other: 0.9 }
+
+/** For each role that is generated, its packages. Of roles that are equally likely, the earlier one is taken. */
+export function matchRoles<Role extends RoleCandidate, Package extends MarkerPackage>(
+  roles: readonly Role[],
+  packages: readonly Package[],
+): Map<Role, Package[]> {
+  const matches = roles
+    .map(role => compareWithPackages(role, packages))
+    .filter(({ role, similarity }) => similarity >= LEAST_SIMILARITY[role.isBare ? 'bare' : 'other'])
+    .sort((a, b) => Number(b.role.isBare) - Number(a.role.isBare) || b.score - a.score)
+  const generated = new Map<Role, Package[]>()
+  const claimed = new Set<Package>()
+  for (const { role, related } of matches) {
+    // A role whose packages all belong to better ones is a copy, or a part that someone has written by hand.
+    const unclaimed = related.filter(candidate => !claimed.has(candidate))
+    if (unclaimed.length === 0 || !isMostlyFrom(role, unclaimed)) continue
+    generated.set(role, related)
+    for (const taken of related) claimed.add(taken)
+  }
+  return withoutForeignPackages(generated)
+}
+
+const permissionsIn = memoizeByObject(({ rules }: MarkerPackage) => splitRules(rules))
+const grantTestOf = memoizeByObject(({ rules }: MarkerPackage) => createGrantTest(rules))
+
+function shareIn(role: RoleCandidate, markers: MarkerPackage): number {
+  const permissions = permissionsIn(markers)
+  return permissions.filter(grantTestOf(role)).length / Math.max(permissions.length, 1)
+}
+
+function compareWithPackages<Role extends RoleCandidate, Package extends MarkerPackage>(
+  role: Role,
+  packages: readonly Package[],
+) {
+  const related = packages.filter(candidate => shareIn(role, candidate) >= LEAST_SIMILARITY.bare)
+  const rules = related.flatMap(candidate => candidate.rules)
+  const common = permissionsIn(role).filter(createGrantTest(rules)).length
+  const onlyInMarkers = splitRules(rules).filter(permission => !grantTestOf(role)(permission)).length
+  const different = permissionsIn(role).length - common + onlyInMarkers
+  return { role, related, similarity: common / Math.max(common + different, 1), score: common - different }
+}
+
+const isMostlyFrom = (role: RoleCandidate, packages: readonly MarkerPackage[]): boolean =>
+  compareWithPackages(role, packages).similarity >= LEAST_SIMILARITY.bare
+
+/** The programs of one repository share many permissions. A package belongs to the roles that have the most of it. */
+function withoutForeignPackages<Role extends RoleCandidate, Package extends MarkerPackage>(
+  generated: ReadonlyMap<Role, readonly Package[]>,
+): Map<Role, Package[]> {
+  const roles = [...generated.keys()]
+  const belongsTo = (role: Role, markers: Package) =>
+    roles.every(rival => shareIn(rival, markers) <= shareIn(role, markers))
+  return new Map(
+    Array.from(generated, ([role, related]) => [role, related.filter(markers => belongsTo(role, markers))]),
+  )
+}

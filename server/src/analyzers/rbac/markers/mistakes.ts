@@ -1,0 +1,148 @@
+/** Markers that controller-gen ignores or rejects. What a well-formed marker fails to grant is found by the rules for roles. */
+
+import { listOr } from '../../../base/wording.ts'
+import { nearest } from '../../../kubernetes/nearest.ts'
+import { breakOf, lineStart } from '../../../yaml/edit/lines.ts'
+import { deletion, insertion, type SpanEdit } from '../../../yaml/edit/span-edit.ts'
+import type { Span } from '../../../yaml/tree.ts'
+import { ARGUMENT_NAMES, argumentOf, MARKER_PREFIX, type Marker } from './parse.ts'
+import { formatItem } from './write.ts'
+
+export interface MarkerMistake {
+  span: Span
+  severity: 'error' | 'warning'
+  message: string
+  fix?: { title: string; edits: readonly SpanEdit[] } | undefined
+}
+
+/** Why controller-gen does not read a marker. */
+export function whyIgnored(marker: Marker, text: string): MarkerMistake {
+  const { comment, prefix } = marker
+  const ignored = (reason: string, fix?: MarkerMistake['fix']): MarkerMistake => ({
+    span: marker,
+    severity: 'warning',
+    message: `controller-gen ignores this marker, because ${reason}.`,
+    fix,
+  })
+  switch (comment.place) {
+    case 'block':
+      return ignored('it is in a block comment. Start its line with //')
+    case 'inside declaration':
+      return ignored('it is inside a declaration. Move it to the top level', moveToTopLevel(marker, text))
+    case 'above declaration':
+      return ignored('it is in the comment directly above a declaration. Add an empty line after the markers', {
+        title: 'Add an empty line after the markers',
+        edits: [insertion(endOfMarkerLines(marker, text), breakOf(text))],
+      })
+    case 'free':
+      return ignored(`it does not start with "${MARKER_PREFIX}"`, {
+        title: `Change to "${MARKER_PREFIX}"`,
+        edits: [{ span: prefix, newText: MARKER_PREFIX }],
+      })
+  }
+}
+
+/** The end of the last of the lines with markers that follow each other. One empty line after it serves all of them. */
+function endOfMarkerLines({ comment }: Marker, text: string): number {
+  const following = /(?:\r?\n[ \t]*\/\/[^\r\n]*)*?(?=\r?\n(?![ \t]*\/\/ ?\+kubebuilder:rbac:))/y
+  following.lastIndex = comment.end
+  return following.test(text) ? following.lastIndex : comment.end
+}
+
+function moveToTopLevel({ comment }: Marker, text: string): MarkerMistake['fix'] {
+  const start = lineStart(text, comment.start)
+  if (text.slice(start, comment.start).trim() !== '') return undefined
+  let top = lineStart(text, comment.declarationStart)
+  while (top > 0 && text.startsWith('//', lineStart(text, top - 1))) top = lineStart(text, top - 1)
+  const lineBreak = breakOf(text)
+  return {
+    title: 'Move the marker above the declaration',
+    edits: [
+      insertion(top, text.slice(comment.start, comment.end) + lineBreak + lineBreak),
+      deletion(start, comment.end + lineBreak.length),
+    ],
+  }
+}
+
+/** The first mistake in the arguments of a marker that controller-gen reads. */
+export function findArgumentMistake(marker: Marker): MarkerMistake | undefined {
+  return findUnknownArgument(marker) ?? findMissingVerbs(marker) ?? findMissingGroup(marker) ?? findLiteralValue(marker)
+}
+
+const rejected = (span: Span, reason: string, fix?: MarkerMistake['fix']): MarkerMistake => ({
+  span,
+  severity: 'error',
+  message: `controller-gen rejects this marker: ${reason}`,
+  fix,
+})
+
+function findUnknownArgument(marker: Marker): MarkerMistake | undefined {
+  const unknown = marker.arguments.find(({ name, hasValue }) => !hasValue || !ARGUMENT_NAMES.includes(name))
+  if (!unknown) return undefined
+  if (!unknown.hasValue) {
+    const commas = marker.arguments
+      .filter(({ hasValue }) => !hasValue)
+      .map(({ start }) => ({ start: start - 1, end: start }))
+    const edits = commas.map(span => ({ span, newText: ';' }))
+    return rejected(unknown, 'a comma starts the next argument. Separate the items of a list with ";".', {
+      title: 'Change to ";"',
+      edits,
+    })
+  }
+  const meant = unknown.name === 'apiGroups' ? 'groups' : nearest(unknown.name, ARGUMENT_NAMES)
+  const span = { start: unknown.start, end: unknown.start + unknown.name.length }
+  if (meant === undefined) return rejected(span, `"${unknown.name}" is not an argument. Use ${listOr(ARGUMENT_NAMES)}.`)
+  const fix = { title: `Rename to "${meant}"`, edits: [{ span, newText: meant }] }
+  return rejected(span, `"${unknown.name}" is not an argument. Did you mean "${meant}"?`, fix)
+}
+
+const findMissingVerbs = (marker: Marker): MarkerMistake | undefined =>
+  argumentOf(marker, 'verbs') ? undefined : rejected(marker, 'it has no "verbs". Add them, as in verbs=get;list.')
+
+function findMissingGroup(marker: Marker): MarkerMistake | undefined {
+  if (marker.rule.apiGroups || !marker.rule.resources) return undefined
+  const groups = argumentOf(marker, 'groups')
+  const edit = groups ? insertion(groups.end, '""') : insertion(marker.prefix.end, 'groups="",')
+  return {
+    span: groups ?? marker,
+    severity: 'error',
+    message:
+      'This marker gives a rule without apiGroups, which kube-apiserver rejects. Use groups="" for the core group.',
+    fix: { title: 'Use the core group', edits: [edit] },
+  }
+}
+
+/** controller-gen validates no value. What looks like syntax becomes part of a name that no request has. */
+const LITERAL_VALUES: readonly { pattern: RegExp; cause: string; repair(text: string): string }[] = [
+  {
+    pattern: /\s\/\//,
+    cause: 'a comment after a marker is part of its last value',
+    repair: text => text.replace(/\s+\/\/.*/, ''),
+  },
+  { pattern: /^'.*'$/, cause: 'single quotes are part of the value', repair: text => formatItem(text.slice(1, -1)) },
+  {
+    pattern: /[;,]/,
+    cause: 'a quoted list is one value',
+    repair: text =>
+      text
+        .split(/\s*[;,]\s*/)
+        .map(formatItem)
+        .join(';'),
+  },
+]
+
+function findLiteralValue(marker: Marker): MarkerMistake | undefined {
+  for (const item of marker.arguments.flatMap(({ items }) => items)) {
+    const literal = LITERAL_VALUES.find(({ pattern }) => pattern.test(item.text))
+    if (!literal) continue
+    const newText = literal.repair(item.text)
+    const fix = { title: `Change to ${newText}`, edits: [{ span: item, newText }] }
+    return {
+      span: item,
+      severity: 'warning',
+      message: `"${item.text}" grants nothing: ${literal.cause}. Use ${newText}.`,
+      fix,
+    }
+  }
+  return undefined
+}

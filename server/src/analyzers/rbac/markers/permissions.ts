@@ -1,0 +1,46 @@
+/** Rules as sets of single permissions. One rule of a generated role can come from many markers, and the reverse. */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { permissionsInWords } from '../../granted-rule.ts'
+import { formatShortList, identity } from '../../quoting.ts'
+import { joinRules } from '../diff/join-rules.ts'
+import { roleRuleCovers } from '../lint/covers.ts'
+import { toPolicyRule } from '../model.ts'
+
+/** Rules with one verb, and one resource or URL. Names stay together. */
+export function splitRule({
+  verbs = [],
+  apiGroups = [],
+  resources = [],
+  resourceNames = [],
+  nonResourceURLs = [],
+}: GrantedRule): GrantedRule[] {
+  if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > INPUT_LIMITS.comparedPermissions)
+    return []
+  const names = resourceNames.length > 0 ? { resourceNames } : {}
+  const targets = [
+    ...apiGroups.flatMap(group => resources.map(resource => ({ apiGroups: [group], resources: [resource], ...names }))),
+    ...nonResourceURLs.map(url => ({ nonResourceURLs: [url] })),
+  ]
+  return targets.flatMap(target => verbs.map(verb => ({ ...target, verbs: [verb] })))
+}
+
+export const splitRules = (rules: readonly GrantedRule[]): GrantedRule[] =>
+  distinctBy(rules.flatMap(splitRule), permission => JSON.stringify(permission))
+
+/** Returns whether one of the rules grants a single permission. */
+export function createGrantTest(rules: readonly GrantedRule[]): (permission: GrantedRule) => boolean {
+  const policyRules = rules.map(toPolicyRule)
+  return permission => {
+    const wanted = toPolicyRule(permission)
+    return policyRules.some(rule => roleRuleCovers(rule, wanted))
+  }
+}
+
+export const withoutNames = ({ resourceNames, ...rule }: GrantedRule): GrantedRule => rule
+
+/** "get and list on pods, and create on events", for single permissions. */
+export const describePermissions = (permissions: readonly GrantedRule[]): string =>
+  formatShortList(joinRules(permissions).map(permissionsInWords), identity)

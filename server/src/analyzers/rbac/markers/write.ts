@@ -1,0 +1,50 @@
+/** Adds permissions to the markers of a Go file. */
+
+import type { GrantedRule } from '../../../api/request.ts'
+import { isSameJson } from '../../../yaml/edit/difference.ts'
+import { breakOf } from '../../../yaml/edit/lines.ts'
+import { insertion, type SpanEdit } from '../../../yaml/edit/span-edit.ts'
+import type { RuleList } from '../model.ts'
+import { argumentOf, LIST_ARGUMENTS, MARKER_PREFIX, type Marker } from './parse.ts'
+
+/** The line of a marker. `like` gives it its style and its role. */
+export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: string }): string {
+  const { namespace = '', roleName = '' } = like?.marker.target ?? {}
+  const lead = like ? like.text.slice(like.marker.start, like.marker.prefix.start) : '// '
+  const coreGroup = like?.marker.arguments.some(({ items }) => items.some(({ text }) => text === 'core'))
+    ? 'core'
+    : '""'
+  const lists = Object.entries(LIST_ARGUMENTS).flatMap(([name, list]) => {
+    const items = (rule[list] ?? []).map(item => (item === '' ? coreGroup : formatItem(item)))
+    return items.length > 0 ? `${name}=${items.join(';')}` : []
+  })
+  const target = Object.entries({ namespace, roleName }).flatMap(([name, value]) =>
+    value === '' ? [] : `${name}=${value}`,
+  )
+  return `${lead}${MARKER_PREFIX}${[...lists, ...target].join(',')}`
+}
+
+/** A name from a pasted error can contain anything, also a line break. */
+export const formatItem = (item: string): string => (/^[\w*./-]+$/.test(item) ? item : JSON.stringify(item))
+
+/** How well a marker suits as the neighbor of a rule: 3 if it only lacks the verbs, 2 for the same resource, 1 for the same group. */
+export function closenessTo(rule: GrantedRule, marker: Marker): number {
+  if (isForSameObjects(rule, marker)) return 3
+  const shares = (list: RuleList, nameOf = (item: string) => item) =>
+    (rule[list] ?? []).some(item => marker.rule[list]?.some(candidate => nameOf(candidate) === nameOf(item)))
+  if (!shares('apiGroups')) return 0
+  return shares('resources', item => item.replace(/\/.*/, '')) ? 2 : 1
+}
+
+const isForSameObjects = ({ verbs: _, ...wanted }: GrantedRule, { rule: { verbs, ...present } }: Marker): boolean =>
+  isSameJson(wanted, present)
+
+/** Adds verbs to the marker if that is all that it lacks, and otherwise a line after it. */
+export function addToMarkers(rule: GrantedRule, marker: Marker, text: string): SpanEdit {
+  const verbs = argumentOf(marker, 'verbs')
+  const lastVerb = verbs?.items.at(-1)
+  if (!lastVerb || !isForSameObjects(rule, marker))
+    return insertion(marker.comment.end, breakOf(text) + formatMarker(rule, { marker, text }))
+  const separator = verbs?.hasBraces ? ',' : ';'
+  return insertion(lastVerb.end, (rule.verbs ?? []).map(verb => separator + formatItem(verb)).join(''))
+}

@@ -1,0 +1,92 @@
+/** Most operators keep a copy of their generated role in a chart, by hand. It falls behind, and their users get a 403. */
+import { createGrantTest, splitRules, withoutNames } from '../../analyzers/rbac/markers/permissions.ts'
+import type { IndexedRole } from '../../analyzers/rbac/model.ts'
+import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import type { GrantedRule } from '../../api/request.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { compareChartVersions } from '../../helm/chart.ts'
+import { type ChartDeployment, choiceOf } from '../../workspace/charts/chart-deployment.ts'
+import { RBAC_KINDS } from '../../workspace/choice/alternatives.ts'
+import { appliedObjects } from '../../workspace/choice/contents.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { type GeneratedRole, listGeneratedRoles } from './generated-roles.ts'
+
+export interface ChartCopy {
+  generated: GeneratedRole
+  release: ChartDeployment
+  /** The roles that the chart binds to service accounts. */
+  roles: readonly IndexedRole[]
+}
+
+/** A chart is the operator's if it grants at least this share of the generated role. */
+const LEAST_SHARE = 0.5
+
+/** For each generated role, the chart that grants the most of it. */
+export function* findChartCopies(snapshot: Snapshot, options: CheckOptions): Task<ChartCopy[]> {
+  const generatedRoles = snapshot.memo(listGeneratedRoles)
+  const releases = generatedRoles.length > 0 ? yield* renderChartsWithRoles(snapshot, options) : []
+  return generatedRoles.flatMap(generated => {
+    const wanted = permissionsOfRole(generated)
+    const countIn = (release: ChartDeployment) => wanted.filter(createChartTest(release)).length
+    const [release] = releases.toSorted((a, b) => countIn(b) - countIn(a) || compareChartVersions(b.chart, a.chart))
+    return release && countIn(release) >= LEAST_SHARE * wanted.length
+      ? { generated, release, roles: boundRoles(release) }
+      : []
+  })
+}
+
+function* renderChartsWithRoles(snapshot: Snapshot, options: CheckOptions): Task<ChartDeployment[]> {
+  const { charts } = yield* snapshot.deployments()
+  const withRoles = charts.filter(({ chart }) =>
+    chart.files.some(file => file.path.includes('templates/') && file.text().includes('Role')),
+  )
+  return yield* mapTask(withRoles, chart => chart.deploy(choiceOf(options)))
+}
+
+/** A chart puts the name of its release into the names of objects, so names are not compared. */
+const permissionsOfRole = ({ role }: GeneratedRole): GrantedRule[] => splitRules(role.model.rules.map(withoutNames))
+
+/** The roles that a chart offers to people, such as those for "view" and "edit", do not help the operator. */
+const boundRoles = memoizeByObject((release: ChartDeployment): IndexedRole[] => {
+  const index = indexRbac(appliedObjects(release).filter(({ kind = '' }) => RBAC_KINDS.includes(kind)))
+  const bindings = index.bindings.filter(({ model }) => model.subjects.some(({ kind }) => kind === 'ServiceAccount'))
+  const granted = bindings.map(index.roleOf)
+  return [
+    ...new Set(
+      granted.flatMap(({ role, rules }) => [role, ...rules.map(({ from }) => from)].flatMap(source => source ?? [])),
+    ),
+  ]
+})
+
+export const createChartTest = memoizeByObject((release: ChartDeployment) =>
+  createGrantTest(boundRoles(release).flatMap(({ model }) => model.rules.map(withoutNames))),
+)
+
+/** The permissions of the generated role that no chart of the repository grants, with any switch. */
+export function* findMissingInCharts(
+  { generated }: ChartCopy,
+  snapshot: Snapshot,
+  options: CheckOptions,
+): Task<GrantedRule[]> {
+  const releases = yield* renderChartsWithRoles(snapshot, options)
+  const withoutGranted = (permissions: readonly GrantedRule[], release: ChartDeployment) =>
+    permissions.filter(permission => !createChartTest(release)(permission))
+  let missing = releases.reduce(withoutGranted, permissionsOfRole(generated))
+  for (const release of releases) {
+    if (missing.length === 0) break
+    const { renderings, unreached } = yield* release.coverKinds(RBAC_KINDS)
+    for (const { set } of renderings)
+      if (missing.length > 0) missing = withoutGranted(missing, yield* release.withValues(set))
+    // A text that no values switch on, or a template that fails, may still have the permission.
+    const unknownTexts = [
+      ...unreached.map(({ file, statement }) => file.text().slice(statement.start, statement.end)),
+      ...release.gaps.flatMap(({ template }) => template ?? []),
+    ]
+    missing = missing.filter(
+      ({ resources = [] }) => !unknownTexts.some(text => resources.some(name => text.includes(name))),
+    )
+  }
+  return missing
+}

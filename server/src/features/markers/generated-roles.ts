@@ -1,0 +1,100 @@
+/** The markers in the Go files of a snapshot, and the roles that controller-gen has generated from them. */
+
+import { matchRoles } from '../../analyzers/rbac/markers/match-roles.ts'
+import { isEffective, type Marker, parseMarkers } from '../../analyzers/rbac/markers/parse.ts'
+import { createGrantTest, splitRule } from '../../analyzers/rbac/markers/permissions.ts'
+import type { IndexedRole } from '../../analyzers/rbac/model.ts'
+import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
+import type { GrantedRule } from '../../api/request.ts'
+import type { Range } from '../../api/text.ts'
+import { isGoFile, isGoSource, mayHaveMarkers } from '../../base/file-names.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import type { Span } from '../../yaml/tree.ts'
+
+export interface LocatedMarker {
+  file: SourceFile
+  marker: Marker
+}
+
+export interface GeneratedRole {
+  /** As it is written. */
+  role: IndexedRole
+  markers: readonly LocatedMarker[]
+}
+
+const markersOfFile = memoizeByObject((file: SourceFile): LocatedMarker[] =>
+  mayHaveMarkers(file.text()) ? parseMarkers(file.text()).map(marker => ({ file, marker })) : [],
+)
+
+/** For `snapshot.memo`. Also the markers that controller-gen ignores or rejects. */
+export const listMarkers = ({ files, nameOf }: Snapshot): LocatedMarker[] =>
+  [...files.values()].filter(({ path }) => isGoFile(path) && isGoSource(nameOf(path))).flatMap(markersOfFile)
+
+/** For `snapshot.memo`. */
+export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
+  const effective = snapshot.memo(listMarkers).filter(({ marker }) => isEffective(marker))
+  if (effective.length === 0) return []
+  const byPackage = groupBy(effective, ({ file, marker }) => JSON.stringify([pathOf(file.uri, '..'), marker.target]))
+  const packages = Array.from(byPackage.values(), markers => ({ markers, rules: rulesOfMarkers(markers) }))
+  const files = [...snapshot.files.values()].toSorted((a, b) => a.path.length - b.path.length)
+  return Array.from(matchRoles(files.flatMap(rolesOfFile), packages), ([{ role }, related]) => ({
+    role,
+    markers: related.flatMap(({ markers }) => markers),
+  }))
+}
+
+export const rulesOfMarkers = (markers: readonly LocatedMarker[]): GrantedRule[] =>
+  markers.map(({ marker }) => marker.rule)
+
+/** The generator writes no template code. */
+const rolesOfFile = memoizeByObject((file: SourceFile) => {
+  if (
+    isGoFile(file.path) ||
+    file.outputOf ||
+    !/^kind: (?:Cluster)?Role\b/m.test(file.text()) ||
+    file.text().includes('{{')
+  )
+    return []
+  const objects = file.objects().filter(({ outerPath }) => outerPath.length === 0)
+  const roles = objects.filter(({ kind }) => kind === 'Role' || kind === 'ClusterRole')
+  const hasOnlyRoles = roles.length === objects.length
+  return indexRbac(roles).roles.map(role => {
+    const { labels, annotations } = role.model.metadata
+    return { role, rules: role.model.rules, isBare: hasOnlyRoles && labels.size + annotations.size === 0 }
+  })
+})
+
+/** `object` can also be what a kustomization builds from the role. */
+export function findGeneratedRole(object: KubernetesObject, snapshot: Snapshot): GeneratedRole | undefined {
+  if (!object.kind?.endsWith('Role') || object.rendered) return undefined
+  return snapshot.memo(listGeneratedRoles).find(({ role }) => role.object.outer === object.outer)
+}
+
+/** The markers that give a part of a rule. */
+export function markersFor(rule: GrantedRule, { markers }: GeneratedRole): LocatedMarker[] {
+  const isInRule = createGrantTest([rule])
+  return markers.filter(({ marker }) => splitRule(marker.rule).some(isInRule))
+}
+
+const lineStartsOfFile = memoizeByObject((file: SourceFile) => lineStartsOf(file.text()))
+
+export function rangeInFile(file: SourceFile, { start, end }: Span): Range {
+  const lineStarts = lineStartsOfFile(file)
+  const positionOf = (offset: number) => {
+    const line = lineAt(lineStarts, offset)
+    return { line, character: offset - (lineStarts[line] ?? 0) }
+  }
+  return { start: positionOf(start), end: positionOf(end) }
+}
+
+/** "internal/controller/oven.go:31" */
+export const placeOfMarker = ({ file, marker }: LocatedMarker, { nameOf }: Snapshot): string =>
+  `${nameOf(file.path)}:${rangeInFile(file, marker).start.line + 1}`
+
+export const RUN_GENERATOR = 'Run controller-gen, usually with "make manifests"'

@@ -1,0 +1,161 @@
+/** The problems in Go files: markers without effect, and markers that the generated role does not have yet. */
+
+import type { Finding } from '../../analyzers/finding.ts'
+import { analyzerById } from '../../analyzers/index.ts'
+import { findArgumentMistake, type MarkerMistake, whyIgnored } from '../../analyzers/rbac/markers/mistakes.ts'
+import {
+  argumentOf,
+  isEffective,
+  isReadByGenerator,
+  LIST_ARGUMENTS,
+  type Marker,
+} from '../../analyzers/rbac/markers/parse.ts'
+import { createGrantTest, describePermissions, splitRule } from '../../analyzers/rbac/markers/permissions.ts'
+import { formatItem } from '../../analyzers/rbac/markers/write.ts'
+import type { CheckOptions, Problem } from '../../api/problem.ts'
+import type { GrantedRule } from '../../api/request.ts'
+import { docsPage } from '../../rules/rule-page.ts'
+import { withSeverity } from '../../rules/severity.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { fileOfText } from '../../workspace/source-file.ts'
+import type { Change } from '../../yaml/change.ts'
+import type { SpanEdit } from '../../yaml/edit/span-edit.ts'
+import { policyFindings } from '../check/object-findings.ts'
+import {
+  type GeneratedRole,
+  type LocatedMarker,
+  listGeneratedRoles,
+  listMarkers,
+  RUN_GENERATOR,
+  rangeInFile,
+  rulesOfMarkers,
+} from './generated-roles.ts'
+
+/** The rules for roles that find an entry which grants nothing. They also run on what the markers give. */
+export const DEAD_ENTRY_RULES: readonly string[] = [
+  'rbac/unknown-resource',
+  'rbac/unknown-verb',
+  'rbac/literal-wildcard',
+]
+
+/** The problems of all Go files of a snapshot. Their ranges count from the start of their files. */
+export function goFileProblems(snapshot: Snapshot, options: CheckOptions): Problem[] {
+  const markers = snapshot.memo(listMarkers)
+  if (markers.length === 0) return []
+  const mistakes = findMistakes(snapshot, options)
+  const isCorrect = (located: LocatedMarker) => !mistakes.some(mistake => mistake.located === located)
+  const outdated = snapshot.memo(listGeneratedRoles).flatMap(generated => findOutdated(generated, isCorrect, snapshot))
+  return [
+    ...mistakes.map(({ located, mistake }) => toProblem('rbac/marker-without-effect', located, mistake)),
+    ...outdated,
+  ]
+    .flatMap(problem => withSeverity(problem, options))
+    .sort((a, b) => a.range.start.line - b.range.start.line)
+}
+
+interface LocatedMistake {
+  located: LocatedMarker
+  mistake: MarkerMistake
+}
+
+function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake[] {
+  const markers = snapshot.memo(listMarkers)
+  const effective = markers.filter(({ marker }) => isEffective(marker))
+  const isGranted = createGrantTest(rulesOfMarkers(effective))
+  const mistakeOf = ({ marker, file }: LocatedMarker) => {
+    if (isReadByGenerator(marker)) return findArgumentMistake(marker)
+    // Nothing is lost if other markers give the same.
+    const permissions = splitRule(marker.rule)
+    return permissions.length > 0 && permissions.every(isGranted) ? undefined : whyIgnored(marker, file.text())
+  }
+  const inSyntax = markers.flatMap(located => {
+    const mistake = mistakeOf(located)
+    return mistake ? { located, mistake } : []
+  })
+  const wellFormed = effective.filter(located => !inSyntax.some(mistake => mistake.located === located))
+  return [...inSyntax, ...findDeadEntries(wellFormed, snapshot, options)]
+}
+
+/** The markers become the rules of one role, which is checked like any other. */
+function findDeadEntries(
+  markers: readonly LocatedMarker[],
+  snapshot: Snapshot,
+  options: CheckOptions,
+): LocatedMistake[] {
+  const header = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name: 'markers' } }
+  const [object] = fileOfText({
+    uri: 'markers.json',
+    text: JSON.stringify({ ...header, rules: rulesOfMarkers(markers) }),
+  }).objects()
+  if (!object) return []
+  const findings = policyFindings({ object, analyzer: analyzerById('rbac') }, options, { cluster: snapshot.written })
+  return findings.flatMap(({ finding }) => {
+    const [, ruleIndex, list, itemIndex] = finding.at.path
+    const located = markers[Number(ruleIndex)]
+    const argument = Object.entries(LIST_ARGUMENTS).find(([, name]) => name === list)?.[0]
+    const item = located && argument ? argumentOf(located.marker, argument)?.items[Number(itemIndex)] : undefined
+    if (!located || !item || !DEAD_ENTRY_RULES.includes(finding.rule) || finding.severity !== 'warning') return []
+    return {
+      located,
+      mistake: {
+        span: item,
+        severity: 'warning',
+        message: finding.message,
+        fix: asFixOfMarker(finding, located.marker),
+      },
+    }
+  })
+}
+
+/** Only a fix that replaces items can be made in a marker. */
+function asFixOfMarker({ fixes = [] }: Finding, marker: Marker): MarkerMistake['fix'] {
+  const toEdit = (change: Change): SpanEdit[] => {
+    const [, , list, index] = change.path
+    const argument = Object.entries(LIST_ARGUMENTS).find(([, name]) => name === list)?.[0]
+    const item = argumentOf(marker, argument ?? '')?.items[Number(index)]
+    return item && change.op === 'set' && typeof change.value === 'string'
+      ? [{ span: item, newText: formatItem(change.value) }]
+      : []
+  }
+  const plan = fixes.find(({ changes }) => changes.length > 0 && changes.every(change => toEdit(change).length > 0))
+  return plan && { title: plan.title, edits: plan.changes.flatMap(toEdit) }
+}
+
+function findOutdated(
+  { role, markers }: GeneratedRole,
+  isCorrect: (located: LocatedMarker) => boolean,
+  { nameOf }: Snapshot,
+): Problem[] {
+  const isInRole = createGrantTest(role.model.rules)
+  const reported: GrantedRule[] = []
+  return markers.filter(isCorrect).flatMap(located => {
+    const isReported = createGrantTest(reported)
+    const missing = splitRule(located.marker.rule).filter(
+      permission => !isInRole(permission) && !isReported(permission),
+    )
+    if (missing.length === 0) return []
+    reported.push(...missing)
+    const message = `The generated ${role.title} in ${nameOf(pathOf(role.object.uri))} lacks ${describePermissions(missing)}. ${RUN_GENERATOR}.`
+    return toProblem('rbac/generated-role-outdated', located, { span: located.marker, severity: 'warning', message })
+  })
+}
+
+function toProblem(rule: string, { file }: LocatedMarker, { span, severity, message, fix }: MarkerMistake): Problem {
+  const { uri } = file
+  const edits = (fix?.edits ?? []).map(edit => ({ uri, range: rangeInFile(file, edit.span), newText: edit.newText }))
+  return {
+    ...{ rule, severity, message, uri, document: 0, kind: 'rbac', path: '' },
+    range: rangeInFile(file, span),
+    docs: docsPage(rule),
+    fixes: fix ? [{ title: fix.title, preferred: true, edits, safe: false, risk: 'grant more' }] : [],
+  }
+}
+
+/** Returns whether a permission comes from a marker that has a problem of its own. */
+export function createFaultTest(snapshot: Snapshot, options: CheckOptions): (permission: GrantedRule) => boolean {
+  const deadItems = findMistakes(snapshot, options).flatMap(({ located: { marker }, mistake }) =>
+    isEffective(marker) ? marker.arguments.flatMap(({ items }) => items.filter(item => item === mistake.span)) : [],
+  )
+  return permission => deadItems.some(({ text }) => Object.values(permission).some(items => items.includes(text)))
+}

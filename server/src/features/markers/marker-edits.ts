@@ -1,0 +1,81 @@
+/** An edit of a generated role only lasts if its markers change with it. */
+
+import { joinRules } from '../../analyzers/rbac/diff/join-rules.ts'
+import { createGrantTest, splitRules } from '../../analyzers/rbac/markers/permissions.ts'
+import { addToMarkers, closenessTo, formatMarker } from '../../analyzers/rbac/markers/write.ts'
+import type { ObjectEdit } from '../../analyzers/remedy.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import type { GrantedRule } from '../../api/request.ts'
+import { groupBy } from '../../base/group-by.ts'
+import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { FileEdit } from '../allow/file-edit.ts'
+import { type ChartCopy, createChartTest, findChartCopies } from './chart-copy.ts'
+import {
+  findGeneratedRole,
+  type GeneratedRole,
+  type LocatedMarker,
+  placeOfMarker,
+  RUN_GENERATOR,
+  rulesOfMarkers,
+} from './generated-roles.ts'
+
+/** What the markers of a role lack of some rules, each part with the marker that it belongs next to. */
+function planMarkers(rules: readonly GrantedRule[], { markers }: GeneratedRole) {
+  const isMarked = createGrantTest(rulesOfMarkers(markers))
+  const perFile = groupBy(markers, ({ file }) => file)
+  const countIn = ({ file }: LocatedMarker) => perFile.get(file)?.length ?? 0
+  return joinRules(splitRules(rules).filter(permission => !isMarked(permission))).flatMap(rule => {
+    const [neighbor] = markers
+      .toReversed()
+      .sort((a, b) => closenessTo(rule, b.marker) - closenessTo(rule, a.marker) || countIn(b) - countIn(a))
+    return neighbor ? { rule, neighbor } : []
+  })
+}
+
+export const editMarkers = (rules: readonly GrantedRule[], generated: GeneratedRole): FileEdit[] =>
+  planMarkers(rules, generated).map(({ rule, neighbor: { file, marker } }) => ({
+    uri: file.uri,
+    ...addToMarkers(rule, marker, file.text()),
+  }))
+
+/** What is left to do by hand after rules were added to roles. `snapshot` is that before the edit. */
+export function* adviseOnMarkers(
+  edits: readonly ObjectEdit[],
+  snapshot: Snapshot,
+  options: CheckOptions,
+): Task<string[]> {
+  const extensions = edits.flatMap(edit =>
+    'object' in edit && edit.addedRules ? { object: edit.object, rules: edit.addedRules } : [],
+  )
+  if (extensions.length === 0) return []
+  const copies = yield* findChartCopies(snapshot, options)
+  const notes = extensions.flatMap(({ object, rules }) => {
+    const generated = findGeneratedRole(object, snapshot)
+    if (!generated)
+      return copies
+        .filter(copy => isInChartOf(copy, object))
+        .flatMap(copy => printMarkers(rules, copy.generated, snapshot))
+    const lacking = copies.filter(
+      copy => copy.generated === generated && !splitRules(rules).every(createChartTest(copy.release)),
+    )
+    return [
+      `${generated.role.title} is generated from markers. ${RUN_GENERATOR}.`,
+      ...lacking.map(
+        ({ release }) => `The chart ${snapshot.nameOf(release.path)} has a copy of this role, which is not changed.`,
+      ),
+    ]
+  })
+  return [...new Set(notes)]
+}
+
+const isInChartOf = ({ release }: ChartCopy, object: KubernetesObject): boolean =>
+  installedChartOf(object)?.chart === release.chart
+
+const printMarkers = (rules: readonly GrantedRule[], generated: GeneratedRole, snapshot: Snapshot): string[] =>
+  planMarkers(rules, generated).map(
+    ({ rule, neighbor }) =>
+      `The operator also needs this marker, after ${placeOfMarker(neighbor, snapshot)}: ${formatMarker(rule, { marker: neighbor.marker, text: neighbor.file.text() })}`,
+  )

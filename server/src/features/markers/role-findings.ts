@@ -1,0 +1,142 @@
+/** The problems that markers cause in YAML: a generated role with more than its markers, and a chart with less. */
+
+import type { Finding } from '../../analyzers/finding.ts'
+import { waysToExtend } from '../../analyzers/rbac/allow/extend-role.ts'
+import { joinRules } from '../../analyzers/rbac/diff/join-rules.ts'
+import {
+  createGrantTest,
+  describePermissions,
+  splitRule,
+  splitRules,
+  withoutNames,
+} from '../../analyzers/rbac/markers/permissions.ts'
+import type { IndexedRole } from '../../analyzers/rbac/model.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import type { GrantedRule } from '../../api/request.ts'
+import { memoize } from '../../base/memoize.ts'
+import { mapTask, onceTask, type Task } from '../../base/task.ts'
+import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
+import { textObject } from '../../objects/text-object.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
+import { lineStart } from '../../yaml/edit/lines.ts'
+import { atEntry, atKey } from '../../yaml/path.ts'
+import { writeChanges } from '../allow/changes.ts'
+import type { FileEdit } from '../allow/file-edit.ts'
+import { type ChartCopy, findChartCopies, findMissingInCharts } from './chart-copy.ts'
+import { type GeneratedRole, listGeneratedRoles, rulesOfMarkers } from './generated-roles.ts'
+import { createFaultTest } from './go-problems.ts'
+
+export interface RoleFinding {
+  object: KubernetesObject
+  finding: Finding
+}
+
+/** Those in one document of a file. */
+export function* findingsFromMarkers(
+  uri: string,
+  document: StreamDocument,
+  snapshot: Snapshot,
+  options: CheckOptions,
+): Task<RoleFinding[]> {
+  const generated = snapshot.memo(listGeneratedRoles)
+  const inRole = generated.filter(({ role }) => role.object.outer === document.document).flatMap(findUnmarkedRules)
+  if (generated.length === 0 || !snapshot.project().charts.isOfChart(pathOf(uri))) return inRole
+  const host = textObject(uri, document)
+  const drifts = (yield* snapshot.memo(createDriftFinder)(options)).filter(
+    drift => drift.document === document.document,
+  )
+  return [...inRole, ...drifts.map(({ finding }) => ({ object: host, finding }))]
+}
+
+function findUnmarkedRules({ role, markers }: GeneratedRole): RoleFinding[] {
+  const isMarked = createGrantTest(rulesOfMarkers(markers))
+  return role.model.rules.flatMap(rule => {
+    const unmarked = splitRule(rule).filter(permission => !isMarked(permission))
+    if (unmarked.length === 0) return []
+    const message = `No marker gives ${describePermissions(unmarked)}, so controller-gen removes it at its next run. To keep it, add a marker.`
+    return {
+      object: role.object,
+      finding: { rule: 'rbac/generated-role-outdated', severity: 'warning', message, at: atEntry(rule.path) },
+    }
+  })
+}
+
+interface Drift {
+  document: YamlDocument
+  /** Its places are spans of that document. */
+  finding: Finding
+}
+
+/** For `snapshot.memo`. All documents of all charts ask for the same search. */
+function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<Drift[]> {
+  const search = memoize((kubernetesVersion: string | undefined) =>
+    onceTask(function* () {
+      const options = kubernetesVersion === undefined ? {} : { kubernetesVersion }
+      const isFromFaultyMarker = createFaultTest(snapshot, options)
+      const drifts = yield* mapTask(yield* findChartCopies(snapshot, options), function* (copy) {
+        const missing = yield* findMissingInCharts(copy, snapshot, options)
+        return describeDrift(
+          copy,
+          missing.filter(permission => !isFromFaultyMarker(permission)),
+          snapshot,
+        )
+      })
+      return drifts.flat()
+    }),
+  )
+  return ({ kubernetesVersion }) => search(kubernetesVersion)()
+}
+
+/** The problem is at the chart's role that is most like the generated one. If a helper prints its rules, it is there. */
+function describeDrift(
+  { generated, release, roles }: ChartCopy,
+  missing: readonly GrantedRule[],
+  snapshot: Snapshot,
+): Drift[] {
+  const isInGenerated = createGrantTest(generated.role.model.rules.map(withoutNames))
+  const sharedBy = ({ model }: IndexedRole) => splitRules(model.rules.map(withoutNames)).filter(isInGenerated).length
+  const [role] = roles.toSorted((a, b) => sharedBy(b) - sharedBy(a))
+  if (!role || missing.length === 0) return []
+  const ways = waysToExtend(role, joinRules(missing)).map(changes => writeChanges(role.object, changes, snapshot))
+  const edits = ways.find(({ length }) => length > 0) ?? []
+  const { object, at } = sourceOf(role.object, atKey([...role.model.path, 'rules']))
+  const place = placeInDocument(edits, snapshot) ?? { document: object.outer, span: at.span, edits: [] }
+  const what = describePermissions(missing)
+  const origin = snapshot.nameOf(pathOf(generated.role.object.uri))
+  const finding: Finding = {
+    rule: 'rbac/chart-lacks-permission',
+    severity: 'warning',
+    message: `Chart ${release.chart.name} does not grant ${what}, which the operator has in ${origin}. Its users get a 403.`,
+    at: {
+      path: [],
+      part: 'value',
+      span: (place.document === object.outer ? at.span : place.span) ?? { start: 0, end: 0 },
+    },
+    fixes: place.edits.length > 0 ? [{ title: `Add ${what}`, preferred: true, changes: [], edits: place.edits }] : [],
+  }
+  return [{ document: place.document, finding }]
+}
+
+/** The edits as those of their document, and the line of the first one. undefined unless they are all in one document. */
+function placeInDocument(edits: readonly FileEdit[], { files }: Snapshot) {
+  const [first] = edits
+  const documentAt = ({ uri, span }: FileEdit) =>
+    files
+      .get(uri)
+      ?.stream()
+      .documents.findLast(({ offset }) => offset <= span.start)
+  const host = first && documentAt(first)
+  if (!host || edits.some(edit => documentAt(edit) !== host)) return undefined
+  const { document, offset } = host
+  const start = first.span.start - offset
+  return {
+    document,
+    span: { start: lineStart(document.text, start), end: start },
+    edits: edits.map(({ span, newText }) => ({
+      span: { start: span.start - offset, end: span.end - offset },
+      newText,
+    })),
+  }
+}
