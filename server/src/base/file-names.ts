@@ -20,7 +20,10 @@ export const isGoFile = (path: string): boolean => path.endsWith('.go')
 
 /** A file that controller-gen can read. Like the go command, it skips tests, vendored code, and folders that start with "_". */
 export const isGoSource = (path: string): boolean =>
-  isGoFile(path) && !/_test\.go$|(?:^|[/\\])(?:vendor|testdata|_[^/\\]*)[/\\]/.test(path)
+  isGoFile(path) && !path.endsWith('_test.go') && !isSkippedByGo(path)
+
+/** Whether a relative path is in a folder that the go command does not count as part of the program. */
+export const isSkippedByGo = (path: string): boolean => /(?:^|[/\\])(?:vendor|testdata|_[^/\\]*)[/\\]/.test(path)
 
 /** Whether a Go file is worth keeping. It is also true for a marker with a typo in one of its words. */
 export const mayHaveMarkers = (text: string): boolean => /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text)

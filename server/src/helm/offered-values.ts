@@ -1,5 +1,6 @@
 /** The values with which the user of a chart can change its policies. They are found by trying, and never by their names. */
 
+import { distinctBy } from '../base/distinct-by.ts'
 import { groupBy } from '../base/group-by.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import type { Json } from '../yaml/change.ts'
@@ -7,6 +8,7 @@ import { parseDocument } from '../yaml/parse-document.ts'
 import type { Node } from '../yaml/tree.ts'
 import { callGraphOf, isControl } from './call-graph.ts'
 import type { Chart } from './chart.ts'
+import { switchOn } from './chart.ts'
 import type { Coverage } from './cover.ts'
 import { coverStatements } from './cover.ts'
 import { attempt, createBudget, RenderError } from './failure.ts'
@@ -47,14 +49,27 @@ export function coverTemplates(
   return coverStatements(chart.loaded, release, goals, chart.budget)
 }
 
-/** For each text of the templates that is promising and switched off, the values that switch it on. */
-export function* findSwitchValues(search: ValueSearch, isPromising: (text: string) => boolean): Task<ValueChange[][]> {
-  const { renderings } = yield* coverTemplates(
+/** For each text of the templates that is promising and switched off, the arguments of --set that switch it on. */
+export function* findSwitchArguments(search: ValueSearch, isPromising: (text: string) => boolean): Task<string[][]> {
+  const { renderings, unreached } = yield* coverTemplates(
     search,
     statement => statement.type === 'text' && isPromising(statement.text),
   )
+  const sets = renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set)
+  // A helper can store a condition in the scope for later use, which following the branches does not see.
+  const unreachedFiles = new Set(unreached.map(({ file }) => file).filter(file => search.templates.has(file)))
+  for (const file of unreachedFiles) sets.push((yield* switchOn(search.chart, search.release, file)) ?? [])
+  return distinctBy(
+    sets.filter(({ length }) => length > 0),
+    set => set.toSorted().join(),
+  )
+}
+
+/** The same as values to write. */
+export function* findSwitchValues(search: ValueSearch, isPromising: (text: string) => boolean): Task<ValueChange[][]> {
+  const sets = yield* findSwitchArguments(search, isPromising)
   const current = readTemplates({ ...search, templates: new Set() }, [])?.values
-  return renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set.map(text => changeOf(text, current)))
+  return sets.map(set => set.map(text => changeOf(text, current)))
 }
 
 /** A condition asks whether a list has a word, so the list keeps its other items. */

@@ -194,6 +194,18 @@ describe('the values of a chart', () => {
     assert.deepEqual(Object.keys(written), ['chart/templates/role.yaml'])
   })
 
+  it('switch on the account that is asked for, instead of taking its name for that of a release', () => {
+    const rbac = (suffix: string) => {
+      const name = `"{{ .Release.Name }}${suffix}"`
+      const subject = `{ kind: ServiceAccount, name: ${name}, namespace: shop }`
+      return manifest('v1', 'ServiceAccount', name) + clusterRole(name, rule('pods')) + clusterBinding(name, subject)
+    }
+    const files = { ...chart(when('.Values.nodes', rbac('-agent'))), 'chart/templates/account.yaml': rbac('') }
+    const { written, notes = [] } = allow(files, 'get services -A --as shop/web-agent')
+    assert.deepEqual(Object.keys(written), ['chart/templates/role.yaml'])
+    assert.match(notes.join(), /nodes=true, release web,/)
+  })
+
   it('get no Role for the namespace of one user', () => {
     const { edits } = allow(chart(role('')), 'get services -n bakery --as shop/web', { exact: true })
     assert.deepEqual([edits[0]?.files, edits[0]?.objects?.includes('bakery')], [[], true])

@@ -64,8 +64,12 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   const { attempts, denied } = yield* searchEdits(search)
   const remaining = Array.from(denied, ([request, reason]) => ({ request: requestTitle(request), reason }))
   const [best] = attempts
-  if (!best && remaining.length === 0) return yield* allowedAlready(requests, start.snapshot, options)
-  if (!best) return { edits: [], isAllowed: false, remaining }
+  if (!best && remaining.length > 0) return { edits: [], isAllowed: false, remaining }
+  if (!best)
+    return withNotes(
+      { edits: [], isAllowed: true, remaining },
+      yield* assumptionsFor(requests, start.snapshot, options),
+    )
 
   const edits = yield* mapTask(yield* withExactSecond(attempts, search), attempt => describeEdit(attempt, search))
   const isLeftAlone = ({ copy }: Question) => copy !== undefined && edits[0]?.otherCopies?.includes(copy.name)
@@ -75,13 +79,21 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   }
   const objectEdits = best.remedies.flatMap(remedy => remedy.edits)
   const notes = [
+    ...(yield* assumptionsFor(
+      questions.map(question => question.requests[0]),
+      start.snapshot,
+      options,
+    )),
     ...(yield* adviseOnMarkers(objectEdits, start.snapshot, options)),
     ...nameOtherCopies(edits[0]),
     ...(yield* adviseDownload(best, search)),
   ]
   const distinct = distinctBy(edits, ({ files, objects }) => JSON.stringify([files, objects]))
-  return { edits: distinct, isAllowed: false, remaining, ...(notes.length > 0 && { notes }) }
+  return withNotes({ edits: distinct, isAllowed: false, remaining }, notes)
 }
+
+const withNotes = (allowance: Allowance, notes: string[]): Allowance =>
+  notes.length > 0 ? { ...allowance, notes } : allowance
 
 /** For each cluster that denies the first denied question: all questions, each with its copy that is most like that cluster. */
 function* questionsForEachCopy(
@@ -136,11 +148,11 @@ function* adviseDownload({ remedies }: Attempt, { start, questions, options }: S
     : []
 }
 
-function* allowedAlready(requests: readonly Request[], snapshot: Snapshot, options: AllowOptions): Task<Allowance> {
+/** What `explain` assumes for the requests, and which switches would change its answer. */
+function* assumptionsFor(requests: readonly Request[], snapshot: Snapshot, options: AllowOptions): Task<string[]> {
   const answers = yield* mapTask(requests, request => answersTo(request, snapshot, { ...options, auditPolicies: [] }))
   const described = yield* mapTask(answers.flat(), answer => answer.about())
-  const notes = [...new Set(described.flatMap(about => deploymentLines({ ...about, deployments: [] })))]
-  return { edits: [], isAllowed: true, ...(notes.length > 0 && { notes }), remaining: [] }
+  return [...new Set(described.flatMap(about => deploymentLines({ ...about, deployments: [] })))]
 }
 
 /** The same for the requests of the library. */

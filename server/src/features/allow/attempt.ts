@@ -128,3 +128,9 @@ function* askedPairs(before: Attempt, after: Attempt, questions: readonly Questi
     JSON.stringify([namespace, parts, deployments.map(({ path, assumptions }) => [path, assumptions])]),
   )
 }
+
+/** What it opens and the titles of its remedies do not say. */
+export const unstatedEffects = ({ alsoOpens, remedies }: ProvedAttempt): Diff => ({
+  ...alsoOpens,
+  permissions: alsoOpens.permissions.filter(entry => !remedies.some(({ isStated }) => isStated?.(entry))),
+})

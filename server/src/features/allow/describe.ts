@@ -4,13 +4,14 @@ import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Remedy } from '../../analyzers/remedy.ts'
 import type { AllowEdit } from '../../api/allow.ts'
-import type { PermissionChange } from '../../api/diff.ts'
+import type { Diff, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { isSwitchedOn } from '../../workspace/deployment.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import type { Attempt, ProvedAttempt } from './attempt.ts'
+import { unstatedEffects } from './attempt.ts'
 import { findOtherDenying } from './question.ts'
 import type { Search } from './remove-obstacle.ts'
 
@@ -27,7 +28,7 @@ export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Se
     ...remediesInWords(remedies),
     ...Array.from(switches, title => `This applies with ${title}`),
     ...sentenceAbout('It changes', yield* changedDeployments(attempt), otherCopies.length > 0 ? 1 : 2),
-    ...sentenceAbout('It also allows', unstatedEffects(attempt)),
+    ...sentenceAbout('It also allows', effectsInWords(unstatedEffects(attempt))),
     ...dangersIn(sideChanges)
       .filter(danger => !dangersIn(remedies).includes(danger))
       .map(warn),
@@ -55,10 +56,10 @@ const warn = (danger: string): string => `Dangerous: can ${danger}`
 const remediesInWords = (remedies: readonly Remedy[]): string[] =>
   [...groupBy(remedies, ({ title }) => title)].flatMap(([title, alike]) => [title, ...dangersIn(alike).map(warn)])
 
-function unstatedEffects({ alsoOpens, remedies }: ProvedAttempt): string[] {
-  const permissions = alsoOpens.permissions.filter(entry => !remedies.some(({ isStated }) => isStated?.(entry)))
-  const connections = alsoOpens.connections.map(({ from, to }) => `${from.name} -> ${to.name}`)
-  return [...new Set([...permissions.map(grantInWords), ...connections])]
+function effectsInWords({ permissions, connections }: Diff): string[] {
+  return [
+    ...new Set([...permissions.map(grantInWords), ...connections.map(({ from, to }) => `${from.name} -> ${to.name}`)]),
+  ]
 }
 
 const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>

@@ -9,12 +9,14 @@ import type { Kustomization } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
+import { isSameJson } from '../../yaml/edit/difference.ts'
 import { breakOf } from '../../yaml/edit/lines.ts'
 import { newDocumentAfter } from '../../yaml/edit/new-document.ts'
 import { styleAround } from '../../yaml/edit/style.ts'
 import { editsFor } from '../../yaml/edit.ts'
 import { fieldOf } from '../../yaml/fields.ts'
 import { createDocument, printDocument, printObject } from '../../yaml/print.ts'
+import type { Node } from '../../yaml/tree.ts'
 import { withoutAddedLabels } from './changes.ts'
 import { type FileEdit, inFile, mapStrings, offsetOf } from './file-edit.ts'
 import { forAnyRelease } from './release.ts'
@@ -47,7 +49,7 @@ export function placesForObjects(
   const beside = near
     .filter(({ rendered, path }) => !rendered && path.length === 0)
     .map(object => {
-      const written = values.map(value => asWrittenNextTo(object, value))
+      const written = values.map(value => withSubjectsAsWritten(asWrittenNextTo(object, value), object))
       // "kubectl apply -n" rejects a file that names another namespace.
       const isOpen = snapshot.files.get(object.uri)?.objects().some(dependsOnTargetNamespace)
       const isForeign = ({ metadata }: NewObject) =>
@@ -126,4 +128,19 @@ function asWrittenNextTo(neighbor: KubernetesObject, value: NewObject): Value {
   const written = readerOf(neighbor.document.root, []).struct('metadata')?.text('namespace') ?? ''
   const isSame = 'namespace' in value.metadata && value.metadata.namespace === nameOf(neighbor).namespace
   return isSame && written === '' ? withoutNamespace(value) : withoutUnknown(value)
+}
+
+/** kustomize only renames and moves a subject if it is written like its account. So a new binding repeats that of its neighbor. */
+function withSubjectsAsWritten(value: Value, neighbor: KubernetesObject): Value {
+  const subjectsIn = (root: Node | undefined) =>
+    readerOf(root, [])
+      .structs('subjects')
+      .map(subject => ({
+        kind: subject.text('kind'),
+        name: subject.text('name'),
+        namespace: subject.text('namespace'),
+      }))
+  const written = subjectsIn(neighbor.document.root)
+  const isSame = isSameJson(subjectsIn(neighbor.root), value.subjects ?? null)
+  return isSame && written.length === 1 && written[0]?.namespace ? { ...value, subjects: written } : value
 }

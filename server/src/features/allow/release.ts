@@ -37,8 +37,8 @@ const hasRootScope = (key: TemplateKey): boolean => blocksAt(key).every(block =>
 
 /** What a neighbor's template writes for the same namespace or account, unless that needs a variable or a block. */
 function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapshot: Snapshot): string | undefined {
-  const isAccount = `${keys}` === 'subjects,name' && neighbor.kind === 'ServiceAccount'
-  const path = isAccount ? ['metadata', 'name'] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
+  const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
+  const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
   const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
   const key = node?.type === 'scalar' && node.value === text ? keyInTemplate(neighbor, path, snapshot) : undefined
   const written = key?.text.slice(key.text.indexOf(':', key.offset) + 1, lineEnd(key.text, key.offset)).trim() ?? ''

@@ -13,6 +13,7 @@ import {
   type Attempt,
   type ProvedAttempt,
   sideEffects,
+  unstatedEffects,
   withFileEdits,
   withPrintedObjects,
 } from './attempt.ts'
@@ -146,12 +147,12 @@ function* prove(attempt: Attempt, denial: Denial, search: Search): Task<ProvedAt
   if (obstacleIn(cluster, question, options)?.key === obstacle.key) return undefined
   const proved = { ...attempt, alsoOpens: yield* sideEffects(start, attempt, questions, options) }
   if (isPasted && proved.alsoOpens.permissions.some(isForEveryone)) return undefined
-  return closesAny(proved) ? undefined : proved
+  return closesAny(unstatedEffects(proved)) ? undefined : proved
 }
 
-const closesAny = ({ alsoOpens, remedies }: ProvedAttempt): boolean =>
-  alsoOpens.permissions.some(entry => entry.change === 'lost' && !remedies.some(({ isStated }) => isStated?.(entry))) ||
-  alsoOpens.connections.some(({ before, workload }) => before.length > 0 || workload)
+const closesAny = ({ permissions, connections }: Diff): boolean =>
+  permissions.some(({ change }) => change === 'lost') ||
+  connections.some(({ before, workload }) => before.length > 0 || workload)
 
 /** Identifies the user of a request, or the source of a connection. */
 function senderOf(request: Request | undefined): string {
@@ -173,9 +174,10 @@ export function sizeOf({ permissions, connections }: Diff): number {
   return effects.reduce((sum, { danger }) => sum + (danger ? 2 : 1), 0)
 }
 
-/** The remedies for the object at fault keep the order in which the analyzer has proposed them. */
+/** The usual remedies for the object at fault are meant to open more, so only what their titles do not say counts against them. */
 function compareRemovals(a: Removal, b: Removal): number {
-  if (a.preference !== b.preference || a.preference === 'object at fault') return rankOf(a) - rankOf(b)
+  if (a.preference !== b.preference) return rankOf(a) - rankOf(b)
+  if (a.preference === 'object at fault') return sizeOf(unstatedEffects(a.attempt)) - sizeOf(unstatedEffects(b.attempt))
   return (
     sizeOf(a.attempt.alsoOpens) - sizeOf(b.attempt.alsoOpens) ||
     a.attempt.printed.length - b.attempt.printed.length ||

@@ -1,8 +1,8 @@
 /** Writes values where the user of a chart has them. */
 import { groupBy } from '../../base/group-by.ts'
-import { nestValues, type ValueChange } from '../../helm/offered-values.ts'
 import { prefixOf } from '../../workspace/charts/find-charts.ts'
 import type { InlineValues, InstalledChart } from '../../workspace/charts/install.ts'
+import { nestValues, type ValueChange } from '../../workspace/charts/policy-templates.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { Change } from '../../yaml/change.ts'

@@ -4,9 +4,14 @@ import { type Obstacle, objectsOfEdit, type Remedy } from '../../analyzers/remed
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
-import { findListValues, findSwitchValues, type ValueChange, type ValueSearch } from '../../helm/offered-values.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
-import { searchInTemplates } from '../../workspace/charts/policy-templates.ts'
+import {
+  findListValues,
+  findSwitchValues,
+  searchInTemplates,
+  type ValueChange,
+  type ValueSearch,
+} from '../../workspace/charts/policy-templates.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import type { FileEdit } from './file-edit.ts'

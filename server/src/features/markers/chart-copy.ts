@@ -1,13 +1,14 @@
 /** Most operators keep a copy of their generated role in a chart, by hand. It falls behind, and their users get a 403. */
+
 import { createGrantTest, splitRules, withoutNames } from '../../analyzers/rbac/markers/permissions.ts'
 import type { IndexedRole } from '../../analyzers/rbac/model.ts'
 import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
+import { isSkippedByGo } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { compareChartVersions } from '../../helm/chart.ts'
-import { type ChartDeployment, choiceOf } from '../../workspace/charts/chart-deployment.ts'
+import { type ChartDeployment, choiceOf, compareChartVersions } from '../../workspace/charts/chart-deployment.ts'
 import { RBAC_KINDS } from '../../workspace/choice/alternatives.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -42,7 +43,8 @@ function* renderChartsWithRoles(snapshot: Snapshot, options: CheckOptions): Task
   const withRoles = charts.filter(({ chart }) =>
     chart.files.some(file => file.path.includes('templates/') && file.text().includes('Role')),
   )
-  return yield* mapTask(withRoles, chart => chart.deploy(choiceOf(options)))
+  const shipped = withRoles.filter(({ path }) => !isSkippedByGo(`${snapshot.nameOf(path)}/`))
+  return yield* mapTask(shipped, chart => chart.deploy(choiceOf(options)))
 }
 
 /** A chart puts the name of its release into the names of objects, so names are not compared. */

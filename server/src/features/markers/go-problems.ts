@@ -2,7 +2,12 @@
 
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzerById } from '../../analyzers/index.ts'
-import { findArgumentMistake, type MarkerMistake, whyIgnored } from '../../analyzers/rbac/markers/mistakes.ts'
+import {
+  findArgumentMistake,
+  findWrongCustomGroup,
+  type MarkerMistake,
+  whyIgnored,
+} from '../../analyzers/rbac/markers/mistakes.ts'
 import {
   argumentOf,
   isEffective,
@@ -14,6 +19,7 @@ import { createGrantTest, describePermissions, splitRule } from '../../analyzers
 import { formatItem } from '../../analyzers/rbac/markers/write.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
+import type { Definition } from '../../cluster/read-definition.ts'
 import { docsPage } from '../../rules/rule-page.ts'
 import { withSeverity } from '../../rules/severity.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
@@ -63,8 +69,12 @@ function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake
   const markers = snapshot.memo(listMarkers)
   const effective = markers.filter(({ marker }) => isEffective(marker))
   const isGranted = createGrantTest(rulesOfMarkers(effective))
+  const { definitions } = snapshot.written().manifests
+  const isNamed = ({ group, resource }: Definition) =>
+    rulesOfMarkers(effective).some(rule => rule.apiGroups?.includes(group) && rule.resources?.includes(resource))
   const mistakeOf = ({ marker, file }: LocatedMarker) => {
-    if (isReadByGenerator(marker)) return findArgumentMistake(marker)
+    if (isReadByGenerator(marker))
+      return findArgumentMistake(marker) ?? findWrongCustomGroup(marker, definitions, isNamed)
     // Nothing is lost if other markers give the same.
     const permissions = splitRule(marker.rule)
     return permissions.length > 0 && permissions.every(isGranted) ? undefined : whyIgnored(marker, file.text())

@@ -7,7 +7,7 @@ import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { type Chart, switchOn } from '../../helm/chart.ts'
 import { type Coverage, coverStatements } from '../../helm/cover.ts'
-import { coverTemplates } from '../../helm/offered-values.ts'
+import { coverTemplates, findSwitchArguments } from '../../helm/offered-values.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import type { Deployment } from '../deployment.ts'
@@ -58,6 +58,8 @@ export interface ChartDeployment extends Deployment {
   coverChanges(counterpartOf: CounterpartOf): Task<Coverage>
   /** The further values with which it runs all conditional statements of its templates for these kinds. */
   coverKinds(kinds: readonly string[]): Task<Coverage>
+  /** For each service account that its values switch off, the arguments of --set that switch it on. */
+  accountSwitches(): Task<string[][]>
 }
 
 export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
@@ -134,6 +136,11 @@ function createInstallable(
       coverChanges: counterpartOf =>
         coverStatements(chart.loaded, release, changedStatements(chart, counterpartOf), chart.budget),
       coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
+      accountSwitches: onceTask(() =>
+        findSwitchArguments(searchInTemplates({ chart, release }, ['ServiceAccount']), text =>
+          /^kind: ServiceAccount/m.test(text),
+        ),
+      ),
       *withTemplate(template) {
         const set = yield* switches(template)()
         return set && { set, deployment: yield* withValues(set) }

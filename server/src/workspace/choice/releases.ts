@@ -68,8 +68,31 @@ const hasLabelOf = (deployment: ChartDeployment, { labels = {} }: QueryTarget, p
       membersOf(deployment).some(member => member.labels?.get(key) === value),
   )
 
-/** The release that explains most of the targets. If several do, the one named like the chart, or the shortest name. */
+/**
+ * The release that explains most of the targets. An account that the default values switch off, such as "vault-csi", could also be
+ * the main account of a release with that whole name. The release with the shorter name is the more likely one.
+ */
 export function* releaseFor(
+  chart: InstallableChart,
+  targets: readonly QueryTarget[],
+  choice: ReleaseChoice,
+): Task<ChartDeployment> {
+  let best = yield* tellRelease(chart, targets, choice)
+  const { name: chartName } = chart.chart
+  const accounts = targets.filter(({ type, name }) => type === 'account' && name?.includes(`${chartName}-`))
+  const isExplained = countIn(best, accounts) === accounts.length && !best.release.includes(`${chartName}-`)
+  if (accounts.length === 0 || isExplained) return best
+  for (const set of yield* best.accountSwitches()) {
+    const candidate = yield* tellRelease(chart, targets, { ...choice, set })
+    const gain = countIn(candidate, accounts) - countIn(best, accounts)
+    const isShorter = countIn(candidate, accounts) > 0 && candidate.release.length < best.release.length
+    if (gain > 0 || (gain === 0 && isShorter)) best = candidate
+  }
+  return best
+}
+
+/** With the given values. If several releases explain as many targets, it is the one named like the chart, or the shortest name. */
+function* tellRelease(
   chart: InstallableChart,
   targets: readonly QueryTarget[],
   choice: ReleaseChoice,
@@ -77,7 +100,7 @@ export function* releaseFor(
   let best = yield* deployFor(chart, targets, choice)
   const named = targets.filter(isOfRelease)
   if (chart.definition.release !== undefined || countIn(best, named) === named.length) return best
-  const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE })
+  const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE, set: choice.set })
   const scoreOf = (release: ChartDeployment) =>
     named.reduce(
       (sum, target) => sum + (countIn(release, [target]) || (hasLabelOf(release, target, probe) ? 0.25 : 0)),

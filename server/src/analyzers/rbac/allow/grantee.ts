@@ -30,7 +30,7 @@ export const isOnlyFor = (user: string, { model }: IndexedBinding): boolean =>
       : subject.kind === 'User' && subject.name === user,
   )
 
-/** The roles in the files whose rules apply to the user in the namespace. An aggregated role stands for those that it collects. */
+/** The roles in the files whose rules apply to the user in the namespace. An aggregated role is replaced by those that it collects. */
 export function applicableRoles({ user, namespace, index }: Grantee): IndexedRole[] {
   const bindings = index.boundUser(user).map(({ binding }) => binding)
   const roles = bindings

@@ -18,7 +18,7 @@ export interface Need {
   permission: RequestAttributes
 }
 
-/** The rules that a program needs, by the role that gets them; undefined stands for a new role. */
+/** The rules that a program needs, by the role that gets them; undefined is a new role. */
 export function rulesForProgram(needs: readonly Need[], grantee: Grantee): Map<IndexedRole | undefined, GrantedRule[]> {
   const roles = applicableRoles(grantee).filter(role => isPrivateRole(role, grantee))
   const byRole = groupBy(needs, ({ permission }) => bestRoleFor(singleRule(permission, false), roles))

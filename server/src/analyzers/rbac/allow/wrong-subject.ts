@@ -40,7 +40,7 @@ export function correctSubjects(
         changes: setSubject(subject, intended).changes,
       })),
       isUsual: true,
-      isStated: ({ change, subject }) => change === 'lost' && subject.name === account.name,
+      isStated: ({ subject }) => subject.name === account.name,
     },
   ]
 }

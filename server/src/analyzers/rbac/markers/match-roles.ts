@@ -36,7 +36,10 @@ export function matchRoles<Role extends RoleCandidate, Package extends MarkerPac
     // A role whose packages all belong to better ones is a copy, or a part that someone has written by hand.
     const unclaimed = related.filter(candidate => !claimed.has(candidate))
     if (unclaimed.length === 0 || !isMostlyFrom(role, unclaimed)) continue
-    generated.set(role, related)
+    generated.set(
+      role,
+      related.filter(candidate => isReadFor(role, candidate, related)),
+    )
     for (const taken of related) claimed.add(taken)
   }
   return withoutForeignPackages(generated)
@@ -60,6 +63,14 @@ function compareWithPackages<Role extends RoleCandidate, Package extends MarkerP
   const onlyInMarkers = splitRules(rules).filter(permission => !grantTestOf(role)(permission)).length
   const different = permissionsIn(role).length - common + onlyInMarkers
   return { role, related, similarity: common / Math.max(common + different, 1), score: common - different }
+}
+
+/** A package of another program can share most of its permissions with the role. But it gives none that only it explains. */
+function isReadFor(role: RoleCandidate, markers: MarkerPackage, related: readonly MarkerPackage[]): boolean {
+  if (shareIn(role, markers) === 1) return true
+  const complete = related.filter(candidate => shareIn(role, candidate) === 1)
+  const isExplained = createGrantTest(complete.flatMap(({ rules }) => rules))
+  return permissionsIn(markers).some(permission => grantTestOf(role)(permission) && !isExplained(permission))
 }
 
 const isMostlyFrom = (role: RoleCandidate, packages: readonly MarkerPackage[]): boolean =>

@@ -1,6 +1,7 @@
 /** Markers that controller-gen ignores or rejects. What a well-formed marker fails to grant is found by the rules for roles. */
 
 import { listOr } from '../../../base/wording.ts'
+import type { Definition } from '../../../cluster/read-definition.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
 import { breakOf, lineStart } from '../../../yaml/edit/lines.ts'
 import { deletion, insertion, type SpanEdit } from '../../../yaml/edit/span-edit.ts'
@@ -143,6 +144,26 @@ function findLiteralValue(marker: Marker): MarkerMistake | undefined {
       message: `"${item.text}" grants nothing: ${literal.cause}. Use ${newText}.`,
       fix,
     }
+  }
+  return undefined
+}
+
+/** A group that is nearly that of a custom resource of these files. `isGranted` tells whether another marker has the right one. */
+export function findWrongCustomGroup(
+  marker: Marker,
+  definitions: readonly Definition[],
+  isGranted: (definition: Definition) => boolean,
+): MarkerMistake | undefined {
+  const resources = (marker.rule.resources ?? []).map(name => name.replace(/\/.*/, ''))
+  const meant = definitions.filter(definition => resources.includes(definition.resource) && !isGranted(definition))
+  for (const item of argumentOf(marker, 'groups')?.items ?? []) {
+    if (definitions.some(({ group }) => group === item.text)) continue
+    const definition = meant.find(({ group }) => item.text.startsWith(`${group}.`) || nearest(item.text, [group]))
+    if (!definition) continue
+    const { group, resource } = definition
+    const message = `This marker grants nothing: the CRD of ${resource} has the group "${group}", not "${item.text}".`
+    const fix = { title: `Change to "${group}"`, edits: [{ span: item, newText: group }] }
+    return { span: item, severity: 'warning', message, fix }
   }
   return undefined
 }

@@ -41,6 +41,10 @@ export function createGrantTest(rules: readonly GrantedRule[]): (permission: Gra
 
 export const withoutNames = ({ resourceNames, ...rule }: GrantedRule): GrantedRule => rule
 
-/** "get and list on pods, and create on events", for single permissions. */
-export const describePermissions = (permissions: readonly GrantedRule[]): string =>
-  formatShortList(joinRules(permissions).map(permissionsInWords), identity)
+/** "get and list on pods" for the single permissions of one rule, and "permissions on pods, events" for several rules. */
+export function describePermissions(permissions: readonly GrantedRule[]): string {
+  const [rule, ...further] = joinRules(permissions)
+  if (rule && further.length === 0) return permissionsInWords(rule)
+  const targets = permissions.flatMap(({ resources = [], nonResourceURLs = [] }) => [...resources, ...nonResourceURLs])
+  return `permissions on ${formatShortList([...new Set(targets)], identity)}`
+}
