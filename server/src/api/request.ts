@@ -1,4 +1,4 @@
-export type Request = ApiRequest | Connection | Mount
+export type Request = ApiRequest | Connection | InferredConnection | Mount
 
 export interface ApiRequest {
   /** null: authentication failed, so there is no user. */
@@ -75,6 +75,12 @@ export interface Connection {
   protocol?: 'TCP' | 'UDP' | 'SCTP'
   /** Without a port, the answer lists those that are allowed. */
   port?: number
+}
+
+/** A connection that was inferred from an error which names no source. */
+export interface InferredConnection extends Connection {
+  /** The answer states it among its assumptions. */
+  assumption: string
 }
 
 /**

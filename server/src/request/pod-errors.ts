@@ -1,7 +1,9 @@
 /** Errors about a connection or a mount. Most do not name their pod, so it is looked up in the files. */
-import type { Connection, End, ParsedRequest } from '../api/request.ts'
-import { type Address, addressOf, connectionTo } from './connection.ts'
-import type { FilePod, RequestFiles } from './kubectl/objects.ts'
+
+import type { ParsedRequest } from '../api/request.ts'
+import { addressOf, connectionTo } from './connection.ts'
+import type { FileNetwork, FilePod, RequestFiles } from './kubectl/objects.ts'
+import { findFailedConnections, toRequests } from './open-end.ts'
 import { EXAMPLES, requestProblem } from './problem.ts'
 
 /** Go's url.Error, and its net.OpError. Quotes can be escaped, or lost in a shell. */
@@ -27,41 +29,15 @@ export function readPodError(
   if (volume !== undefined) return readMountError(text, volume, pods(), namespace ?? 'default')
   const webhook = addressOf(WEBHOOK.exec(text)?.[1])
   if (webhook) return toRequests([connectionTo(webhook, { podName: 'kube-apiserver' }, 0)])
-  const [looked, dialed] = [LOOKUP, DIAL].map(one => one.exec(text)?.[1])
-  const address = looked ? { host: looked } : addressOf(URL_ERROR.exec(text)?.[1] ?? (dialed && `tcp://${dialed}`))
+  const [looked, dialed] = [LOOKUP, DIAL].map(pattern => pattern.exec(text)?.[1])
+  const url = URL_ERROR.exec(text)?.[1]
+  const address = looked ? { host: looked } : addressOf(url ?? (dialed && `tcp://${dialed}`))
   if (!address) return undefined
-  const sources = pods()
-    .filter(pod => callsHost(pod, address))
-    .map(endOf)
-  if (sources.length > 0)
-    return toRequests(sources.map(from => (looked ? toDns(from) : connectionTo(address, from, 0))))
-  const rest = looked ? 'kube-system/kube-dns UDP 53' : `${address.host} ${address.port}`
-  return requestProblem(
-    0,
-    `The error does not name its source, and no container in the files names ${address.host}. Enter "NAMESPACE/POD -> ${rest}".`,
-  )
+  const error = { address, url, isLookup: looked !== undefined }
+  return findFailedConnections(error, files?.network?.(namespace) ?? NO_NETWORK, pods())
 }
 
-const toDns = (from: End): Connection => ({
-  from,
-  to: { namespace: 'kube-system', podName: 'kube-dns' },
-  protocol: 'UDP',
-  port: 53,
-})
-
-const toRequests = (all: readonly ReturnType<typeof connectionTo>[]): ParsedRequest =>
-  all.find(one => 'problem' in one) ?? { requests: all.flatMap(one => ('problem' in one ? [] : one)) }
-
-const endOf = ({ namespace, name }: FilePod): End => ({ ...(namespace !== undefined && { namespace }), podName: name })
-
-/** A name without a dot can be any word, so it only counts in a URL or with a port, and in the namespace of the Service. */
-function callsHost({ namespace, texts }: FilePod, { host }: Address): boolean {
-  const short = (name: string) => name.replace(/\.svc(?:\..*)?$/, '')
-  const wanted = short(host)
-  const hosts = texts().flatMap(text => text.match(/(?<=\/\/|@)[\w.-]+|(?<![\w.-])[\w-]+(?:\.[\w.-]+|(?=:\d))/g) ?? [])
-  const own = namespace ?? wanted.split('.')[1]
-  return hosts.map(short).some(one => one === wanted || `${one}.${own}` === wanted)
-}
+const NO_NETWORK: FileNetwork = { services: [], isDenied: () => false }
 
 function readMountError(text: string, volume: string, all: readonly FilePod[], home: string): ParsedRequest {
   const [, namespace, name] = POD.exec(text) ?? []

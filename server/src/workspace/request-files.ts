@@ -1,4 +1,4 @@
-import { analyzers } from '../analyzers/index.ts'
+import { analyzerById, analyzers } from '../analyzers/index.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
 import { memoize, once } from '../base/memoize.ts'
@@ -8,18 +8,22 @@ import { readAccess } from '../cluster/read-access.ts'
 import { podTexts } from '../cluster/read-containers.ts'
 import type { Definition } from '../cluster/read-definition.ts'
 import { podStorage } from '../cluster/read-pod-storage.ts'
+import type { Service, Workload } from '../cluster/workload.ts'
+import { formatIp } from '../kubernetes/ip.ts'
 import { isBuiltInGroup, resourceIn } from '../kubernetes/resources.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import { SIGNING_REQUEST } from '../request/body.ts'
-import type { FileObject, FilePod, RequestFiles } from '../request/kubectl/objects.ts'
+import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
+import { serverSettingsOf } from './choice/admitted.ts'
 import { deploymentWithNames, openDeployment } from './choice/open-deployment.ts'
 import type { Cluster } from './cluster.ts'
+import { policyObjects } from './cluster.ts'
 import { versionsOf } from './options.ts'
 import type { Snapshot } from './snapshot.ts'
 import { type SourceFile, storedClusterOf } from './source-file.ts'
@@ -43,6 +47,9 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
   const objectsIn = (file: SourceFile) => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))
   const cluster = snapshot.memo(storedClusterOf)
+  const clusterIn = memoize((namespace: string | undefined) =>
+    runSync(deploymentWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
+  )
   const resource = resourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
     objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
@@ -50,23 +57,52 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
       [...files.values()]
         .filter(file => file.text().includes(kind))
         .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && fileObject(object)) || [])),
-    pods: memoize((namespace: string | undefined) =>
-      podsIn(runSync(deploymentWithNames(snapshot, { namespace })).cluster()),
-    ),
+    pods: memoize(namespace => podsIn(clusterIn(namespace))),
+    network: memoize(namespace => networkIn(clusterIn(namespace))),
     resource: Object.assign(resource, { version: cluster && versionsOf(cluster.version).to }),
     namespace: cluster?.namespace,
     user: (name, namespace) => meantUser(name, snapshot, namespace),
   }
 }
 
-const podsIn = (cluster: Cluster): FilePod[] =>
-  cluster.appliedTo(FILES_NAMESPACE).manifests.workloads.map(workload => ({
-    namespace: workload.namespace === FILES_NAMESPACE ? undefined : workload.namespace,
+const writtenNamespace = (namespace: string) => (namespace === FILES_NAMESPACE ? undefined : namespace)
+
+const podsIn = ({ manifests }: Cluster): FilePod[] =>
+  manifests.workloads.map(workload => ({
+    namespace: writtenNamespace(workload.namespace),
     name: workload.name,
     isNamed: name => name === workload.name || isNameFrom(name, workload),
     texts: once(() => podTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
     volumes: once(() => podStorage(workload).volumes.map(({ name }) => name)),
+    services: once(() =>
+      manifests.services.filter(service => selectsWorkload(service, workload)).map(({ name }) => name),
+    ),
   }))
+
+const selectsWorkload = ({ namespace, selector }: Service, workload: Workload): boolean =>
+  namespace === workload.namespace &&
+  selector.size > 0 &&
+  [...selector].every(([key, value]) => workload.labels.get(key) === value)
+
+function networkIn(cluster: Cluster): FileNetwork {
+  const { manifests } = cluster
+  const analyzer = analyzerById('network-policy')
+  const explain = once(() =>
+    analyzer.explain(cluster.memo(policyObjects), { ...serverSettingsOf({}), cluster: manifests, isBrief: true }),
+  )
+  return {
+    services: manifests.services.map(({ namespace, name, ports, addresses }) => ({
+      namespace: writtenNamespace(namespace),
+      name,
+      ports: ports.filter(({ protocol }) => ['', 'TCP'].includes(protocol)).map(({ port }) => port),
+      addresses: addresses.map(formatIp),
+    })),
+    isDenied: connection =>
+      runSync(explain()(connection)).some(
+        ({ kind, outcome }) => kind === 'network-policy' && outcome.allowed === false,
+      ),
+  }
+}
 
 function objectsAt<T extends { uri: string }>(
   path: string,

@@ -103,7 +103,7 @@ export function* verdictUnlessAllowed(
   options: ExplainOptions,
 ): Task<string | undefined> {
   // An error is about the cluster before the edit.
-  const asked = 'verb' in request && isEdited ? { ...request, wasDenied: false } : request
+  const asked = 'wasDenied' in request && isEdited ? { ...request, wasDenied: false } : request
   const answers = yield* answersTo(asked, snapshot, { ...options, auditPolicies: [] })
   if (answers.length === 0) return 'The files have no objects that decide it'
   const denying = answers.findLast(({ outcome }) => {

@@ -66,7 +66,12 @@ export function* answersTo(request: Request, snapshot: Snapshot, options: Answer
 function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
-  const { about, rejected } = answer
+  const { rejected } = answer
+  const about = function* () {
+    const described = yield* answer.about()
+    const inferred = 'assumption' in request ? request.assumption : []
+    return { ...described, assumptions: described.assumptions.concat(inferred) }
+  }
   const value =
     answer.value.length > 0 ? answer.value : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)
   const withAbout = (drafts: readonly ExplanationDraft[]) => drafts.map(draft => ({ ...draft, about }))
@@ -129,7 +134,7 @@ function createQuestion(
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Further roles and bindings take no permission away.
     isFinal: all => !byDefault && resultOf(all) === true,
-    isObserved: 'verb' in request && request.wasDenied ? all => resultOf(all) !== true : undefined,
+    isObserved: 'wasDenied' in request && request.wasDenied ? all => resultOf(all) !== true : undefined,
   }
 }
 

@@ -1,6 +1,6 @@
 /** Answers for which the files are not enough: no deployment is about the question, or an error shows what the cluster does. */
 
-import { type ExplanationDraft, withRemarks } from '../../analyzers/explanation.ts'
+import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
@@ -58,28 +58,44 @@ const unreadRemarks = (gaps: readonly Gap[], snapshot: Snapshot): string[] => [
   ...(gaps.length > 0 ? [`They lack ${formatShortList(reasonsOf(gaps), identity)}`] : []),
 ]
 
+/** How an answer speaks of the evidence. */
+const EVIDENCE = {
+  rbac: {
+    source: 'The error',
+    event: 'the request was denied',
+    about: 'this user',
+    open: 'no binding in these files is known to grant it',
+  },
+  'network-policy': {
+    source: 'The flow',
+    event: 'a policy dropped it',
+    about: 'these pods',
+    open: 'no rule in these files is known to allow it',
+  },
+}
+
 /** The request was denied in a cluster. No gap has allowed it there, so gaps are only a note. */
 export function withEvidence(draft: ExplanationDraft, answered: Answered, snapshot: Snapshot): ExplanationDraft {
-  if (draft.kind !== 'rbac') return draft
+  if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
   const { gaps, assumptions, hasNoDeployment } = answered
-  const withNotes = (...notes: string[]) => ({ ...draft, reason: () => withRemarks(draft.reason(), ...notes) })
-  if (draft.outcome.allowed === true) {
+  const words = EVIDENCE[draft.kind]
+  // Without a deployment, a connection is only allowed because no file has a policy for it.
+  if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoDeployment)) {
     const causes = gaps.length > 0 ? [`The cause can be in ${formatShortList(reasonsOf(gaps), identity)}`] : []
-    return withNotes('But the request was denied, so the cluster must differ from these files', ...causes)
+    const remarks = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
+    return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks) }
   }
-  const outcome = { ...draft.outcome, allowed: false, dependsOn: [] }
   const unknown = assumptions.map(({ reason }) => reason)
   const notes = [
-    ...(unknown.length > 0 ? [`The error shows that it is denied, whatever is in ${listAnd(unknown)}`] : []),
-    ...(hasNoDeployment ? ['These files have nothing about this user', ...notesOnUnread(snapshot)] : []),
+    ...(unknown.length > 0 ? [`${words.source} shows that it is denied, whatever is in ${listAnd(unknown)}`] : []),
+    ...(hasNoDeployment ? [`These files have nothing about ${words.about}`, ...notesOnUnread(snapshot)] : []),
   ]
-  if (draft.outcome.allowed === false) return { ...withNotes(...notes), outcome }
-  const reason = () => {
+  const reason = (): Reason => {
+    if (draft.outcome.allowed === false) return withRemarks(draft.reason(), ...notes)
     const { text, remarks = [] } = draft.reason()
-    return {
-      text: 'The error shows it, and no binding in these files is known to grant it',
-      remarks: [text, ...remarks, ...notes],
-    }
+    return { text: `${words.source} shows it, and ${words.open}`, remarks: [text, ...remarks, ...notes] }
   }
-  return { ...draft, reason, outcome }
+  const denied = { allowed: false, dependsOn: [] }
+  if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }
+  return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }
 }

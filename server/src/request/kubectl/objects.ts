@@ -1,4 +1,4 @@
-import type { RequestBody } from '../../api/request.ts'
+import type { Connection, RequestBody } from '../../api/request.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
@@ -27,6 +27,8 @@ export interface RequestFiles {
   objectsOfKind?(kind: string): readonly FileObject[]
   /** The workloads, for errors that do not name their pod. */
   pods?(namespace: string | undefined): readonly FilePod[]
+  /** For errors that name neither end of their connection. */
+  network?(namespace: string | undefined): FileNetwork
   resource: FindResource
   /** That of kubectl's context, if the objects are those of a running cluster. */
   namespace?: string | undefined
@@ -42,6 +44,19 @@ export interface FilePod {
   /** The commands, arguments and environment values of its containers. */
   texts(): string[]
   volumes(): string[]
+  /** The names of the Services that select it. */
+  services(): string[]
+}
+
+export interface FileService extends Pick<FilePod, 'namespace' | 'name'> {
+  /** Its own TCP ports. */
+  ports: readonly number[]
+  addresses: readonly string[]
+}
+
+export interface FileNetwork {
+  services: readonly FileService[]
+  isDenied(connection: Connection): boolean
 }
 
 /** An object that a line names, or all or selected objects of a type. */

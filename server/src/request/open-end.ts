@@ -1,0 +1,136 @@
+/**
+ * An error such as "dial tcp 10.0.3.7:6379: i/o timeout" names no source, and often an address that no file knows. The files
+ * tell which connections it can be about: those to a Service with that port that a policy denies.
+ */
+import { formatShortList, identity } from '../analyzers/quoting.ts'
+import type { Connection, End, ParsedRequest } from '../api/request.ts'
+import { type Address, connectionTo } from './connection.ts'
+import type { FileNetwork, FilePod, FileService } from './kubectl/objects.ts'
+import { type Rejected, requestProblem } from './problem.ts'
+
+export interface DialError {
+  address: Address
+  url: string | undefined
+  /** The name could not be resolved, so the failed connection is that to the cluster DNS. */
+  isLookup: boolean
+}
+
+interface Destination {
+  /** As it is typed after the arrow: "shop/cache 6379". */
+  title: string
+  /** The name by which its clients know it. */
+  host: string
+  connectFrom(source: End): Connection | Rejected
+}
+
+export function findFailedConnections(error: DialError, network: FileNetwork, pods: readonly FilePod[]): ParsedRequest {
+  const { address } = error
+  const callers = isForApiServer(error) ? [] : pods.filter(pod => callsHost(pod, address.host))
+  if (callers.length > 0) return toRequests(callers.map(pod => writtenDestination(error).connectFrom(endOf(pod))))
+  if (!error.isLookup && isLoopback(address.host)) {
+    const advice = `Check that a container of the pod listens on port ${address.port}, or configure the address of a Service`
+    return requestProblem(
+      0,
+      `${address.host} is a loopback address of the pod itself, which no policy can block. ${advice}.`,
+    )
+  }
+  const destinations = possibleDestinations(error, network.services)
+  const candidates = destinations.map(destination => ({ destination, cutOff: findCutOff(destination, pods, network) }))
+  const [only, ...further] = candidates.flatMap(({ destination, cutOff }) => cutOff.map(pod => ({ destination, pod })))
+  if (!only || further.length > 0) return requestProblem(0, listCandidates(candidates))
+  const connection = only.destination.connectFrom(endOf(only.pod))
+  const assumption = `the error is about ${titleOfPod(only.pod)} -> ${only.destination.title}, the only such connection that is denied`
+  return 'problem' in connection ? connection : { requests: [{ ...connection, assumption }] }
+}
+
+export const toRequests = (connections: readonly (Connection | Rejected)[]): ParsedRequest =>
+  connections.find(connection => 'problem' in connection) ?? {
+    requests: connections.flatMap(connection => ('problem' in connection ? [] : connection)),
+  }
+
+const endOf = ({ namespace, name }: FilePod): End => ({ ...(namespace !== undefined && { namespace }), podName: name })
+
+const titleOfPod = ({ namespace, name }: Pick<FilePod, 'namespace' | 'name'>): string =>
+  namespace ? `${namespace}/${name}` : name
+
+const isLoopback = (host: string): boolean => /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(host)
+
+const isAddress = (host: string): boolean => /^[\d.]+$|^\[/.test(host)
+
+/** Clusters take the addresses of pods and Services from the private ranges, and from those of RFC 6598 and RFC 5735. */
+const PRIVATE_ADDRESS =
+  /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])|198\.1[89])\.|^\[f[cd]/
+
+/** The paths that clients of kube-apiserver ask for. */
+const API_PATH = /^https:\/\/[^/]*\/(?:api(?:\/v1)?|apis|version|openapi)(?:[/?]|$)/
+
+/** Pods get the cluster IP of the Service "kubernetes" in their environment, so their errors do not have its name. */
+const isForApiServer = ({ address, url = '' }: DialError): boolean =>
+  isAddress(address.host) && !isLoopback(address.host) && API_PATH.test(url) && [443, 6443].includes(address.port ?? 0)
+
+function writtenDestination({ address, isLookup }: DialError): Destination {
+  const { host, port } = address
+  if (!isLookup) return { title: `${host} ${port}`, host, connectFrom: source => connectionTo(address, source, 0) }
+  const to = { namespace: 'kube-system', podName: 'kube-dns' }
+  return { title: 'kube-system/kube-dns UDP 53', host, connectFrom: from => ({ from, to, protocol: 'UDP', port: 53 }) }
+}
+
+function possibleDestinations(error: DialError, services: readonly FileService[]): Destination[] {
+  const { host, port = 0 } = error.address
+  const destinationAt = (title: string, name: string, to: End): Destination => ({
+    title: `${title} ${port}`,
+    host: name,
+    connectFrom: from => ({ from, to, protocol: 'TCP', port }),
+  })
+  const apiServer = destinationAt('kube-apiserver', 'kubernetes.default', { podName: 'kube-apiserver' })
+  if (isForApiServer(error)) return [apiServer]
+  const isUnknown =
+    !error.isLookup && PRIVATE_ADDRESS.test(host) && !services.some(({ addresses }) => addresses.includes(host))
+  const withPort = isUnknown ? services.filter(({ ports }) => ports.includes(port)) : []
+  const inCluster = withPort.map(service => {
+    const { namespace, name } = service
+    const to = namespace === undefined ? { podName: name } : { namespace, service: name }
+    return destinationAt(titleOfPod(service), [name, namespace ?? []].flat().join('.'), to)
+  })
+  // The Service "kubernetes" always has the first address of the range for Services.
+  if (isUnknown && port === 443 && /(?:\.1|:1\])$/.test(host)) return [apiServer]
+  return inCluster.length > 0 ? inCluster : [writtenDestination(error)]
+}
+
+/** If some of the pods that cannot connect name the destination, the error is from one of them. */
+function findCutOff(destination: Destination, pods: readonly FilePod[], { isDenied }: FileNetwork): FilePod[] {
+  const isCutOff = (pod: FilePod) => {
+    const connection = destination.connectFrom(endOf(pod))
+    return !('problem' in connection) && !isOwnService(pod, connection.to) && isDenied(connection)
+  }
+  const callers = pods.filter(pod => callsHost(pod, destination.host)).filter(isCutOff)
+  return callers.length > 0 ? callers : pods.filter(isCutOff)
+}
+
+const isOwnService = (pod: FilePod, to: End): boolean =>
+  'service' in to
+    ? pod.services().includes(to.service) && pod.namespace === to.namespace
+    : 'podName' in to && pod.services().includes(to.podName)
+
+function listCandidates(candidates: readonly { destination: Destination; cutOff: readonly FilePod[] }[]): string {
+  const blocked = candidates.filter(({ cutOff }) => cutOff.length > 0)
+  const [first] = blocked
+  const [pod] = first?.cutOff ?? []
+  if (!first || !pod) {
+    const titles = candidates.map(({ destination }) => destination.title)
+    return `The error does not name its source, and no workload in the files is cut off from ${formatShortList(titles, identity)}. Enter "NAMESPACE/POD -> ${titles[0]}".`
+  }
+  const lists = blocked.map(
+    ({ destination, cutOff }) => `from ${destination.title}: ${formatShortList(cutOff.map(titleOfPod), identity)}`,
+  )
+  return `The error does not name its source. Cut off ${lists.join('; ')}. Enter one, such as "${titleOfPod(pod)} -> ${first.destination.title}".`
+}
+
+/** A name without a dot can be any word, so it only counts in a URL or with a port, and in the namespace of the Service. */
+function callsHost({ namespace, texts }: FilePod, host: string): boolean {
+  const withoutDomain = (name: string) => name.replace(/\.svc(?:\..*)?$/, '')
+  const wanted = withoutDomain(host)
+  const hosts = texts().flatMap(text => text.match(/(?<=\/\/|@)[\w.-]+|(?<![\w.-])[\w-]+(?:\.[\w.-]+|(?=:\d))/g) ?? [])
+  const home = namespace ?? wanted.split('.')[1]
+  return hosts.map(withoutDomain).some(name => name === wanted || `${name}.${home}` === wanted)
+}

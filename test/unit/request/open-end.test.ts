@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict'
+import { it } from 'vitest'
+import { openWorkspace } from '../../../server/src/index.ts'
+import { denyAll, manifest, service, workload } from '../allow/manifests.ts'
+
+/** The assumption of the answer, or why there is no answer. */
+function explain(text: string, error: string): string {
+  const answers = openWorkspace([{ uri: 'a.yaml', text }]).explain(error)
+  return answers.problem?.message ?? answers.map(({ word, assumptions }) => `${word}: ${assumptions}`).join('\n')
+}
+
+const SHOP = workload('shop/web') + workload('shop/db') + service('shop/pg', 'db')
+const CLOSED = SHOP + denyAll('shop/deny')
+const CALLER = manifest('v1', 'Pod', 'shop/job', 'spec: { containers: [{ name: a, args: ["--db=pg:80"] }] }')
+const isolate = (app: string) =>
+  manifest(
+    'networking.k8s.io/v1',
+    'NetworkPolicy',
+    `shop/${app}`,
+    `spec: { podSelector: { matchLabels: { app: ${app} } }, policyTypes: [Egress] }`,
+  )
+const TIMEOUT = 'dial tcp 10.96.7.19:80: i/o timeout'
+const API = 'Get "https://172.20.0.9:443/apis/apps/v1?timeout=32s": dial tcp 172.20.0.9:443: i/o timeout'
+
+it.each([
+  ['one workload is cut off from the Service with that port', CLOSED, TIMEOUT, /^Denied: .*shop\/web -> shop\/pg 80/],
+  ['several are cut off', CLOSED + workload('blog/web'), TIMEOUT, /Cut off from shop\/pg 80: shop\/web, blog\/web\./],
+  ['one of them names the Service', CLOSED + CALLER, TIMEOUT, /^Denied: .*shop\/job -> shop\/pg 80/],
+  ['none is cut off', SHOP, TIMEOUT, /no workload in the files is cut off from shop\/pg 80/],
+  [
+    'the address is public',
+    SHOP + isolate('web'),
+    'dial tcp 192.0.2.7:80: i/o timeout',
+    /^Denied: .*shop\/web -> 192\.0\.2\.7 80/,
+  ],
+  ['the URL has a path of the API', SHOP + isolate('db'), API, /^Denied: .*shop\/db -> kube-apiserver 443/],
+  [
+    'the address is the first for Services',
+    SHOP + isolate('db'),
+    'dial tcp 10.43.0.1:443: i/o timeout',
+    /-> kube-apiserver 443/,
+  ],
+  [
+    'a name is not resolved',
+    SHOP + isolate('web'),
+    'dial tcp: lookup example.com: i/o timeout',
+    /shop\/web -> kube-system\/kube-dns UDP 53/,
+  ],
+  [
+    'the address is loopback',
+    SHOP + isolate('web'),
+    'dial tcp [::1]:80: connect: connection refused',
+    /^\[::1\] is a loopback address/,
+  ],
+])('An error without a source, if %s', (_, text, error, expected) => {
+  assert.match(explain(text, error), expected)
+})
