@@ -21,7 +21,7 @@ import {
 } from './deployment.ts'
 import { type DeploymentFiles, deploymentFiles } from './deployment-files.ts'
 import { readOutput } from './external.ts'
-import { findFiles, type InputFile, isFoundGoFile } from './files.ts'
+import { findFiles, goFilesOfModule, type InputFile, isFoundGoFile } from './files.ts'
 import { chartsAround, kustomizationsAround } from './files-around.ts'
 import { type FileGroup, missingIn, optionsOf, versionOf } from './group.ts'
 import { noteNewerVersions } from './options.ts'
@@ -78,9 +78,15 @@ export async function readFilesToCheck(
   const wanted = inputFiles.filter(file => !ignored.has(file))
   const { read, unread } = await readFiles(wanted, terminal)
   for (const { uri } of unread) reported.add(uri)
-  const goFiles = listed.filter(file => question.needsMarkers && isFoundGoFile(file) && !configOf(file)?.ignores(file))
-  if (goFiles.length > 0 && read.some(({ text }) => text.includes('Role')))
-    read.push(...(await readMarkerFiles(goFiles, terminal)))
+  const needsMarkers = question.needsMarkers === true && read.some(({ text }) => text.includes('Role'))
+  const goFiles = needsMarkers ? listed.filter(isFoundGoFile) : []
+  const readMarkers = (files: readonly InputFile[]) =>
+    readMarkerFiles(
+      files.filter(file => !configOf(file)?.ignores(file)),
+      terminal,
+    )
+  read.push(...(await readMarkers(goFiles)))
+  const markersAround = needsMarkers && goFiles.length === 0 ? await readMarkers(goFilesOfModule(terminal)) : []
 
   // All files of a deployment are in one group, even if a base has a configuration of its own.
   const namedBy = groupBy(named, ({ definition }) => configIn(definition.helm ?? definition.kustomize))
@@ -93,7 +99,9 @@ export async function readFilesToCheck(
     owners.has(path) ? owners.get(path) : configOf({ path: path || undefined })
   const [inputs, texts] = [groupBy(wanted, groupOf), groupBy(read, groupOf)]
   const samples = listed.filter(isOfOtherTool).map(({ uri }) => savedFile(uri, '', 'none'))
-  const skipped = groupBy([...unread, ...samples], ({ uri }) => groupOf({ path: resolve(cwd, uri) }))
+  const skipped = groupBy([...unread, ...samples, ...markersAround.map(file => fileOfText(file))], ({ uri }) =>
+    groupOf({ path: resolve(cwd, uri) }),
+  )
   for (const deployment of external) {
     const config = configIn(deployment.helm ?? deployment.kustomize)
     const file = await readOutput(deployment, optionsOf({ config }, given), reader, terminal, question)

@@ -7,7 +7,7 @@ import { createPathCheck, isWithin } from '../node/files/boundary.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
-import { type FoundFile, filesBelow, pathBelow } from '../node/files/walk.ts'
+import { type FoundFile, filesBelow, isFileAt, pathBelow } from '../node/files/walk.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -140,3 +140,12 @@ const inputOf = (uri: string, { path, problem }: FoundFile, depth: number): Inpu
 
 /** It is only read for its markers. */
 export const isFoundGoFile = ({ uri, depth }: InputFile): boolean => Boolean(depth) && isGoFile(uri)
+
+/** The Go files of the module in the current folder. Its markers also matter if PATH or --kustomize only names its roles. */
+export function goFilesOfModule({ tree, cwd }: Terminal): InputFile[] {
+  if (!isFileAt(tree, resolve(cwd, 'go.mod'))) return []
+  return filesInNamed(tree, cwd, cwd)
+    .map(file => ({ file, uri: withSlashes(pathBelow(cwd, file.path)) }))
+    .filter(({ file, uri }) => file.isFile && isGoSource(uri))
+    .map(({ file, uri }) => inputOf(uri, file, uri.split('/').length))
+}

@@ -21,7 +21,7 @@ export const markerRules: readonly RulePage[] = [
       finds: 'A generated role that lacks what a marker asks for, or that has what no marker gives.',
       why: 'In the first case, controller-gen has not run since the marker changed, and the operator gets a 403. In the second, its next run removes the permission. A role counts as generated if the markers give nearly its permissions.',
       ignores:
-        'The markers of a Go package of which the role has less than half, or nothing that other packages do not give. The option "paths" of controller-gen probably leaves that package out.',
+        'The markers of a Go package if the role has less than half of each of its files, or nothing that other files do not give. The option "paths" of controller-gen probably leaves that package out.',
     },
   },
   {

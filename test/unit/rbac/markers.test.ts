@@ -129,6 +129,17 @@ describe('a generated role', () => {
     assert.deepEqual(summaryOf({ ...OPERATOR, ...files }), [])
   })
 
+  it('lacks the markers of a new controller in its package', () => {
+    assert.deepEqual(summaryOf({ ...OPERATOR, 'controller/new.go': go(NODES) }), [
+      'rbac/generated-role-outdated controller/new.go:3',
+    ])
+  })
+
+  it('can be generated from single files of a package', () => {
+    const agent = { 'controller/agent.go': go(NODES), 'config/agent.yaml': role(rule('', 'nodes', 'get'), 'agent') }
+    assert.deepEqual(summaryOf({ ...OPERATOR, ...agent }), [])
+  })
+
   it('leads from the rule that allows a request to its marker', () => {
     const flatten = (steps: readonly TraceStep[]): TraceStep[] =>
       steps.flatMap(step => [step, ...flatten(step.steps ?? [])])

@@ -11,6 +11,7 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { requestTitle } from '../../request/format-request.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { renewBudget, type Snapshot, snapshotFor } from '../../workspace/snapshot.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answersTo } from '../query/answers.ts'
@@ -85,6 +86,7 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
       options,
     )),
     ...(yield* adviseOnMarkers(objectEdits, start.snapshot, options)),
+    ...warnOfGeneratedFiles(best),
     ...nameOtherCopies(edits[0]),
     ...(yield* adviseDownload(best, search)),
   ]
@@ -127,6 +129,12 @@ function* withExactSecond(attempts: readonly ProvedAttempt[], search: Search): T
   const isWorthIt = least && sizeOf(least.alsoOpens) < sizeOf(best.alsoOpens)
   return [...new Set([best, ...(isWorthIt ? [least] : []), ...rest])]
 }
+
+/** Generators mark their output with a comment at its start, as the go command prescribes. */
+const warnOfGeneratedFiles = ({ texts, snapshot }: Attempt): string[] =>
+  [...texts]
+    .filter(([, text]) => text.split('\n', 30).some(line => /\bgenerated\b.*\bDO NOT EDIT/i.test(line)))
+    .map(([uri]) => `${snapshot.nameOf(pathOf(uri))} says that it is generated. Make the change in its source.`)
 
 function nameOtherCopies({ otherCopies = [] }: Partial<AllowEdit> = {}): string[] {
   if (otherCopies.length === 0) return []

@@ -40,13 +40,27 @@ export const listMarkers = ({ files, nameOf }: Snapshot): LocatedMarker[] =>
 export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
   const effective = snapshot.memo(listMarkers).filter(({ marker }) => isEffective(marker))
   if (effective.length === 0) return []
-  const byPackage = groupBy(effective, ({ file, marker }) => JSON.stringify([pathOf(file.uri, '..'), marker.target]))
-  const packages = Array.from(byPackage.values(), markers => ({ markers, rules: rulesOfMarkers(markers) }))
+  const byFile = groupBy(effective, ({ file, marker }) => JSON.stringify([file.path, marker.target]))
+  const markerFiles = Array.from(byFile.values(), markers => ({ markers, rules: rulesOfMarkers(markers) }))
   const files = [...snapshot.files.values()].toSorted((a, b) => a.path.length - b.path.length)
-  return Array.from(matchRoles(files.flatMap(rolesOfFile), packages), ([{ role }, related]) => ({
+  const generated = Array.from(matchRoles(files.flatMap(rolesOfFile), markerFiles), ([{ role }, related]) => ({
     role,
     markers: related.flatMap(({ markers }) => markers),
   }))
+  return generated.map(role => withWholePackages(role, generated, effective))
+}
+
+/** A new controller has nothing in the role yet. It counts if its package has the markers of only this role. */
+function withWholePackages(
+  generated: GeneratedRole,
+  roles: readonly GeneratedRole[],
+  effective: readonly LocatedMarker[],
+): GeneratedRole {
+  const packageOf = ({ file, marker }: LocatedMarker) => JSON.stringify([pathOf(file.uri, '..'), marker.target])
+  const shared = new Set(roles.flatMap(rival => (rival === generated ? [] : rival.markers.map(packageOf))))
+  const packages = new Set(generated.markers.map(packageOf).filter(name => !shared.has(name)))
+  const markers = effective.filter(located => generated.markers.includes(located) || packages.has(packageOf(located)))
+  return { ...generated, markers }
 }
 
 export const rulesOfMarkers = (markers: readonly LocatedMarker[]): GrantedRule[] =>

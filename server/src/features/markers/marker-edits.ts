@@ -1,6 +1,7 @@
 /** An edit of a generated role only lasts if its markers change with it. */
 
 import { joinRules } from '../../analyzers/rbac/diff/join-rules.ts'
+import { isEffective } from '../../analyzers/rbac/markers/parse.ts'
 import { createGrantTest, splitRules } from '../../analyzers/rbac/markers/permissions.ts'
 import { addToMarkers, closenessTo, formatMarker } from '../../analyzers/rbac/markers/write.ts'
 import type { ObjectEdit } from '../../analyzers/remedy.ts'
@@ -17,6 +18,7 @@ import {
   findGeneratedRole,
   type GeneratedRole,
   type LocatedMarker,
+  listMarkers,
   placeOfMarker,
   RUN_GENERATOR,
   rulesOfMarkers,
@@ -68,7 +70,23 @@ export function* adviseOnMarkers(
       ),
     ]
   })
-  return [...new Set(notes)]
+  return [
+    ...new Set([
+      ...notes,
+      ...nameIgnoredMarkers(
+        extensions.flatMap(({ rules }) => rules),
+        snapshot,
+      ),
+    ]),
+  ]
+}
+
+function nameIgnoredMarkers(rules: readonly GrantedRule[], snapshot: Snapshot): string[] {
+  const ignored = snapshot.memo(listMarkers).filter(({ marker }) => !isEffective(marker))
+  const cause = ignored.find(({ marker }) => splitRules(rules).some(createGrantTest([marker.rule])))
+  return cause
+    ? [`The marker at ${placeOfMarker(cause, snapshot)} asks for this, but has no effect. "whichrule check" shows why.`]
+    : []
 }
 
 const isInChartOf = ({ release }: ChartCopy, object: KubernetesObject): boolean =>

@@ -3,6 +3,7 @@
 import type { Finding } from '../../analyzers/finding.ts'
 import { waysToExtend } from '../../analyzers/rbac/allow/extend-role.ts'
 import { joinRules } from '../../analyzers/rbac/diff/join-rules.ts'
+import { isEffective } from '../../analyzers/rbac/markers/parse.ts'
 import {
   createGrantTest,
   describePermissions,
@@ -25,7 +26,7 @@ import { atEntry, atKey } from '../../yaml/path.ts'
 import { writeChanges } from '../allow/changes.ts'
 import type { FileEdit } from '../allow/file-edit.ts'
 import { type ChartCopy, findChartCopies, findMissingInCharts } from './chart-copy.ts'
-import { type GeneratedRole, listGeneratedRoles, rulesOfMarkers } from './generated-roles.ts'
+import { listGeneratedRoles, listMarkers, rulesOfMarkers } from './generated-roles.ts'
 import { createFaultTest } from './go-problems.ts'
 
 export interface RoleFinding {
@@ -41,7 +42,9 @@ export function* findingsFromMarkers(
   options: CheckOptions,
 ): Task<RoleFinding[]> {
   const generated = snapshot.memo(listGeneratedRoles)
-  const inRole = generated.filter(({ role }) => role.object.outer === document.document).flatMap(findUnmarkedRules)
+  const inRole = generated
+    .filter(({ role }) => role.object.outer === document.document)
+    .flatMap(({ role }) => findUnmarkedRules(role, snapshot))
   if (generated.length === 0 || !snapshot.project().charts.isOfChart(pathOf(uri))) return inRole
   const host = textObject(uri, document)
   const drifts = (yield* snapshot.memo(createDriftFinder)(options)).filter(
@@ -50,7 +53,9 @@ export function* findingsFromMarkers(
   return [...inRole, ...drifts.map(({ finding }) => ({ object: host, finding }))]
 }
 
-function findUnmarkedRules({ role, markers }: GeneratedRole): RoleFinding[] {
+/** Any marker counts here, because it is not certain which files controller-gen reads for a role. */
+function findUnmarkedRules(role: IndexedRole, snapshot: Snapshot): RoleFinding[] {
+  const markers = snapshot.memo(listMarkers).filter(({ marker }) => isEffective(marker))
   const isMarked = createGrantTest(rulesOfMarkers(markers))
   return role.model.rules.flatMap(rule => {
     const unmarked = splitRule(rule).filter(permission => !isMarked(permission))
