@@ -58,23 +58,17 @@ interface Removal {
 /** The attempts without the obstacle, the best first. After an earlier edit, only the best one is needed. */
 export function* removeObstacle(denial: Denial, current: ProvedAttempt, search: Search): Task<ProvedAttempt[]> {
   const byTitle = new Map<string, Removal>()
-  const isExact = ({ attempt }: Removal) =>
-    attempt.printed === current.printed && sizeOf(attempt.alsoOpens) <= sizeOf(current.alsoOpens)
-  const isUnbeatable = (removal: Removal) =>
-    removal.preference !== 'unusual' || (isExact(removal) && removal.attempt.inBases === current.inBases)
-
   for (const candidate of yield* listCandidates(denial, current, search)) {
-    if (current !== search.start && [...byTitle.values()].some(isUnbeatable)) break
-    if (
-      candidate.preference === 'new object' &&
-      [...byTitle.values()].some(removal => rankOf(removal) < rankOf(candidate))
-    )
-      continue
+    const removals = [...byTitle.values()]
+    if (current !== search.start && removals.some(removal => isUnbeatable(removal, current))) break
+    const hasBetterKind = removals.some(removal => rankOf(removal) < rankOf(candidate))
+    if (candidate.preference === 'new object' && hasBetterKind) continue
     const { title } = candidate.remedy
-    const hasExactRival = candidate.preference === 'unusual' && [...byTitle.values()].some(isExact)
+    const hasExactRival = candidate.preference === 'unusual' && removals.some(removal => isExact(removal, current))
     for (const attempt of candidate.attempts()) {
       const known = byTitle.get(title)
-      if (known && (known.preference === 'object at fault' || isExact(known))) break
+      // Each proof compares all deployments that the edit reaches. So only what can come first is tried in further places.
+      if (known && (hasBetterKind || known.preference === 'object at fault' || isExact(known, current))) break
       // Objects are only printed if no file can take them.
       if (attempt.printed !== current.printed && (known || hasExactRival)) break
       const proved = yield* prove(attempt, denial, search)
@@ -84,6 +78,13 @@ export function* removeObstacle(denial: Denial, current: ProvedAttempt, search: 
   }
   return [...byTitle.values()].sort(compareRemovals).map(({ attempt }) => attempt)
 }
+
+/** Whether it is written into files, and opens no more than the edits before it. */
+const isExact = ({ attempt }: Removal, current: ProvedAttempt): boolean =>
+  attempt.printed === current.printed && sizeOf(attempt.alsoOpens) <= sizeOf(current.alsoOpens)
+
+const isUnbeatable = (removal: Removal, current: ProvedAttempt): boolean =>
+  removal.preference !== 'unusual' || (isExact(removal, current) && removal.attempt.inBases === current.inBases)
 
 function* listCandidates(
   { obstacle, cluster, question }: Denial,
