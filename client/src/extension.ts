@@ -11,6 +11,7 @@ import { openDiff } from './diff/commands.ts'
 import { offerDownload } from './download/commands.ts'
 import { createExplaining } from './explain/commands.ts'
 import { explainExample, openExample, openWalkthrough } from './first-steps.ts'
+import { offerMarkerFixes, reportSavedGoFiles } from './go-files.ts'
 import { indentNewLines } from './indent-new-lines.ts'
 import { selector } from './languages.ts'
 import { openPermissions } from './permissions/commands.ts'
@@ -37,6 +38,8 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   indentNewLines(context, policies)
   correctTyping(context, server, policies)
   createExplaining(context, server, policies)
+  reportSavedGoFiles(context, server)
+  offerMarkerFixes(context, server)
   openPermissions(context, server, policies)
   openCoverage(context, server, policies, door.runsPrograms)
   if (door.runsPrograms) openAuditLogs(context, server, policies)

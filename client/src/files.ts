@@ -1,10 +1,10 @@
-import { isManifest } from '../../server/src/base/file-names.ts'
+import { isGoFile, isManifest } from '../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
 import { chartFoldersIn, isArchive, isSkippedFolder, mostBytesOf } from '../../server/src/lsp/file-kinds.ts'
 
 /** What the server asks about files that it cannot read itself. Files are named by URI. */
 export interface Files {
-  /** Files that may be manifests, and then the other files of charts. If there are too many, the server tells the user. */
+  /** Files that may be manifests, and then Go files and the other files of charts. If there are too many, the server tells the user. */
   list(): Promise<string[]>
   /** null: there is no such file. Rejects if it is too large, which the server logs. */
   read(uri: string): Promise<{ text: string } | { base64: string } | null>
@@ -16,7 +16,7 @@ export interface FileAccess {
    * Up to this many files of the workspace, without those that the settings exclude. Without search: none, or no
    * answer.
    */
-  find(include: string, exclude: string, most: number): Promise<string[]>
+  find(include: string, exclude: string, most?: number): Promise<string[]>
   folders(): string[]
   entries(folder: string): Promise<{ name: string; uri: string; isFolder: boolean }[]>
   bytes(uri: string): Promise<number>
@@ -26,18 +26,12 @@ export interface FileAccess {
 /** `patience`: how long the search can take, in milliseconds. */
 export const openFiles = (access: FileAccess, patience = 3000): Files => ({
   async list() {
-    const searching = access
-      .find(
-        '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}',
-        '**/node_modules/**',
-        INPUT_LIMITS.workspaceFiles + 1,
-      )
-      .catch(() => [])
-    const found = await Promise.race([searching, nothingAfter(patience)])
-    const manifests = found.length > 0 ? found : await walk(access, access.folders(), isManifest)
-    const { all, chartFileOf } = chartFoldersIn(manifests)
+    const searched = await search(access, patience)
+    const uris =
+      searched.length > 0 ? searched : await walk(access, access.folders(), uri => isManifest(uri) || isGoFile(uri))
+    const { all, chartFileOf } = chartFoldersIn(uris)
     const charts = [...all].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
-    return [...new Set([...manifests, ...(await walk(access, charts, () => true))])]
+    return [...new Set([...uris, ...(await walk(access, charts, () => true))])]
   },
   async read(uri) {
     const size = await access.bytes(uri).catch(() => undefined)
@@ -51,18 +45,35 @@ export const openFiles = (access: FileAccess, patience = 3000): Files => ({
   },
 })
 
+/** Go files have their own search, so that they take no room from the manifests. */
+async function search(access: FileAccess, patience: number): Promise<string[]> {
+  const searches = [
+    access.find(
+      '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}',
+      '**/node_modules/**',
+      INPUT_LIMITS.workspaceFiles + 1,
+    ),
+    access.find('**/*.go', '**/{node_modules,vendor}/**'),
+  ]
+  const [manifests = [], goFiles = []] = await Promise.all(
+    searches.map(searching => Promise.race([searching.catch(() => []), nothingAfter(patience)])),
+  )
+  return manifests.length > 0 ? [...manifests, ...goFiles] : []
+}
+
 const nothingAfter = (milliseconds: number): Promise<string[]> =>
   new Promise(resolve => setTimeout(resolve, milliseconds, []))
 
 /** Reads folder by folder, because file systems of extensions usually have no search. */
 async function walk(access: FileAccess, folders: string[], isWanted: (uri: string) => boolean): Promise<string[]> {
-  const found: string[] = []
+  const uris: string[] = []
+  const goUris: string[] = []
   for (const folder of folders) {
     for (const { name, uri, isFolder } of await access.entries(folder).catch(() => [])) {
-      if (!isFolder && isWanted(uri)) found.push(uri)
+      if (!isFolder && isWanted(uri)) (isGoFile(uri) ? goUris : uris).push(uri)
       if (isFolder && !isSkippedFolder(name)) folders.push(uri)
     }
-    if (found.length > INPUT_LIMITS.workspaceFiles) break
+    if (uris.length > INPUT_LIMITS.workspaceFiles) break
   }
-  return found
+  return [...uris, ...goUris]
 }

@@ -1,4 +1,5 @@
 import { languages, type TextDocument } from 'vscode'
+import { mayHaveMarkers } from '../../server/src/base/file-names.ts'
 
 /** The languages that policies are written in. */
 export const LANGUAGES: readonly string[] = ['yaml', 'helm', 'json', 'jsonc']
@@ -8,6 +9,11 @@ export const LANGUAGES: readonly string[] = ['yaml', 'helm', 'json', 'jsonc']
  * definitions of a chart are plain text.
  */
 export const selector = [...LANGUAGES.map(language => ({ language })), { pattern: '**/templates/**/*.tpl' }]
+
+/** The server reads Go files itself when they are saved. */
+export const isGo = ({ languageId }: TextDocument): boolean => languageId === 'go'
+
+export const hasMarkers = (document: TextDocument): boolean => isGo(document) && mayHaveMarkers(document.getText())
 
 /** Whether the server gets the unsaved text of a file. */
 export const isSentToServer = (document: TextDocument): boolean => languages.match(selector, document) > 0

@@ -1,7 +1,7 @@
 import { commands, type Event, EventEmitter, type ExtensionContext, type TextDocument, window, workspace } from 'vscode'
 import type { DocumentInfo } from '../../server/src/lsp/protocol.ts'
 import { DOWNLOAD_SCHEME } from './download/files.ts'
-import { isSentToServer } from './languages.ts'
+import { hasMarkers, isSentToServer } from './languages.ts'
 import { serially } from './serially.ts'
 import type { Server } from './server.ts'
 
@@ -34,7 +34,8 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined
     active = document && info && info.objects.length > 0 ? { document, info } : undefined
-    commands.executeCommand('setContext', 'whichrule.canExplain', supported && canExplain(document, info))
+    const hasQuestions = supported ? canExplain(document, info) : document !== undefined && hasMarkers(document)
+    commands.executeCommand('setContext', 'whichrule.canExplain', hasQuestions)
     setKinds(new Set(active?.info.objects.map(({ kind }) => kind)))
     changed.fire()
   })

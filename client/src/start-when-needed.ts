@@ -1,34 +1,53 @@
 import { type ExtensionContext, type TextDocument, workspace } from 'vscode'
-import { LANGUAGES } from './languages.ts'
+import { hasMarkers, LANGUAGES } from './languages.ts'
 import { mayContainSupportedObject } from './own-text.ts'
+import { serially } from './serially.ts'
+import { hasSavedRole } from './workspace-files.ts'
 
 const TYPING_PAUSE = 200
 
-/** Calls `start` once, when a file with supported objects is opened, or an open one gets its first. */
+/**
+ * Calls `start` once: when a file with supported objects is opened, or an open one gets its first, or when a Go file with
+ * markers is opened or saved in a workspace with roles.
+ */
 export function startWhenNeeded(context: ExtensionContext, start: () => void): void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  const watching = [
+  let isStarted = false
+  const lookForRoles = serially(async () => {
+    if (await hasSavedRole()) startOnce()
+  })
+  const watchers = [
     workspace.onDidOpenTextDocument(document => look([document])),
+    workspace.onDidSaveTextDocument(document => look([document])),
     workspace.onDidChangeTextDocument(({ document }) => {
       clearTimeout(timer)
-      timer = setTimeout(() => look([document]), TYPING_PAUSE)
+      timer = setTimeout(() => wantsServer(document) && startOnce(), TYPING_PAUSE)
     }),
     workspace.onDidChangeConfiguration(event => {
       if (event.affectsConfiguration('whichrule.enable')) look(workspace.textDocuments)
     }),
     { dispose: () => clearTimeout(timer) },
   ]
-  context.subscriptions.push(...watching)
+  context.subscriptions.push(...watchers)
   look(workspace.textDocuments)
 
   function look(documents: readonly TextDocument[]): void {
-    if (!documents.some(wantsServer)) return
-    for (const one of watching) one.dispose()
+    if (documents.some(wantsServer)) startOnce()
+    else if (documents.some(document => hasMarkers(document) && isEnabled(document))) lookForRoles()
+  }
+
+  function startOnce(): void {
+    if (isStarted) return
+    isStarted = true
+    for (const watcher of watchers) watcher.dispose()
     start()
   }
 }
 
+const isEnabled = (document: TextDocument): boolean =>
+  workspace.getConfiguration('whichrule', document).get('enable', true)
+
 const wantsServer = (document: TextDocument): boolean =>
   LANGUAGES.includes(document.languageId) &&
-  workspace.getConfiguration('whichrule', document).get('enable', true) &&
+  isEnabled(document) &&
   mayContainSupportedObject(document.uri.path, document.getText())

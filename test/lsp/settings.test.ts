@@ -93,7 +93,7 @@ test('A client that provides settings is asked for notifications of changes', as
       ['workspace/didChangeConfiguration', { section: 'whichrule' }],
       [
         'workspace/didChangeWatchedFiles',
-        { watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}' }] },
+        { watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' }] },
       ],
     ],
   )

@@ -302,7 +302,7 @@ test('Manifests and configurations are watched', async () => {
   await client.pull(undefined, POLICY)
   const watch = client.registered.find(({ method }) => method === 'workspace/didChangeWatchedFiles')
   assert.deepEqual(watch?.registerOptions, {
-    watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}' }],
+    watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' }],
   })
 })
 

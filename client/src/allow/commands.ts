@@ -1,10 +1,11 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
 import { AUDIT_LEVELS } from '../../../server/src/api/explanation.ts'
 import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
+import { applyFiles } from '../apply-files.ts'
 import type { ExplainedRequest } from '../explain/explained.ts'
 import type { ExplainSession } from '../explain/session.ts'
 import type { Server } from '../server.ts'
-import { applyFiles, createPreview, itemOf } from './preview.ts'
+import { createPreview, itemOf } from './preview.ts'
 
 /** "Allow This" and "Log This Request at Level...", for the current answer or for an expectation. */
 export function offerEdits(context: ExtensionContext, server: Server, session: ExplainSession): void {

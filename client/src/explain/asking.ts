@@ -1,7 +1,7 @@
-import { commands, type ExtensionContext, l10n, Uri, window } from 'vscode'
+import { commands, type ExtensionContext, l10n, type TextDocument, Uri, window } from 'vscode'
 import type { Position } from '../../../server/src/api/text.ts'
 import type { DocumentInfo, Page, Question, Questions } from '../../../server/src/lsp/protocol.ts'
-import { LANGUAGES } from '../languages.ts'
+import { isGo, LANGUAGES } from '../languages.ts'
 import type { Server } from '../server.ts'
 import { askForRequest } from './ask.ts'
 import type { ExplainedRequest } from './explained.ts'
@@ -15,16 +15,19 @@ type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Question
 export async function aboutCursor(server: Server, of: unknown, at?: Partial<Position>): Promise<About | undefined> {
   const given = of instanceof Uri || typeof of === 'string' ? of.toString() : undefined
   const editor = [window.activeTextEditor, ...window.visibleTextEditors].find(
-    one => one && (given ? one.document.uri.toString() === given : LANGUAGES.includes(one.document.languageId)),
+    one => one && (given ? one.document.uri.toString() === given : canAskIn(one.document)),
   )
   const uri = given ?? editor?.document.uri.toString()
   if (uri === undefined) return void offerExample()
   const { line = 0, character = 0 } = at?.line === undefined ? (editor?.selection.active ?? {}) : at
   // A file that only has workloads does not start the server.
   await server.start()
+  if (editor && isGo(editor.document)) return { uri, kind: 'rbac' }
   const params = { textDocument: { uri }, position: { line, character } }
   return { uri, ...(await server.ask<Questions | null>('whichrule/questions', params)) }
 }
+
+const canAskIn = (document: TextDocument): boolean => LANGUAGES.includes(document.languageId) || isGo(document)
 
 /** Each gets the file's URI, what the page is about, and the index of the document. */
 const PAGES: Readonly<Record<Page, string>> = {

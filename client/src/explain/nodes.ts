@@ -1,6 +1,7 @@
 import { deploymentLines, headlineOf, RESULT_OF_WORD, withPeriod } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import type { Range } from '../../../server/src/api/text.ts'
+import { isGoFile } from '../../../server/src/base/file-names.ts'
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import { wrapWords } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
@@ -114,12 +115,13 @@ interface Around {
 function stepNode(step: TraceStep, around: Around): TreeRow {
   const { role, label, reason, result, near, denies, uri, range, steps = [] } = step
   const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
+  const hasPlace = role !== 'note' || isMarker(step)
   const inner: Around = { ...around, ...(isNamed && { uri }) }
   return {
     label,
     description: isNamed ? `${reason}  ${around.names.get(uri)}` : reason,
     icon: denies ? 'verdict-no-match' : near ? 'near' : result,
-    ...(role !== 'note' && { place: { uri, range } }),
+    ...(hasPlace && { place: { uri, range } }),
     open: isExpanded(step),
     children: steps.map(one => stepNode(one, inner)),
     spoken: `${label}, ${near ? 'almost matches' : SPOKEN[result]}: ${reason}`,
@@ -130,7 +132,10 @@ const isExpanded = (step: TraceStep): boolean =>
   step.result === 'match' ||
   step.result === 'depends' ||
   (step.role === 'group' && step.result !== 'not-reached') ||
-  (step.steps ?? []).some(holdsNear)
+  (step.steps ?? []).some(inner => holdsNear(inner) || isMarker(inner))
+
+/** It leads from a rule of a generated role to its source. */
+const isMarker = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
 
 const holdsNear = ({ near, steps = [] }: TraceStep): boolean => near === true || steps.some(holdsNear)
 

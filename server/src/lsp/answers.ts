@@ -32,6 +32,7 @@ import { explainRequest, requestExamples } from './explain.ts'
 import { foldingRanges } from './folding.ts'
 import { hover } from './hover.ts'
 import { inlayHints } from './inlay-hints.ts'
+import { markerFixes } from './markers.ts'
 import { definition, highlights, prepareRename, references, rename } from './navigation.ts'
 import { holders, permissions, subjects } from './permissions.ts'
 import {
@@ -43,6 +44,7 @@ import {
   DownloadRequest,
   ExplainRequest,
   HoldersRequest,
+  MarkerFixesRequest,
   PermissionsRequest,
   QuestionsRequest,
   ReachRequest,
@@ -84,6 +86,7 @@ export function answerRequests({ answer, answerText, answerItem }: Requests, ses
   answerText(InlayHintRequest.type, [], inlayHints)
   answerText(ExplainRequest, null, explainRequest)
   answerText(AllowRequest, null, allowRequest)
+  answerText(MarkerFixesRequest, [], markerFixes)
   answerText(PermissionsRequest, null, permissions)
   answerText(SubjectsRequest, [], subjects)
   answerText(HoldersRequest, null, holders)

@@ -1,4 +1,4 @@
-/** What the name of a file tells. The client also uses this, to list files for a server that cannot. */
+/** What the name of a file, or a glance at its text, tells. The client also uses this, to list files for a server that cannot. */
 import { INPUT_LIMITS } from '../base/limits.ts'
 
 export const isArchive = (uri: string): boolean => uri.endsWith('.tgz')
@@ -10,6 +10,9 @@ export const mostBytesOf = (uri: string): number =>
 
 /** Hidden folders, and those of tools, do not contain the user's manifests. */
 export const isSkippedFolder = (name: string): boolean => name.startsWith('.') || name === 'node_modules'
+
+/** Markers only matter in a workspace with such a file. */
+export const mayHaveRole = (text: string): boolean => /\bkind["']?: *["']?(?:Cluster)?Role\b/.test(text)
 
 export interface ChartFolders {
   /** The URI of each Chart.yaml. */

@@ -1,5 +1,5 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
-import { isManifest, mayBeData } from '../base/file-names.ts'
+import { isGoFile, isManifest, mayBeData, mayHaveMarkers } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { formatCount } from '../base/wording.ts'
@@ -16,8 +16,8 @@ export type Content = string | Uint8Array | undefined
 /** The source of the files related to the open ones: a file system, or a client that has one. */
 export interface FileSource {
   /**
-   * The URIs of the manifests in the folders, and then of the other files in the folders of charts. It can stop as soon as
-   * there are more than `INPUT_LIMITS.workspaceFiles`.
+   * The URIs of the manifests in the folders, and then of Go files and the other files in the folders of charts. It can stop
+   * as soon as there are more manifests than `INPUT_LIMITS.workspaceFiles`.
    */
   list(folders: readonly string[]): Promise<readonly string[]>
   /** Rejects if a file cannot be read, or is too large. */
@@ -39,6 +39,8 @@ export const decodeContent = (sent: FileContent): Content =>
 /** The files of the folders at one time, up to a total size. */
 export interface ListedFiles {
   uris: readonly string[]
+  /** They are not among `uris`, because they do not count for the limit, and few of them are kept. */
+  goUris: ReadonlySet<string>
   charts: ChartFolders
   /** Absent if the server reads configurations from its own file system. */
   configurationFor?: FindConfiguration | undefined
@@ -63,9 +65,12 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
   }
 
   return async folders => {
-    const all = await source.list(folders)
-    if (all.length > INPUT_LIMITS.workspaceFiles) warn(TOO_MANY)
-    const uris = all.slice(0, INPUT_LIMITS.workspaceFiles)
+    const listed = await source.list(folders)
+    const listedCharts = chartFoldersIn(listed)
+    const goUris = new Set(listed.filter(uri => isOnlyForMarkers(uri, listedCharts)))
+    const counted = listed.filter(uri => !goUris.has(uri))
+    if (counted.length > INPUT_LIMITS.workspaceFiles) warn(TOO_MANY)
+    const uris = counted.slice(0, INPUT_LIMITS.workspaceFiles)
     const charts = chartFoldersIn(uris)
     const [hasRoom, hasRoomForData] = [createManifestRoom(), createDataRoom()]
 
@@ -81,12 +86,17 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
     }
     return {
       uris,
+      goUris,
       charts,
       read,
       configurationFor: isOfClient ? await readConfigurations(folders, uris, source.read) : undefined,
     }
   }
 }
+
+/** A Go file in a chart is read like its other files, because a template can print it. */
+export const isOnlyForMarkers = (uri: string, charts: ChartFolders): boolean =>
+  isGoFile(uri) && charts.chartFileOf(uri) === undefined
 
 /** `isData`: only a chart or a kustomization reads it. Absent if its content cannot matter. */
 export function fileOfContent(
@@ -96,6 +106,7 @@ export function fileOfContent(
   isValues: boolean,
 ): { file: SourceFile; isData?: boolean } {
   const text = typeof content === 'string' ? content : ''
+  if (isGoFile(uri) && mayHaveMarkers(text)) return { file: savedFile(uri, text, 'none'), isData: true }
   const isInChart = charts.chartFileOf(uri) !== undefined
   const hasObjects = isManifest(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
   // Any YAML file can have the values of a release. Other files count as empty, and not as missing resources.

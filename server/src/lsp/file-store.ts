@@ -1,13 +1,13 @@
 /** Keeps the saved and the open files of some folders in their groups. It is discarded as a whole if configurations change. */
 
-import { isManifest, otherToolOf } from '../base/file-names.ts'
+import { isGoFile, isGoSource, isManifest, mayHaveMarkers, otherToolOf } from '../base/file-names.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { editedFile, type SourceFile } from '../workspace/source-file.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import { createGroup, type FileGroup } from './file-groups.ts'
-import { chartFoldersIn, isSkippedFolder } from './file-kinds.ts'
-import { type Content, fileOfContent, type ListedFiles } from './file-source.ts'
+import { chartFoldersIn, isSkippedFolder, mayHaveRole } from './file-kinds.ts'
+import { type Content, fileOfContent, isOnlyForMarkers, type ListedFiles } from './file-source.ts'
 import { PREVIEW_SCHEME, RENDERED_SCHEME } from './protocol.ts'
 
 export interface FileStore {
@@ -22,6 +22,10 @@ export interface FileStore {
   groupNames(): string[]
   /** The values files that definitions name. */
   valuesFiles(): string[]
+  /** The Go files that are due to be read, each only once. There are none before a role was read. */
+  takeUnreadGoFiles(): string[]
+  /** The Go files that were read and have markers. */
+  markerFiles(): string[]
   /** Includes the edits since the last call, and returns the files that were closed since. */
   sync(): string[]
   /** Reads the saved file if it can matter. Returns whether it has changed. */
@@ -36,7 +40,7 @@ export interface FileVersion {
   file: SourceFile | undefined
 }
 
-const NOT_LISTED: ListedFiles = { uris: [], charts: chartFoldersIn([]), read: async () => undefined }
+const NOT_LISTED: ListedFiles = { uris: [], goUris: new Set(), charts: chartFoldersIn([]), read: async () => undefined }
 
 /** What a cluster, a commit or a preview has is another state of the same objects. */
 const isOtherState = (uri: string): boolean =>
@@ -52,6 +56,9 @@ export function createStore(
   const groups = new Map<string, FileGroup>()
   /** Of the open files, as they are in the groups. */
   const revisions = new Map<string, number>()
+  const unreadGoFiles = new Set<string>()
+  const markerFiles = new Set<string>()
+  let hasRoles = false
 
   const tops = folders.map(folder => folder.replace(/\/?$/, '/'))
   const configurationFor = (uri: string) =>
@@ -85,6 +92,8 @@ export function createStore(
     const kept = file && unlessIgnored(file)
     groupOf(uri).put(uri, isWanted(uri) ? kept : undefined)
     for (const group of groupsNaming(uri)) group.put(uri, kept)
+    if (file && isGoFile(uri) && mayHaveMarkers(file.text())) markerFiles.add(uri)
+    else markerFiles.delete(uri)
   }
 
   function sync(): string[] {
@@ -97,7 +106,27 @@ export function createStore(
     return [...revisions.keys()].filter(uri => !documents.get(uri) && revisions.delete(uri))
   }
 
-  async function read(uri: string): Promise<boolean> {
+  async function readGoFile(uri: string): Promise<boolean> {
+    if (!listedPaths(uri).some(isGoSource) || !isWanted(uri)) return false
+    if (!hasRoles) {
+      unreadGoFiles.add(uri)
+      return false
+    }
+    const saved = await files.read(uri, false)
+    const file = saved && mayHaveMarkers(saved.text()) ? saved : undefined
+    if (file?.text() === fileAt(uri)?.text()) return false
+    put(uri, file)
+    return true
+  }
+
+  function takeUnreadGoFiles(): string[] {
+    if (!hasRoles) return []
+    const uris = [...unreadGoFiles]
+    unreadGoFiles.clear()
+    return uris
+  }
+
+  async function readManifest(uri: string): Promise<boolean> {
     const isValues = groupsNaming(uri).length > 0
     const canMatter =
       isManifest(uri) ||
@@ -106,6 +135,7 @@ export function createStore(
       fileAt(uri) !== undefined
     const file = isValues || (canMatter && isWanted(uri)) ? await files.read(uri, isValues) : undefined
     const before = fileAt(uri)
+    hasRoles ||= mayHaveRole(file?.text() ?? '')
     if (documents.get(uri)) {
       // A chart or a definition can need an open file that was left out so far.
       if (!before) revisions.delete(uri)
@@ -119,8 +149,13 @@ export function createStore(
     return isChanged
   }
 
-  const isInFolders = (uri: string): boolean =>
-    tops.some(top => uri.startsWith(top) && !uri.slice(top.length).split('/').slice(0, -1).some(isSkippedFolder))
+  /** The paths of a file in the folders that list it. */
+  const listedPaths = (uri: string): string[] =>
+    tops
+      .filter(top => uri.startsWith(top))
+      .map(top => uri.slice(top.length))
+      .filter(path => !path.split('/').slice(0, -1).some(isSkippedFolder))
+  const isInFolders = (uri: string): boolean => listedPaths(uri).length > 0
 
   function versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[] {
     // A whole chart can be deleted.
@@ -136,10 +171,13 @@ export function createStore(
   }
 
   return {
-    ...{ folders, configurationFor, groupNameOf, groupOf, sync, read, versionsOf },
+    ...{ folders, configurationFor, groupNameOf, groupOf, sync, takeUnreadGoFiles, versionsOf },
+    read: uri => (isOnlyForMarkers(uri, files.charts) ? readGoFile(uri) : readManifest(uri)),
+    markerFiles: () => [...markerFiles],
     files: () => files,
     setFiles(listed) {
       files = listed
+      for (const uri of listed.goUris) unreadGoFiles.add(uri)
       // The open files can belong to other groups now.
       if (listed.configurationFor) for (const known of [groups, revisions]) known.clear()
     },

@@ -2,7 +2,7 @@ import { type Dirent, existsSync, statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isManifest, otherToolOf } from '../base/file-names.ts'
+import { isGoFile, isManifest, otherToolOf } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { decodeText } from '../node/files/decode.ts'
 import { readFile } from '../node/files/read-file.ts'
@@ -36,7 +36,7 @@ export const nodeFiles: FileSource = {
         if (entry.isDirectory()) {
           if (!isSkippedFolder(entry.name)) waiting.push({ path: join(folder.path, entry.name), uri, isInChart })
         } else if (isManifest(uri)) manifests.push(uri)
-        else if (isInChart) others.push(uri)
+        else if (isInChart || isGoFile(uri)) others.push(uri)
         else if (otherToolOf(uri)) samples.set(otherToolOf(uri), uri)
       }
     }

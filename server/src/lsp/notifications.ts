@@ -14,9 +14,11 @@ import {
   type Registration,
   RegistrationRequest,
 } from 'vscode-languageserver'
+import { isGoFile } from '../base/file-names.ts'
 import { once } from '../base/memoize.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { publisher } from './diagnostics.ts'
+import { createMarkerPublisher } from './markers.ts'
 import { isCount, isObject, type Params, urisIn } from './params.ts'
 import { AnswersChangedNotification, BaselineNotification } from './protocol.ts'
 import { SECTION, type Session } from './session.ts'
@@ -25,6 +27,7 @@ import { SECTION, type Session } from './session.ts'
 export function handleNotifications(connection: Connection, session: Session): { lookAgain(): void } {
   const { client, host, documents, scopes, reports, workspace, baselines } = session
   const published = client.pullsDiagnostics ? undefined : publisher(connection, session)
+  const checkMarkers = createMarkerPublisher(connection, session)
 
   connection.onNotification(InitializedNotification.type, () => {
     register(connection, session)
@@ -33,10 +36,11 @@ export function handleNotifications(connection: Connection, session: Session): {
 
   connection.onNotification(DidOpenTextDocumentNotification.type, params => {
     const { uri, version, text } = textDocument(params)
-    if (typeof uri !== 'string' || typeof text !== 'string') return
+    if (typeof uri !== 'string' || typeof text !== 'string' || isGoFile(uri)) return
     documents.open(uri, numberOf(version), text)
     scopes.forget(uri)
     published?.changed(uri)
+    checkMarkers()
   })
   connection.onNotification(DidChangeTextDocumentNotification.type, params => {
     const { uri, version } = textDocument(params)
@@ -44,6 +48,7 @@ export function handleNotifications(connection: Connection, session: Session): {
     if (typeof uri !== 'string' || !Array.isArray(changes)) return
     if (!documents.change(uri, numberOf(version), changes)) return
     published?.changed(uri)
+    checkMarkers()
     // Editors do not ask about the other files of a chart again, at least not for their lenses.
     const chart = workspace.charts().chartFileOf(uri)
     const isNeighbor = (other: { uri: string }) =>
@@ -63,6 +68,7 @@ export function handleNotifications(connection: Connection, session: Session): {
 
   const lookAgain = () => {
     for (const { uri } of documents.all()) published?.changed(uri)
+    checkMarkers()
     refresh(connection, session)
     if (session.hasCommands) quietly(connection.sendNotification(AnswersChangedNotification, {}))
   }
@@ -73,6 +79,7 @@ export function handleNotifications(connection: Connection, session: Session): {
   workspace.onListed(({ charts, configurationFor }) => {
     if (charts.all.size > 0) watchAll()
     if (configurationFor) scopes.forget()
+    checkMarkers()
   })
   const tellMore = (uri: string) => {
     published?.changed(uri)
@@ -123,8 +130,8 @@ export function handleNotifications(connection: Connection, session: Session): {
   return { lookAgain }
 }
 
-/** Manifests and the configuration. */
-const WATCHED_FILES = '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}'
+/** Manifests, the configuration, and Go files for their markers. */
+const WATCHED_FILES = '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}'
 
 const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`)
 

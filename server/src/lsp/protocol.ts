@@ -65,6 +65,18 @@ export interface EditedFile {
   edits: TextEdit[]
 }
 
+/** A fix for a problem in a Go file. `before` is the saved text, which the edits are for. */
+export interface MarkerFix {
+  title: string
+  before: string
+  edits: TextEdit[]
+}
+
+/** The fixes for the problems on the lines of a range. The client has to compare its text with `before`. */
+export const MarkerFixesRequest = new RequestType<{ textDocument: { uri: string }; range: Range }, MarkerFix[], void>(
+  'whichrule/markerFixes',
+)
+
 /** The best edit comes first. `reason`: why there is none, or none for some of a command's requests. */
 export interface AllowResult {
   edits: { title: string; files: EditedFile[]; objects: string | undefined }[]

@@ -7,8 +7,10 @@ import {
   type RequestType,
   ResponseError,
 } from 'vscode-languageserver'
+import { isGoFile } from '../base/file-names.ts'
 import type { Task } from '../base/task.ts'
 import { contextWithoutBuild, fileContextOf } from './checker.ts'
+import type { OpenDocument } from './documents.ts'
 import { uriIn } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
 import { runCancellable } from './turn.ts'
@@ -31,7 +33,7 @@ export interface Requests {
     type: Type<P, R, PR, E, RO>,
     handler: (params: P, token: CancellationToken) => R | Promise<R>,
   ): void
-  /** For an open file; `nothing` is the answer if it is not open, or disabled. */
+  /** For an open file or a Go file; `nothing` is the answer if it is not open, or disabled. */
   answerText<P, R, PR, E, RO>(
     type: Type<P, R, PR, E, RO>,
     nothing: R,
@@ -93,14 +95,14 @@ async function openText(
   token: CancellationToken,
   needs: Needs = 'current files',
 ): Promise<OpenText | undefined> {
-  if (!session.documents.get(uri)) return undefined
+  if (!documentAt(session, uri)) return undefined
   const scope = await session.scopes.of(uri)
   throwIfCancelled(token)
   // The file may have been closed, or opened again, while the client was asked for its settings.
-  const document = session.documents.get(uri)
+  const document = documentAt(session, uri)
   if (!document || scope.silent) return undefined
   const { revision } = document
-  const isChanged = () => session.documents.get(uri)?.revision !== revision
+  const isChanged = () => documentAt(session, uri)?.revision !== revision
   const isBuilt = await build(session.workspace, uri, needs, () => token.isCancellationRequested || isChanged())
   throwIfCancelled(token)
   if (isChanged()) throw modified()
@@ -112,6 +114,12 @@ async function openText(
   const features = { ...options, snapshot: isBuilt ? current : session.workspace.lastBuilt(uri) }
   return { session, document, uri, stream: document.stream(), scope, options, fileContext, features }
 }
+
+/** Clients do not send Go files. A question can be asked in one, like in an open file without YAML documents. */
+const documentAt = ({ documents }: Session, uri: string): OpenDocument | undefined =>
+  isGoFile(uri)
+    ? { uri, version: 0, revision: 0, writing: undefined, stream: () => ({ documents: [] }) }
+    : documents.get(uri)
 
 async function build(workspace: Workspace, uri: string, needs: Needs, isStale: () => boolean): Promise<boolean> {
   if (needs === 'own text') return false

@@ -16,6 +16,7 @@ import { createProgress, type Progress } from './progress.ts'
 import { createReports, type Reports } from './reports.ts'
 import { createScopes, type FileSettings, type Scopes } from './scopes.ts'
 import { createSelections, type Selections } from './selection.ts'
+import type { DiagnosticWriter } from './to-diagnostic.ts'
 import { type Workspace, watchWorkspace } from './workspace.ts'
 
 /** The state of the connection. */
@@ -33,6 +34,7 @@ export interface Session {
   documents: OpenDocuments
   scopes: Scopes
   checker: Checker
+  writer: DiagnosticWriter
   reports: Reports
   /** Creates a value once for the connection, such as the cache of a request. */
   memo<T>(open: (converter: Converter) => T): T
@@ -64,7 +66,8 @@ export function createSession(connection: Connection, host: Environment, params:
   const initial: unknown = params.initializationOptions
   const client = readClient(params)
   const converter = converterFor(client.encoding)
-  const checker = createChecker(converter, { client, docsBase: docsBase(initial) ?? host.docsBase })
+  const writer = { client, docsBase: docsBase(initial) ?? host.docsBase }
+  const checker = createChecker(converter, writer)
   const ask = (uri: string) =>
     connection
       .sendRequest(ConfigurationRequest.type, { items: [{ scopeUri: uri, section: SECTION }] })
@@ -91,6 +94,7 @@ export function createSession(connection: Connection, host: Environment, params:
     progress,
     scopes: createScopes({ workspace, downloadCache, initial, ask: client.answersConfiguration ? ask : undefined }),
     checker,
+    writer,
     reports: createReports(client, checker, { workspace, selections, baselines, converter }),
     memo: createMemo(converter),
     folders: foldersIn(params),

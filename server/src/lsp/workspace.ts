@@ -36,6 +36,8 @@ export interface Workspace {
   groupOf(uri: string): string
   /** The groups of the user's current files, named as by `groupOf`. */
   groupsWhenRead(): Promise<string[]>
+  /** The saved Go files that have markers. */
+  markerFilesWhenRead(): Promise<string[]>
   /** Reads values for the charts that are related to a file, even from outside the workspace. */
   addValues(uri: string, values: readonly string[]): Promise<void>
   setVersion(uri: string, kubernetesVersion: string | undefined): void
@@ -116,26 +118,43 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     const added = uris.filter(uri => isChartYaml(uri) && !at.store.files().charts.all.has(uri))
     const files = added.length > 0 ? await list?.(at.store.folders) : undefined
     if (at === now && added.some(uri => files?.charts.all.has(uri))) return restart(at.store.folders, true)
+    const isChanged = await readFiles(at, uris)
+    if (!at.isRead) return
+    // One of the files can have the first role of the workspace.
+    const hasNewMarkers = await readFiles(at, at.store.takeUnreadGoFiles())
+    if (at === now && (isChanged || hasNewMarkers)) tell()
+  }
+
+  /** Returns whether a file has changed. It stops if another reading begins. */
+  async function readFiles(at: Reading, uris: readonly string[]): Promise<boolean> {
     let isChanged = false
-    for (const uri of uris) isChanged = (await at.store.read(uri)) || isChanged
-    if (at === now && at.isRead && isChanged) tell()
+    let begun = performance.now()
+    for (const uri of uris) {
+      if (at !== now) break
+      isChanged = (await at.store.read(uri)) || isChanged
+      if (performance.now() - begun < BREATH_MS) continue
+      await waitInLine()
+      begun = performance.now()
+    }
+    return isChanged
   }
 
   async function readAll(at: Reading): Promise<void> {
     const { store } = at
-    let begun = performance.now()
     await at.listed
-    for (const uris of [() => store.files().uris, store.valuesFiles]) {
-      for (const uri of uris()) {
-        if (at !== now) return
-        await store.read(uri)
-        if (performance.now() - begun < BREATH_MS) continue
-        await waitInLine()
-        begun = performance.now()
-      }
-    }
+    await readFiles(at, store.files().uris)
+    await readFiles(at, store.valuesFiles())
+    await readFiles(at, store.takeUnreadGoFiles())
     at.isRead = true
     if (at === now && at.wasAsked) tell()
+  }
+
+  async function storeWhenRead(): Promise<FileStore> {
+    for (let at: Reading | undefined; at !== now; ) {
+      at = now
+      await at.done
+    }
+    return now.store
   }
 
   function restart(folders: readonly string[], wasAsked = false): void {
@@ -175,13 +194,8 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     onListed: listener => void listListeners.push(listener),
     configurationFor: uri => now.store.configurationFor(uri),
     groupOf: uri => now.store.groupNameOf(uri),
-    async groupsWhenRead() {
-      for (let at: Reading | undefined; at !== now; ) {
-        at = now
-        await at.done
-      }
-      return now.store.groupNames()
-    },
+    groupsWhenRead: async () => (await storeWhenRead()).groupNames(),
+    markerFilesWhenRead: async () => (await storeWhenRead()).markerFiles(),
     async addValues(uri, values) {
       await now.listed
       const known = now.store.groupOf(uri).values

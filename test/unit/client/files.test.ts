@@ -12,7 +12,8 @@ function access(files: { [path: string]: string }, found: readonly string[] = []
     return text
   }
   return {
-    find: async (_include, _exclude, most) => found.slice(0, most),
+    find: async (include, _exclude, most) =>
+      found.filter(uri => uri.endsWith('.go') === include.endsWith('.go')).slice(0, most),
     folders: () => ['a:'],
     entries: async folder => {
       const below = paths.flatMap(path => (path.startsWith(`${folder}/`) ? [path.slice(folder.length + 1)] : []))
@@ -55,6 +56,12 @@ for (const [what, find] of searches) {
 test('the list has more files than the limit, so that the server can tell that some are left out', async () => {
   const many = Array.from({ length: INPUT_LIMITS.workspaceFiles + 5 }, (_, n) => `a:/${n}.yaml`)
   assert.equal((await openFiles(access({}, many)).list()).length, INPUT_LIMITS.workspaceFiles + 1)
+})
+
+test('Go files are listed after the manifests, with and without a search', async () => {
+  const uris = ['a:/main.go', 'a:/role.yaml']
+  for (const searched of [uris, []])
+    assert.deepEqual(await openFiles(access({ 'main.go': '', 'role.yaml': '' }, searched)).list(), uris.toReversed())
 })
 
 test('a file that is too large for a manifest is an error', async () => {

@@ -47,7 +47,14 @@ test('every command in VS Code exists, and all except those of rows in views and
   const registered = all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources)
   assert.deepEqual(
     sorted(registered),
-    sorted([...activating, 'whichrule.followUp', 'whichrule.reveal', 'whichrule.showWhy', 'whichrule.meetExpectation']),
+    sorted([
+      ...activating,
+      'whichrule.followUp',
+      'whichrule.reveal',
+      'whichrule.showWhy',
+      'whichrule.meetExpectation',
+      'whichrule.fixMarker',
+    ]),
   )
 })
 

@@ -1,0 +1,53 @@
+import { l10n, Range, type TextDocument, Uri, WorkspaceEdit, window, workspace } from 'vscode'
+import type { EditedFile } from '../../server/src/lsp/protocol.ts'
+import { fileName } from './explain/file-names.ts'
+import { isGo } from './languages.ts'
+import { withoutLinks } from './without-links.ts'
+
+type FileEdits = Omit<EditedFile, 'after'>
+
+/**
+ * One edit, so that one undo reverts it. Manifests stay unsaved, and the server gets them as open files. Go files are saved,
+ * because the server would otherwise report the markers that were just repaired or added.
+ */
+export async function applyFiles(files: readonly FileEdits[]): Promise<boolean> {
+  const documents = await Promise.all(files.map(({ uri }) => openIfExists(uri)))
+  const goDocuments = documents.filter(document => document !== undefined).filter(isGo)
+  const isCurrent = files.every(({ before }, index) => hasText(documents[index], before))
+  if (!isCurrent || !(await workspace.applyEdit(toWorkspaceEdit(files)))) {
+    window.showErrorMessage(whyNotApplied(goDocuments))
+    return false
+  }
+  await Promise.all(goDocuments.map(document => document.save()))
+  const [first] = files
+  const line = first?.edits[0]?.range.start.line ?? 0
+  if (first) await window.showTextDocument(Uri.parse(first.uri), { selection: new Range(line, 0, line, 0) })
+  return true
+}
+
+/** VS Code gives all lines of a file the same break. */
+export const hasText = (document: TextDocument | undefined, text: string | undefined): boolean =>
+  document?.getText().replaceAll('\r', '') === text?.replaceAll('\r', '')
+
+const openIfExists = async (uri: string): Promise<TextDocument | undefined> =>
+  await workspace.openTextDocument(Uri.parse(uri)).then(undefined, () => undefined)
+
+function toWorkspaceEdit(files: readonly FileEdits[]): WorkspaceEdit {
+  const edit = new WorkspaceEdit()
+  for (const { uri, before, edits } of files) {
+    const target = Uri.parse(uri)
+    if (before === undefined) edit.createFile(target)
+    for (const { range, newText } of edits) {
+      const { start, end } = range
+      edit.replace(target, new Range(start.line, start.character, end.line, end.character), newText)
+    }
+  }
+  return edit
+}
+
+function whyNotApplied(goDocuments: readonly TextDocument[]): string {
+  const unsaved = goDocuments.find(({ isDirty }) => isDirty)
+  if (!unsaved) return l10n.t('The edit is not applied, because a file has changed. Try again.')
+  const name = fileName(String(unsaved.uri))
+  return withoutLinks(l10n.t('The edit is not applied, because {0} has unsaved changes. Save it, and try again.', name))
+}

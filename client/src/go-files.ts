@@ -1,0 +1,59 @@
+import {
+  type CancellationToken,
+  CodeAction,
+  type CodeActionContext,
+  CodeActionKind,
+  commands,
+  type ExtensionContext,
+  languages,
+  type Range,
+  type TextDocument,
+  workspace,
+} from 'vscode'
+import type { MarkerFix } from '../../server/src/lsp/protocol.ts'
+import { applyFiles, hasText } from './apply-files.ts'
+import { isGo } from './languages.ts'
+import type { Server } from './server.ts'
+
+/** The protocol's own value for a changed file would load the language client before it is needed. */
+const CHANGED = 2
+
+/** The file watcher also reports a saved file, but it starts late, and a setting can exclude folders from it. */
+export function reportSavedGoFiles(context: ExtensionContext, server: Server): void {
+  context.subscriptions.push(
+    workspace.onDidSaveTextDocument(document => {
+      const changes = [{ uri: String(document.uri), type: CHANGED }]
+      if (isGo(document)) server.tell('workspace/didChangeWatchedFiles', { changes })
+    }),
+  )
+}
+
+/** Quick fixes in Go files. They are for the saved text, so a file with unsaved changes has none. */
+export function offerMarkerFixes(context: ExtensionContext, server: Server): void {
+  async function provideCodeActions(
+    document: TextDocument,
+    { start, end }: Range,
+    { diagnostics }: CodeActionContext,
+    token: CancellationToken,
+  ): Promise<CodeAction[]> {
+    const problems = diagnostics.filter(({ source }) => source === 'whichrule')
+    if (problems.length === 0) return []
+    const uri = String(document.uri)
+    const range = { start: { line: start.line, character: 0 }, end: { line: end.line, character: end.character } }
+    const fixes = await server.ask<MarkerFix[]>('whichrule/markerFixes', { textDocument: { uri }, range }, token)
+    return (fixes ?? [])
+      .filter(({ before }) => hasText(document, before))
+      .map(({ title, before, edits }) => {
+        const action = new CodeAction(title, CodeActionKind.QuickFix)
+        action.diagnostics = problems
+        action.command = { title, command: 'whichrule.fixMarker', arguments: [[{ uri, before, edits }]] }
+        return action
+      })
+  }
+
+  const metadata = { providedCodeActionKinds: [CodeActionKind.QuickFix] }
+  context.subscriptions.push(
+    languages.registerCodeActionsProvider({ language: 'go' }, { provideCodeActions }, metadata),
+    commands.registerCommand('whichrule.fixMarker', applyFiles),
+  )
+}

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'vitest'
+import { root } from '../../scripts/paths.ts'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
+
+const folder = join(root, 'examples/operator')
+const file = 'internal/controller/backup.go'
+
+const FORBIDDEN =
+  'User "system:serviceaccount:backup-system:controller" cannot delete resource "jobs" in API group "batch" in the namespace "shop"'
+
+test('a person repairs a marker, and follows a 403 to another one, starting in a Go file', async () => {
+  await inWindow({ folder, file }, async code => {
+    await seeProblems(code, /marker-without-effect/)
+    await code.screenshot('operator-problem')
+    await code.applyFix('resources=events', 'Add an empty line after the markers')
+    await seeProblems(code, /generated-role-outdated/)
+    await regenerateRole(code)
+
+    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.page.keyboard.insertText(FORBIDDEN)
+    await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
+    await code.page.keyboard.press('Enter')
+    await seeAnswer(code, /Denied/)
+    await code.clickTree('Whichrule', 'rule 1')
+    await eventually(async () => assert.match((await code.status()).join(), /YAML/))
+    await code.page.keyboard.press('End')
+    await code.clickTree('Whichrule', 'Marker')
+    await eventually(async () => assert.match((await code.status()).join(), /Ln 11,/))
+    await code.screenshot('operator-denied')
+    await code.page.keyboard.press('Home')
+
+    await code.goTo(1, 1)
+    await code.page.keyboard.insertText('// Not saved.\n')
+    await allow(code)
+    await eventually(async () => assert.match((await code.notifications()).join(), /backup.go has unsaved changes/))
+    await code.click('Not saved')
+    await code.save(file)
+    await allow(code)
+    await seeAnswer(code, /Allowed/)
+    await eventually(async () => assert.match(readFileSync(join(code.folder, file), 'utf8'), /watch;create;delete\n/))
+    await code.screenshot('operator-allowed')
+
+    await code.open('config/rbac/role.yaml')
+    await code.goTo(1, 1)
+    await eventually(async () => assert.match(await code.hover('persistentvolumeclaims'), /Generated from/))
+    await code.page.locator('.monaco-hover:visible a', { hasText: 'backup.go:13' }).click()
+    await eventually(async () => assert.match((await code.status()).join(), /Ln 13,/))
+  })
+})
+
+/** The file watcher can start late, so the role is written until the problem is gone. */
+async function regenerateRole(code: VsCode): Promise<void> {
+  const path = join(code.folder, 'config/rbac/role.yaml')
+  const role = `${readFileSync(path, 'utf8')}- apiGroups: [""]\n  resources: [events]\n  verbs: [create, patch]\n`
+  await eventually(async () => {
+    writeFileSync(path, role)
+    assert.deepEqual(await code.problems(), [])
+  })
+}
+
+const seeProblems = (code: VsCode, expected: RegExp): Promise<void> =>
+  eventually(async () => assert.match((await code.problems()).join(), expected))
+
+const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
+  eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
+
+/** If there are several edits, it takes the first. */
+async function allow(code: VsCode): Promise<void> {
+  await code.run('Whichrule: Allow This')
+  await eventually(async () => {
+    const { placeholder, rows } = await code.input.read()
+    if (rows.length > 1) await code.page.keyboard.press('Enter')
+    assert.match(placeholder, /^Press Enter to apply/)
+  })
+  await code.page.keyboard.press('Enter')
+}
