@@ -9,6 +9,7 @@ const SECTIONS = {
     'What does this change open?': 'diff',
     'Who can read this Secret?': 'secret-readers',
     'Set up audit logging': 'kube-apiserver',
+    'Whichrule for operators': 'operators',
   },
   Reference: {
     Rules: 'rules/README',
