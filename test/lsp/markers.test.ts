@@ -7,6 +7,7 @@ import {
   DefinitionRequest,
   DidChangeWatchedFilesNotification,
   FileChangeType,
+  type FileEvent,
   HoverRequest,
 } from 'vscode-languageserver'
 import { root } from '../../scripts/paths.ts'
@@ -52,7 +53,7 @@ async function openWorkspace(files = readExample()) {
   const save = (uri: string, text: string | undefined) => {
     if (text === undefined) files.delete(uri)
     else files.set(uri, text)
-    const changes = [{ uri, type: text === undefined ? FileChangeType.Deleted : FileChangeType.Changed }]
+    const changes: FileEvent[] = [{ uri, type: text === undefined ? FileChangeType.Deleted : FileChangeType.Changed }]
     return client.connection.sendNotification(DidChangeWatchedFilesNotification.type, { changes })
   }
   const explain = () =>
