@@ -30,8 +30,8 @@ test('An edit only replaces the lines that change, also in a later document of a
     {
       uri: URI,
       before: text,
-      after: text.replace('[get]', '[get, list]'),
-      edits: [{ range, newText: '    verbs: [get, list] # for the settings\r\n' }],
+      after: text.replace('[get]', '[get, list, watch]'),
+      edits: [{ range, newText: '    verbs: [get, list, watch] # for the settings\r\n' }],
     },
   ])
 })
@@ -91,7 +91,7 @@ async function actionsOf(text: string, setup: Setup = {}, only = 'quickfix') {
 }
 
 const EXPECTING = `# expect: ${LIST} => allowed\n${RBAC}`
-const MET = EXPECTING.replace('[get]', '[get, list]')
+const MET = EXPECTING.replace('[get]', '[get, list, watch]')
 
 test('The first quick fix of an unmet expectation changes the policy, when it is selected', async () => {
   const { first, resolve } = await actionsOf(EXPECTING)

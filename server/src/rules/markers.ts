@@ -30,7 +30,8 @@ export const markerRules: readonly RulePage[] = [
     docs: {
       finds: 'A "+kubebuilder:rbac" marker that controller-gen ignores or rejects, or that grants nothing.',
       why: 'controller-gen silently ignores a marker directly above a declaration, inside one, in a block comment, and with a typo in its start. It validates no value, so resources=node becomes a rule that matches no request. The severity is error if controller-gen or kube-apiserver rejects the result.',
-      ignores: 'Tests, vendored code, and an ignored marker whose permissions other markers give.',
+      ignores:
+        'Tests, vendored code, and an ignored marker whose permissions other markers give. In a Go file, a comment that disables a rule starts with //.',
       fixes:
         'Adds the empty line, moves the marker, or corrects the word. This changes what the role grants, so it is not applied automatically.',
     },

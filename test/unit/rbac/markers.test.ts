@@ -50,6 +50,11 @@ describe('a marker without effect', () => {
       `package a\n\n// Run runs.\nfunc Run() {\n\t${PODS}\n}\n`,
       `package a\n\n${PODS}\n\n// Run runs.\nfunc Run() {\n}\n`,
     ],
+    [
+      'in documentation',
+      `package a\n\n// Run runs.\n${PODS}\nfunc Run() {}\n`,
+      `package a\n\n${PODS}\n\n// Run runs.\nfunc Run() {}\n`,
+    ],
     ['without its plus', go(PODS.replace('+', '')), go(PODS)],
     ['with a space after its plus', go(PODS.replace('+', '+ ')), go(PODS)],
     ['with a typo', go(PODS.replace('kubebuilder', 'kubebulder')), go(PODS)],
@@ -71,6 +76,10 @@ describe('a marker without effect', () => {
     [
       'with braces and the group "core"',
       { 'a.go': go(`${MARKER}groups=core,resources={pods,"pods/log"},verbs={get}`) },
+    ],
+    [
+      'below a comment that disables the rule',
+      { 'a.go': go('// whichrule-disable-next-line rbac/marker-without-effect -- later', PODS.replace('+', '')) },
     ],
     ['with CRLF', { 'a.go': go(PODS).replaceAll('\n', '\r\n') }],
     ['after brackets in strings', { 'a.go': `package a\n\nconst a, b = "{", '('\n\n${PODS}\n` }],

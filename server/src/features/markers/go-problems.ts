@@ -56,8 +56,22 @@ export function goFileProblems(snapshot: Snapshot, options: CheckOptions): Probl
     ...mistakes.map(({ located, mistake }) => toProblem('rbac/marker-without-effect', located, mistake)),
     ...outdated,
   ]
+    .filter(problem => !isDisabled(problem, snapshot))
     .flatMap(problem => withSeverity(problem, options))
     .sort((a, b) => a.range.start.line - b.range.start.line)
+}
+
+/** The comments are those of YAML, with "//" in place of "#". */
+function isDisabled({ uri, rule, range }: Problem, { files }: Snapshot): boolean {
+  const lines = files.get(uri)?.text().split('\n') ?? []
+  const disables = (line: string | undefined, directive: string) => {
+    const [first, ...words] = (line ?? '').replace(/^\s*\/\/\s*|\s--\s.*/g, '').split(/[\s,]+/)
+    return first === directive && words.includes(rule)
+  }
+  return (
+    disables(lines[range.start.line - 1], 'whichrule-disable-next-line') ||
+    lines.some(line => disables(line, 'whichrule-disable'))
+  )
 }
 
 interface LocatedMistake {

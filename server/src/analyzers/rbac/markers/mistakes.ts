@@ -31,16 +31,35 @@ export function whyIgnored(marker: Marker, text: string): MarkerMistake {
     case 'inside declaration':
       return ignored('it is inside a declaration. Move it to the top level', moveToTopLevel(marker, text))
     case 'above declaration':
-      return ignored('it is in the comment directly above a declaration. Add an empty line after the markers', {
-        title: 'Add an empty line after the markers',
-        edits: [insertion(endOfMarkerLines(marker, text), breakOf(text))],
-      })
+      return ignored(
+        'it is in the comment directly above a declaration. Separate them with an empty line',
+        separateFromDeclaration(marker, text),
+      )
     case 'free':
       return ignored(`it does not start with "${MARKER_PREFIX}"`, {
         title: `Change to "${MARKER_PREFIX}"`,
         edits: [{ span: prefix, newText: MARKER_PREFIX }],
       })
   }
+}
+
+/** An empty line after a marker would also detach the documentation above it. */
+function separateFromDeclaration(marker: Marker, text: string): MarkerMistake['fix'] {
+  const start = lineStart(text, marker.comment.start)
+  const linesAbove = text.slice(startOfCommentLines(text, start), start).split('\n')
+  const hasDocumentation = linesAbove.some(line => line.trim() !== '' && !line.includes(MARKER_PREFIX))
+  if (hasDocumentation) return moveToTopLevel(marker, text)
+  return {
+    title: 'Add an empty line after the markers',
+    edits: [insertion(endOfMarkerLines(marker, text), breakOf(text))],
+  }
+}
+
+/** The start of the comment lines directly above the line of an offset. */
+function startOfCommentLines(text: string, offset: number): number {
+  let start = lineStart(text, offset)
+  while (start > 0 && text.startsWith('//', lineStart(text, start - 1))) start = lineStart(text, start - 1)
+  return start
 }
 
 /** The end of the last of the lines with markers that follow each other. One empty line after it serves all of them. */
@@ -53,8 +72,7 @@ function endOfMarkerLines({ comment }: Marker, text: string): number {
 function moveToTopLevel({ comment }: Marker, text: string): MarkerMistake['fix'] {
   const start = lineStart(text, comment.start)
   if (text.slice(start, comment.start).trim() !== '') return undefined
-  let top = lineStart(text, comment.declarationStart)
-  while (top > 0 && text.startsWith('//', lineStart(text, top - 1))) top = lineStart(text, top - 1)
+  const top = startOfCommentLines(text, comment.declarationStart)
   const lineBreak = breakOf(text)
   return {
     title: 'Move the marker above the declaration',
