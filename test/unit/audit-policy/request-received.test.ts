@@ -33,8 +33,14 @@ it.each([
   ['level: Request', false],
   ['level: Metadata, omitStages: [RequestReceived]', false],
 ])('the answer says if a patch can leave no event: %s', (rule, expected) => {
-  const [answer] = explain([policyWith(rule)], 'patch pods web -n shop --as alice')
+  const [answer] = explain([policyWith(rule)], 'patch pods web -n shop --as alice', { kubernetesVersion: '1.36' })
   assert.equal(JSON.stringify(answer?.trace).includes('can leave no event'), expected)
+})
+
+it('Kubernetes 1.37 keeps the event of a patch in YAML', () => {
+  const options = { kubernetesVersion: '1.37' }
+  const policy = policyWith('level: Request, omitStages: [RequestReceived]')
+  assert.doesNotMatch(JSON.stringify(explain([policy], 'patch pods web -n shop', options)), /can leave no event/)
 })
 
 const OMITS = 'omitStages: [RequestReceived]'

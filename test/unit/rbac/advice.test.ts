@@ -77,6 +77,22 @@ const CASES: readonly Case[] = [
     problems: [],
   },
   {
+    says: 'the verbs that Kubernetes 1.37 checks grant something',
+    texts: [
+      role(
+        'ClusterRole',
+        'repair',
+        'apiGroups: [""], resources: [configmaps], verbs: [get, unsafe-delete-ignore-read-errors]',
+      ),
+      role(
+        'ClusterRole',
+        'signer',
+        'apiGroups: [certificates.k8s.io], resources: [signers], verbs: [request-podcertificate-signer]',
+      ),
+    ],
+    problems: [],
+  },
+  {
     says: 'audiences are no resources',
     texts: [
       role(

@@ -18,7 +18,7 @@ export const LEVEL_WORDS: Readonly<Record<AuditLevel, string>> = {
 
 export const STAGE_WORDS: Readonly<Record<AuditStage, string>> = {
   RequestReceived:
-    'The request has arrived. There is no response code and no body yet. Without this stage, regular requests write one event instead of two, and a patch in YAML can leave none at level Request or RequestResponse.',
+    'The request has arrived. There is no response code and no body yet. Without this stage, regular requests write one event instead of two. Before Kubernetes 1.37, a patch in YAML can leave none at level Request or RequestResponse.',
   ResponseStarted:
     'The response headers are sent, and the body follows. Only long-running requests (watch, log, exec, attach, portforward, proxy) and failed logins have this stage. For failed logins it is the only event.',
   ResponseComplete: 'The response is complete. This event has the response code and the bodies.',

@@ -54,7 +54,7 @@ export function matchStep(
   version: Minor,
 ): StepDraft {
   const conditions = evaluateConditions(rule, request, version).map(conditionStep)
-  const written = levelOf(rule) === undefined ? [] : [writesStep(rule, outcome, request)]
+  const written = levelOf(rule) === undefined ? [] : [writesStep(rule, outcome, request, version)]
   return {
     role: 'rule',
     label: ruleLabel(rule),
@@ -86,8 +86,8 @@ export function unreachedSteps(rules: readonly AuditRule[], { document }: Kubern
 
 const ruleLabel = (rule: AuditRule): string => `rule ${rule.index + 1}`
 
-function writesStep(rule: AuditRule, outcome: AuditOutcome, request: RequestAttributes): StepDraft {
-  const reason = outcome.level === 'None' ? 'nothing' : eventsInWords(outcome, request)
+function writesStep(rule: AuditRule, outcome: AuditOutcome, request: RequestAttributes, version: Minor): StepDraft {
+  const reason = outcome.level === 'None' ? 'nothing' : eventsInWords(outcome, request, version)
   return { label: 'writes', result: 'match', reason, at: atValue([...rule.path, 'level']) }
 }
 

@@ -1,15 +1,24 @@
 import type { AuditEvent, AuditOutcome } from '../../../api/explanation.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 
+/** kube-apiserver drops an event whose body is not JSON. Kubernetes 1.37 converts the patch (kubernetes/kubernetes#139419). */
+const losesYamlPatches = (version: Minor): boolean => version < 37
+
 /** "RequestReceived, ResponseComplete; request body in ResponseComplete if it succeeds" */
-export function eventsInWords({ level, events = [] }: AuditOutcome, { user, verb }: RequestAttributes): string {
+export function eventsInWords(
+  { level, events = [] }: AuditOutcome,
+  { user, verb }: RequestAttributes,
+  version: Minor,
+): string {
   if (events.length === 0) return 'no events, because their stages are omitted'
   const stages = events.map(({ stage }) => stage)
   const hasRequestBody = events.some(({ requestObject }) => requestObject)
   // A denied request has no request body, and each request that fails has a Status as its response body.
   const canDiffer = hasRequestBody || (level === 'RequestResponse' && stages.at(-1) !== 'RequestReceived')
   const condition = canDiffer && user !== undefined ? ' if it succeeds' : ''
-  const canBeLost = hasRequestBody && verb === 'patch' && !stages.includes('RequestReceived')
+  const canBeLost =
+    losesYamlPatches(version) && hasRequestBody && verb === 'patch' && !stages.includes('RequestReceived')
   const loss = canBeLost ? ' (a patch in YAML can leave no event)' : ''
   const option = hasRequestBody && verb.startsWith('delete') ? ' (the request body is optional)' : ''
   return `${stages.join(', ')}; ${bodiesInWords(events)}${condition}${loss}${option}`

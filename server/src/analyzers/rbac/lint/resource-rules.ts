@@ -5,11 +5,12 @@ import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 /**
- * For the audience verb, each resource can be any text (KEP-4412). Calico's API server checks made-up resources and names,
- * such as "tier.networkpolicies" and "default.*".
+ * For the verbs of a kubelet, a resource can be an audience (KEP-4412) or a signer. Calico's API server checks made-up
+ * resources and names, such as "tier.networkpolicies" and "default.*".
  */
 const hasOwnSyntax = ({ verbs, apiGroups, resources }: PolicyRule): boolean =>
   verbs.includes('request-serviceaccounts-token-audience') ||
+  verbs.includes('request-podcertificate-signer') ||
   (apiGroups.includes('projectcalico.org') && resources.some(item => item.startsWith('tier.')))
 
 export interface RuleOfRole {

@@ -14,7 +14,7 @@ import type { RbacContext } from '../rbac-context.ts'
 import { removeItems } from './edit-rule.ts'
 import { absentItems } from './gone.ts'
 import type { RuleOfRole, RuleResources } from './resource-rules.ts'
-import { isKnownVerb, verbsOfResource } from './verbs.ts'
+import { isForAnyResource, isKnownVerb, verbsOfResource } from './verbs.ts'
 
 /** Verbs that no resource of a rule supports, or a resource or a whole rule for which no verb is supported. */
 interface UnsupportedVerbs {
@@ -50,7 +50,7 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
   for (const found of resources) {
     const { rule } = found
     if (
-      rule.verbs.some(verb => verb === '*' || hasPlaceholder(verb) || verb.startsWith('impersonate-on:')) ||
+      rule.verbs.some(verb => verb === '*' || hasPlaceholder(verb) || isForAnyResource(verb)) ||
       !rule.verbs.some(isKnownVerb)
     )
       continue

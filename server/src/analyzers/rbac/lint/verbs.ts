@@ -12,6 +12,11 @@ const SPECIAL: ReadonlySet<string> = new Set([
 export const isKnownVerb = (verb: string): boolean =>
   verb === '*' || resourceVerbs.has(verb) || SPECIAL.has(verb) || verb.startsWith('impersonate-on:')
 
+/** Authorizers check these verbs on resources that do not list them. */
+export const isForAnyResource = (verb: string): boolean =>
+  verb.startsWith('impersonate-on:') ||
+  specialVerbs.some(special => special.verb === verb && special.resources === 'any')
+
 export const isUrlVerb = (verb: string): boolean =>
   verb === '*' || (verb !== '' && isSent(verb, 'url')) || verb.startsWith('impersonate-on:')
 
