@@ -1,4 +1,4 @@
-export type Request = ApiRequest | Connection | Mount
+export type Request = ApiRequest | ConnectionRequest | Mount
 
 export interface ApiRequest {
   /** null: authentication failed, so there is no user. */
@@ -13,6 +13,8 @@ export interface ApiRequest {
   wasDenied?: boolean
   /** An audit event shows that it has passed authorization and admission, so no permission is missing. */
   wasAllowed?: boolean
+  /** An audit event has status 403 for another reason than a denied request, such as a quota. These sentences explain it. */
+  rejection?: string
   /** The impersonated user: authorization evaluates this one, the audit policy sees `user`. */
   actingAs?: { name: string; groups?: string[] }
   verb: string
@@ -77,13 +79,24 @@ export interface Connection {
   port?: number
 }
 
+/** A connection, and what is known about its origin. */
+export interface ConnectionRequest extends Connection {
+  /** It is from a flow or an error. Anyone can forge such a text, so edits for it are limited. */
+  isPasted?: boolean
+  /** A policy of a cluster has dropped it, according to a flow. A timeout does not count. */
+  wasDenied?: boolean
+}
+
+/** What an address is to Cilium: the node of the pod at the other end, another node, or Cilium's proxy for routes. */
+export type Entity = 'host' | 'remote-node' | 'ingress'
+
 /**
  * Without a namespace, a name is that of a workload or Service in the files, or else in the namespace that they are
  * applied to. If it can be in several, the answer can depend on that. `podName` can also be the name of a workload, or
  * of a Service if no workload has it.
  */
 export type End =
-  | { ip: string }
+  | { ip: string; entity?: Entity }
   | { namespace?: string; podName: string; podLabels?: Record<string, string> }
   | { namespace?: string; workload: { kind: string; name: string }; podLabels?: Record<string, string> }
   | { namespace?: string; podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
@@ -94,6 +107,8 @@ export type End =
  * listed capabilities. Otherwise the pod and the volume are looked up in the files by name.
  */
 export interface Mount {
+  /** The question only names `volume.driver`, so the pod and its volume are made up. */
+  isPodAssumed?: boolean
   pod: {
     namespace: string
     name: string

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import type { ParsedRequest } from '../api/request.ts'
+import type { ParsedRequest, Request } from '../api/request.ts'
 import { counted } from '../base/wording.ts'
 import { analyzersFor } from '../features/query/answers.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { openRegularFile, systemReason } from '../node/files/read-file.ts'
+import { flowKey, isDenial } from '../request/flow/flow.ts'
+import { flowsIn } from '../request/flow/parse.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { isErrorText, parseRequest } from '../request/parse-request.ts'
 import { isPodError } from '../request/pod-errors.ts'
@@ -37,7 +39,7 @@ export function splitRequest(words: readonly string[], cwd: string): { request?:
 export async function* distinctRequests(
   source: string,
   terminal: Terminal,
-  { files, namespace, kubernetesVersion }: RequestContext,
+  context: RequestContext,
   prefersErrors = false,
 ): AsyncGenerator<RequestLine> {
   const seen = new Set<string>()
@@ -48,18 +50,15 @@ export async function* distinctRequests(
   if (prefersErrors) for await (const line of textLines(source, terminal)) all.push(line)
   const hasErrors = all.some(({ text }) => isErrorText(text))
   for await (const { number, text } of prefersErrors ? all : textLines(source, terminal)) {
-    const parsed =
-      hasErrors && !isErrorText(text)
-        ? requestProblem(0, 'In a log with errors, only the errors count.')
-        : parseRequest(text, files, namespace, kubernetesVersion)
+    const parsed = parseLogLine(text, context, hasErrors)
     if ('problem' in parsed) {
-      // An error whose pod is unknown matters more than the first line of a log.
-      const isError = isPodError(text)
+      // An error that cannot be answered matters more than the first line of a log.
+      const isError = isErrorText(text)
       if (skipped++ === 0 || (isError && !example.isError))
         example = { text: `Line ${number}: ${parsed.problem.message}`, isError }
       continue
     }
-    const key = JSON.stringify(parsed.requests)
+    const key = parsed.requests.map(repeatKey).join('\n')
     if (!seen.has(key)) yield parsed
     seen.add(key)
   }
@@ -67,6 +66,17 @@ export async function* distinctRequests(
   if (seen.size === 0) throw new CommandError(`${source} has no request. ${example.text}`)
   terminal.err(`whichrule: skipped ${counted(skipped, 'line')} without a request. ${example.text}`)
 }
+
+function parseLogLine(text: string, context: RequestContext, hasErrors: boolean): ParsedRequest {
+  const flows = flowsIn(text)
+  if (flows.length > 0 && !flows.some(isDenial))
+    return requestProblem(0, 'In a log of flows, only the connections that a policy dropped count.')
+  if (hasErrors && !isErrorText(text)) return requestProblem(0, 'In a log with errors, only the errors count.')
+  return parseRequest(text, context.files, context.namespace, context.kubernetesVersion)
+}
+
+const repeatKey = (request: Request): string =>
+  'from' in request && request.wasDenied ? flowKey(request) : JSON.stringify(request)
 
 /** Without empty lines and lines that start with #. Numbers start at 1. */
 async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ number: number; text: string }> {

@@ -56,9 +56,15 @@ export function connectionTo({ host, port }: Address, from: End, offset: number)
   return 'problem' in service ? service : { from, to, ...service }
 }
 
-function readService(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {
+const ICMP = /^ICMP(?:v[46])?$/i
+
+const ICMP_IS_UNDEFINED =
+  'Kubernetes leaves ICMP undefined, so the network plugin decides whether a NetworkPolicy blocks it. Ask about TCP, UDP or SCTP.'
+
+export function readService(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {
   const [first, second] = words
   if (!first) return {}
+  if (ICMP.test(first.text)) return requestProblem(first.offset, ICMP_IS_UNDEFINED)
   const before = PROTOCOLS[first.text.toUpperCase()]
   const named = before ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
   const number = before ? second : first
@@ -72,7 +78,7 @@ function readService(words: readonly Word[]): Pick<Connection, 'protocol' | 'por
   return { protocol: named ?? 'TCP', port }
 }
 
-function readEnd(word: Word): End | Rejected {
+export function readEnd(word: Word): End | Rejected {
   const { text, offset } = word
   if (looksLikeAddress(text)) {
     const ip = text.replace(/^\[|\]$/g, '')

@@ -3,6 +3,8 @@ import { impliedGroups } from '../kubernetes/identities.ts'
 import { type Minor, NEWEST, parseVersionRange } from '../kubernetes/version.ts'
 import { connectionWords, isConnectionLine, parseConnectionLine } from './connection.ts'
 import { isDocument, parseRequestDocuments } from './document/parse.ts'
+import { isDenial } from './flow/flow.ts'
+import { flowsIn, parseFlows } from './flow/parse.ts'
 import { escalatingRequests, forbiddenRequests, rejectionIn } from './forbidden.ts'
 import { isHttpLine, parseHttpLine } from './http-line.ts'
 import { parseKubectlLine } from './kubectl/kubectl-line.ts'
@@ -16,8 +18,8 @@ import { parseVerbLine } from './verb-line.ts'
 import { type Word, wordsOf } from './words.ts'
 
 /**
- * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of an error, a connection,
- * a mount, a document or fields. `files` have the objects that a kubectl command can name with -f, and custom resources, `namespace` is that of
+ * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of an error, a flow,
+ * a connection, a mount, a document or fields. `files` have the objects that a kubectl command can name with -f, and custom resources, `namespace` is that of
  * commands without one, by default that of the context. kubectl has the version `kubernetesVersion`, by default the newest.
  */
 export function parseRequest(
@@ -35,7 +37,7 @@ export function parseRequest(
   const known = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
   const writes = escalatingRequests(lines.join(' '), known ?? '')
   if (writes.length > 0) return { requests: writes }
-  const error = readPodError(lines.join(''), files, known) ?? rejectionIn(text)
+  const error = parseFlows(text) ?? readPodError(lines.join(''), files, known) ?? rejectionIn(text)
   if (error) return error
   if (document) return document
   const current = namespace ?? files?.namespace ?? 'default'
@@ -43,9 +45,11 @@ export function parseRequest(
   return ('problem' in parsed && laterLine(text, parsed.problem.offset)) || parsed
 }
 
-/** Whether it is an error that a client or a pod got. */
+/** Whether it is an error that a client or a pod got, or a flow that a policy dropped. */
 export const isErrorText = (text: string): boolean =>
-  isPodError(text) || forbiddenRequests([text]).length + escalatingRequests(text, '').length > 0
+  isPodError(text) ||
+  flowsIn(text).some(isDenial) ||
+  forbiddenRequests([text]).length + escalatingRequests(text, '').length > 0
 
 /** The lines of a pasted text, without the frame and padding of a terminal. An input box has removed the line breaks. */
 const withoutBorders = (text: string): string[] =>

@@ -1,0 +1,68 @@
+/** What the text and the JSON of Hubble have in common. */
+import type { Connection, ConnectionRequest, End, Entity } from '../../api/request.ts'
+import { formatConnection, readEnd, readService } from '../connection.ts'
+import type { Rejected } from '../problem.ts'
+import type { Word } from '../words.ts'
+
+/** One packet, from its sender to its receiver. */
+export interface Flow {
+  source: FlowEnd
+  destination: FlowEnd
+  /** As Hubble writes it, such as TCP or ICMPv4. */
+  protocol: string
+  isReply: boolean
+  isDroppedByPolicy: boolean
+}
+
+export interface FlowEnd {
+  /** NAMESPACE/POD, NAMESPACE/KIND/NAME, a DNS name or an address. */
+  name: string
+  /** "" if the flow has none. */
+  port: string
+  /** Cilium's reserved identities, such as "world". A node can also be "kube-apiserver". */
+  identities: readonly string[]
+  podLabels?: Record<string, string> | undefined
+}
+
+/** Policies are not asked about replies. A reply is dropped if its connection was forgotten, and not because it is denied. */
+export const isDenial = ({ isDroppedByPolicy, isReply }: Flow): boolean => isDroppedByPolicy && !isReply
+
+/** The connection that a packet belongs to. */
+export function connectionOfFlow(flow: Flow): ConnectionRequest | Rejected {
+  const [client, server] = flow.isReply ? [flow.destination, flow.source] : [flow.source, flow.destination]
+  const service = readService([flow.protocol, server.port].filter(text => text !== '').map(toWord))
+  if ('problem' in service) return service
+  const from = endOf(client)
+  if ('problem' in from) return from
+  const to = endOf(server)
+  if ('problem' in to) return to
+  return { from, to, ...service, isPasted: true, ...(isDenial(flow) && { wasDenied: true }) }
+}
+
+const toWord = (text: string): Word => ({ text, offset: 0, quoted: false })
+
+const ENTITIES: readonly Entity[] = ['host', 'remote-node', 'ingress']
+
+function endOf({ name, identities, podLabels }: FlowEnd): End | Rejected {
+  if (identities.includes('kube-apiserver')) return { podName: 'kube-apiserver' }
+  const end = readEnd(toWord(name))
+  if ('problem' in end || 'service' in end) return end
+  if ('ip' in end) {
+    const entity = ENTITIES.find(candidate => identities.includes(candidate))
+    return { ...end, ...(entity && { entity }) }
+  }
+  const podName = 'podName' in end && { podName: end.podName.replace(REVISION_SUFFIX, '') }
+  return { ...end, ...podName, ...(podLabels && { podLabels }) }
+}
+
+/** The characters of the names that Kubernetes generates (k8s.io/apimachinery pkg/util/rand). */
+const GENERATED = '[bcdfghjklmnpqrstvwxz2456789]'
+
+/** A Deployment adds a hash to the names of its pods, and a CronJob the time. The rest is the name of the workload. */
+const REVISION_SUFFIX = new RegExp(`-(?:${GENERATED}{8,10}|\\d{8,11})-${GENERATED}{5}$`)
+
+/** A DaemonSet or Job adds only this. It stays in a request, because a name such as "apache-httpd" also looks like it. */
+const RANDOM_SUFFIXES = new RegExp(`-${GENERATED}{5}(?= )`, 'g')
+
+/** It is the same for all flows between two workloads on one port. */
+export const flowKey = (connection: Connection): string => formatConnection(connection).replace(RANDOM_SUFFIXES, '-*')
