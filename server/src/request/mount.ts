@@ -8,11 +8,13 @@ import { quoteWord, type Word } from './words.ts'
 
 /**
  * "mount NAMESPACE/POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]": the volume of a pod in the
- * files. Driver, claim and everything else are looked up there.
+ * files. Driver, claim and everything else are looked up there. "mount DRIVER" has the same options, and needs no pod.
  */
 export function parseMountLine(line: string, words: readonly Word[]): { requests: [Mount] } | Rejected {
   const [, pod, keyword, volume, ...rest] = words
   if (!pod) return requestProblem(line.length, `A pod is missing. Example: ${EXAMPLES.mount}.`)
+  if (isDriverName(pod.text) && keyword?.text !== 'volume')
+    return readDriverMount(pod.text, words.slice(2), line.length)
   const [namespace = '', name = '', ...more] = pod.text.split('/')
   if (!isDns1123Label(namespace) || !isDns1123Subdomain(name) || more.length > 0) {
     return requestProblem(pod.offset, `"${pod.text}" is not a pod. Use NAMESPACE/POD, as in ${EXAMPLES.mount}.`)
@@ -25,6 +27,16 @@ export function parseMountLine(line: string, words: readonly Word[]): { requests
   const asked = readCluster(rest, line.length)
   if ('problem' in asked) return asked
   return { requests: [{ pod: { namespace, name }, volume: { name: volume.text }, ...asked }] }
+}
+
+/** Unlike other names, that of a driver can have capital letters. */
+const isDriverName = (text: string): boolean => isDns1123Subdomain(text.toLowerCase())
+
+function readDriverMount(driver: string, options: readonly Word[], end: number): { requests: [Mount] } | Rejected {
+  const asked = readCluster(options, end)
+  if ('problem' in asked) return asked
+  const pod = { namespace: '<namespace>', name: '<pod name>' }
+  return { requests: [{ isPodAssumed: true, pod, volume: { name: '<volume name>', driver }, ...asked }] }
 }
 
 const PARTS = ['apiserver', 'kubelet'] as const
@@ -63,8 +75,10 @@ function oddWord(text: string): string {
 }
 
 /** "mount shop/web-0 volume data kubelet 1.34"; can be parsed as a request for the same volume again. */
-export function formatMount({ pod, volume, cluster, node }: Mount): string {
-  const words = ['mount', `${pod.namespace}/${pod.name}`, 'volume', quoteWord(volume.name)]
+export function formatMount({ isPodAssumed, pod, volume, cluster, node }: Mount): string {
+  const words = isPodAssumed
+    ? ['mount', volume.driver]
+    : ['mount', `${pod.namespace}/${pod.name}`, 'volume', quoteWord(volume.name)]
   if (cluster?.apiserver !== undefined) words.push('apiserver', cluster.apiserver)
   if (cluster?.kubelet !== undefined) words.push('kubelet', cluster.kubelet)
   if (node?.selinux) words.push('selinux')

@@ -6,6 +6,7 @@ import type { ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { driversByName } from '../driver-of.ts'
 import { admitDriver, NOTHING_TAKEN } from './admission.ts'
+import { assumedFacts, withAssumedPod } from './assumed-pod.ts'
 import type { MountFacts } from './facts.ts'
 import { givenFacts, isGiven } from './given.ts'
 import { outcomeOf } from './outcome.ts'
@@ -26,9 +27,10 @@ export function mountExplainer(
     if (!isMountRequest(request)) return []
     if (isGiven(request)) return yield* explanationsOf(givenFacts(request, context.version, context.gates), drivers)
     if (isEmpty) return []
-    const resolved = resolveMount(request, context)
+    const resolved = request.isPodAssumed ? assumedFacts(request, drivers, context) : resolveMount(request, context)
     if ('problem' in resolved) return [unresolved(resolved, objects[0] ?? missingDriver(), context.cluster)]
-    return yield* explanationsOf(resolved, drivers)
+    const answers = yield* explanationsOf(resolved, drivers)
+    return request.isPodAssumed ? answers.map(answer => withAssumedPod(answer, resolved)) : answers
   }
 }
 
