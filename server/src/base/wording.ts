@@ -63,3 +63,6 @@ export const withSource = (message: string, source: string): string =>
     : message.replace(/(?:(T)|t)hese files(?:( only)?( have))?/g, (_, isFirst, only = '', have) => {
         return `${isFirst ? capital(source) : source}${only}${have ? ' has' : ''}`
       })
+
+/** For a sentence in a reason, which gets its period when it is shown. */
+export const withoutPeriod = (sentence: string): string => sentence.replace(/\.$/, '')

@@ -15,6 +15,10 @@ const FORBIDDEN =
 const UNQUOTED =
   /(?:(?<!\S)(\S+) is forbidden: )?User ([^\s"]+) cannot (\S+) (?:path (\/\S*)|resource (\S+) in API group +(?:([a-z0-9.-]+) )?(?:in the namespace ([a-z0-9-]+)|at the cluster))/g
 
+/** The wording before Kubernetes 1.12, with or without quotes. It has the resource as in "deployments.apps/scale". */
+const OLD_WORDING =
+  /(?:"([^"\\]*)\\*" is forbidden: )?User \\*"?([^\s"\\]+)\\*"? cannot (\S+) ([\w-]+)(?:\.([\w.-]+))?(\/[\w-]+)? (?:in the namespace \\*"?([a-z0-9-]+)|at the cluster scope)/g
+
 /** The requests that the errors in a text are about, each once. A terminal breaks lines anywhere, also in a name. */
 export function forbiddenRequests(lines: readonly string[]): ApiRequest[] {
   const unquoted = Array.from(lines.join(' ').matchAll(UNQUOTED), match => {
@@ -22,7 +26,13 @@ export function forbiddenRequests(lines: readonly string[]): ApiRequest[] {
     const { name, resource, apiGroup } = request
     return name && name === (apiGroup ? `${resource}.${apiGroup}` : resource) ? { ...request, name: '' } : request
   })
-  return withoutRepetition([...Array.from(lines.join('').matchAll(FORBIDDEN), requestOf), ...unquoted])
+  const inOldWording = Array.from(lines.join(' ').matchAll(OLD_WORDING), requestOfOldWording)
+  return withoutRepetition([...Array.from(lines.join('').matchAll(FORBIDDEN), requestOf), ...unquoted, ...inOldWording])
+}
+
+function requestOfOldWording(match: readonly string[]): ApiRequest {
+  const [text, name, user, verb, resource, apiGroup, subresource = '', namespace] = match
+  return requestOf([text, name, user, verb, undefined, `${resource}${subresource}`, apiGroup, namespace])
 }
 
 const withoutRepetition = (requests: readonly ApiRequest[]): ApiRequest[] => [
@@ -67,11 +77,21 @@ function listIn(rule: string, list: string): string[] {
   return start < 0 ? [] : quotedIn(rule.slice(start, rule.indexOf(']', start)))
 }
 
-/** What rejects a request after RBAC has allowed it, by the words of its error. */
+/** The error of the label-permission webhook, as its code and its article word it. */
+export const LABEL_WEBHOOK = /(?:User\([^()]*\)|Your Roles) don'?t have the permission/
+
+export const NOT_UNDERSTOOD =
+  'Whichrule does not understand this error, so it cannot say what rejected the request. To check RBAC, enter the request, such as "create pods -n shop --as alice".'
+
+/** What an error without a complete request means, by its words. The first row that matches counts. */
 const REJECTIONS: readonly [RegExp, string][] = [
   [
     /is attempting to grant RBAC permissions not currently held/,
     'A user can only grant permissions that they have. Paste the whole error with its quotes and rules to see which role lacks them.',
+  ],
+  [
+    /attempt to grant extra privileges/,
+    'A user can only grant permissions that they have. Grant the listed rules to the user, or "escalate" for a role and "bind" for a binding.',
   ],
   [
     /cannot set blockOwnerDeletion/,
@@ -102,10 +122,14 @@ const REJECTIONS: readonly [RegExp, string][] = [
     'A ResourceQuota of the namespace rejected this object, not RBAC. Change the object or the quota.',
   ],
   [
+    LABEL_WEBHOOK,
+    'The label webhook rejected this write: no role of the user allows the bucket. To see why, enter "create RESOURCE -n NAMESPACE -l LABEL=BUCKET --as USER".',
+  ],
+  [
     /admission webhook \\*"[^"]*" denied the request/,
     'An admission webhook rejected this request, not RBAC. Its message says why.',
   ],
-  [/is forbidden: /, 'Admission control rejected this request after RBAC had allowed it. Its message says why.'],
+  [/is forbidden: /, NOT_UNDERSTOOD],
 ]
 
 /** What an error means that does not name a user and a request; undefined if the text is not such an error. */
@@ -117,16 +141,10 @@ export function rejectionIn(text: string): Rejected | undefined {
   return undefined
 }
 
-function requestOf([
-  ,
-  name = '',
-  user = '',
-  verb = '',
-  path,
-  what = '',
-  apiGroup = '',
-  namespace = '',
-]: string[]): ApiRequest {
+function requestOf([, name = '', user = '', verb = '', path, what = '', apiGroup = '', namespace = '']: readonly (
+  | string
+  | undefined
+)[]): ApiRequest {
   const sender = {
     ...userNamed(user.replace(/\\+/g, '\\')),
     ...(!hasFixedGroups(user) && { hasUnknownGroups: true }),

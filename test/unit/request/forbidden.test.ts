@@ -66,7 +66,9 @@ const rejections: [error: string, says: RegExp][] = [
   ['pods is forbidden: User alice cannot list resource pods in API group', /incomplete/],
   ['pods "web" is forbidden: exceeded quota: compute, requested: cpu=2, used: cpu=3, limited: cpu=4', /ResourceQuota/],
   ['admission webhook "validate.kyverno.svc" denied the request: no latest tag', /webhook/],
-  ['pods "web" is forbidden: maximum cpu usage per Container is 1, but limit is 2', /Admission control/],
+  ['pods "web" is forbidden: maximum cpu usage per Container is 1, but limit is 2', /does not understand/],
+  ['roles "a" is forbidden: attempt to grant extra privileges: [{[get] [] [secrets] [] []}]', /"escalate"/],
+  [`admission webhook "a.example.com" denied the request: User(alice) don't have the permission`, /label webhook/],
 ]
 for (const [error, says] of rejections) {
   test(`"${error.slice(0, 60)}…" names no request, and is explained`, () => {

@@ -4,8 +4,8 @@ import { spanOf } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { toValue } from '../../yaml/value.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
-import { auditedRequest } from './audit-event.ts'
 import { requestOfFields } from './fields.ts'
+import { requestOfEvent } from './forbidden-event.ts'
 import { admittedRequest, reviewedRequest } from './reviews.ts'
 import { isFields, type JsonObject, type Misread, misreadKey, misreadValue, textIn } from './value.ts'
 
@@ -15,7 +15,7 @@ const READERS: ReadonlyMap<string, DocumentReader> = new Map<string, DocumentRea
   ['authorization.k8s.io SubjectAccessReview', reviewedRequest],
   ['authorization.k8s.io LocalSubjectAccessReview', reviewedRequest],
   ['authorization.k8s.io SelfSubjectAccessReview', reviewedRequest],
-  ['audit.k8s.io Event', auditedRequest],
+  ['audit.k8s.io Event', requestOfEvent],
   ['admission.k8s.io AdmissionReview', admittedRequest],
 ])
 

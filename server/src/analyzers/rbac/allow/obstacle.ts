@@ -1,7 +1,7 @@
 /** The edits that grant missing permissions to one user. */
 
 import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
-import { listAnd } from '../../../base/wording.ts'
+import { listAnd, withoutPeriod } from '../../../base/wording.ts'
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
@@ -34,6 +34,9 @@ export function permissionObstacle(
 ): Obstacle | undefined {
   const index = indexUnguarded(objects, context)
   const apiRequests = requests.filter((request): request is ApiRequest => 'verb' in request)
+  const rejected = apiRequests.find(({ rejection }) => rejection !== undefined)
+  if (rejected?.rejection)
+    return { key: rejected.rejection, requests: [rejected], remedies: [], reason: withoutPeriod(rejected.rejection) }
   const allNeeds = apiRequests.flatMap(request =>
     missingPermissions(request, index, context).map((permission): Need => ({ request, permission })),
   )

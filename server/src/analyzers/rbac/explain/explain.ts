@@ -1,6 +1,7 @@
 import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
 import type { Task } from '../../../base/task.ts'
+import { withoutPeriod } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { isBody } from '../../../request/body.ts'
@@ -54,6 +55,7 @@ export function rbacExplainer(
   }
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
+    if (request.rejection !== undefined) return [explainRejection(request.rejection, fallback)]
     const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
     const explain = (asked: ApiRequest) =>
       withUnknownAccount(explanationOf(asked, indexFor(asked), evaluateBucket, fallback, context), unknown)
@@ -63,6 +65,12 @@ export function rbacExplainer(
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
     return [explain({ ...request, verb: fallbackVerb })]
   }
+}
+
+/** The files cannot show why the request failed, and "Allowed" would contradict the event. */
+function explainRejection(rejection: string, object: KubernetesObject): ExplanationDraft {
+  const reason = () => ({ text: 'The event has status 403', remarks: [withoutPeriod(rejection)] })
+  return { kind: 'rbac', object, reason, outcome: { allowed: false, dependsOn: [] }, trace: () => [] }
 }
 
 /** What a group allows, it allows whatever the account is named. */
