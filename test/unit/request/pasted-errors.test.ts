@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
 import { requestTitle } from '../../../server/src/request/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
@@ -11,6 +12,7 @@ const workload = (metadata: string, arg: string, volume: string) =>
 
 const text = [
   workload('name: web, namespace: shop', '--url=http://api:8080/v1', 'creds'),
+  workload('name: cron, namespace: shop', 'tcp://10.96.0.9:8080', 'tmp'),
   workload('name: api, namespace: shop', 'api', 'creds'),
   workload('name: probe, namespace: ops', 'api:8080', 'data'),
   workload('name: job', 'db.data.svc.cluster.local', 'cache'),
@@ -45,6 +47,13 @@ for (const error of ERRORS) {
 
 const CASES: [string, string | RegExp][] = [
   ['User "alice" cannot list resource "pods" in API group "" in the names', /^This error is incomplete/],
+  ['User "alice" cannot list pods at the cluster scope', 'list pods in all namespaces · alice'],
+  [
+    'deployments.apps "web" is forbidden: User "alice" cannot get deployments.apps/scale in the namespace "shop"',
+    'get deployments.apps/scale web in shop · alice',
+  ],
+  ['User alice cannot list pods in the namespace shop: Unknown user', 'list pods in shop · alice'],
+  ['web -> 10.0.0.5 ICMP', /leaves ICMP undefined/],
   ['shop/web -> http://api:8081/path', 'shop/web → api.shop.svc TCP 8081'],
   ['web -> https://example.com/a?b', 'web → example.com TCP 443'],
   ['web -> postgres://user@[2001:db8::7]:5432/db', 'web → 2001:db8::7 TCP 5432'],
@@ -69,3 +78,13 @@ for (const [error, expected] of CASES)
   test(error, () =>
     typeof expected === 'string' ? assert.equal(read(error), expected) : assert.match(read(error), expected),
   )
+
+const page = readFileSync(new URL('../../../docs/requests.md', import.meta.url), 'utf8')
+const [, table = ''] = page.split('| text | example | answer |')
+const rows = table.slice(0, table.indexOf('\n\n')).split('\n').slice(2)
+const codeIn = (cell: string): string => cell.split('`')[1] ?? assert.fail(`"${cell}" has no code.`)
+
+test.each(rows.map(row => row.split(' | ')))('docs/requests.md %s', (_, example = '', answer = '') => {
+  const result = read(codeIn(example))
+  assert.ok(result.includes(codeIn(answer)), result)
+})
