@@ -16,7 +16,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
   await inWindow({ folder, file }, async code => {
     await seeProblems(code, /marker-without-effect/)
     await code.screenshot('operator-problem')
-    await code.applyFix('resources=events', 'Add an empty line after the markers')
+    await code.applyFix('resources=events', 'Move the marker above the declaration')
     await seeProblems(code, /generated-role-outdated/)
     await regenerateRole(code)
 

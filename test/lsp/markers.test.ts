@@ -106,7 +106,7 @@ test('a fix comes with the saved text that it is for', async () => {
     return client.connection.sendRequest(MarkerFixesRequest, { textDocument: { uri: GO }, range })
   }
   const [fix] = await fixesAt(19)
-  assert.equal(fix?.title, 'Add an empty line after the markers')
+  assert.equal(fix?.title, 'Move the marker above the declaration')
   assert.equal(fix.before, textOf(GO))
   assert.deepEqual(await fixesAt(10), [])
 })

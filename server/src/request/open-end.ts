@@ -40,7 +40,7 @@ export function findFailedConnections(error: DialError, network: FileNetwork, po
   if (!only || further.length > 0) return requestProblem(0, listCandidates(candidates))
   const connection = only.destination.connectFrom(endOf(only.pod))
   const assumption = `the error is about ${titleOfPod(only.pod)} -> ${only.destination.title}, the only such connection that is denied`
-  return 'problem' in connection ? connection : { requests: [{ ...connection, assumption }] }
+  return 'problem' in connection ? connection : { requests: [{ ...connection, assumption, isPasted: true }] }
 }
 
 export const toRequests = (connections: readonly (Connection | Rejected)[]): ParsedRequest =>

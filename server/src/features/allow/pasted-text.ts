@@ -16,7 +16,7 @@ export function createOriginFinder(requests: readonly Request[], isLog: boolean)
   }
 }
 
-const isPasted = (request: Request): boolean => 'verb' in request && request.isPasted === true
+const isPasted = (request: Request): boolean => 'isPasted' in request && request.isPasted === true
 
 /** Why no edit is made for a request, as a sentence without its period. */
 export function whyRefused(request: Request, origin: RequestOrigin): string | undefined {

@@ -69,7 +69,7 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const { rejected } = answer
   const about = function* () {
     const described = yield* answer.about()
-    const inferred = 'assumption' in request ? request.assumption : []
+    const inferred = 'from' in request ? (request.assumption ?? []) : []
     return { ...described, assumptions: described.assumptions.concat(inferred) }
   }
   const value =
