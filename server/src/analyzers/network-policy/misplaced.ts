@@ -1,10 +1,11 @@
 import { memoize } from '../../base/memoize.ts'
+import { listAnd } from '../../base/wording.ts'
 import { selectorRequirement } from '../../objects/label-selector-schema.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isFieldOf } from '../../objects/schema-terms.ts'
 import { isNothing } from '../../objects/struct-reader.ts'
 import type { Change, FixPlan, Json } from '../../yaml/change.ts'
-import { deref, fieldOf } from '../../yaml/fields.ts'
+import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
@@ -80,8 +81,42 @@ export function inSelector(object: KubernetesObject, path: Path, key: string): M
   if (isFieldOf(selectorRequirement, key)) {
     return { advice: 'Conditions belong in the list "matchExpressions".', fixes: [] }
   }
+  const nestedSelector = mappingAt(object, path)
+  if (nestedSelector && /[sS]elector$/.test(key)) return inNestedSelector(object, path, nestedSelector)
   const { labels, advice, fixes } = object.memo(strayLabelsFinder)(JSON.stringify(path.slice(0, -1)))
   return labels.has(key) ? { advice, fixes } : undefined
+}
+
+/** What a key selects: "pod" for podSelector, and "namespace" for "namespaces". */
+const selectedBy = (key: unknown): string | undefined => /^(?:pod|namespace|node)/.exec(String(key))?.[0]
+
+const PEER_SELECTORS: readonly unknown[] = ['podSelector', 'namespaceSelector']
+
+/** A selector inside another one either repeats it, or belongs next to it. */
+function inNestedSelector(object: KubernetesObject, path: Path, selector: MappingNode): Misplaced | undefined {
+  const [holderKey, outerKey, key] = path.slice(-3)
+  if (selectedBy(key) === undefined || selectedBy(key) === selectedBy(outerKey))
+    return { advice: `Its fields belong directly in "${outerKey}".`, fixes: unwrap(object, path, selector) }
+  if (holderKey === 'spec' || !PEER_SELECTORS.includes(key) || !PEER_SELECTORS.includes(outerKey)) return undefined
+  const move: FixPlan = {
+    title: `Move "${key}" up, next to "${outerKey}"`,
+    preferred: true,
+    changes: [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...path.slice(0, -2)] }],
+  }
+  const fixes = isFree(object, path.slice(0, -1), String(key)) ? [move] : []
+  return { advice: `It belongs next to "${outerKey}".`, fixes }
+}
+
+/** Replaces a key with the entries of its value. */
+function unwrap(object: KubernetesObject, path: Path, selector: MappingNode): FixPlan[] {
+  const keys = fieldsOf(selector).all.map(({ key }) => key)
+  if (keys.length === 0 || !keys.every(key => isFree(object, path, key))) return []
+  const wrapperPath = [...object.path, ...path]
+  const moves = keys.map(
+    (key): Change => ({ op: 'moveEntry', path: [...wrapperPath, key], to: wrapperPath.slice(0, -1) }),
+  )
+  const changes: Change[] = [...moves, { op: 'remove', path: wrapperPath }]
+  return [{ title: `Move ${listAnd(keys)} up to "${path.at(-2)}"`, preferred: true, changes }]
 }
 
 /** Labels directly under a selector. One fix moves all of them, so thousands of labels share it. */
