@@ -1,5 +1,6 @@
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
+import { hasUnknownVersion } from '../cluster/network-policy-kinds.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -20,6 +21,7 @@ export function findAnalyzer(
   analyzers: readonly Analyzer[],
   settings: DetectionSettings = {},
 ): Analyzer | undefined {
+  if (hasUnknownVersion(object)) return undefined
   return analyzers.find(analyzer => isOf(object, analyzer, settings))
 }
 

@@ -1,4 +1,5 @@
 /** The kinds of policies that decide about connections, and are evaluated. */
+import type { KubernetesObject } from '../objects/object.ts'
 
 export const ADMIN_KINDS = {
   group: 'policy.networking.k8s.io',
@@ -10,3 +11,24 @@ export const CILIUM_KINDS = { group: 'cilium.io', kinds: ['CiliumNetworkPolicy',
 export const CLUSTER_WIDE_KINDS = [...ADMIN_KINDS.kinds, 'CiliumClusterwideNetworkPolicy']
 
 export const NETWORK_POLICY_KINDS = ['NetworkPolicy', 'CiliumNetworkPolicy', ...CLUSTER_WIDE_KINDS]
+
+/** The versions whose fields are known, for the kinds that a CRD defines. New objects get the first one. */
+export const API_VERSIONS = {
+  ClusterNetworkPolicy: [`${ADMIN_KINDS.group}/v1alpha2`, `${ADMIN_KINDS.group}/v1beta1`],
+  AdminNetworkPolicy: [`${ADMIN_KINDS.group}/v1alpha1`],
+  BaselineAdminNetworkPolicy: [`${ADMIN_KINDS.group}/v1alpha1`],
+  CiliumNetworkPolicy: [`${CILIUM_KINDS.group}/v2`],
+  CiliumClusterwideNetworkPolicy: [`${CILIUM_KINDS.group}/v2`],
+} as const
+
+const versionsByKind = new Map<string, readonly string[]>(Object.entries(API_VERSIONS))
+
+const VERSION = /^v\d+(?:(?:alpha|beta)\d+)?$/
+
+/** A CRD is released apart from Kubernetes, so a cluster may serve such a version, with any fields. */
+export function hasUnknownVersion({ apiVersion = '', kind = '' }: KubernetesObject): boolean {
+  const [group, version = ''] = apiVersion.split('/')
+  const knownVersions = versionsByKind.get(kind) ?? []
+  const isOfItsGroup = knownVersions.some(known => known.startsWith(`${group}/`))
+  return isOfItsGroup && VERSION.test(version) && !knownVersions.includes(apiVersion)
+}

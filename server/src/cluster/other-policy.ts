@@ -1,8 +1,12 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { readerOf, type StructReader } from '../objects/struct-reader.ts'
 import { displayText } from '../yaml/placeholder.ts'
+import { CLUSTER_WIDE_KINDS, hasUnknownVersion } from './network-policy-kinds.ts'
 
-/** A policy of Calico or Antrea. It is not evaluated, and can allow or deny whatever the other policies say. */
+/**
+ * A policy of Calico or Antrea, or one in an unknown version of its API. It is not evaluated, and can allow or deny whatever the
+ * other policies say.
+ */
 export interface OtherPolicy {
   object: KubernetesObject
   /** "GlobalNetworkPolicy default-deny" */
@@ -21,13 +25,24 @@ const KINDS: Readonly<Record<string, { group: RegExp; isNamespaced: boolean }>> 
 /** undefined if it is another kind. */
 export function readOtherPolicy(object: KubernetesObject): OtherPolicy | undefined {
   const { kind = '', apiVersion = '' } = object
+  if (hasUnknownVersion(object)) {
+    const { title, namespace } = identify(object, !CLUSTER_WIDE_KINDS.includes(kind))
+    return { object, title: `${title} of ${apiVersion}`, namespace, sides: SIDES }
+  }
   const known = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined
   if (!known?.group.test(apiVersion.split('/')[0] ?? '')) return undefined
-  const own = readerOf(object.root, object.path)
-  const metadata = own.struct('metadata')
-  const namespace = known.isNamespaced ? metadata?.text('namespace') || 'default' : undefined
+  const spec = readerOf(object.root, object.path).struct('spec') ?? readerOf(undefined, [])
+  return { object, ...identify(object, known.isNamespaced), sides: sidesOf(spec) }
+}
+
+function identify(
+  { kind, root, path }: KubernetesObject,
+  isNamespaced: boolean,
+): Pick<OtherPolicy, 'title' | 'namespace'> {
+  const metadata = readerOf(root, path).struct('metadata')
+  const namespace = isNamespaced ? metadata?.text('namespace') || 'default' : undefined
   const title = displayText(`${kind} ${namespace === undefined ? '' : `${namespace}/`}${metadata?.text('name') ?? ''}`)
-  return { object, title, namespace, sides: sidesOf(own.struct('spec') ?? readerOf(undefined, [])) }
+  return { title, namespace }
 }
 
 const SIDES = ['egress', 'ingress'] as const

@@ -65,6 +65,7 @@ const WORDS = [
   'kubeVersion',
   'dependencies:',
   'cilium.io',
+  'policy.networking.k8s.io',
   'projectcalico.org',
   'crd.antrea.io',
 ]

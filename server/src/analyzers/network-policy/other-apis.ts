@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { type Analyzer, defineSupport, type ObjectSupport } from '../analyzer.ts'
 import { anyChange } from '../corrections.ts'
 import { defineRule } from '../rule.ts'
-import { API_VERSIONS, adminKindOf } from './admin/schema.ts'
+import { USUAL_VERSIONS, adminKindOf } from './admin/schema.ts'
 import { admin } from './admin/support.ts'
 import ciliumDnsBlocked from './cilium/dns-blocked.ts'
 import { apiOf, type PolicyApi } from './kinds.ts'
@@ -26,7 +26,7 @@ export function withOtherApis(analyzer: Analyzer): Analyzer {
   const all = Object.values(byApi)
   return {
     ...analyzer,
-    custom: [{ ...ADMIN_KINDS, apiVersions: API_VERSIONS }, CILIUM_KINDS],
+    custom: [{ ...ADMIN_KINDS, apiVersions: USUAL_VERSIONS }, CILIUM_KINDS],
     clusterScoped: CLUSTER_WIDE_KINDS,
     variantOf: object =>
       ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],

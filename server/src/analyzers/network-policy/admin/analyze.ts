@@ -1,5 +1,6 @@
+import { API_VERSIONS } from '../../../cluster/network-policy-kinds.ts'
 import { AdminNetworkPolicy, BaselineAdminNetworkPolicy, ClusterNetworkPolicy } from '../../../generated/validators.js'
-import { parseCidr } from '../../../kubernetes/cidr.ts'
+import { hasHostBits, networkText, parseCidr } from '../../../kubernetes/cidr.ts'
 import { subdomainName } from '../../../kubernetes/name-rules.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
@@ -16,8 +17,9 @@ import { type CustomRules, constraintFindings, type Part, rejected } from '../..
 import { objectMetaFinding } from '../../validation/object-meta-rejections.ts'
 import { outsideOf, structureProblems } from '../../validation/structure.ts'
 import { structureFindings } from '../../validation/structure-findings.ts'
+import { clearFixes } from '../cidr-words.ts'
 import { misplaced, withPortFix } from './misplaced.ts'
-import { API_VERSIONS, adminKindOf } from './schema.ts'
+import { adminKindOf } from './schema.ts'
 
 const VALIDATORS = { ClusterNetworkPolicy, AdminNetworkPolicy, BaselineAdminNetworkPolicy }
 
@@ -34,7 +36,7 @@ export function analyze(object: KubernetesObject, { version }: CheckContext): Fi
     ...constraintFindings(object, schema, RULES),
   ]
   return [
-    ...headerFindings(object, { apiVersion: API_VERSIONS[kind], kinds: [kind], former: {} }),
+    ...headerFindings(object, { apiVersion: meantVersion(object), kinds: [kind], former: {} }),
     ...structure
       .flatMap(problem => structureFindings(object, problem, schema, misplaced))
       .map(one => withPortFix(object, one)),
@@ -42,8 +44,30 @@ export function analyze(object: KubernetesObject, { version }: CheckContext): Fi
   ]
 }
 
-/** The pattern of the CRDs, including their "A-z". */
-const DOMAIN = /^(?:\*\.)?(?:[A-z\d](?:[-\w]*[a-zA-Z\d])?\.)+[A-z\d](?:[-\w]*[a-zA-Z\d])?\.?$/
+/** The fix for a wrong group keeps the version, if the kind has it. */
+function meantVersion(object: KubernetesObject): string {
+  const knownVersions = API_VERSIONS[adminKindOf(object)]
+  const writtenVersion = object.apiVersion?.split('/').at(-1)
+  return knownVersions.find(known => known.endsWith(`/${writtenVersion}`)) ?? knownVersions[0]
+}
+
+/** This version has stricter validations. */
+export const isBeta = (object: KubernetesObject): boolean => meantVersion(object).endsWith('/v1beta1')
+
+function checkNetwork(part: Part, text: string): Finding | false {
+  const cidr = parseCidr(text)
+  if (!cidr?.strict || cidr.mapped)
+    return rejected(part, 'Invalid', 'must be a range such as 192.0.2.0/24, without leading zeros or "::ffff:".')
+  if (!isBeta(part.object) || !hasHostBits(cidr)) return false
+  // The range and the single address allow different connections, so the author has to choose.
+  const fixes = clearFixes(cidr, part.path).map(fix => ({ ...fix, preferred: false }))
+  return rejected(part, 'Invalid', `must have no host bits. For the range, use ${networkText(cidr)}.`, fixes)
+}
+
+const DOMAIN = /^(?:\*\.)?(?:[a-zA-Z\d](?:[-\w]*[a-zA-Z\d])?\.)+[a-zA-Z\d](?:[-\w]*[a-zA-Z\d])?\.?$/
+
+/** Before v1beta1, the pattern of the CRDs has "A-z", which also contains characters such as "_". */
+const ALPHA_DOMAIN = /^(?:\*\.)?(?:[A-z\d](?:[-\w]*[a-zA-Z\d])?\.)+[A-z\d](?:[-\w]*[a-zA-Z\d])?\.?$/
 
 /** By the last two steps of a path, with "[]" for an item. */
 const CHECKS = new Map<string, (part: Part, text: string) => Finding | false>(
@@ -55,13 +79,10 @@ const CHECKS = new Map<string, (part: Part, text: string) => Finding | false>(
         isOther && rejected(part, 'Invalid', 'must be "default", because a cluster has only one such policy.', [fix])
       )
     },
-    'networks.[]': (part, text) => {
-      const cidr = parseCidr(text)
-      const reason = 'must be a range such as 192.0.2.0/24, without leading zeros or "::ffff:".'
-      return (!cidr?.strict || cidr.mapped) && rejected(part, 'Invalid', reason)
-    },
+    'networks.[]': checkNetwork,
     'domainNames.[]': (part, text) =>
-      !DOMAIN.test(text) && rejected(part, 'Invalid', 'must be a name such as example.com or *.example.com.'),
+      !(isBeta(part.object) ? DOMAIN : ALPHA_DOMAIN).test(text) &&
+      rejected(part, 'Invalid', 'must be a name such as example.com or *.example.com.'),
     'destinationPort.range': part => {
       const range = readerOf(part.node, part.path)
       const [start = -Infinity, end = Infinity] = [range.integer('start'), range.integer('end')]

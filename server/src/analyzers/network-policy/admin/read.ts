@@ -1,4 +1,4 @@
-/** Reads ClusterNetworkPolicy (v1alpha2), AdminNetworkPolicy and BaselineAdminNetworkPolicy (v1alpha1) into one model. */
+/** Reads ClusterNetworkPolicy in both versions, AdminNetworkPolicy and BaselineAdminNetworkPolicy into one model. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'

@@ -1,6 +1,6 @@
 /** The experimental channel of kubernetes-sigs/network-policy-api: v0.2.0, and v0.1.8 for the two older kinds. */
 
-import { ADMIN_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import { API_VERSIONS } from '../../../cluster/network-policy-kinds.ts'
 import { labelSelector, selectorRequirement } from '../../../objects/label-selector-schema.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { objectMeta } from '../../../objects/object-meta-schema.ts'
@@ -49,8 +49,8 @@ const portsOf = (protocol: string) =>
     }),
   })
 
+/** v1beta1 has the same fields. */
 const V1ALPHA2 = {
-  version: 'v1alpha2',
   /** Of rules, peers and ports. */
   maxItems: 25,
   requiredInPods: ['podSelector'],
@@ -64,7 +64,6 @@ const V1ALPHA2 = {
 }
 
 const V1ALPHA1 = {
-  version: 'v1alpha1',
   maxItems: 100,
   requiredInPods: ['namespaceSelector', 'podSelector'],
   portsKey: 'ports',
@@ -161,12 +160,12 @@ function rulesOf(variant: Variant, side: 'from' | 'to', peer: Schema): Schema {
   )
 }
 
-function schemaFor(kind: string, variant: Variant): Schema {
+function schemaFor(kind: AdminKind, variant: Variant): Schema {
   const pods = podFields(variant)
   const source = union('Either "namespaces" or "pods". No peer matches traffic from outside the cluster.', pods)
   const destination = union('A destination, with exactly one field.', { ...pods, ...ADDRESS_FIELDS, ...variant.peers })
   return requiring(['spec'], variant.description, {
-    apiVersion: text(`${ADMIN_KINDS.group}/${variant.version}`),
+    apiVersion: text(API_VERSIONS[kind].join(' or ')),
     kind: text(kind),
     metadata: objectMeta,
     spec: requiring([...Object.keys(variant.order), 'subject'], 'The selected pods, and the rules for their traffic.', {
@@ -182,9 +181,11 @@ function schemaFor(kind: string, variant: Variant): Schema {
   })
 }
 
-const byKind = <T>(work: (kind: string, variant: Variant) => T) =>
-  Object.fromEntries(Object.entries(VARIANTS).map(([kind, one]) => [kind, work(kind, one)])) as Record<AdminKind, T>
+const byKind = <T>(work: (kind: AdminKind, variant: Variant) => T) =>
+  Object.fromEntries(
+    Object.entries(VARIANTS).map(([kind, variant]) => [kind, work(kind as AdminKind, variant)]),
+  ) as Record<AdminKind, T>
 
 export const adminSchemas = byKind(schemaFor)
 
-export const API_VERSIONS = byKind((_, { version }) => `${ADMIN_KINDS.group}/${version}`)
+export const USUAL_VERSIONS = byKind(kind => API_VERSIONS[kind][0])

@@ -1,7 +1,9 @@
 /** How the rules that match decide: the Admin tier first, then NetworkPolicies with Cilium's, then the Baseline tier. */
+
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { all, type Condition, onlyIf } from '../../truth.ts'
+import { adminKindOf, USUAL_VERSIONS } from '../admin/schema.ts'
 import { type Action, TIERS, type Tier } from '../model.ts'
 import { combineCases, type PortDecision, type Reason, uncertainPorts } from './decision.ts'
 import { type IndexedPolicy, priorityOf } from './policies.ts'
@@ -146,7 +148,9 @@ function decideByTiers(input: TierInput): TieredDecision {
   return { ...combineCases([...cases, { mayAllow: passed, mayDeny: [] }]), delegated }
 }
 
-const versionOf = ({ api, object }: IndexedPolicy) => (api === 'admin' ? object.apiVersion : undefined)
+/** kube-apiserver converts between the versions of one kind, so they count as one. */
+const versionOf = ({ api, object }: IndexedPolicy) =>
+  api === 'admin' ? USUAL_VERSIONS[adminKindOf(object)] : undefined
 
 /** The API does not say how its two versions work together, so each is evaluated without the other. */
 export function decide(input: TierInput): TieredDecision {

@@ -11,6 +11,7 @@ import { adminExample } from '../../example.ts'
 import { allRules, specPath } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { PROTOCOLS } from '../../words.ts'
+import { isBeta } from '../analyze.ts'
 
 /** Each of them can change what the policy allows. */
 const forReview = (fixes: FixPlan[]) => ({ fixes: fixes.map(fix => ({ ...fix, preferred: false })) })
@@ -20,7 +21,7 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A mistake in a policy for administrators that kube-apiserver accepts, but that cannot work as written.',
-    why: 'The CRDs do not check selectors, host bits in networks, or the action of a rule with domainNames. In v1alpha1, they also accept any protocol and a reversed portRange. The network plugin may then skip the rule or the whole policy. A policy without rules has no effect, because these kinds never isolate pods.',
+    why: 'The CRDs do not check selectors or the action of a rule with domainNames. Before v1beta1, they accept host bits in networks. In v1alpha1, they also accept any protocol and a reversed portRange. The network plugin may then skip the rule or the whole policy. A policy without rules has no effect, because these kinds never isolate pods.',
     fixes: 'Corrects the selector, the network, the protocol or the range. Not applied automatically.',
     bad: adminExample('Egress', [['Deny', 'networks: [192.0.2.1/24]']]),
     good: adminExample('Egress', [['Deny', 'networks: [192.0.2.0/24]']]),
@@ -48,7 +49,7 @@ export default defineRule<PolicyContext>()({
       report('selector', error.at, { reason: selectorReason(error) }, forReview(selectorFixes(error)))
     for (const { ipBlock, path } of peers) {
       const cidr = ipBlock && parseCidr(ipBlock.cidr)
-      if (!cidr?.strict || cidr.mapped || !hasHostBits(cidr)) continue
+      if (!cidr?.strict || cidr.mapped || !hasHostBits(cidr) || isBeta(object)) continue
       const data = { cidr: cidr.text, network: networkText(cidr), single: singleText(cidr) }
       report('hostBits', atValue(path), data, forReview(clearFixes(cidr, path)))
     }
@@ -57,7 +58,7 @@ export default defineRule<PolicyContext>()({
       if (domain && action !== 'Accept' && when === undefined) report('domain', atKey(domain.path.slice(0, -1)))
     }
     for (const { path, protocol, port, endPort, incomplete } of rules.flatMap(rule => rule.ports)) {
-      // kube-apiserver checks the "protocols" of v1alpha2.
+      // kube-apiserver checks the "protocols" of a ClusterNetworkPolicy.
       if (incomplete || path.at(-3) !== 'ports') continue
       const set = (key: string, value: string | number) => ({ op: 'set' as const, path: [...path, key], value })
       if (protocol !== undefined && !PROTOCOLS.includes(protocol)) {
