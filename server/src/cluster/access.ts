@@ -46,5 +46,5 @@ export function rolesOf(account: string, access: readonly AccessObject[]): Acces
     )
 }
 
-const isRole = (one: AccessObject): one is AccessRole => 'rules' in one
-const isBinding = (one: AccessObject): one is AccessBinding => 'role' in one
+export const isRole = (access: AccessObject): access is AccessRole => 'rules' in access
+export const isBinding = (access: AccessObject): access is AccessBinding => 'role' in access

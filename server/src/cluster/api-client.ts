@@ -1,10 +1,31 @@
+import { groupBy } from '../base/group-by.ts'
+import { type AccessBinding, type AccessRole, isBinding, isRole } from './access.ts'
 import type { ManifestCluster } from './cluster.ts'
 import { podTexts } from './read-containers.ts'
+import { podSpecOf } from './read-pod-storage.ts'
 import type { Workload } from './workload.ts'
 
-/** Pods whose service account has a binding probably call kube-apiserver. */
+/** Pods probably call kube-apiserver if their service account has a role, and they get its token. */
 export const isApiClient = (workload: Workload, cluster: ManifestCluster): boolean =>
-  cluster.memo(boundAccounts).has(`${workload.namespace}/${podTexts(workload).serviceAccountName}`)
+  cluster.memo(accountsWithRole).has(accountOf(workload)) && mountsToken(workload, cluster)
 
-const boundAccounts = ({ access }: ManifestCluster): Set<string> =>
-  new Set(access.flatMap(one => ('role' in one ? one.serviceAccounts : [])))
+const accountOf = (workload: Workload): string => `${workload.namespace}/${podTexts(workload).serviceAccountName}`
+
+/** The setting of the pod overrides that of its account. */
+const mountsToken = (workload: Workload, { accountsWithoutToken }: ManifestCluster): boolean =>
+  podSpecOf(workload).bool('automountServiceAccountToken') ?? !accountsWithoutToken.includes(accountOf(workload))
+
+function accountsWithRole({ access }: ManifestCluster): Set<string> {
+  const rolesByName = groupBy(access.filter(isRole), ({ namespace, name }) => `${namespace}/${name}`)
+  const grantsRequests = ({ role, namespace }: AccessBinding) =>
+    rolesByName.get(`${role.kind === 'Role' ? namespace : ''}/${role.name}`)?.some(allowsRequests) ?? true
+  return new Set(
+    access
+      .filter(isBinding)
+      .filter(grantsRequests)
+      .flatMap(({ serviceAccounts }) => serviceAccounts),
+  )
+}
+
+/** No request has the verb "use". Admission control checks it when a pod is created. */
+const allowsRequests = ({ rules }: AccessRole): boolean => rules.some(({ verbs }) => verbs.some(verb => verb !== 'use'))

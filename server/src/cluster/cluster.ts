@@ -8,7 +8,7 @@ import { workloadAt } from './find-workload.ts'
 import type { Gap } from './gap.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
 import { hasTemplateLabels } from './pod-labels.ts'
-import { readAccess } from './read-access.ts'
+import { readAccess, readAccountWithoutToken } from './read-access.ts'
 import { type CidrGroup, type ClusterNode, readCidrGroup, readNode } from './read-addresses.ts'
 import { readCaller } from './read-caller.ts'
 import { type Definition, readDefinition } from './read-definition.ts'
@@ -30,6 +30,7 @@ export interface ClusterPart {
   cidrGroups: CidrGroup[]
   storage: StorageObject[]
   access: AccessObject[]
+  accountsWithoutToken: string[]
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
   gaps?: readonly Gap[]
@@ -53,6 +54,8 @@ export interface ManifestCluster {
   cidrGroups: readonly CidrGroup[]
   storage: Storage
   access: readonly AccessObject[]
+  /** The ServiceAccounts with automountServiceAccountToken: false, as in "shop/web". */
+  accountsWithoutToken: readonly string[]
   otherPolicies: readonly OtherPolicy[]
   definitions: readonly Definition[]
   /** What it has in addition. */
@@ -82,6 +85,7 @@ export const EMPTY_PART: ClusterPart = {
   cidrGroups: [],
   storage: [],
   access: [],
+  accountsWithoutToken: [],
   otherPolicies: [],
   definitions: [],
   open: [],
@@ -99,6 +103,7 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     cidrGroups: objects.flatMap(object => readCidrGroup(object) ?? []),
     storage: objects.flatMap(object => readStorage(object) ?? []),
     access: objects.flatMap(object => readAccess(object) ?? []),
+    accountsWithoutToken: objects.flatMap(object => readAccountWithoutToken(object) ?? []),
     otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
     definitions: objects.flatMap(object => readDefinition(object) ?? []),
   }
@@ -140,6 +145,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     cidrGroups: parts.flatMap(part => part.cidrGroups),
     storage: storageOf(parts.flatMap(part => part.storage)),
     access: parts.flatMap(part => part.access),
+    accountsWithoutToken: parts.flatMap(part => part.accountsWithoutToken),
     otherPolicies: parts.flatMap(part => part.otherPolicies),
     definitions: parts.flatMap(part => part.definitions),
     gaps: parts.flatMap(part => part.gaps ?? []),

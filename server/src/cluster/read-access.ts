@@ -15,6 +15,14 @@ export function readAccess(object: KubernetesObject): AccessObject | undefined {
   return kind === 'RoleBinding' || kind === 'ClusterRoleBinding' ? readBinding(object, kind, own) : undefined
 }
 
+/** "shop/web", if it is a ServiceAccount whose token is not mounted automatically. */
+export function readAccountWithoutToken({ apiVersion, kind, root, path }: KubernetesObject): string | undefined {
+  if (apiVersion !== 'v1' || kind !== 'ServiceAccount') return undefined
+  const account = readerOf(root, path)
+  const { namespace, name } = nameIn(account, true)
+  return account.bool('automountServiceAccountToken') === false ? `${namespace}/${name}` : undefined
+}
+
 function nameIn(own: StructReader, isNamespaced: boolean): { name: string; namespace: string } {
   const metadata = own.struct('metadata')
   const namespace = isNamespaced ? metadata?.text('namespace') || 'default' : ''

@@ -103,3 +103,7 @@ function longestZeros(groups: readonly number[]): { start: number; length: numbe
   }
   return best
 }
+
+/** The loopback addresses are 127.0.0.0/8 and ::1. */
+export const isLoopbackIp = ({ family, value }: IpAddress): boolean =>
+  family === 4 ? value >> 24n === 127n : value === 1n

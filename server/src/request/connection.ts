@@ -7,6 +7,7 @@ import { resourceNamed } from './resource-words.ts'
 import type { Word } from './words.ts'
 
 const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
+const LOCALHOST = 'localhost'
 const ARROWS: ReadonlySet<string> = new Set(['->', '→'])
 
 export const isConnectionLine = (words: readonly Word[]): boolean =>
@@ -49,7 +50,7 @@ export function addressOf(url = ''): Address | undefined {
 
 /** As DNS resolves it, a host without a dot is a Service in the namespace of the source. */
 export function connectionTo({ host, port }: Address, from: End, offset: number): Connection | Rejected {
-  const namespace = 'namespace' in from && isDns1123Label(host) ? from.namespace : undefined
+  const namespace = 'namespace' in from && isDns1123Label(host) && host !== LOCALHOST ? from.namespace : undefined
   const to = namespace === undefined ? readEnd({ text: host, offset, quoted: false }) : { namespace, service: host }
   if ('problem' in to) return to
   const service = readService([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
@@ -74,6 +75,7 @@ function readService(words: readonly Word[]): Pick<Connection, 'protocol' | 'por
 
 function readEnd(word: Word): End | Rejected {
   const { text, offset } = word
+  if (text === LOCALHOST) return { ip: '127.0.0.1' }
   if (looksLikeAddress(text)) {
     const ip = text.replace(/^\[|\]$/g, '')
     return parseIp(ip)

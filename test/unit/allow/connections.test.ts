@@ -127,23 +127,31 @@ describe('A pod that a Cilium policy isolates', () => {
   })
 })
 
+describe('what no policy blocks', () => {
+  it.each(['shop/web -> localhost 5432', 'shop/web -> 127.0.0.1 5432', 'kubelet -> shop/web 8080'])(
+    'needs no edit: %s',
+    request => {
+      const text = PODS + denyAll('shop/egress', 'Egress') + denyAll('shop/ingress', 'Ingress')
+      assert.deepEqual(open(text).allow(request).edits, [])
+    },
+  )
+})
+
 describe('kube-apiserver', () => {
   const NATIVE = PODS + denyAll('shop/deny', 'Egress')
 
-  it('is opened on both ports, or on the requested one', () => {
-    const titles = open(NATIVE)
-      .allow('shop/web -> kube-apiserver 443')
-      .edits.map(({ title }) => title.split(' from ')[0])
-    assert.deepEqual(titles.toSorted(), ['Allow TCP 443', 'Allow TCP 443 and TCP 6443'])
+  it('is opened on both ports, or on the one that the request names', () => {
+    const titlesFor = (port: number) =>
+      open(NATIVE)
+        .allow(`shop/web -> kube-apiserver ${port}`)
+        .edits.map(({ title }) => title.split(' from ')[0])
+    assert.deepEqual(titlesFor(443), ['Allow TCP 443 and TCP 6443'])
+    assert.deepEqual(titlesFor(6443), ['Allow TCP 6443'])
   })
 
-  it.each(['kube-apiserver', 'kubernetes.default.svc 443'])('needs both ports as %s', destination => {
+  it.each(['kube-apiserver', 'kubernetes.default.svc 443', '10.96.0.1 443'])('needs both ports as %s', destination => {
     const { policy } = firstEdit(WEB_ISOLATED, `shop/web -> ${destination}`)
     assert.deepEqual(policy.spec.egress[1], { toEntities: ['kube-apiserver'], ...onPorts(443, 6443) })
-  })
-
-  it('is not opened by its cluster IP', () => {
-    assert.match(refusal(NATIVE, 'shop/web -> 10.96.0.1 443'), /Ask for "shop\/web -> kube-apiserver"$/)
   })
 
   it('needs a Cilium rule in a cluster with Cilium, also if a NetworkPolicy isolates the pod', () => {

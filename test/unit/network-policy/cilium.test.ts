@@ -235,7 +235,7 @@ const NETWORK_POLICIES: Case[] = [
   ],
   [
     'a rule without peers opens kube-apiserver',
-    [ANY_POLICY, networkPolicy('podSelector: {}, egress: [{ports: [{port: 443}]}]')],
+    [ANY_POLICY, networkPolicy('podSelector: {}, egress: [{ports: [{port: 443}, {port: 6443}]}]')],
     { 'shop/web -> kube-apiserver 443': true },
   ],
   [
@@ -259,8 +259,8 @@ const OPEN: Case[] = [
     'the Service of kube-apiserver forwards to an unknown port',
     [egress(`toEntities: [kube-apiserver], ${onPorts('{port: "6443"}')}`)],
     {
-      'shop/web -> kubernetes.default.svc 443': 'the targetPort',
-      'shop/web -> default/kubernetes 443': 'the targetPort',
+      'shop/web -> kubernetes.default.svc 443': 'the port of kube-apiserver',
+      'shop/web -> default/kubernetes 443': 'the port of kube-apiserver',
       'shop/web -> kube-apiserver 6443': true,
     },
   ],

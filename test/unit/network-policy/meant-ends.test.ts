@@ -18,7 +18,12 @@ const ROWS: [request: string, objects: string[], verdict: RegExp][] = [
   ['10.0.0.1 -> db 80', [closed('a')], /^Depends: It is denied if db is in a\. a\/deny denies all ingress/],
   ['a/web -> db 80', [closed('b'), closed('a')], /^Depends: It is denied if db is in a\. a\/deny denies all ingress/],
   ['web -> db 80', [closed('a')], /^Depends: It is denied if web and db are in a\. a\/deny denies all ingress/],
-  ['10.0.0.1 -> (app=db) 80', [closed('a')], /^Depends: It is denied if the pod is in a\. a\/deny denies all ingress/],
+  [
+    '10.0.0.1 -> (app=db) 80',
+    [closed('a')],
+    /^Depends: It is denied if \(app=db\) is in a\. a\/deny denies all ingress/,
+  ],
+  ['(app=web) -> (app=db) 80', [closed('a')], /^Depends: It is denied if \(app=web\) and \(app=db\) are in a\./],
   ['b/web -> db.a 80', [closed('a')], /^Denied: a\/deny denies all ingress/],
   ['b/web -> db.a 80', [closed('c')], /^Allowed: No policy isolates b\/web for egress/],
 ]

@@ -18,6 +18,3 @@ export const protocolOf = ({ protocol }: PolicyPort): string => protocol ?? 'TCP
 
 /** The namespace of the policy: "default" if neither the file nor the command sets one. */
 export const namespaceOf = ({ metadata }: NetworkPolicy): string => metadata.namespace || 'default'
-
-/** Service "kubernetes" in kubeadm, k3s, kubespray and OpenShift. The network plugin of EKS does match its cluster IP. */
-export const CLUSTER_IPS = ['10.96.0.1/32', '10.43.0.1/32', '10.233.0.1/32', '172.30.0.1/32']

@@ -51,7 +51,11 @@ export const isDnsWorkload = ({ namespace, labels }: Pick<PodEndpoint, 'namespac
 export type DnsProtocol = 'UDP' | 'TCP'
 
 /** Whether all known policies together may allow a pod to reach the cluster DNS. */
-export function mayReachDns(pod: PodEndpoint, protocol: DnsProtocol, { cluster, evaluator }: ClusterContext): boolean {
+export function mayReachDns(
+  pod: PodEndpoint,
+  protocol: DnsProtocol,
+  { cluster, evaluator }: Pick<ClusterContext, 'cluster' | 'evaluator'>,
+): boolean {
   return (
     cluster
       .memo(targetsIn)

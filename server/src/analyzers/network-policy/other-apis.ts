@@ -3,18 +3,23 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { type Analyzer, defineSupport, type ObjectSupport } from '../analyzer.ts'
 import { anyChange } from '../corrections.ts'
 import { defineRule } from '../rule.ts'
-import { USUAL_VERSIONS, adminKindOf } from './admin/schema.ts'
+import { adminKindOf, USUAL_VERSIONS } from './admin/schema.ts'
 import { admin } from './admin/support.ts'
 import ciliumDnsBlocked from './cilium/dns-blocked.ts'
 import { apiOf, type PolicyApi } from './kinds.ts'
 import { type PolicyContext, policyContextOf } from './policy-context.ts'
 import { readWhole } from './read.ts'
+import apiClient from './rules/caller-blocked/api-client.ts'
+import callerBlocked from './rules/caller-blocked/rule.ts'
 import dnsBlocked from './rules/dns-blocked/rule.ts'
 
 /** Cilium's fields change with its releases, so its policies are not validated. */
 const cilium = defineSupport<PolicyContext>({
-  rules: [defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked] })],
-  // The check finds the specs in the index.
+  rules: [
+    defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked] }),
+    defineRule<PolicyContext>()({ ...callerBlocked, checks: [apiClient] }),
+  ],
+  // The checks find the specs in the index.
   read: (object, context) => ({ model: policyContextOf(object, object.memo(readWhole), context), findings: [] }),
   risks: (before, after) => anyChange(before.object, after.object),
 })

@@ -1,10 +1,10 @@
 /** How a rule of Cilium names an end of a connection. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Json } from '../../../yaml/change.ts'
+import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
 import { isDropped, NAMESPACE_KEY } from '../cilium/labels.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { isNode } from '../evaluate/locations.ts'
-import { isApiServer } from './needed.ts'
 import { choosePods, type PodChoice, writeCidr, writeSelector } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 
@@ -42,7 +42,7 @@ export function writePeers(
 }
 
 function entitiesOf(end: Endpoint): string[] {
-  if (isApiServer(end)) return ['kube-apiserver']
+  if (isApiServer(end)) return [API_SERVER_ENTITY]
   if (isNode(end)) return ['host', 'remote-node']
   // Cilium knows no DNS names of sources.
   return end.type === 'address' && end.hostName ? ['world'] : []

@@ -47,7 +47,7 @@ export function createCiliumWriter(denying: DenyingSide, context: EditContext): 
       extendableRules(indexed)
         .filter(rule => isOnlyForPorts(rule, ports))
         .flatMap(rule => extendPeerList(rule, peersIn(indexed.namespace))),
-    addRule: indexed => addRules(indexed, side, newRulesIn(indexed.namespace)),
+    addRule: indexed => addCiliumRules(indexed, side, newRulesIn(indexed.namespace)),
     writeSpec: pods => ({
       endpointSelector: writeSelector(withoutDroppedLabels(pods)),
       [side]: newRulesIn(subject.namespace),
@@ -55,7 +55,7 @@ export function createCiliumWriter(denying: DenyingSide, context: EditContext): 
   }
 }
 
-const writePort = ({ protocol, port }: NeededPort): Json => ({ port: String(port), protocol })
+export const writePort = ({ protocol, port }: NeededPort): Json => ({ port: String(port), protocol })
 
 const appendAll = (path: Path, values: readonly Json[]): Change[] =>
   values.map(value => ({ op: 'append', path, value }))
@@ -74,7 +74,11 @@ function extendPeerList(rule: NetworkPolicyRule, peers: PeerList | undefined): C
 }
 
 /** The policy is `spec` or an item of `specs`: the one that has its selector. */
-function addRules({ object, policy }: IndexedPolicy, section: TrafficSide, rules: Json[]): Change[] {
+export function addCiliumRules(
+  { object, policy }: Pick<IndexedPolicy, 'object' | 'policy'>,
+  section: TrafficSide,
+  rules: Json[],
+): Change[] {
   const specPath = policy.podSelector.path.slice(0, -1)
   const spec = readerOf(nodeAt(object.document.root, specPath), specPath)
   if (spec.items(section).length > 0) return appendAll([...specPath, section], rules)

@@ -1,7 +1,7 @@
 /** What a request needs from the policies. */
 import type { Connection, Request } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { API_SERVER_PORTS } from '../api-server-ports.ts'
+import { apiServerPorts, dialsApiService, isApiServer } from '../api-server.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { type AddressEndpoint, type Endpoint, isSameAddress } from '../evaluate/endpoint.ts'
 import type { Protocol } from '../evaluate/port-set.ts'
@@ -28,8 +28,6 @@ export const DNS_PORTS: NeededPort[] = [
 
 export const formatPort = ({ protocol, port }: NeededPort): string => `${protocol} ${port}`
 
-export const isApiServer = (end: Endpoint): boolean => end.type === 'address' && end.isApiServer === true
-
 /** `namespaces` are those that have policies. */
 export const neededConnections = (
   requests: readonly Request[],
@@ -53,8 +51,9 @@ export const neededConnections = (
 function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestCluster): NeededPort[] {
   const { protocol, port = 0 } = connection
   if (port === 53 && to.type === 'pod' && isDnsWorkload(to)) return DNS_PORTS
-  if (isApiServer(to) && (port === 0 || to.targetPort !== undefined)) return API_SERVER_PORTS
-  if (port > 0) return [{ protocol: protocol ?? 'TCP', port }]
+  const dialed = { protocol: protocol ?? 'TCP', port }
+  if (port === 0 ? isApiServer(to) : dialsApiService(to, dialed)) return apiServerPorts(cluster)
+  if (port > 0) return [dialed]
   const { service } = destinationOf(connection, cluster)
   const declaredPorts = service?.ports ?? (to.type === 'pod' ? to.ports : [])
   return declaredPorts

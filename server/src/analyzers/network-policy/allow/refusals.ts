@@ -1,11 +1,10 @@
 /** Why no edit can allow a connection, and what can. */
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { CLUSTER_IPS } from '../defaults.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { ruleTitle } from '../explain/trace/side-words.ts'
 import type { Tier } from '../model.ts'
 import type { NeededConnection } from './needed.ts'
-import { lacksLabels, writeCidr } from './selectors.ts'
+import { lacksLabels } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 
 const ADVICE: Readonly<Record<Tier, string>> = {
@@ -24,12 +23,7 @@ export function whyDenied(sides: readonly DenyingSide[], tiers: readonly Tier[])
 }
 
 /** What a rule needs, and neither the files nor the request show. */
-export function whyUnwritable(
-  { from, to, ports }: NeededConnection,
-  sides: readonly DenyingSide[],
-): string | undefined {
-  if (to.type === 'address' && to.ip && CLUSTER_IPS.includes(writeCidr(to.ip)))
-    return `Most network plugins never match the cluster IP of kube-apiserver. Ask for "${from.title} -> kube-apiserver"`
+export function whyUnwritable({ to, ports }: NeededConnection, sides: readonly DenyingSide[]): string | undefined {
   if (ports.length === 0) return `No file shows a port of ${to.title}. Add one to the request`
   if (to.type === 'pod' && to.targetPort !== undefined)
     return `No file shows which port of its pods ${to.title} forwards to`

@@ -1,13 +1,12 @@
 /** Joins the edits for the sides that deny a connection, and words their titles. */
 import { listAnd } from '../../../base/wording.ts'
 import type { Remedy } from '../../remedy.ts'
-import { API_SERVER_PORTS } from '../api-server-ports.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { writeLookupRules } from './cilium-writer.ts'
-import { formatPort, isApiServer, type NeededConnection } from './needed.ts'
+import { formatPort, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
 import { editsForSide, type SideEdit } from './side-edits.ts'
-import { type DenyingSide, denyingSides } from './sides.ts'
+import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
 export function remediesFor(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
@@ -17,17 +16,7 @@ export function remediesFor(needed: NeededConnection, sides: readonly DenyingSid
   // A dns rule opens more than the request, but no narrower edit works, so it is offered in both ways.
   if (context.evaluator.index.isCilium && sides.some(side => writeLookupRules(side, context).length > 0))
     return [...usualRemedies(needed, sides, context), ...narrowRemedies]
-  return [...bothApiServerPorts(needed, context), ...narrowRemedies]
-}
-
-/** Nothing if the request already needs each of the two ports that is denied, or is for a third one. */
-function bothApiServerPorts(needed: NeededConnection, context: EditContext): Remedy[] {
-  const otherPorts = API_SERVER_PORTS.filter(port => !needed.ports.map(formatPort).includes(formatPort(port)))
-  if (!isApiServer(needed.to) || otherPorts.length !== 1) return []
-  if (denyingSides({ ...needed, ports: otherPorts }, context.evaluator).every(({ ports }) => ports.length === 0))
-    return []
-  const withBothPorts = { ...needed, ports: API_SERVER_PORTS }
-  return usualRemedies(withBothPorts, denyingSides(withBothPorts, context.evaluator), context)
+  return narrowRemedies
 }
 
 /** They are not ranked by what they open, so none of them may open more than its title says. */

@@ -1,9 +1,11 @@
 /** Which policies get the rule for one side of a connection. */
+
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type Labels, selects, selectsAll } from '../../../objects/selectors.ts'
 import { freeName, type ObjectEdit } from '../../remedy.ts'
 import { holdsAsWritten } from '../../truth.ts'
+import { API_SERVER, isApiServer } from '../api-server.ts'
 import { ACCOUNT_KEY } from '../cilium/labels.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
@@ -110,7 +112,7 @@ function nameNewPolicy({ side, subject, peer }: DenyingSide, { evaluator }: Edit
 }
 
 function shortName(end: Endpoint): string {
-  if (end.type === 'address') return end.title
+  if (end.type === 'address') return isApiServer(end) ? API_SERVER.title : end.title
   if (lacksLabels(end)) return end.namespace
   return end.workload?.name ?? [...end.labels.values()][0] ?? ''
 }

@@ -1,6 +1,6 @@
 /** The ends that are not pods, as the policies of two versions tell them apart. */
 import type { Versions } from '../../../objects/changes.ts'
-import { API_SERVER } from '../evaluate/endpoint.ts'
+import { API_SERVER } from '../api-server.ts'
 import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
 import { allRules } from '../parts.ts'
 import { type AddressGroup, addressGroups } from '../reach/address-groups.ts'

@@ -14,11 +14,6 @@ export type Location = 'pod' | 'host' | 'remote-node' | 'world' | 'ingress'
 interface EndpointBase {
   /** Where it can be, if the other end tells more than `locationsOf` knows. */
   locations?: readonly Location[]
-  /**
-   * The request names the port of a Service, and no file shows which one this is on the pods: the name of their port, or
-   * "" if that is also unknown.
-   */
-  targetPort?: string
 }
 
 export interface PodEndpoint extends Labeled, EndpointBase {
@@ -34,6 +29,11 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   ports: readonly ContainerPort[]
   /** False if its ports are unknown. */
   portsKnown: boolean
+  /**
+   * The request names the port of a Service, and no file shows which one this is on the pods: the name of their port, or
+   * "" if that is also unknown.
+   */
+  targetPort?: string
   podIPs: readonly IpAddress[]
   /** If the request names the address of a Service, whose pods these are. */
   serviceIPs: readonly IpAddress[]
@@ -56,16 +56,11 @@ export interface AddressEndpoint extends EndpointBase {
   /** The files show that a node has this address. */
   isNode?: boolean
   isApiServer?: boolean
+  /** The request names a loopback address. An address that only represents a range never has this. */
+  isLoopback?: boolean
 }
 
-/** It has the address of a node or of a machine outside the cluster, also if it runs as a pod of kube-system. */
-export const API_SERVER: AddressEndpoint = {
-  type: 'address',
-  title: 'kube-apiserver',
-  ip: undefined,
-  unknown: true,
-  isApiServer: true,
-}
+export const isLoopback = (end: Endpoint): boolean => end.type === 'address' && end.isLoopback === true
 
 /** A pod that has exactly these labels and ports. */
 export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>): PodEndpoint => ({

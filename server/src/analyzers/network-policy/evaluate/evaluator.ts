@@ -23,7 +23,15 @@ import {
   type PolicySet,
 } from './policy-set.ts'
 import { findUnread, type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
-import { decideSide, dependingOn, findGaps, findWhy, inEachLocation, type SideDecision } from './side-decision.ts'
+import {
+  decideSide,
+  dependingOn,
+  findGaps,
+  findWhy,
+  inEachLocation,
+  type SideDecision,
+  type SidePolicies,
+} from './side-decision.ts'
 
 export interface Evaluator {
   index: PolicyIndex
@@ -44,11 +52,8 @@ interface PreparedEndpoint extends NumberedEndpoint {
   sides: Partial<Record<TrafficSide, PreparedSide>>
 }
 
-interface PreparedSide {
-  policies: readonly SelectedPolicy[]
+interface PreparedSide extends SidePolicies {
   set: PolicySet
-  /** A NetworkPolicy may apply to it, and the network plugin is unknown. */
-  isUpToPlugin: boolean
   engine: SideDecision['engine']
 }
 
@@ -75,14 +80,8 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     return decideLocated(side, prepared, own.end, seenFrom(own.end, other.end, side), destination)
   }
 
-  function decide(
-    prepared: PreparedSide,
-    own: Endpoint,
-    other: Endpoint,
-    byPolicies: PolicyDecision,
-    ciliumSide?: TrafficSide,
-  ) {
-    const why = findWhy(own, other, prepared, ciliumSide)
+  function decide(prepared: PreparedSide, own: Endpoint, other: Endpoint, byPolicies: PolicyDecision) {
+    const why = findWhy(own, other, prepared)
     const engine = why === 'loopback' ? undefined : prepared.engine
     const gaps = engine ? dependingOn(engine) : findGaps(why, own, other)
     const key = gaps.length === 0 ? why : `${why}${keyOf(gaps)}`
@@ -98,7 +97,7 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     other: Endpoint,
     destination: NumberedEndpoint,
   ) {
-    const at = (end: Endpoint) => decide(prepared, own, end, prepared.set(prepare(end), destination), side)
+    const at = (end: Endpoint) => decide(prepared, own, end, prepared.set(prepare(end), destination))
     const decision = at(other)
     if (decision.engine || locationsOf(other).length === 1) return decision
     const [known, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(other).number}`]
@@ -150,12 +149,13 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
     const applied =
       end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(one => one.indexed)
     const isUpToPlugin = applied.some(({ api }) => api === 'kubernetes')
-    return { engine: findUnread(end, index, side), isUpToPlugin, ...(sets.get(key) ?? getOrAdd(sets, key, create())) }
+    const shared = sets.get(key) ?? getOrAdd(sets, key, create())
+    return { side, engine: findUnread(end, index, side), isUpToPlugin, isCilium: index.isCilium, ...shared }
   }
 }
 
 function portsKeyOf(end: Endpoint): string {
-  if (end.type === 'address') return end.targetPort === undefined ? 'address' : end.title
+  if (end.type === 'address') return 'address'
   const { ports, portsKnown, incomplete, unknown, targetPort, title } = end
   const named = ports.flatMap(({ name, port, protocol }) => (name === '' ? [] : [name, port, protocol]))
   return JSON.stringify([named, portsKnown, incomplete, (unknown || targetPort !== undefined) && [title, targetPort]])

@@ -1,6 +1,8 @@
 /** Cilium tells pods, nodes and the world apart, and not by their addresses (pkg/policy/api/entity.go in Cilium 1.20). */
+
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { any, type Condition, onlyIf, type Truth } from '../../truth.ts'
+import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
 import { addressesOf, type Endpoint, isSameAddress, type Location, type PodEndpoint } from './endpoint.ts'
 
 const POD: readonly Location[] = ['pod']
@@ -70,12 +72,12 @@ const ENTITIES = new Map(
 
 export function matchEntity(name: string, end: Endpoint): Truth {
   const isThere = isAt(end, ENTITIES.get(name) ?? [])
-  return name === 'kube-apiserver' || name === 'cluster' ? any([isThere, isApiServer(end)]) : isThere
+  return name === API_SERVER_ENTITY || name === 'cluster' ? any([isThere, hasApiServerAddress(end)]) : isThere
 }
 
 /** The entity has the addresses of the Service "kubernetes", so it is the whole node on which kube-apiserver runs. */
-function isApiServer(end: Endpoint): Truth {
-  if (end.type === 'address' && end.isApiServer) return true
+function hasApiServerAddress(end: Endpoint): Truth {
+  if (isApiServer(end)) return true
   const mayBe = isNode(end) || (end.type === 'address' && end.unknown === true && !end.hostName)
   return mayBe && onlyIf('the addresses of kube-apiserver', `${end.title} has an address of kube-apiserver`)
 }

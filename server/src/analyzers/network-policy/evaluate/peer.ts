@@ -3,6 +3,7 @@ import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { all, any, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
+import { isApiServer, isOnlyClusterIp } from '../api-server.ts'
 import { asCiliumSees } from '../cilium/labels.ts'
 import type { PolicyApi } from '../kinds.ts'
 import type { IPBlock, NetworkPolicyRule, Peer, PeerTarget } from '../model.ts'
@@ -93,6 +94,7 @@ function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }
 /** A pod whose address is unknown is assumed to match no block. */
 function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth {
   if (!parseBlock(block).cidr) return isIncomplete && [FILLED_IN]
+  if (isApiServer(end) && isOnlyClusterIp(block)) return false
   if (end.type === 'address' && end.unknown) {
     if (hasAllIpv4(block)) return !isIncomplete || filledIn(true)
     const on = `the address of ${end.title}`

@@ -82,7 +82,7 @@ function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly
   const hasNames = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
   const known = new Map<string, PolicyDecision>()
   return ({ end, portsKey }: NumberedEndpoint): PolicyDecision => {
-    const key = hasNames || end.targetPort !== undefined ? portsKey : ''
+    const key = hasNames || (end.type === 'pod' && end.targetPort !== undefined) ? portsKey : ''
     const found = known.get(key)
     if (found) return found
     const input = { policies, matched: reasons.flatMap(reason => portsFor(reason, end)) }

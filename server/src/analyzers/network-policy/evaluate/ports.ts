@@ -49,13 +49,13 @@ function writtenPorts(
 
 /** When the item means any requested number, because the ports of the pods are unknown; false if they are known. */
 function doubtAbout({ port, endPort }: PolicyPort, pods: Endpoint): Truth {
+  if (port === undefined || pods.type === 'address') return false
   const { title, targetPort } = pods
-  if (port === undefined) return false
   if (targetPort !== undefined) {
     const on = `the targetPort of ${title}`
     return port === targetPort || [{ on, holds: () => `${on} is ${port}${endPort === undefined ? '' : `-${endPort}`}` }]
   }
-  if (typeof port === 'number' || pods.type === 'address') return false
+  if (typeof port === 'number') return false
   if (pods.incomplete) return [FILLED_IN]
   const isUnknown = pods.unknown && !pods.portsKnown
   return isUnknown && [{ on: `the ports of ${title}`, holds: () => `the port is named ${port} on ${title}` }]

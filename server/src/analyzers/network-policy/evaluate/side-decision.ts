@@ -1,7 +1,7 @@
 /** What the ends change about the decision of the policies: loopback, the pod's node, hostNetwork and other engines. */
 import { type Condition, FILLED_IN, onlyIf } from '../../truth.ts'
 import { combineCases, type PortDecision, uncertainPorts } from './decision.ts'
-import { type Endpoint, isSameAddress } from './endpoint.ts'
+import { type Endpoint, isLoopback, isSameAddress, type PodEndpoint } from './endpoint.ts'
 import { locationsOf, whereItRuns } from './locations.ts'
 import type { PolicyDecision } from './policy-set.ts'
 import { EVERY_PORT, type PortSet, unionOf } from './port-set.ts'
@@ -16,22 +16,30 @@ export interface SideDecision extends PortDecision {
   gaps: readonly Condition[]
 }
 
-/** `ciliumSide` is set if Cilium decides, which only exempts the traffic that comes from the pod's node. */
-export function findWhy(
-  own: Endpoint,
-  other: Endpoint,
-  { policies, isUpToPlugin }: { policies: readonly SelectedPolicy[]; isUpToPlugin: boolean },
-  ciliumSide: TrafficSide | undefined,
-): SideDecision['why'] {
+/** The policies of one end for one direction. */
+export interface SidePolicies {
+  side: TrafficSide
+  policies: readonly SelectedPolicy[]
+  /** A NetworkPolicy may apply to it, and the network plugin is unknown. */
+  isUpToPlugin: boolean
+  isCilium: boolean
+}
+
+export function findWhy(own: Endpoint, other: Endpoint, sidePolicies: SidePolicies): SideDecision['why'] {
+  const { policies, isUpToPlugin } = sidePolicies
   if (own.type === 'address') return 'address'
+  if (isLoopback(other)) return 'loopback'
   if (own.hostNetwork && isUpToPlugin) return 'host-network'
   if (policies.length === 0) return 'unselected'
-  const isOwnNode = ciliumSide
-    ? ciliumSide === 'ingress' && locationsOf(other).every(location => location === 'host')
-    : other.type === 'address' && other.ip !== undefined && own.hostIPs.some(isSameAddress(other.ip))
-  if (isOwnNode) return 'node-local'
+  if (isExemptNode(own, other, sidePolicies)) return 'node-local'
   if (other.type === 'pod' && other.hostNetwork && isUpToPlugin) return 'host-network-peer'
   return isSamePod(own, other) && !own.unknown ? 'loopback' : 'policies'
+}
+
+/** No plugin isolates a pod from what its own node sends. Only Cilium isolates it in the other direction. */
+function isExemptNode(pod: PodEndpoint, peer: Endpoint, { side, isCilium }: SidePolicies): boolean {
+  if (side === 'ingress' && locationsOf(peer).every(location => location === 'host')) return true
+  return !isCilium && peer.type === 'address' && peer.ip !== undefined && pod.hostIPs.some(isSameAddress(peer.ip))
 }
 
 /** Rules for several locations can together allow a port that none of them certainly allows. */

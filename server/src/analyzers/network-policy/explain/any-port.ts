@@ -1,7 +1,9 @@
 /** A connection without a port: the ports that are allowed, and one of them whose evaluation shows why. */
+
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { joinPorts, portsInWords } from '../../port-ranges.ts'
+import { apiServerPorts, isApiServer } from '../api-server.ts'
 import { applyTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import { uncertainPorts } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
@@ -15,7 +17,7 @@ import {
   type PortSet,
   unionOf,
 } from '../evaluate/port-set.ts'
-import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
+import { type EvaluatedConnection, evaluateAsSeen } from './outcome.ts'
 import { destinationOf, endpointsOf } from './resolve-ends.ts'
 
 type Ports = PortSet<unknown>
@@ -36,11 +38,12 @@ export function evaluateAnyPort(
 ): EvaluatedConnection {
   const { end, service } = destinationOf(asked, cluster)
   const ofProtocol = EVERY_PORT.filter(({ protocol }) => protocol === (asked.protocol ?? protocol))
-  const declared = intersectionOf(ofProtocol, toSet(service?.ports ?? (end.type === 'pod' ? end.ports : [])))
+  const servicePorts = isApiServer(end) ? apiServerPorts(cluster) : service?.ports
+  const declared = intersectionOf(ofProtocol, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
   const at = ({ protocol, first }: PortRange<unknown>) =>
-    evaluateConnection({ ...asked, protocol, port: first }, evaluator, cluster)
+    evaluateAsSeen(endpointsOf({ ...asked, protocol, port: first }, cluster), evaluator, cluster)
   // A Service only forwards its own ports, each to another port of the pods.
-  const isForwarded = service !== undefined && declared.length > 0
+  const isForwarded = servicePorts !== undefined && declared.length > 0
   const candidates = isForwarded ? declared : ofProtocol
   const decided = isForwarded ? decideEach(declared, at) : decideAll(asked, ofProtocol, evaluator, cluster)
   const { allowed, uncertain, halfOpen, isUniform } = decided

@@ -2,6 +2,7 @@ import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
+import { isApiServer } from '../api-server.ts'
 import { isAmbient, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { isSameAddress } from '../evaluate/endpoint.ts'
 import { actionOf } from '../model.ts'
@@ -18,7 +19,7 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
   return [
     ...(restsOnPodIp(side) ? (['ipBlock-pod-ip'] as const) : []),
     ...(restsOnNode(side) ? (['node-local'] as const) : []),
-    ...(side.why === 'loopback' ? (['loopback'] as const) : []),
+    ...(side.why === 'loopback' && side.other.type === 'pod' ? (['loopback'] as const) : []),
     ...(restsOnServiceIp(side, cluster) ? (['service-ip'] as const) : []),
     ...(restsOnApiServer(side) ? (['apiserver-node'] as const) : []),
     ...(restsOnCilium(side) ? (['cilium-defaults'] as const) : []),
@@ -36,8 +37,7 @@ const restsOnCilium = ({ policies }: SideResult): boolean =>
 /** Only a rule for every source allows kube-apiserver wherever it connects from. */
 const restsOnApiServer = ({ side, other, verdict, policies }: SideResult): boolean =>
   side === 'ingress' &&
-  other.type === 'address' &&
-  other.isApiServer === true &&
+  isApiServer(other) &&
   (verdict !== 'allowed' || isOnlyByPeers(policies.flatMap(({ rules }) => rules)))
 
 function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {

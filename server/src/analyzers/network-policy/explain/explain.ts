@@ -6,12 +6,13 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../context.ts'
-import type { ExplanationDraft } from '../../explanation.ts'
+import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
 import { mistakeReasons } from '../../unknown-names.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
 import { indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
 import { evaluateAnyPort } from './any-port.ts'
+import { otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import { suggestConnections } from './suggested-ends.ts'
 import { sideStep } from './trace/side-step.ts'
@@ -32,7 +33,7 @@ export function connectionExplainer(
   const isRead = new Set<string>()
   return function* (request) {
     if (!isConnection(request)) return []
-    const answers: { evaluated: EvaluatedConnection; condition: string | undefined }[] = []
+    const answers: PlacedAnswer[] = []
     for (const { connection, condition } of suggestConnections(request, cluster, namespaces())) {
       // Reading thousands of policies takes longer than evaluating them.
       for (const end of [connection.from, connection.to]) {
@@ -48,11 +49,34 @@ export function connectionExplainer(
       answers.push({ evaluated, condition })
       yield
     }
-    const last = answers.at(-1)
-    const likely = answers.find(({ evaluated }) => resultOf(evaluated) !== (last && resultOf(last.evaluated)))
-    const evaluated = (likely ?? last)?.evaluated
-    const object = evaluated && (answering(evaluated) ?? objects[0] ?? anyOf(cluster))
-    return object ? [explanationOf(request, evaluated, object, cluster, likely?.condition)] : []
+    const chosen = chooseAnswer(answers)
+    const object = chosen && (answering(chosen.evaluated) ?? objects[0] ?? anyOf(cluster))
+    if (!object) return []
+    const draft = explanationOf(request, chosen.evaluated, object, cluster, chosen.condition)
+    const remarks = () => [...otherCausesOfFailure(chosen.evaluated, evaluator, cluster), ...chosen.remarks]
+    return [{ ...draft, reason: () => withRemarks(draft.reason(), ...remarks()) }]
+  }
+}
+
+/** The answer if the ends are in the namespaces that `condition` names. */
+interface PlacedAnswer {
+  evaluated: EvaluatedConnection
+  condition: string
+}
+
+/** The last answer is for a namespace without policies, so it has the least to tell. `condition` is "" if all agree. */
+function chooseAnswer(answers: readonly PlacedAnswer[]): (PlacedAnswer & { remarks: string[] }) | undefined {
+  const last = answers.at(-1)
+  if (!last) return undefined
+  const differing = answers.find(({ evaluated }) => resultOf(evaluated) !== resultOf(last.evaluated))
+  if (differing) return { ...differing, remarks: [] }
+  const isByPolicies = ({ evaluated }: PlacedAnswer) => evaluated.outcome.byPolicies.length > 0
+  const telling = isByPolicies(last) ? undefined : answers.find(isByPolicies)
+  if (!telling) return { ...last, condition: '', remarks: [] }
+  return {
+    ...telling,
+    condition: '',
+    remarks: [`This is the reason if ${telling.condition}; elsewhere, the answer is the same`],
   }
 }
 
@@ -65,7 +89,7 @@ function explanationOf(
   evaluated: EvaluatedConnection,
   object: KubernetesObject,
   cluster: ManifestCluster,
-  condition?: string,
+  condition: string,
 ): ExplanationDraft {
   const { egress, ingress, asking } = evaluated
   const unknown = unknownEnds(request, asking, cluster)

@@ -1,6 +1,8 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { onlyIf } from '../../truth.ts'
+import { apiServerPorts, dialsApiService } from '../api-server.ts'
 import { type Verdict, verdictAt } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { actionOf } from '../model.ts'
@@ -95,7 +97,34 @@ export function evaluateConnection(
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {
-  const asking: ResolvedConnection = endpointsOf(connection, cluster)
+  const asking = endpointsOf(connection, cluster)
+  const evaluate = dialsApiService(asking.to, asking.connection) ? evaluateApiService : evaluateAsSeen
+  return evaluate(asking, evaluator, cluster)
+}
+
+/** The answer is only certain if it is the same for each port on which kube-apiserver can listen. */
+function evaluateApiService(
+  asking: ResolvedConnection,
+  evaluator: Evaluator,
+  cluster: ManifestCluster,
+): EvaluatedConnection {
+  const cases = apiServerPorts(cluster).map(port =>
+    evaluateAsSeen({ ...asking, connection: { ...asking.connection, ...port } }, evaluator, cluster),
+  )
+  const withVerdict = (verdict: Verdict) => cases.find(({ egress }) => egress.verdict === verdict)
+  const best = withVerdict('allowed') ?? withVerdict('depends') ?? (cases[0] as EvaluatedConnection)
+  if (cases.every(({ egress }) => egress.verdict === best.egress.verdict)) return best
+  const listens = onlyIf('the port of kube-apiserver', `kube-apiserver listens on port ${best.asking.connection.port}`)
+  const egress: SideResult = { ...best.egress, verdict: 'depends', conditions: [...best.egress.conditions, ...listens] }
+  return { ...best, egress, outcome: outcomeOf('depends', egress, best.ingress, cluster) }
+}
+
+/** The port is the one that policies see. */
+export function evaluateAsSeen(
+  asking: ResolvedConnection,
+  evaluator: Evaluator,
+  cluster: ManifestCluster,
+): EvaluatedConnection {
   const decision = evaluator.connection(asking.from, asking.to)
   const egress = describeSide('egress', decision.egress, asking, evaluator.index)
   const ingress = describeSide('ingress', decision.ingress, asking, evaluator.index)

@@ -2,6 +2,7 @@ import { containsIp } from '../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { type LabelSelector, type Labels, meets, type SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
+import { isApiServer, isOnlyClusterIp } from '../api-server.ts'
 import { isDropped } from '../cilium/labels.ts'
 import { addressesOf, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { isAt, WORLD } from '../evaluate/locations.ts'
@@ -51,6 +52,7 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   const { cidr, except } = parseBlock(block)
   const at = [...block.path, 'cidr']
   if (!cidr) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
+  if (isApiServer(end) && isOnlyClusterIp(block)) return { at, cause: { type: 'cluster-ip', cidr: block.cidr } }
   if (api === 'cilium' && isAt(end, WORLD) === false) return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
   if (!mayMatch && end.type === 'address' && end.hostName)
     return { at, cause: { type: 'outside', cidr: block.cidr, address: `the IPv4 address of ${end.title}` } }

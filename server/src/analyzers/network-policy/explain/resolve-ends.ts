@@ -4,13 +4,15 @@ import { likeWorkload, namedWorkload, workloadAt } from '../../../cluster/find-w
 import { runningLabels } from '../../../cluster/pod-labels.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
-import { parseIp } from '../../../kubernetes/ip.ts'
+import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
 import { canDiffer } from '../../../objects/object.ts'
 import { type Labels, selects } from '../../../objects/selectors.ts'
+import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualClusterIp } from '../api-server.ts'
 import { DNS_POD, isDnsName } from '../dns-pod.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
-import { API_SERVER, type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { NODES, OWN_NODE } from '../reach/named-ends.ts'
 
 /** The ends, and the connection with the port of the pods if the request names that of their Service, or with that of a mesh. */
 export function endpointsOf(
@@ -21,9 +23,6 @@ export function endpointsOf(
   const [from, to] = [endpointOf(connection.from, cluster), destinationOf(connection, cluster)]
   if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
-  // kube-apiserver listens on another port than its Service in most clusters.
-  if (to.end.type === 'address' && to.isService && port === 443)
-    return { connection, from: from.end, to: { ...to.end, targetPort: '' } }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
   const target = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
   if (typeof target === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: target } }
@@ -43,9 +42,7 @@ export const destinationOf = ({ to, port }: Connection, cluster: ManifestCluster
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
   if ('service' in end) return serviceEndpoint(end.namespace, end.service, cluster)
-  // Only a host outside the cluster has no namespace here.
-  if ('podName' in end && end.namespace === undefined)
-    return { end: { type: 'address', title: end.podName, ip: undefined, unknown: true, hostName: end.podName } }
+  if ('podName' in end && end.namespace === undefined) return { end: hostEndpoint(end.podName, port === undefined) }
   const { namespace = cluster.namespace } = end
   const { podLabels } = end
   const given = podLabels && new Map(Object.entries(podLabels))
@@ -70,6 +67,14 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   }
 }
 
+export const KUBELET = 'kubelet'
+
+/** Only the kubelet and hosts outside the cluster have no namespace here. A kubelet only connects to the pods of its own node. */
+function hostEndpoint(name: string, isSource: boolean): Endpoint {
+  if (name === KUBELET) return { ...(isSource ? OWN_NODE : NODES), title: name }
+  return { type: 'address', title: name, ip: undefined, unknown: true, hostName: name }
+}
+
 /** A pod or workload with this name; a Service if there is none. */
 function namedEnd(namespace: string, name: string, given: Labels | undefined, cluster: ManifestCluster): ResolvedEnd {
   const replica = cluster.replicas.find(pod => pod.name === name && pod.namespace === namespace)
@@ -82,23 +87,21 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
       isDnsName(namespace, name) ||
       isApiService(namespace, name)
     if (isService) return serviceEndpoint(namespace, name, cluster)
-    if (namespace === 'kube-system' && name === API_SERVER.title) return { end: API_SERVER }
+    if (namespace === API_SERVER_NAMESPACE && name === API_SERVER.title) return { end: API_SERVER }
   }
   const title = titleIn(namespace, name)
   const podName = found?.isWholeWorkload ? undefined : name
   return { end: podEndpoint({ title, namespace, workload: found?.workload, given, podName }, cluster) }
 }
 
-const isApiService = (namespace: string, name: string): boolean => namespace === 'default' && name === 'kubernetes'
-
 /** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
 function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
   const service = cluster.servicesIn(namespace).find(one => one.name === name)
   const title = titleIn(namespace, name)
   if (!service && isDnsName(namespace, name)) return { end: { ...DNS_POD, title } }
-  const isApiServer = isApiService(namespace, name)
-  if (service ? service.selector.size === 0 && !service.incomplete : isApiServer)
-    return { end: { type: 'address', title, ip: undefined, unknown: true, isApiServer }, isService: isApiServer }
+  if (isApiService(namespace, name) && !service?.selector.size) return { end: { ...API_SERVER, title } }
+  if (service?.selector.size === 0 && !service.incomplete)
+    return { end: { type: 'address', title, ip: undefined, unknown: true } }
   const isService = true
   if (!service)
     return { end: podEndpoint({ title, namespace, workload: undefined, given: undefined }, cluster), isService }
@@ -163,6 +166,7 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
  */
 function addressEndpoint(text: string, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
   const ip = parseIp(text)
+  if (ip && isLoopbackIp(ip)) return { end: { type: 'address', title: text, ip, isLoopback: true } }
   const pods = [...cluster.workloads, ...cluster.replicas]
   const pod = ip && pods.find(({ podIPs, hostNetwork }) => !hostNetwork && podIPs.some(isSameAddress(ip)))
   if (pod) {
@@ -181,6 +185,8 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   if (ip && found?.end.type === 'pod') {
     return { ...found, end: { ...found.end, title: `${text} (${found.end.title})`, serviceIPs: [ip] } }
   }
+  const isOfApiService = service ? service === cluster.memo(findApiService) : isUsualClusterIp(text)
+  if (isOfApiService && port !== undefined) return { end: { ...API_SERVER, title: `${text} (${API_SERVER.title})` } }
   const ofNodes = [...cluster.nodes.flatMap(one => one.addresses), ...pods.flatMap(one => one.hostIPs)]
   return { end: { type: 'address', title: text, ip, isNode: !!ip && ofNodes.some(isSameAddress(ip)) } }
 }

@@ -36,6 +36,8 @@ export type PeerCause =
   | { type: 'no-pod-ip'; cidr: string }
   /** No file shows the address of kube-apiserver. */
   | { type: 'unknown-address'; cidr: string }
+  /** Policies see the address of kube-apiserver, not that of its Service. */
+  | { type: 'cluster-ip'; cidr: string }
   /** Cilium compares a range only with addresses outside the cluster. */
   | { type: 'inside-cluster'; cidr: string }
   /** Only a NetworkPolicy may select a pod with hostNetwork. */

@@ -6,7 +6,8 @@ import { workloadAt } from '../../../cluster/find-workload.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { namespaceName } from '../../quoting.ts'
-import { API_SERVER } from '../evaluate/endpoint.ts'
+import { API_SERVER, API_SERVER_NAMESPACE } from '../api-server.ts'
+import { formatLabels, KUBELET } from './resolve-ends.ts'
 
 /** A connection that a request can mean. */
 export interface SuggestedConnection {
@@ -48,10 +49,15 @@ const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
 function candidatesInWords(placed: readonly End[]): string {
   const named = groupBy(placed, end => ('namespace' in end && end.namespace) || '')
   const parts = Array.from(named, ([namespace, ends]) => {
-    const names = ends.map(end => nameOf(end) ?? 'the pod')
+    const names = ends.map(end => nameOf(end) ?? labelsInWords(end))
     return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${namespaceName(namespace)}`
   })
   return listAnd(parts)
+}
+
+function labelsInWords(end: End): string {
+  const labels = ('podLabels' in end && end.podLabels) || {}
+  return `(${formatLabels(new Map(Object.entries(labels)))})`
 }
 
 /** "db.shop" is a Service if the files know the namespace, unless a pod has this name. Other names with dots are hosts. */
@@ -73,6 +79,12 @@ const hasObjects = (namespace: string, cluster: ManifestCluster, ofPolicies: rea
   cluster.workloadsIn(namespace).length > 0 ||
   cluster.servicesIn(namespace).length > 0
 
+/** The components of Kubernetes that a request can name although no file has them. */
+const COMPONENT_HOMES = new Map<string | undefined, readonly string[]>([
+  [API_SERVER.title, [API_SERVER_NAMESPACE]],
+  [KUBELET, []],
+])
+
 /** The namespaces that an end can be in; none for addresses, undefined if no file has the name. */
 function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | undefined {
   if ('ip' in end || isHost(end, cluster)) return []
@@ -81,7 +93,7 @@ function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | und
   const lists = [cluster.workloads, cluster.services].map(all => all.filter(one => one.name === name))
   const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(one => isPodOf(end, one))
   const homes = new Set(named.map(({ namespace }) => namespace))
-  if (homes.size === 0) return name === API_SERVER.title ? ['kube-system'] : undefined
+  if (homes.size === 0) return COMPONENT_HOMES.get(name)
   return homes.has(cluster.namespace) ? [cluster.namespace] : [...homes]
 }
 

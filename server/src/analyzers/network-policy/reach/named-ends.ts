@@ -1,19 +1,20 @@
 /** The ends that rules name although no file shows their addresses: DNS names, nodes and kube-apiserver. */
 
 import { displayText } from '../../../yaml/placeholder.ts'
+import { API_SERVER, API_SERVER_ENTITY } from '../api-server.ts'
 import { matchesName } from '../evaluate/domains.ts'
-import { type AddressEndpoint, API_SERVER } from '../evaluate/endpoint.ts'
+import type { AddressEndpoint } from '../evaluate/endpoint.ts'
 import { INGRESS } from '../evaluate/locations.ts'
 import type { NetworkPolicyRule, Peer } from '../model.ts'
 
-const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: undefined, unknown: true, isNode: true }
+export const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: undefined, unknown: true, isNode: true }
 export const OWN_NODE: AddressEndpoint = { ...NODES, title: "the pod's node", locations: ['host'] }
 export const OTHER_NODES: AddressEndpoint = { ...NODES, title: 'other nodes', locations: ['remote-node'] }
 
 export const ANY_NAME = 'any DNS name'
 
 const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
-  ['kube-apiserver', [API_SERVER]],
+  [API_SERVER_ENTITY, [API_SERVER]],
   ['ingress', [{ type: 'address', title: "Cilium's Ingress", ip: undefined, locations: INGRESS }]],
   ['host', [OWN_NODE]],
   ['remote-node', [OTHER_NODES]],

@@ -32,6 +32,8 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
       return `the pod's address is unknown, so ${quoteIfNeeded(cause.cidr)} does not match`
     case 'unknown-address':
       return `the address of ${end.title} is unknown and may be in ${quoteIfNeeded(cause.cidr)}`
+    case 'cluster-ip':
+      return `${cause.cidr} is the cluster IP of kube-apiserver, which most network plugins never match`
     case 'inside-cluster':
       return `Cilium compares ${quoteIfNeeded(cause.cidr)} only with addresses outside the cluster`
     case 'host-network':
@@ -100,6 +102,7 @@ const byNameInWords = (unmet: FailedRequirement, end: Endpoint): string =>
 export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean {
   switch (cause.type) {
     case 'excepted':
+    case 'cluster-ip':
     case 'inside-cluster':
       return true
     case 'target':

@@ -1,6 +1,6 @@
 import { formatShortList, identity } from '../../../quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
-import { addressesOf } from '../../evaluate/endpoint.ts'
+import { addressesOf, isLoopback } from '../../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { actionOf, type NetworkPolicyRule, ruleLabel } from '../../model.ts'
 import type { Assumption } from '../assumptions.ts'
@@ -18,9 +18,11 @@ export function sideInWords(evaluated: SideResult): string | undefined {
     case 'unmatched':
       return 'no rule decides, and no policy isolates it'
     case 'loopback':
-      return `${subject.title} can always reach itself`
+      return isLoopback(other)
+        ? `${other.title} is a loopback address, so the traffic stays in ${subject.title}, and no policy can block it`
+        : `${subject.title} can always reach itself`
     case 'node-local':
-      return `${other.title} is the node of ${subject.title}; traffic between a pod and its node is always allowed`
+      return `${other.title} ${addressesOf(other).length > 0 ? 'is' : 'runs on'} the node of ${subject.title}; traffic between a pod and its node is always allowed`
     case 'host-network':
       return `${subject.title} uses hostNetwork, where the effect of policies is undefined`
     case 'host-network-peer':

@@ -53,7 +53,7 @@ export function reasonOf(
       ...(isUnread ? [] : deciding.flatMap(remarksOn)),
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
-      ...new Set(assumed.map(capital)),
+      ...new Set(assumed.filter(assumption => !text.includes(assumption)).map(capital)),
     ],
     conditions,
     ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),

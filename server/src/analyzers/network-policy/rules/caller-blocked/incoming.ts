@@ -2,6 +2,7 @@ import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { allowCaller, blockedPorts, ingressPlace } from '../../allow-caller.ts'
+import { API_SERVER_ENTITY } from '../../api-server.ts'
 import { namespaceOf } from '../../defaults.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { allowEntity } from '../../words.ts'
@@ -28,7 +29,7 @@ export default defineCheck<PolicyContext>()({
         pod: pod.name,
         service: backend.service,
         ports: blockedPorts(blocked),
-        advice: target.index.isCilium ? allowEntity('the entity kube-apiserver') : 'Allow its addresses',
+        advice: target.index.isCilium ? allowEntity(`the entity ${API_SERVER_ENTITY}`) : 'Allow its addresses',
         caller: caller === 'prometheus' ? 'Prometheus' : 'its controller',
       }
       const message =

@@ -2,6 +2,7 @@ import { isApiClient } from '../../../../cluster/api-client.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
+import { listsApiServerPort } from '../../api-server.ts'
 import { coversSelector } from '../../covers.ts'
 import { isolates, namespaceOf } from '../../defaults.ts'
 import { allowDns, isDnsPort, mayReachDns } from '../../dns.ts'
@@ -65,10 +66,11 @@ function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
 }
 
 /** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
-const needsNames = ({ peers, ports }: NetworkPolicyRule): boolean =>
-  peers.length === 0
-    ? !ports.some(({ port }) => port === 6443)
-    : peers.some(({ ipBlock }) => !ipBlock) && !(ports.length === 1 && ports[0]?.port === 6443)
+function needsNames(rule: NetworkPolicyRule): boolean {
+  const { peers, ports } = rule
+  if (peers.length === 0) return !listsApiServerPort(rule)
+  return peers.some(({ ipBlock }) => !ipBlock) && !(ports.length === 1 && listsApiServerPort(rule))
+}
 
 /** For a controller, a rule for port 443 alone is usually meant for kube-apiserver. */
 function isOnlyForApi(target: PolicyContext): boolean {

@@ -1,0 +1,32 @@
+/** Why a connection can fail although the policies allow it. */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { mayProvide } from '../../../cluster/gap.ts'
+import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
+import { isApiServer } from '../api-server.ts'
+import { mayReachDns } from '../dns.ts'
+import { isLoopback } from '../evaluate/endpoint.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { isNode } from '../evaluate/locations.ts'
+import type { EvaluatedConnection } from './outcome.ts'
+
+export function otherCausesOfFailure(
+  evaluated: EvaluatedConnection,
+  evaluator: Evaluator,
+  cluster: ManifestCluster,
+): string[] {
+  const { from, to } = evaluated.asking
+  if (evaluated.outcome.allowed !== true) return []
+  if (isLoopback(to))
+    return [
+      'If it fails, something else is wrong: nothing in the pod listens on this port, or the client lacks the address of a Service',
+    ]
+  if (from.type !== 'pod' || !needsDns(evaluated) || mayProvide(cluster, NETWORK_POLICY_KINDS, from.namespace))
+    return []
+  if (mayReachDns(from, 'UDP', { cluster, evaluator })) return []
+  return [`But ${from.title} cannot resolve the destination's name, because its egress to the cluster DNS is denied`]
+}
+
+/** Pods get the address of kube-apiserver from their environment, and that of a node from the downward API. */
+function needsDns({ asking: { connection, to } }: EvaluatedConnection): boolean {
+  return !('ip' in connection.to) && !isApiServer(to) && !isNode(to) && connection.port !== 53
+}

@@ -1,0 +1,85 @@
+import { groupBy } from '../../../../base/group-by.ts'
+import { isApiClient } from '../../../../cluster/api-client.ts'
+import { podTexts } from '../../../../cluster/read-containers.ts'
+import type { Workload } from '../../../../cluster/workload.ts'
+import { isNamespaced } from '../../../../objects/applied-to.ts'
+import { isFinal } from '../../../../objects/object.ts'
+import { selectsAll } from '../../../../objects/selectors.ts'
+import { atKey, type Place } from '../../../../yaml/path.ts'
+import { joined } from '../../../quoting.ts'
+import { defineCheck } from '../../../rule.ts'
+import { API_SERVER, apiServerPorts, listsApiServerPort } from '../../api-server.ts'
+import { isolates, namespaceOf } from '../../defaults.ts'
+import type { PodEndpoint } from '../../evaluate/endpoint.ts'
+import { CLUSTER_WIDE, type IndexedPolicy } from '../../evaluate/policies.ts'
+import { apiOf } from '../../kinds.ts'
+import type { NetworkPolicy } from '../../model.ts'
+import { directionPlace } from '../../parts.ts'
+import { isWrittenFor, mayDeny, runningPod } from '../../pod-policies.ts'
+import { isOtherPolicy, type PolicyContext } from '../../policy-context.ts'
+import { selectedWorkloads } from '../../selected-pods.ts'
+import { allowApiServer, findAttempts, isCutOff } from './api-server-egress.ts'
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    cutOff:
+      'The pods of {workloads} cannot reach kube-apiserver, although their service account has a role. Add an egress rule for it.',
+  },
+  check(target, { report }) {
+    const blocked = candidatesOf(target).flatMap(workload => {
+      const blamed = needsApiServer(workload, target) ? findBlamedPolicy(workload, target) : undefined
+      return blamed && !isOtherPolicy(target, blamed) ? { workload, blamed } : []
+    })
+    for (const [blamed, group] of groupBy(blocked, ({ blamed }) => blamed)) {
+      const workloads = joined(
+        group.map(({ workload }) => workload.name),
+        'and',
+      )
+      report('cutOff', egressPlace(blamed.policy), { workloads }, { fixes: [allowApiServer(blamed, target)] })
+    }
+  },
+})
+
+/** Every pod has the account "default" unless it asks for another, so a role of that account says little about this pod. */
+const needsApiServer = (workload: Workload, { cluster }: PolicyContext): boolean =>
+  isApiClient(workload, cluster) && podTexts(workload).serviceAccountName !== 'default'
+
+/** The workloads that the policy may isolate for egress. */
+function candidatesOf(target: PolicyContext): readonly Workload[] {
+  const { object, policy, cluster } = target
+  if (apiOf(object) === 'kubernetes') return isolates(policy, 'Egress') ? selectedWorkloads(target) : []
+  return isNamespaced(object) ? cluster.workloadsIn(namespaceOf(policy)) : cluster.workloads
+}
+
+/** Of the policies that cut the pods off from kube-apiserver, the one that should get the rule. */
+function findBlamedPolicy(workload: Workload, target: PolicyContext): IndexedPolicy | undefined {
+  if (workload.incomplete || workload.hostNetwork || !isFinal(workload.object)) return undefined
+  const pod = runningPod(workload, target)
+  if (!isCutOff(pod, target) || isDeniedByRule(pod, target)) return undefined
+  const policies = target.evaluator
+    .policies('egress', pod)
+    .flatMap(({ indexed, selects, isolates }) => (isolates && selects === true ? indexed : []))
+  if (policies.some(({ object }) => !isFinal(object))) return undefined
+  if (policies.some(({ policy }) => hasRuleForApiServer(policy, target))) return undefined
+  return policies.filter(indexed => isWrittenFor(indexed, workload, target.areTogether)).sort(bySpecificity)[0]
+}
+
+/** Some network plugins match kube-apiserver by the labels of its pods. Another check reports the peers that are certainly wrong. */
+const hasRuleForApiServer = (policy: NetworkPolicy, target: PolicyContext): boolean =>
+  !policy.extension && (policy.egress.some(listsApiServerPort) || findAttempts(policy, target).length > 0)
+
+/** A rule that denies it shows that this is intended, and no further rule could allow it. */
+const isDeniedByRule = (pod: PodEndpoint, target: PolicyContext): boolean =>
+  apiServerPorts(target.cluster).every(({ port }) => mayDeny(pod, 'Egress', API_SERVER, port, target))
+
+/** The order does not depend on that of the files. */
+const bySpecificity = (a: IndexedPolicy, b: IndexedPolicy): number =>
+  Number(a.namespace === CLUSTER_WIDE) - Number(b.namespace === CLUSTER_WIDE) ||
+  Number(selectsAll(a.policy.podSelector)) - Number(selectsAll(b.policy.podSelector)) ||
+  b.policy.egress.length - a.policy.egress.length ||
+  a.title.localeCompare(b.title, 'en')
+
+function egressPlace(policy: NetworkPolicy): Place {
+  const [firstRule] = policy.egress
+  return firstRule ? atKey(firstRule.path.slice(0, -1)) : directionPlace(policy, 'Egress')
+}
