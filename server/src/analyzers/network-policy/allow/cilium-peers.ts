@@ -44,6 +44,7 @@ export function writePeers(
 function entitiesOf(end: Endpoint): string[] {
   if (isApiServer(end)) return [API_SERVER_ENTITY]
   if (isNode(end)) return ['host', 'remote-node']
+  if (end.locations?.includes('ingress')) return ['ingress']
   // Cilium knows no DNS names of sources.
   return end.type === 'address' && end.hostName ? ['world'] : []
 }

@@ -19,9 +19,17 @@ export function stableLabels(pod: PodEndpoint): Labels {
   const { workload, labels } = pod
   // The cluster DNS has the labels of several installations. All have the first one.
   if (labels === DNS_LABELS) return new Map([...labels].slice(0, 1))
-  if (!workload || !isWholeWorkload(pod)) return labels
+  if (!workload || !isWholeWorkload(pod)) return withoutVersions(labels)
   const selector = readerOf(workload.object.root, []).struct('spec')?.struct('selector')?.textMap('matchLabels')
   return selector && selector.size > 0 && hasAll(labels, selector) ? selector : new Map([...labels].slice(0, 1))
+}
+
+/** Kubernetes and Helm define these labels, whose values change with each release or run. A flow has them all. */
+const VERSION_KEYS = ['app.kubernetes.io/version', 'helm.sh/chart', 'job-name', 'batch.kubernetes.io/job-name']
+
+function withoutVersions(labels: Labels): Labels {
+  const stable = new Map([...labels].filter(([key]) => !VERSION_KEYS.includes(key)))
+  return stable.size > 0 ? stable : labels
 }
 
 /** The request gives a name that no file has, so only the namespace of the pods is known. */

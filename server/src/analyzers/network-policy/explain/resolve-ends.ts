@@ -1,4 +1,4 @@
-import type { Connection, End } from '../../../api/request.ts'
+import type { Connection, End, Entity } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { likeWorkload, namedWorkload, workloadAt } from '../../../cluster/find-workload.ts'
 import { runningLabels } from '../../../cluster/pod-labels.ts'
@@ -40,6 +40,7 @@ export const destinationOf = ({ to, port }: Connection, cluster: ManifestCluster
   endpointOf(to, cluster, port ?? 0)
 
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
+  if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
   if ('service' in end) return serviceEndpoint(end.namespace, end.service, cluster)
   if ('podName' in end && end.namespace === undefined) return { end: hostEndpoint(end.podName, port === undefined) }
@@ -116,6 +117,12 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
     workload?.ports.filter(port => more.every(other => other.ports.some(one => isSamePort(one, port)))) ?? []
   const portsKnown = workloads.length > 0 && workloads.every(one => one.ports.length === ports.length)
   return { end: { ...pod, ports, portsKnown, unknown: true, incomplete: service.incomplete }, isService, service }
+}
+
+/** A flow says what an address is, which the files usually do not know. */
+function entityEndpoint(text: string, entity: Entity): Endpoint {
+  const title = `${text} (${entity})`
+  return { type: 'address', title, ip: parseIp(text), isNode: entity !== 'ingress', locations: [entity] }
 }
 
 /** The pods of a workload in the files; for a Pod, the pod itself. */
