@@ -1,5 +1,5 @@
 import type { Connection, End } from '../api/request.ts'
-import { parseIp } from '../kubernetes/ip.ts'
+import { isLoopbackIp, parseIp } from '../kubernetes/ip.ts'
 import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../kubernetes/names.ts'
 import { type FieldType, isFields, isText, isTextMap } from './document/value.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
@@ -211,4 +211,16 @@ export const CONNECTION_FIELDS: ReadonlyMap<string, FieldType> = new Map([
 
 function isPort(value: unknown): boolean {
   return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= 65535
+}
+
+/** An IPv6 address can be in brackets. */
+export function isLoopbackHost(host: string): boolean {
+  const ip = parseIp(host.replace(/^\[|\]$/g, ''))
+  return ip ? isLoopbackIp(ip) : host === 'localhost'
+}
+
+/** Whether a connection stays inside its pod, where no policy applies. */
+export function isToLoopback({ to }: Connection): boolean {
+  if ('ip' in to) return isLoopbackHost(to.ip)
+  return 'podName' in to && to.namespace === undefined && isLoopbackHost(to.podName)
 }

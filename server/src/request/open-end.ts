@@ -2,9 +2,10 @@
  * An error such as "dial tcp 10.0.3.7:6379: i/o timeout" names no source, and often an address that no file knows. The files
  * tell which connections it can be about: those to a Service with that port that a policy denies.
  */
+
 import { formatShortList, identity } from '../analyzers/quoting.ts'
 import type { Connection, End, ParsedRequest } from '../api/request.ts'
-import { type Address, connectionTo } from './connection.ts'
+import { type Address, connectionTo, isLoopbackHost } from './connection.ts'
 import type { FileNetwork, FilePod, FileService } from './kubectl/objects.ts'
 import { type Rejected, requestProblem } from './problem.ts'
 
@@ -27,7 +28,7 @@ export function findFailedConnections(error: DialError, network: FileNetwork, po
   const { address } = error
   const callers = isForApiServer(error) ? [] : pods.filter(pod => callsHost(pod, address.host))
   if (callers.length > 0) return toRequests(callers.map(pod => writtenDestination(error).connectFrom(endOf(pod))))
-  if (!error.isLookup && isLoopback(address.host)) {
+  if (!error.isLookup && isLoopbackHost(address.host)) {
     const advice = `Check that a container of the pod listens on port ${address.port}, or configure the address of a Service`
     return requestProblem(
       0,
@@ -53,8 +54,6 @@ const endOf = ({ namespace, name }: FilePod): End => ({ ...(namespace !== undefi
 const titleOfPod = ({ namespace, name }: Pick<FilePod, 'namespace' | 'name'>): string =>
   namespace ? `${namespace}/${name}` : name
 
-const isLoopback = (host: string): boolean => /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(host)
-
 const isAddress = (host: string): boolean => /^[\d.]+$|^\[/.test(host)
 
 /** Clusters take the addresses of pods and Services from the private ranges, and from those of RFC 6598 and RFC 5735. */
@@ -66,7 +65,10 @@ const API_PATH = /^https:\/\/[^/]*\/(?:api(?:\/v1)?|apis|version|openapi)(?:[/?]
 
 /** Pods get the cluster IP of the Service "kubernetes" in their environment, so their errors do not have its name. */
 const isForApiServer = ({ address, url = '' }: DialError): boolean =>
-  isAddress(address.host) && !isLoopback(address.host) && API_PATH.test(url) && [443, 6443].includes(address.port ?? 0)
+  isAddress(address.host) &&
+  !isLoopbackHost(address.host) &&
+  API_PATH.test(url) &&
+  [443, 6443].includes(address.port ?? 0)
 
 function writtenDestination({ address, isLookup }: DialError): Destination {
   const { host, port } = address

@@ -55,3 +55,19 @@ it.each([
 ])('An error without a source, if %s', (_, text, error, expected) => {
   assert.match(explain(text, error), expected)
 })
+
+const REMOTE = manifest(
+  'helm.toolkit.fluxcd.io/v2',
+  'HelmRelease',
+  'shop/web',
+  'spec: { chartRef: { kind: OCIRepository, name: web } }',
+)
+const DROP = 'shop/web:40112 <> shop/db:8080 Policy denied DROPPED (TCP Flags: SYN)'
+
+it.each([
+  ['a connection to loopback', SHOP + REMOTE, 'shop/web -> 127.0.0.1 80', /^Allowed/],
+  ['a dropped flow that the files deny', CLOSED + REMOTE, DROP, /^Denied/],
+  ['a dropped flow of pods that no file has', denyAll('blog/deny'), DROP, /^Denied/],
+])('No gap changes the answer to %s', (_, text, request, expected) => {
+  assert.match(explain(text, request), expected)
+})

@@ -16,6 +16,7 @@ import { renewBudget, type Snapshot, snapshotFor } from '../../workspace/snapsho
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
 import { answersTo } from '../query/answers.ts'
 import { readInput } from '../query/explain.ts'
+import { verdictOf } from '../query/verdict.ts'
 import { type Attempt, firstAttempt, type ProvedAttempt } from './attempt.ts'
 import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
@@ -160,7 +161,13 @@ function* adviseDownload({ remedies }: Attempt, { start, questions, options }: S
 function* assumptionsFor(requests: readonly Request[], snapshot: Snapshot, options: AllowOptions): Task<string[]> {
   const answers = yield* mapTask(requests, request => answersTo(request, snapshot, { ...options, auditPolicies: [] }))
   const described = yield* mapTask(answers.flat(), answer => answer.about())
-  return [...new Set(described.flatMap(about => deploymentLines({ ...about, deployments: [] })))]
+  // These say why a connection can still fail, such as a source without DNS.
+  const remarks = answers
+    .flat()
+    .flatMap(answer =>
+      answer.kind === 'network-policy' && answer.outcome.allowed === true ? verdictOf(answer).remarks : [],
+    )
+  return [...new Set([...remarks, ...described.flatMap(about => deploymentLines({ ...about, deployments: [] }))])]
 }
 
 /** The same for the requests of the library. */

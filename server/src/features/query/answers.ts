@@ -13,6 +13,7 @@ import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { mapTask, type Task, taskOf } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { isToLoopback } from '../../request/connection.ts'
 import { targetsOf } from '../../workspace/choice/targets.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
@@ -132,8 +133,8 @@ function createQuestion(
     isSame: (a, b) => resultOf(a) === resultOf(b) && portsOf(a[0]) === portsOf(b[0]),
     weightOf: all => (all.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(all))),
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
-    // Further roles and bindings take no permission away.
-    isFinal: all => !byDefault && resultOf(all) === true,
+    // Further roles and bindings take no permission away, and no policy blocks loopback.
+    isFinal: drafts => resultOf(drafts) === true && (!byDefault || ('from' in request && isToLoopback(request))),
     isObserved: 'wasDenied' in request && request.wasDenied ? all => resultOf(all) !== true : undefined,
   }
 }
