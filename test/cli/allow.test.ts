@@ -64,7 +64,7 @@ test('allow --write does not change UTF-16', () => {
 
 test('allow --write changes nothing if a file that it has not read is in the way', () => {
   const { allow, edited, files, read, path } = project('base-of-two-overlays')
-  const options = '--kustomize overlays/dev --kustomize overlays/prod'
+  const options = '--exact --kustomize overlays/dev --kustomize overlays/prod'
   const added = edited(options).find(({ uri }) => !(uri in files))
   assert.ok(added)
   symlinkSync(path('elsewhere.yaml'), path(added.uri))

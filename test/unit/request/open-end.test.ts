@@ -5,7 +5,10 @@ import { denyAll, manifest, service, workload } from '../allow/manifests.ts'
 
 /** The assumption of the answer, or why there is no answer. */
 function explain(text: string, error: string): string {
-  const answers = openWorkspace([{ uri: 'a.yaml', text }]).explain(error)
+  const answers = openWorkspace([
+    { uri: 'a.yaml', text },
+    { uri: 'b.yaml', text: '' },
+  ]).explain(error)
   return answers.problem?.message ?? answers.map(({ word, assumptions }) => `${word}: ${assumptions}`).join('\n')
 }
 
