@@ -28,7 +28,9 @@ test('a person pastes a 403, allows it in a file that is not open, and undoes th
     await seePreview(code)
     await code.page.keyboard.press('Enter')
     await seeAnswer(code, /Allowed/)
-    await eventually(async () => assert.match((await code.lines())[9]?.text ?? '', /\[get, list, watch\] # for the settings/))
+    await eventually(async () =>
+      assert.match((await code.lines())[9]?.text ?? '', /\[get, list, watch\] # for the settings/),
+    )
     await code.screenshot('allow-allowed')
     await code.page.keyboard.press('Control+Z')
     await seeAnswer(code, /Denied/)
