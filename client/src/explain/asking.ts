@@ -15,7 +15,7 @@ type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Question
 export async function aboutCursor(server: Server, of: unknown, at?: Partial<Position>): Promise<About | undefined> {
   const given = of instanceof Uri || typeof of === 'string' ? of.toString() : undefined
   const editor = [window.activeTextEditor, ...window.visibleTextEditors].find(
-    one => one && (given ? one.document.uri.toString() === given : canAskIn(one.document)),
+    candidate => candidate && (given ? candidate.document.uri.toString() === given : canAskIn(candidate.document)),
   )
   const uri = given ?? editor?.document.uri.toString()
   if (uri === undefined) return void offerExample()

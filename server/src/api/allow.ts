@@ -15,6 +15,8 @@ export interface Allowance {
   isAllowed: boolean
   /** What the answer assumes, and what would change it: "With networkPolicy.enabled=true: denied". */
   notes?: string[]
+  /** What is left to do after the first edit, in sentences: running a generator, or editing other copies. */
+  advice?: string[]
   /** The requests that no edit allows. */
   remaining: { request: string; reason: string }[]
   /** Set if a request is invalid. */

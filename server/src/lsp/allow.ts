@@ -28,7 +28,7 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
   const {
     edits,
     remaining,
-    notes = [],
+    advice = [],
   } = yield* level
     ? logRequest(snapshot, policy, parsed.requests, level, options)
     : allowRequests(parsed.requests, snapshot, options)
@@ -40,7 +40,7 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
       objects: edit.objects && titleComment(edit) + sideEffectsComment(edit) + objectsToApply(edit),
       files: edit.files.map(({ uri, text: after }) => editedFile(uri, snapshot.files.get(uri)?.text(), after, text)),
     })),
-    reason: [...reasons, ...(edits.length > 0 ? notes : [])].join(' ') || (edits.length === 0 ? done : undefined),
+    reason: [...reasons, ...advice].join(' ') || (edits.length === 0 ? done : undefined),
   }
 }
 

@@ -164,11 +164,11 @@ describe('a generated role', () => {
     ['get pods/log a -n shop', [PODS, `${MARKER}groups="",resources=pods/log,verbs=get`, JOBS]],
     ['list deployments -A', [PODS, JOBS, `${MARKER}groups=apps,resources=deployments,verbs=list;watch`]],
   ])('is edited together with its markers for %s', (request, markers) => {
-    const { edits, notes = [] } = open(OPERATOR).allow(`${request} --as shop/manager`)
+    const { edits, advice = [] } = open(OPERATOR).allow(`${request} --as shop/manager`)
     const written = Object.fromEntries(edits[0]?.files.map(({ uri, text }) => [uri, text]) ?? [])
     assert.equal(written['controller/oven.go'], go(...markers))
     assert.deepEqual(summaryOf({ ...OPERATOR, ...written }), [])
-    assert.match(notes.join(), /Run controller-gen/)
+    assert.match(advice.join(), /Run controller-gen/)
   })
 })
 
@@ -202,12 +202,12 @@ describe("the operator's chart", () => {
 
   it('is named after an edit of the markers, and the marker is printed after an edit of the chart', () => {
     const workspace = open({ ...OPERATOR, ...chart(POD_RULE + JOB_RULE) })
-    assert.match(workspace.allow('get nodes --as shop/manager').notes?.join() ?? '', /The chart chart has a copy/)
-    const { edits, notes = [] } = workspace.allow('get nodes --as shop/chart')
+    assert.match(workspace.allow('get nodes --as shop/manager').advice?.join() ?? '', /The chart chart has a copy/)
+    const { edits, advice = [] } = workspace.allow('get nodes --as shop/chart')
     assert.deepEqual(
       edits[0]?.files.map(({ uri }) => uri),
       ['chart/templates/rbac.yaml'],
     )
-    assert.match(notes.join(), /oven\.go:3: \/\/ \+kubebuilder:rbac:groups="",resources=nodes,verbs=get/)
+    assert.match(advice.join(), /oven\.go:3: \/\/ \+kubebuilder:rbac:groups="",resources=nodes,verbs=get/)
   })
 })

@@ -18,7 +18,7 @@ export interface FileChange {
 
 /** `changes` are those of the first edit. */
 export function formatAllowance(
-  { edits: [best, ...others], isAllowed, notes = [], remaining }: Allowance,
+  { edits: [best, ...others], isAllowed, notes = [], advice = [], remaining }: Allowance,
   changes: readonly FileChange[],
   { cwd, color }: Terminal,
 ): string {
@@ -30,7 +30,7 @@ export function formatAllowance(
     .replace(/^[-+].*/gm, line => paint.result(line.startsWith('+') ? 'match' : 'no-match', line))
   return [
     ...(best ? [titleComment(best) + patch, objectsToApply(best), sideEffectsComment(best)] : []),
-    notes.map(comment).join(''),
+    [...advice, ...notes].map(comment).join(''),
     section(
       'Other edits:',
       others.map(({ title }) => title),

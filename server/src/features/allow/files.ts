@@ -9,6 +9,7 @@ import { prefixOf } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { isEntryPoint } from '../../workspace/deployment.ts'
 import { type Kustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -45,19 +46,11 @@ function placeChanges(
   snapshot: Snapshot,
   { candidate }: AskedCluster,
 ): Placement[] {
-  const edits = writeChanges(
-    object,
-    ofObject.flatMap(({ changes }) => changes),
-    snapshot,
-  )
+  const changes = ofObject.flatMap(edit => edit.changes)
+  const addedRules = ofObject.flatMap(edit => edit.addedRules ?? [])
+  const edits = writeChanges(object, changes, snapshot)
   const generated = edits.some(({ uri }) => uri === object.uri) ? findGeneratedRole(object, snapshot) : undefined
-  if (generated)
-    edits.push(
-      ...editMarkers(
-        ofObject.flatMap(({ addedRules = [] }) => addedRules),
-        generated,
-      ),
-    )
+  if (generated) edits.push(...editMarkers(addedRules, generated))
   // Without a named deployment all overlays were read, so the diff shows what a change of their base opens.
   const overlays = hasNamedDeployments(snapshot) ? kustomizationsAbove(object, snapshot, candidate.deployments) : []
   return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []
@@ -111,8 +104,13 @@ function neighborsFor({ near, account }: NewObjects, cluster: AskedCluster, snap
   const { candidate, selected } = cluster
   const installers = near.flatMap(object => installedChartOf(object)?.inlineValues?.object ?? [])
   const installer = installers[0] ?? (account && installerOfAccount(account, candidate.deployments))
+  // A person has no application, so the overlay or folder that the user has selected is their place.
   const isOutsideOfSelection = !near.some(object => selected.some(deployment => hasObject(deployment, object)))
-  const inSelection = selected.flatMap(appliedObjects).filter(isWritable).slice(0, 1)
+  const inSelection = selected
+    .filter(deployment => !isEntryPoint(deployment))
+    .flatMap(appliedObjects)
+    .filter(isWritable)
+    .slice(0, 1)
   return [
     isOutsideOfSelection && !account ? inSelection : [],
     near.filter(isWritable),

@@ -20,6 +20,6 @@ export function* logLess(request: ApiRequest, snapshot: Snapshot, options: Expla
     logRequest(snapshot, { uri: object.uri, document: object.index }, [request], 'None', options),
   )
   const edits = allowances.flatMap(allowance => allowance.edits)
-  if (edits.length > 0) return { edits, isAllowed: false, notes: [`${NOT_DENIED}.`], remaining: [] }
+  if (edits.length > 0) return { edits, isAllowed: false, advice: [`${NOT_DENIED}.`], remaining: [] }
   return { edits, isAllowed: false, remaining: [{ request: requestTitle(request), reason: NOT_DENIED }] }
 }

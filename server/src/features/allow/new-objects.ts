@@ -66,15 +66,15 @@ export function placesForObjects(
 function inTemplate(values: readonly NewObject[], near: readonly KubernetesObject[], snapshot: Snapshot): FileEdit[] {
   const installed = installedChartOf(near[0] as KubernetesObject)
   if (!installed || values.some(value => isForOneCustomer(value, near, installed))) return []
-  const own = near.filter(one => installedChartOf(one) === installed)
-  const similar = own.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
-  const keys = (similar.length > 0 ? similar : own).map(neighbor => ({
+  const ofChart = near.filter(object => installedChartOf(object) === installed)
+  const similar = ofChart.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
+  const keys = (similar.length > 0 ? similar : ofChart).map(neighbor => ({
     neighbor,
     key: keyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot),
   }))
   for (const { neighbor, key } of keys.toSorted((a, b) => Number(isInRange(a.key)) - Number(isInRange(b.key)))) {
     if (!key || neighbor.path.length > 0 || blocksAt(key).some(block => block.startsWith('define'))) continue
-    const { hide, reveal } = forAnyRelease(own, isInRange(key) ? { ...key, offset: 0 } : key, snapshot)
+    const { hide, reveal } = forAnyRelease(ofChart, isInRange(key) ? { ...key, offset: 0 } : key, snapshot)
     const hidden = values.map(value => hide(asWrittenNextTo(neighbor, value), []) as Value)
     if (!isInRange(key)) return [reveal(insertAfter(key, -1, linesOf(hidden, neighbor)))]
     const { uri } = newFile(values, key.uri, neighbor, snapshot)

@@ -29,7 +29,7 @@ function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): Unknow
   const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]
   const services = 'workload' in end ? [] : cluster.services
   if (isDnsName(found.namespace, name)) return []
-  if (services.some(one => one.namespace === found.namespace && one.name === name)) return []
+  if (services.some(service => service.namespace === found.namespace && service.name === name)) return []
   if (mayProvide(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
   const known = [...(isService ? [] : cluster.workloads), ...services]
   // A template that is not rendered can write this name.
