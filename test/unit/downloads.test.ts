@@ -163,6 +163,14 @@ const SOURCES: [name: string, files: Files, source: RemoteSource][] = [
 ]
 
 describe.each(SOURCES)('the chart of %s', (_, files, source) => {
+  test('gets a further rule in the values of its user', () => {
+    const [edit] = open(files).allow('get configmaps -n shop --as shop/web').edits
+    const [{ uri = '', text = '' } = {}, ...further] = edit?.files ?? []
+    assert.deepEqual([files[uri]?.includes('rules: [{apiGroups'), further], [true, []])
+    assert.match(text, /secrets.*configmaps/s)
+    assert.doesNotMatch(text, /kind: Role/)
+  })
+
   test('is a gap that names the download', () => {
     assert.deepEqual(missingIn(files), [source])
     const [answer] = openWorkspace(textsOf(files)).explain(QUESTION)
