@@ -1,4 +1,5 @@
 import { DISPLAY_LIMITS } from '../base/limits.ts'
+import { listFirstNames } from '../base/wording.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import { displayText } from '../yaml/placeholder.ts'
 
@@ -24,9 +25,7 @@ type InWords = (text: string) => string
 
 /** "create, update and 5 more" */
 export function formatShortList(texts: readonly string[], inWords: InWords = quoteIfNeeded): string {
-  if (texts.length <= DISPLAY_LIMITS.names) return texts.map(inWords).join(', ')
-  const first = texts.slice(0, DISPLAY_LIMITS.names - 2).map(inWords)
-  return `${first.join(', ')} and ${texts.length - first.length} more`
+  return listFirstNames(texts, inWords)
 }
 
 /** "get, list and watch", "get, list and 5 more" */

@@ -1,3 +1,5 @@
+import { DISPLAY_LIMITS } from './limits.ts'
+
 /** `"a"`, `"a" or "b"`, `"a", "b" or "c"`. */
 export const quotedOr = (words: readonly string[]): string => joinWords(words.map(quote), 'or')
 
@@ -66,3 +68,10 @@ export const withSource = (message: string, source: string): string =>
 
 /** For a sentence in a reason, which gets its period when it is shown. */
 export const withoutPeriod = (sentence: string): string => sentence.replace(/\.$/, '')
+
+/** "a, b, c", or "a, b and 5 more". Only the names that are shown are converted with `inWords`. */
+export function listFirstNames(names: readonly string[], inWords = (name: string) => name): string {
+  if (names.length <= DISPLAY_LIMITS.names) return names.map(inWords).join(', ')
+  const first = names.slice(0, DISPLAY_LIMITS.names - 2).map(inWords)
+  return `${first.join(', ')} and ${names.length - first.length} more`
+}

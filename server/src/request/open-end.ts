@@ -3,8 +3,8 @@
  * tell which connections it can be about: those to a Service with that port that a policy denies.
  */
 
-import { formatShortList, identity } from '../analyzers/quoting.ts'
 import type { Connection, End, ParsedRequest } from '../api/request.ts'
+import { listFirstNames } from '../base/wording.ts'
 import { type Address, connectionTo, isLoopbackHost } from './connection.ts'
 import type { FileNetwork, FilePod, FileService } from './kubectl/objects.ts'
 import { type Rejected, requestProblem } from './problem.ts'
@@ -120,10 +120,10 @@ function listCandidates(candidates: readonly { destination: Destination; cutOff:
   const [pod] = first?.cutOff ?? []
   if (!first || !pod) {
     const titles = candidates.map(({ destination }) => destination.title)
-    return `The error does not name its source, and no workload in the files is cut off from ${formatShortList(titles, identity)}. Enter "NAMESPACE/POD -> ${titles[0]}".`
+    return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}. Enter "NAMESPACE/POD -> ${titles[0]}".`
   }
   const lists = blocked.map(
-    ({ destination, cutOff }) => `from ${destination.title}: ${formatShortList(cutOff.map(titleOfPod), identity)}`,
+    ({ destination, cutOff }) => `from ${destination.title}: ${listFirstNames(cutOff.map(titleOfPod))}`,
   )
   return `The error does not name its source. Cut off ${lists.join('; ')}. Enter one, such as "${titleOfPod(pod)} -> ${first.destination.title}".`
 }

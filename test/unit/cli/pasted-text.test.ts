@@ -47,7 +47,7 @@ test('no edit from pasted text grants to anonymous users', async () => {
     assert.ok(!isWritten)
   }
   assert.ok(!(await writeFromLog('list pods -A --as system:anonymous')).isWritten)
-  assert.match((await allow(['list pods -A --as system:anonymous'])).stdout, /^\+.*system:anonymous/m)
+  assert.match((await allow(['list pods -A --as system:anonymous'])).stdout, /^ +name: .?system:anonymous/m)
 })
 
 test('no edit from pasted text grants to all users through a role that aggregates another', async () => {
@@ -96,5 +96,5 @@ test.each([
 
 test('a danger is printed below the grant that causes it', async () => {
   const { stdout } = await writeFromLog(denial('mallory', 'list', 'secrets'), denial(WEB, 'list', 'services'))
-  assert.match(stdout, /^# Grant list on secrets .*\n# Dangerous: .*\n# Add list on services/)
+  assert.match(stdout, /^# Grant list on secrets .*\n# Dangerous: .*\n# Add list and watch on services/)
 })

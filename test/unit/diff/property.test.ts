@@ -5,6 +5,7 @@ import fc from 'fast-check'
 import { it } from 'vitest'
 import { type ApiRequest, type ConnectionChange, diff } from '../../../server/src/index.ts'
 import { VERSIONS, type Version } from '../../../server/src/objects/changes.ts'
+import { isLoopbackHost } from '../../../server/src/request/connection.ts'
 import { runsOf } from '../../amount.ts'
 import { POD_IPS, policies, workloads } from '../network-policy/reach/random-manifests.ts'
 import { NAMED_ENDS, OTHER_KINDS } from '../network-policy/reach/random-other-kinds.ts'
@@ -105,7 +106,8 @@ it.each<[string, fc.Arbitrary<readonly [readonly Manifest[], readonly Manifest[]
     const entries = diffOf(before, after).connections.filter(({ workload }) => !workload)
     const edges = edgesOf(entries)
     const ends = [...new Set([...kept.keys(), ...ADDRESSES, ...edges.ends, ...entries.flatMap(namesIn)])].filter(
-      end => !POD_IPS.some(ip => ip === end),
+      // The range of an entry can include loopback, to which no policy applies.
+      end => !POD_IPS.some(ip => ip === end) && !isLoopbackHost(end),
     )
     const all = product({
       from: ends,

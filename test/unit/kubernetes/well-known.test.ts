@@ -31,7 +31,7 @@ test('the tables of names are whole', () => {
   ]
   assert.deepEqual(
     sizes.map(list => list.length),
-    [24, 14, 48, 16, 44, 27],
+    [24, 14, 48, 18, 44, 27],
   )
   assert.deepEqual([resourceVerbs.size, urlVerbs.size], [9, 7])
 })
