@@ -38,7 +38,7 @@ export function findFailedConnections(error: DialError, network: FileNetwork, po
   const destinations = possibleDestinations(error, network.services)
   const candidates = destinations.map(destination => ({ destination, cutOff: findCutOff(destination, pods, network) }))
   const [only, ...further] = candidates.flatMap(({ destination, cutOff }) => cutOff.map(pod => ({ destination, pod })))
-  if (!only || further.length > 0) return requestProblem(0, listCandidates(candidates))
+  if (!only || further.length > 0) return requestProblem(0, listCandidates(candidates, network))
   const connection = only.destination.connectFrom(endOf(only.pod))
   const assumption = `the error is about ${titleOfPod(only.pod)} -> ${only.destination.title}, the only such connection that is denied`
   return 'problem' in connection ? connection : { requests: [{ ...connection, assumption, isPasted: true }] }
@@ -114,13 +114,17 @@ const isOwnService = (pod: FilePod, to: End): boolean =>
     ? pod.services().includes(to.service) && pod.namespace === to.namespace
     : 'podName' in to && pod.services().includes(to.podName)
 
-function listCandidates(candidates: readonly { destination: Destination; cutOff: readonly FilePod[] }[]): string {
+function listCandidates(
+  candidates: readonly { destination: Destination; cutOff: readonly FilePod[] }[],
+  { hasGaps }: FileNetwork,
+): string {
   const blocked = candidates.filter(({ cutOff }) => cutOff.length > 0)
   const [first] = blocked
   const [pod] = first?.cutOff ?? []
   if (!first || !pod) {
     const titles = candidates.map(({ destination }) => destination.title)
-    return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}. Enter "NAMESPACE/POD -> ${titles[0]}".`
+    const unread = hasGaps ? ' Some deployments have gaps, whose workloads are not known.' : ''
+    return `The error does not name its source, and no workload in the files is cut off from ${listFirstNames(titles)}.${unread} Enter "NAMESPACE/POD -> ${titles[0]}".`
   }
   const lists = blocked.map(
     ({ destination, cutOff }) => `from ${destination.title}: ${listFirstNames(cutOff.map(titleOfPod))}`,

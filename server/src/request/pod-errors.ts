@@ -1,22 +1,29 @@
 /** Errors about a connection or a mount. Most do not name their pod, so it is looked up in the files. */
 
 import type { ParsedRequest } from '../api/request.ts'
-import { addressOf, connectionTo } from './connection.ts'
+import { addressOf, connectionTo, isLoopbackHost } from './connection.ts'
 import type { FileNetwork, FilePod, RequestFiles } from './kubectl/objects.ts'
-import { findFailedConnections, toRequests } from './open-end.ts'
+import { type DialError, findFailedConnections, toRequests } from './open-end.ts'
 import { EXAMPLES, requestProblem } from './problem.ts'
 
 /** Go's url.Error, and its net.OpError. Quotes can be escaped, or lost in a shell. */
 const URL_ERROR =
   /\b(?:Get|Head|Post|Put|Patch|Delete) ?\\*"?(https?:\/\/[^\s"\\]{1,2000}?)\\*"?: ?(?:dial ?tcp|context ?deadline|net\/http)/
 const DIAL = /\bdial ?tcp[46]? ?(\[[\da-f:.]+\]:\d+|[\w.-]{1,253}:\d+)/
-const LOOKUP = /\bdial ?tcp: ?lookup ([\w.-]+)[: ].{0,200}i\/o ?timeout/
+/** Go's net.DNSError, with the name, the resolver and the cause. */
+const LOOKUP =
+  /\blookup ([\w.-]{1,253})(?: on (\[[\da-f:.]+\]|[\d.]+):\d+)?: ?.{0,200}?(i\/o ?timeout|no such host|connection refused)/
+/** kubectl's own wording. */
+const REFUSED = /\bThe connection to the server ([\w.-]{1,253}:\d+) was refused/
+/** The kubelet sends probes and pulls images, from the network of its node. */
+const OF_KUBELET = /\b(?:Liveness|Readiness|Startup) probe (?:failed|errored)|\bFailed to pull image\b|\bErrImagePull\b/
 const WEBHOOK = /\bfailed ?calling ?webhook.{0,500}?(https:\/\/[^\s"\\]+)/
 const MOUNT = /\b(?:Mount|Attach|Map)Volume\.[\w ]{1,40}?failed ?for ?volume ?\\*"?([\w.-]+)/
 /** As in the kubelet's log, and in kubectl get events. */
 const POD = /\bpod(?: \\*"|=\\*"|\/)(?:([a-z0-9-]+)\/)?([a-z0-9.-]+)/
 
-export const isPodError = (text: string): boolean => [URL_ERROR, DIAL, LOOKUP, MOUNT].some(one => one.test(text))
+export const isPodError = (text: string): boolean =>
+  [URL_ERROR, DIAL, LOOKUP, REFUSED, MOUNT].some(pattern => pattern.test(text))
 
 /** undefined if the text is not such an error. `namespace` is that of workloads without one. */
 export function readPodError(
@@ -29,15 +36,34 @@ export function readPodError(
   if (volume !== undefined) return readMountError(text, volume, pods(), namespace ?? 'default')
   const webhook = addressOf(WEBHOOK.exec(text)?.[1])
   if (webhook) return toRequests([connectionTo(webhook, { podName: 'kube-apiserver' }, 0)])
-  const [looked, dialed] = [LOOKUP, DIAL].map(pattern => pattern.exec(text)?.[1])
-  const url = URL_ERROR.exec(text)?.[1]
-  const address = looked ? { host: looked } : addressOf(url ?? (dialed && `tcp://${dialed}`))
-  if (!address) return undefined
-  const error = { address, url, isLookup: looked !== undefined }
+  const error = readDialError(text)
+  if (!error) return undefined
+  const otherCause = whyNotByPolicy(text)
+  if (otherCause !== undefined) return requestProblem(0, otherCause)
   return findFailedConnections(error, files?.network?.(namespace) ?? NO_NETWORK, pods())
 }
 
-const NO_NETWORK: FileNetwork = { services: [], isDenied: () => false }
+function readDialError(text: string): DialError | undefined {
+  const [looked, dialed, apiServer] = [LOOKUP, DIAL, REFUSED].map(pattern => pattern.exec(text)?.[1])
+  if (looked) return { address: { host: looked }, url: undefined, isLookup: true }
+  const url = URL_ERROR.exec(text)?.[1] ?? (apiServer && `https://${apiServer}/api`)
+  const address = addressOf(url ?? (dialed && `tcp://${dialed}`))
+  return address && { address, url, isLookup: false }
+}
+
+/** Some errors show themselves that no policy has caused them. */
+function whyNotByPolicy(text: string): string | undefined {
+  if (OF_KUBELET.test(text))
+    return "The kubelet has sent this request from the pod's node, so no policy for pods can block it."
+  const [, name, resolver = '', cause] = LOOKUP.exec(text) ?? []
+  if (cause === 'no such host')
+    return `DNS has answered that ${name} does not exist, so no policy has blocked it. Check the name.`
+  if (isLoopbackHost(resolver))
+    return `The resolver ${resolver} is a loopback address, which no policy can block. Check /etc/resolv.conf and dnsPolicy.`
+  return undefined
+}
+
+const NO_NETWORK: FileNetwork = { services: [], hasGaps: false, isDenied: () => false }
 
 function readMountError(text: string, volume: string, all: readonly FilePod[], home: string): ParsedRequest {
   const [, namespace, name] = POD.exec(text) ?? []

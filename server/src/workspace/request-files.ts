@@ -20,7 +20,7 @@ import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
-import { serverSettingsOf } from './choice/admitted.ts'
+import { admittedPolicies, serverSettingsOf } from './choice/admitted.ts'
 import { deploymentWithNames, openDeployment } from './choice/open-deployment.ts'
 import type { Cluster } from './cluster.ts'
 import { policyObjects } from './cluster.ts'
@@ -87,9 +87,11 @@ const selectsWorkload = ({ namespace, selector }: Service, workload: Workload): 
 function networkIn(cluster: Cluster): FileNetwork {
   const { manifests } = cluster
   const analyzer = analyzerById('network-policy')
-  const explain = once(() =>
-    analyzer.explain(cluster.memo(policyObjects), { ...serverSettingsOf({}), cluster: manifests, isBrief: true }),
-  )
+  const explain = once(() => {
+    const server = serverSettingsOf({})
+    const { accepted } = admittedPolicies(cluster, analyzer, server)
+    return analyzer.explain(policyObjects(accepted), { ...server, cluster: manifests, isBrief: true })
+  })
   return {
     services: manifests.services.map(({ namespace, name, ports, addresses }) => ({
       namespace: writtenNamespace(namespace),
@@ -97,6 +99,7 @@ function networkIn(cluster: Cluster): FileNetwork {
       ports: ports.filter(({ protocol }) => ['', 'TCP'].includes(protocol)).map(({ port }) => port),
       addresses: addresses.map(formatIp),
     })),
+    hasGaps: manifests.gaps.length > 0,
     isDenied: connection =>
       runSync(explain()(connection)).some(
         ({ kind, outcome }) => kind === 'network-policy' && outcome.allowed === false,

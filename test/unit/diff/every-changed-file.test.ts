@@ -147,6 +147,11 @@ describe('what cannot be switched on is not compared', () => {
     assert.deepEqual(summaryOf(compare({}, { 'set.yaml': set })), ['? the objects of ResourceSet team (not evaluated)'])
   })
 
+  test('a Kustomization in a ResourceSet', () => {
+    const set = `apiVersion: fluxcd.controlplane.io/v1\nkind: ResourceSet\nmetadata: {name: team}\nspec:\n  resourcesTemplate: |\n    kind: Kustomization\n    spec: {path: << inputs.path >>}\n`
+    assert.deepEqual(summaryOf(compare({}, { 'set.yaml': set })), ['? the objects of ResourceSet team (not evaluated)'])
+  })
+
   test('rules that the values have to supply', () => {
     const template = role('{{- with .Values.extraRules }}\n{{ toYaml . }}\n{{- end }}\n')
     assert.deepEqual(summaryOf(compare(CHART, { [ROLE]: template })), [

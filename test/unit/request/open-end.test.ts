@@ -15,6 +15,7 @@ function explain(text: string, error: string): string {
 const SHOP = workload('shop/web') + workload('shop/db') + service('shop/pg', 'db')
 const CLOSED = SHOP + denyAll('shop/deny')
 const CALLER = manifest('v1', 'Pod', 'shop/job', 'spec: { containers: [{ name: a, args: ["--db=pg:80"] }] }')
+const ROLE = manifest('rbac.authorization.k8s.io/v1', 'Role', 'shop/reader', 'rules: []')
 const isolate = (app: string) =>
   manifest(
     'networking.k8s.io/v1',
@@ -29,6 +30,7 @@ it.each([
   ['one workload is cut off from the Service with that port', CLOSED, TIMEOUT, /^Denied: .*shop\/web -> shop\/pg 80/],
   ['several are cut off', CLOSED + workload('blog/web'), TIMEOUT, /Cut off from shop\/pg 80: shop\/web, blog\/web\./],
   ['one of them names the Service', CLOSED + CALLER, TIMEOUT, /^Denied: .*shop\/job -> shop\/pg 80/],
+  ['a Role isolates no pod', SHOP + ROLE, TIMEOUT, /no workload in the files is cut off/],
   ['none is cut off', SHOP, TIMEOUT, /no workload in the files is cut off from shop\/pg 80/],
   [
     'the address is public',
@@ -54,6 +56,25 @@ it.each([
     SHOP + isolate('web'),
     'dial tcp [::1]:80: connect: connection refused',
     /^\[::1\] is a loopback address/,
+  ],
+  ['the kubelet has sent it', SHOP + isolate('web'), `Readiness probe failed: ${TIMEOUT}`, /^The kubelet has sent/],
+  [
+    'DNS has answered',
+    SHOP + isolate('web'),
+    'dial tcp: lookup pg on 10.96.0.10:53: no such host',
+    /^DNS has answered that pg/,
+  ],
+  [
+    'the resolver is loopback',
+    SHOP + isolate('web'),
+    'lookup pg on [::1]:53: read: connection refused',
+    /^The resolver \[::1\]/,
+  ],
+  [
+    'kubectl is refused',
+    SHOP + isolate('db'),
+    'The connection to the server 10.0.8.9:443 was refused',
+    /-> kube-apiserver 443/,
   ],
 ])('An error without a source, if %s', (_, text, error, expected) => {
   assert.match(explain(text, error), expected)

@@ -71,7 +71,7 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const about = function* () {
     const described = yield* answer.about()
     const inferred = 'from' in request ? (request.assumption ?? []) : []
-    return { ...described, assumptions: described.assumptions.concat(inferred) }
+    return { ...described, assumptions: [inferred, described.assumptions].flat() }
   }
   const value =
     answer.value.length > 0 ? answer.value : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)

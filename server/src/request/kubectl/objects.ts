@@ -56,6 +56,8 @@ export interface FileService extends Pick<FilePod, 'namespace' | 'name'> {
 
 export interface FileNetwork {
   services: readonly FileService[]
+  /** Further workloads can be in what was not read, such as remote charts. */
+  hasGaps: boolean
   isDenied(connection: Connection): boolean
 }
 

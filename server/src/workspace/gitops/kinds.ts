@@ -23,9 +23,10 @@ export const mayHaveEntryPoint = (text: string): boolean =>
   (text.includes('fluxcd.controlplane.io/v') && text.includes('FluxInstance')) ||
   (text.includes('argoproj.io/v') && /kind["']?: *["']?Application/.test(text))
 
-/** The same for all objects that decide what is applied: also HelmReleases, sources and rules that generate objects. */
+/** The same for all objects that decide what is applied: also HelmReleases, sources, ResourceSets and rules that generate objects. */
 export const mayHaveDeployer = (text: string): boolean =>
   text.includes('.toolkit.fluxcd.io/v') ||
+  text.includes('fluxcd.controlplane.io/v') ||
   mayHaveEntryPoint(text) ||
   (text.includes('kyverno.io/v') && text.includes('generate'))
 

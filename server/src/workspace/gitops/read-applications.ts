@@ -91,9 +91,13 @@ const GENERATED = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
 const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
   kind === 'ResourceSet' && apiVersion?.startsWith('fluxcd.controlplane.io/') === true
 
-/** The Flux Operator fills its objects in with inputs from the cluster, so its roles and policies are a gap. */
+/**
+ * The Flux Operator fills a ResourceSet in with inputs from the cluster, so its roles and policies are a gap. If it has a
+ * Kustomization, that can apply objects of any kind.
+ */
 function readResourceSet(object: KubernetesObject): Application[] {
-  const kinds = GENERATED.filter(kind => new RegExp(`kind["']?: *["']?${kind}\\b`).test(object.document.text))
+  const hasKind = (kind: string) => new RegExp(`kind["']?: *["']?${kind}\\b`).test(object.document.text)
+  const kinds = hasKind('Kustomization') ? GENERATED : GENERATED.filter(hasKind)
   const title = titleOfObject(object)
   const gap = { reason: `the objects of ${title} (not evaluated)`, kinds, isClusterWide: true }
   return kinds.length === 0 ? [] : [asGap({ object, title, cluster: '' }, gap)]
