@@ -2,6 +2,7 @@
 
 import type { Compared } from '../../analyzers/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { forVersions, objectTitle, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
@@ -43,7 +44,7 @@ export function* clusterPairs(
   })
   const paired = new Set(pairs.flatMap(({ before }) => before))
   const left = withRemoved.filter(set => set.some(one => !paired.has(one)))
-  const merged = sets.before.filter(set => set.some(deployment => isOnlyPairedWithAlternatives(deployment, set, pairs)))
+  const merged = findMergedClusters(sets.before, pairs)
   const further = [...new Set([...left, ...merged])]
   return [...pairs, ...further.map(before => ({ before, after: counterparts('before', before) }))]
 }
@@ -52,13 +53,17 @@ export function* clusterPairs(
  * A change can end the conflict between two alternatives, so that they share a cluster afterwards. In the old version of that
  * cluster, the objects of one hide those of the other. So the cluster in which a changed deployment used to be is compared too.
  */
-function isOnlyPairedWithAlternatives(
-  deployment: Deployment,
-  cluster: readonly Deployment[],
-  pairs: readonly ClusterPair[],
-): boolean {
-  const changedIn = pairs.filter(({ before, after }) => before.includes(deployment) && !after.includes(deployment))
-  return changedIn.length > 0 && changedIn.every(({ before }) => before.some(member => !cluster.includes(member)))
+function findMergedClusters(oldClusters: Sets, pairs: readonly ClusterPair[]): Sets {
+  const changes = pairs.flatMap(({ before, after }) => {
+    const unchanged = new Set(after)
+    return before.filter(deployment => !unchanged.has(deployment)).map(deployment => ({ deployment, before }))
+  })
+  const changesByDeployment = groupBy(changes, ({ deployment }) => deployment)
+  return oldClusters.filter(cluster => {
+    const members = new Set(cluster)
+    const hasAlternative = ({ before }: { before: readonly Deployment[] }) => before.some(member => !members.has(member))
+    return cluster.some(deployment => changesByDeployment.get(deployment)?.every(hasAlternative))
+  })
 }
 
 const keyOf = ({ source, path }: Deployment): string => `${source === 'chart'} ${path}`

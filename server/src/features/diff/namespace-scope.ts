@@ -21,7 +21,11 @@ export function* withoutOtherNamespaces(
   { namespace }: DiffOptions,
 ): Task<Versions<Snapshot>> {
   const changed = VERSIONS.flatMap(version => changedFiles(snapshots, version))
-  yield* flatMapTask(VERSIONS, version => [snapshots[version].project()])
+  for (const version of VERSIONS) {
+    yield
+    snapshots[version].project()
+  }
+  yield
   const scope = namespace === undefined ? scopeOfChange(snapshots) : undefined
   // Flux and Argo CD apply plain files too, and can move them into any namespace.
   if (!scope || VERSIONS.some(version => snapshots[version].project().entryFiles().length > 0)) return snapshots

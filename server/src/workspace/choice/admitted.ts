@@ -133,14 +133,16 @@ export const validatePolicies = (
   { version, gates, bucketPermission }: ServerSettings,
 ): Task<void> => cluster.memo(createValidation)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))()
 
-const createValidation = ({ deployed }: Cluster) =>
+const createValidation = (cluster: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string) =>
       onceTask(function* () {
-        for (const [i, object] of deployed(analyzer).objects.entries()) {
+        for (const [i, object] of cluster.deployed(analyzer).objects.entries()) {
           if (!object.isStored) object.memo(rejections)(analyzer)(settings)
           if (i % 20 === 19) yield
         }
+        cluster.memo(createStore)(analyzer)(settings)
+        yield
       }),
     ),
   )
