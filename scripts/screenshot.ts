@@ -30,8 +30,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       await addFrame(4)
       await code.run('Whichrule: Allow This')
       await eventually(async () => {
-        const { placeholder, rows } = await code.input.read()
-        if (rows.length > 1) await code.page.keyboard.press('Enter')
+        const { placeholder } = await code.input.read()
         assert.match(placeholder, /^Press Enter to apply/)
       })
       await code.page.locator('.multiDiffEntry .line-insert').first().waitFor()

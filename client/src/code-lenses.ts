@@ -4,6 +4,7 @@ import type { Middleware } from 'vscode-languageclient'
 const ICONS: Readonly<Record<string, string>> = {
   'whichrule.explain': '$(play)',
   'whichrule.showCoverage': '$(table)',
+  'whichrule.showBindings': '$(references)',
   'whichrule.showDiff': '$(diff)',
 }
 

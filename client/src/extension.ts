@@ -19,6 +19,7 @@ import { type Policies, watchPolicies } from './policies.ts'
 import { createReaching } from './reach/commands.ts'
 import { openRule, pageAddress } from './rule-page.ts'
 import { openServer, type ServerLauncher } from './server.ts'
+import { offerBindings } from './show-bindings.ts'
 import { startWhenNeeded } from './start-when-needed.ts'
 import { showStatus } from './status.ts'
 import { suggestions } from './suggestions.ts'
@@ -38,6 +39,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   indentNewLines(context, policies)
   correctTyping(context, server, policies)
   createExplaining(context, server, policies)
+  offerBindings(context, server)
   reportSavedGoFiles(context, server)
   offerMarkerFixes(context, server)
   openPermissions(context, server, policies)

@@ -1,4 +1,5 @@
 import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS, withPeriod } from '../../server/src/api/answer-notes.ts'
+import type { FoldedRow, OutlineRow, StepRow } from '../../server/src/api/outline.ts'
 import { overall } from '../../server/src/features/query/overall.ts'
 import {
   type Explanation,
@@ -43,10 +44,6 @@ function verdictOf(answer: Explanation, request: string): HTMLElement {
   )
 }
 
-/** A rule that matches can also be the reason for "Not logged". */
-const decides = ({ role, result, near }: TraceStep, verdict: Result): boolean =>
-  role === 'rule' ? result === 'match' || (near === true && verdict !== 'match') : result === verdict
-
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   properties: Partial<HTMLElementTagNameMap[Tag]>,
@@ -65,23 +62,27 @@ const RESULT_WORDS: Readonly<Record<Result, string>> = {
 }
 
 /** Only what decides is open. */
-export const stepList = (steps: readonly TraceStep[], verdict: Result, reveal: Reveal): HTMLElement =>
+export const stepList = (rows: readonly OutlineRow[], reveal: Reveal): HTMLElement =>
   element(
     'ul',
     {},
-    ...steps.map(step => {
-      const { result, label, reason, range, steps = [] } = step
-      const sign = element(
-        'span',
-        { className: step.denies ? 'no-match' : result, role: 'img', ariaLabel: RESULT_WORDS[result] },
-        SIGNS[result],
-      )
-      const why = element('span', { className: 'dim' }, reason && ` · ${reason}`)
-      const row = element('button', { onclick: () => reveal(range) }, sign, label, why)
-      const isOpen = steps.length > 0 && decides(step, verdict)
-      return element('li', {}, row, ...(isOpen ? [stepList(steps, verdict, reveal)] : []))
-    }),
+    ...rows.map(row => element('li', {}, ...('step' in row ? stepItem(row, reveal) : [foldedItem(row, reveal)]))),
   )
+
+function stepItem({ step, isOpen, children }: StepRow, reveal: Reveal): HTMLElement[] {
+  const { result, label, reason, range, denies } = step
+  const sign = element(
+    'span',
+    { className: denies ? 'no-match' : result, role: 'img', ariaLabel: RESULT_WORDS[result] },
+    SIGNS[result],
+  )
+  const why = element('span', { className: 'dim' }, reason && ` · ${reason}`)
+  const button = element('button', { onclick: () => reveal(range) }, sign, label, why)
+  return isOpen && children.length > 0 ? [button, stepList(children, reveal)] : [button]
+}
+
+const foldedItem = ({ label, reason, children }: FoldedRow, reveal: Reveal): HTMLElement =>
+  element('details', {}, element('summary', { className: 'dim' }, `${label} ${reason}`), stepList(children, reveal))
 
 export const problemRow = ({ severity, range, message, rule }: Problem, reveal: Reveal): HTMLElement =>
   element(

@@ -4,7 +4,7 @@ import access from '../../examples/bookstore/access.yaml'
 import network from '../../examples/bookstore/network.yaml'
 import pods from '../../examples/csi-driver/pods.yaml'
 import driver from '../../examples/csi-driver/step-5-switch.yaml'
-import { RESULT_OF_WORD } from '../../server/src/api/answer-notes.ts'
+import { outlineAnswer } from '../../server/src/api/outline.ts'
 import { check } from '../../server/src/index.ts'
 import { answerTo, element, problemRow, stepList } from './answer.ts'
 import { openEditor } from './editor.ts'
@@ -45,7 +45,7 @@ function update(): void {
   // A screen reader reads this part whenever it is replaced.
   if (byId('verdict').textContent !== verdicts.map(one => one.textContent).join(''))
     byId('verdict').replaceChildren(...verdicts)
-  byId('trace').replaceChildren(...deciding.map(one => stepList(one.trace, RESULT_OF_WORD[one.word], editor.reveal)))
+  byId('trace').replaceChildren(...deciding.map(one => stepList(outlineAnswer(one), editor.reveal)))
   byId('problems').replaceChildren(
     ...shown.map(one => problemRow(one, editor.reveal)),
     ...(rest ? [element('li', {}, rest)] : []),

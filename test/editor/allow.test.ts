@@ -75,11 +75,9 @@ async function paste(code: VsCode, error: string): Promise<void> {
 const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
   eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
 
-/** If there are several edits, it takes the first. */
 async function seePreview(code: VsCode): Promise<void> {
   await eventually(async () => {
-    const { placeholder, rows } = await code.input.read()
-    if (rows.length > 1) await code.page.keyboard.press('Enter')
+    const { placeholder } = await code.input.read()
     assert.match(placeholder, /^Press Enter to apply/)
   })
   await code.page.locator('.multiDiffEntry .line-insert').first().waitFor()

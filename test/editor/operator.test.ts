@@ -68,12 +68,10 @@ const seeProblems = (code: VsCode, expected: RegExp): Promise<void> =>
 const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
   eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
 
-/** If there are several edits, it takes the first. */
 async function allow(code: VsCode): Promise<void> {
   await code.run('Whichrule: Allow This')
   await eventually(async () => {
-    const { placeholder, rows } = await code.input.read()
-    if (rows.length > 1) await code.page.keyboard.press('Enter')
+    const { placeholder } = await code.input.read()
     assert.match(placeholder, /^Press Enter to apply/)
   })
   await code.page.keyboard.press('Enter')

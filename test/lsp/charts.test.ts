@@ -4,7 +4,8 @@ import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import type { InlayHint } from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
-import type { Questions, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
+import type { Answers, Questions, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
+import { manifest } from '../unit/allow/manifests.ts'
 import { HELPERS, openChart, POLICY, RBAC, VALUES, WORKLOADS } from './chart.ts'
 
 const REQUEST = 'shop-web -> shop-db 5432'
@@ -93,6 +94,7 @@ test('Lenses and hints are about the rendered objects', async () => {
   assert.deepEqual(await lenses(POLICY), ['Selects shop-db'])
   assert.deepEqual(await lenses(RBAC), [
     'Bound to Role default/shop-reader',
+    'Explain...',
     'Used by 1 binding, for ServiceAccount default/shop-app',
     'Grants get on configmaps (core)',
   ])
@@ -184,4 +186,37 @@ test('Examples, questions and suggestions have the names of the deployment that 
   assert.equal(questions[0]?.title, 'Who reaches blog-web, and what does it reach?')
   const { workloads, here } = await ask<WorkloadsResult>('whichrule/workloads', WORKLOADS, { position })
   assert.deepEqual([here.workload, workloads.length], ['news/Deployment/blog-web', 2])
+})
+
+test('An answer offers the value that switches a policy on, and selecting it changes the verdict', async () => {
+  const { ask, explain } = await openChart()
+  const request = 'shop-web -> shop-db 80'
+  const { followUps = [] } = await ask<Answers>('whichrule/explain', WORKLOADS, { request })
+  const [followUp] = followUps
+  assert.ok(followUp && 'deployment' in followUp)
+  assert.equal(followUp.title, 'Ask with networkPolicy.enabled=true')
+  assert.equal((await explain(WORKLOADS, request)).allowed, true)
+  await ask('whichrule/selectDeployment', WORKLOADS, { choice: followUp.deployment })
+  assert.equal((await explain(WORKLOADS, request)).allowed, false)
+})
+
+test('A lens names an account with the prefix that kustomize gives it', async () => {
+  const rbac = 'rbac.authorization.k8s.io/v1'
+  const subject = '{ kind: ServiceAccount, name: manager }'
+  const { lenses } = await openChart({
+    'operator/kustomization.yaml': 'namespace: ops\nnamePrefix: oven-\nresources: [role.yaml, access.yaml]\n',
+    'operator/role.yaml': manifest(rbac, 'ClusterRole', 'manager', 'rules: []'),
+    'operator/access.yaml':
+      manifest('v1', 'ServiceAccount', 'manager', '') +
+      manifest(
+        rbac,
+        'ClusterRoleBinding',
+        'manager',
+        `roleRef: { kind: ClusterRole, name: manager }\nsubjects: [${subject}]`,
+      ),
+  })
+  assert.deepEqual(await lenses('operator/role.yaml'), [
+    'Explain...',
+    'Used by 1 binding, for ServiceAccount ops/oven-manager',
+  ])
 })

@@ -16,7 +16,7 @@ const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]
   ['audit', 'Show coverage', ['Metadata', '{{ .Values.level }}']],
   ['role', 'Used by 2 bindings, for User jun and ServiceAccount shop/builder'],
   ['role', 'No binding in these files names it', ['writer', 'other']],
-  ['role', 'Explain...', ['  namespace: shop\n', '']],
+  ['role', 'Show bindings', ['  namespace: shop\n', '']],
   ['people', 'Grants get on pods (core), and 1 more rule'],
   ['account', 'Bound to Role shop/writer'],
   ['driver', 'Used by cart'],
@@ -29,14 +29,16 @@ for (const [file, title, change] of CASES)
     const { connection } = await openShop(change && { [file]: SHOP[file].replace(...change) }, { codeLens: true })
     const lenses = (await connection.sendRequest(CodeLensRequest.type, inFile(file))) ?? []
     const lens = lenses.at(-1)
-    assert.ok(lens && lenses.length === (file === 'audit' ? 2 : 1))
+    assert.ok(lens && lenses.length === (file === 'audit' || file === 'role' ? 2 : 1))
     assert.equal(lens.command, undefined, 'A title is only computed for a lens in view.')
     const { command } = await connection.sendRequest(CodeLensResolveRequest.type, lens)
     assert.equal(command?.title, title)
     const { uri } = inFile(file).textDocument
     assert.deepEqual(
       [command.command, command.arguments],
-      file === 'audit' ? ['whichrule.showCoverage', [uri]] : ['whichrule.explain', [uri, lens.range.start]],
+      file === 'audit'
+        ? ['whichrule.showCoverage', [uri]]
+        : [file === 'role' ? 'whichrule.showBindings' : 'whichrule.explain', [uri, lens.range.start]],
     )
   })
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { explained } from '../../client/src/explain/explained.ts'
-import { treeRowsOf } from '../../client/src/explain/nodes.ts'
+import { type TreeRow, treeRowsOf } from '../../client/src/explain/nodes.ts'
 import { ExplainRequest, QuestionsRequest, RequestCompletionsRequest } from '../../server/src/lsp/protocol.ts'
 import { inFile, openShop, type ShopFile } from './shop.ts'
 
@@ -77,16 +77,27 @@ test('RBAC is folded away below an audit question, and does not choose the reque
   )
 })
 
+const followUpRequests = (rows: readonly TreeRow[]): string[] =>
+  rows.flatMap(({ followUp }) => (followUp && 'request' in followUp ? followUp.request : []))
+
 test('The answer says that --as impersonates, and a row asks for the other meaning', async () => {
   const rows = await ask('audit', 'kubectl logs cart -n shop --as jun')
   assert.match(rows.map(({ spoken }) => spoken).join(), /Audit sees the sender, not jun/)
-  assert.equal(rows.find(({ request }) => request)?.request, 'get pods/log cart -n shop --as jun')
+  assert.equal(followUpRequests(rows)[0], 'get pods/log cart -n shop --as jun')
 })
 
 test('If the answer depends on the bucket, a row asks for each one', async () => {
-  const [basic, video] = (await ask('role', UPDATE.replace(' wan ', ' lan '))).flatMap(({ request }) => request ?? [])
+  const [basic, video] = followUpRequests(await ask('role', UPDATE.replace(' wan ', ' lan ')))
   assert.equal((await ask('role', basic ?? ''))[0]?.label, 'Denied')
   assert.equal((await ask('role', video ?? ''))[0]?.label, 'Allowed')
+})
+
+test.each([
+  ['role', 'get pods -n shop --as shop/bilder', `get pods -n shop --as ${BUILDER}`],
+  ['cart', 'shop/cart -> shop/ordres 8082', 'shop/cart → shop/orders TCP 8082'],
+] as const)('In %s.yaml, a row after "%s" asks with the name that was meant', async (file, request, meant) => {
+  assert.deepEqual(followUpRequests(await ask(file, request)), [meant])
+  assert.match((await ask(file, meant))[0]?.label ?? '', /^(?:Allowed|Denied)$/)
 })
 
 const NEAR: [file: ShopFile, request: string, isNear: boolean][] = [
@@ -101,7 +112,7 @@ for (const [file, request, isNear] of NEAR)
   test(`"${request}" is ${isNear ? 'a' : 'not a'} near miss in ${file}.yaml`, async () => {
     const rows = await ask(file, `${request} a -n shop --as jun`)
     assert.equal(
-      JSON.stringify(rows.filter(({ icon }) => !icon.startsWith('verdict'))).includes('"icon":"near"'),
+      JSON.stringify(rows.filter(({ icon }) => !icon.startsWith('verdict'))).includes('almost matches'),
       isNear,
     )
   })

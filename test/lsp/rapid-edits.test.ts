@@ -131,7 +131,9 @@ test('After any number of edits outline, folding and lenses are those of the tex
       const lenses = (await about<CodeLens>('codeLens')).map(({ range }) => range)
       assert.deepEqual(
         lenses,
-        lensPlacesOf(URI, stream).flatMap(({ range, hasCoverage }) => (hasCoverage ? [range, range] : [range])),
+        lensPlacesOf(URI, stream).flatMap(({ range, summaryLeadsTo }) =>
+          summaryLeadsTo === 'question' ? [range] : [range, range],
+        ),
         where,
       )
     }

@@ -16,7 +16,10 @@ function printed(line: string): string {
   assert.ok('requests' in parsed, `${line} is a request`)
   return parsed.requests
     .map(request =>
-      explanationFormats.text({ request, explanations: explain([{ uri, text }], request) }, { color: false }),
+      explanationFormats.text(
+        { request, explanations: explain([{ uri, text }], request) },
+        { color: false, isVerbose: true },
+      ),
     )
     .join('\n')
 }

@@ -5,11 +5,11 @@ import { applyFiles } from '../apply-files.ts'
 import type { ExplainedRequest } from '../explain/explained.ts'
 import type { ExplainSession } from '../explain/session.ts'
 import type { Server } from '../server.ts'
-import { createPreview, itemOf } from './preview.ts'
+import { createPreview } from './preview.ts'
 
 /** "Allow This" and "Log This Request at Level...", for the current answer or for an expectation. */
 export function offerEdits(context: ExtensionContext, server: Server, session: ExplainSession): void {
-  const confirm = createPreview(context)
+  const chooseEdit = createPreview(context)
 
   async function edit({ uri, request, document }: ExplainedRequest, level?: string): Promise<void> {
     const result = await window.withProgress(
@@ -18,11 +18,10 @@ export function offerEdits(context: ExtensionContext, server: Server, session: E
         server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
     )
     if (result?.reason) window.showWarningMessage(result.reason)
-    const items = (result?.edits ?? []).map(one => ({ ...one, ...itemOf(one.title) }))
-    const chosen = items.length > 1 ? await window.showQuickPick(items, { title: l10n.t('Select an Edit') }) : items[0]
+    const chosen = await chooseEdit(result?.edits ?? [])
     if (!chosen) return
-    const { files, objects: content, title } = chosen
-    if (files.length > 0 && !((await confirm(title, files)) && (await applyFiles(files)))) return
+    const { files, objects: content } = chosen
+    if (files.length > 0 && !(await applyFiles(files))) return
     if (content === undefined) return
     await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content }))
   }

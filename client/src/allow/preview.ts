@@ -1,5 +1,6 @@
 import { commands, type ExtensionContext, l10n, type QuickPickItem, Uri, window, workspace } from 'vscode'
-import { type EditedFile, PREVIEW_SCHEME } from '../../../server/src/lsp/protocol.ts'
+import { type AllowResult, PREVIEW_SCHEME } from '../../../server/src/lsp/protocol.ts'
+import { serially } from '../serially.ts'
 
 /** A row cuts off long text, so the side effects and the danger have their own line. */
 export function itemOf(title: string): QuickPickItem {
@@ -7,8 +8,14 @@ export function itemOf(title: string): QuickPickItem {
   return { label, detail: rest.toReversed().join('. ') }
 }
 
-/** Shows the changes and asks whether to apply them. In VS Code's refactor preview, each part would have to be checked first. */
-export function createPreview(context: ExtensionContext): (title: string, files: EditedFile[]) => Promise<boolean> {
+type Edit = AllowResult['edits'][number]
+
+/**
+ * Lists the edits, and shows the changes of the one that is active. Returns the one to apply. In VS Code's refactor preview,
+ * each part would have to be checked first.
+ */
+export function createPreview(context: ExtensionContext): (edits: readonly Edit[]) => Promise<Edit | undefined> {
+  const name = l10n.t('Whichrule: Preview')
   const texts = new Map<string, string>()
   let count = 0
   const provideTextDocumentContent = ({ query }: Uri) => texts.get(query) ?? ''
@@ -19,19 +26,58 @@ export function createPreview(context: ExtensionContext): (title: string, files:
     texts.set(`${++count}`, text)
     return Uri.parse(file).with({ scheme: PREVIEW_SCHEME, query: `${count}` })
   }
-  return async (title, files) => {
-    const name = l10n.t('Whichrule: Preview')
+  const findPreviews = () =>
+    window.tabGroups.all.flatMap(({ tabs }) => tabs.filter(({ label }) => label.startsWith(name)))
+
+  async function showChanges({ files, objects }: Edit): Promise<void> {
     const sides = files.map(({ uri, before, after }) => [
       Uri.parse(uri),
       before === undefined ? undefined : uriOf(uri, before),
       uriOf(uri, after),
     ])
+    if (objects !== undefined) sides.push([Uri.parse(NEW_OBJECTS), undefined, uriOf(NEW_OBJECTS, objects)])
+    await window.tabGroups.close(findPreviews(), true)
     await commands.executeCommand('vscode.changes', name, sides)
-    const placeHolder = l10n.t('Press Enter to apply this edit, or Escape to cancel')
-    const chosen = await window.showQuickPick([itemOf(title)], { placeHolder, ignoreFocusOut: true })
-    const { tabGroups } = window
-    await tabGroups.close(tabGroups.all.flatMap(({ tabs }) => tabs.filter(({ label }) => label.startsWith(name))))
-    texts.clear()
-    return chosen !== undefined
   }
+
+  return async edits => {
+    if (edits.length === 0) return undefined
+    const chosen = await pickEdit(edits, showChanges)
+    await window.tabGroups.close(findPreviews())
+    texts.clear()
+    return chosen
+  }
+}
+
+/** The file that a preview shows for objects that have no place in the workspace. */
+const NEW_OBJECTS = 'untitled:/New objects.yaml'
+
+async function pickEdit(edits: readonly Edit[], showChanges: (edit: Edit) => Promise<void>): Promise<Edit | undefined> {
+  const picker = window.createQuickPick<QuickPickItem & { edit: Edit }>()
+  picker.items = edits.map(edit => ({ ...itemOf(edit.title), edit }))
+  picker.placeholder =
+    edits.length > 1
+      ? l10n.t('Press Enter to apply this edit, or the arrow keys to see another')
+      : l10n.t('Press Enter to apply this edit, or Escape to cancel')
+  picker.ignoreFocusOut = true
+  let shown: Edit | undefined
+  const showActive = serially(async () => {
+    const edit = picker.activeItems[0]?.edit ?? edits[0]
+    if (!edit || edit === shown) return
+    shown = edit
+    await showChanges(edit)
+    // The preview takes the focus when it opens.
+    await commands.executeCommand('workbench.action.focusQuickOpen')
+  })
+  await showActive()
+  picker.onDidChangeActive(showActive)
+  const chosen = await new Promise<Edit | undefined>(resolve => {
+    picker.onDidAccept(() => resolve(picker.activeItems[0]?.edit))
+    picker.onDidHide(() => resolve(undefined))
+    picker.show()
+  })
+  // A preview that is still opening would otherwise stay open.
+  await showActive()
+  picker.dispose()
+  return chosen
 }

@@ -46,6 +46,7 @@ export function createDeployments(context: ExtensionContext, server: Server, pol
   context.subscriptions.push(
     read,
     commands.registerCommand('whichrule.chooseDeployment', change),
+    commands.registerCommand('whichrule.selectDeployment', select),
     server.onDidStart(() => {
       const selected = context.workspaceState.get<Selected>(SELECTED)
       if (selected) select(selected)

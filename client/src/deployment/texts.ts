@@ -14,7 +14,8 @@ export const lastStep = (uri: string): string => {
 export function titleOf({ names, choice }: CurrentDeployment): string {
   const [name = 'files', ...others] = names
   if (others.length > 0) return `${names.length} deployments`
-  return [name, ...(choice?.name === undefined ? (choice?.values ?? []).map(lastStep) : [])].join(' + ')
+  const { values = [], set = [] } = choice && choice.name === undefined ? choice : {}
+  return [name, ...values.map(lastStep), ...set].join(' + ')
 }
 
 const shortList = (all: readonly string[], most = DISPLAY_LIMITS.names): readonly string[] =>

@@ -20,6 +20,7 @@ import type { Server } from '../server.ts'
 import { aboutCursor, createAsking } from './asking.ts'
 import { decorate } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
+import type { TreeRow } from './nodes.ts'
 import { pinComment } from './pin.ts'
 import { reveal, revealDeciding } from './reveal.ts'
 import { createSession, type ExplainSession } from './session.ts'
@@ -40,9 +41,13 @@ export function createExplaining(context: ExtensionContext, server: Server, poli
       const about = await aboutCursor(server, of, at)
       if (about) await ask(about, '')
     }),
-    registerCommand('whichrule.followUp', (request: string) =>
-      withCurrent(({ uri, kind, document }) => show({ uri, kind, document, request }))(),
-    ),
+    registerCommand('whichrule.followUp', async (followUp: NonNullable<TreeRow['followUp']>) => {
+      if (!session.current) return
+      const { uri, kind, document, request } = session.current
+      if ('deployment' in followUp)
+        await commands.executeCommand('whichrule.selectDeployment', { uri, choice: followUp.deployment })
+      await show({ uri, kind, document, request: 'request' in followUp ? followUp.request : request })
+    }),
     registerCommand('whichrule.showWhy', (uri: string, request: string, document: number) =>
       show({ uri, request, document }),
     ),

@@ -9,7 +9,7 @@ import {
   window,
 } from 'vscode'
 import { visibleExplanations } from './explained.ts'
-import { fitNote, type LineRange, type Marks, marksOf, NOTE_MARGIN, type Note, TONES } from './marks.ts'
+import { type LineRange, type Marks, marksOf, type Note, TONES } from './marks.ts'
 import type { ExplainSession } from './session.ts'
 
 /**
@@ -75,14 +75,15 @@ const decorationTypes = () => ({
 
 const noteType = (color: string) =>
   window.createTextEditorDecorationType({
-    after: { color: new ThemeColor(color), margin: `0 0 0 ${NOTE_MARGIN}ch`, fontStyle: 'italic' },
+    // The margin on the right keeps an inlay hint away.
+    after: { color: new ThemeColor(color), margin: '0 2ch', fontStyle: 'italic' },
   })
 
 const rangeOf = ({ first, last }: LineRange): Range => new Range(first, 0, last, Number.MAX_SAFE_INTEGER)
 
 const behind = ({ document }: TextEditor, { line, text, hover }: Note): DecorationOptions => ({
   range: document.lineAt(line).range,
-  renderOptions: { after: { contentText: fitNote(text, document.lineAt(line).text.length) } },
+  renderOptions: { after: { contentText: text } },
   hoverMessage: hover.map(reason => new MarkdownString().appendText(reason)),
 })
 

@@ -1,6 +1,6 @@
 import { RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
-import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { listVisibleRows, outlineAnswer } from '../../../server/src/api/outline.ts'
 
 /** The decorations of one file. Lines count from 0, and spans include their last line. */
 export interface Marks {
@@ -31,7 +31,7 @@ export const TONES = ['denied', 'match', 'near', 'other'] as const
 export type Tone = (typeof TONES)[number]
 
 /** If a request is not allowed, the direction or the check that allows it does not decide. */
-export const decidingBranches = ({ word, trace }: Explanation): TraceStep[] =>
+const decidingBranches = ({ word, trace }: Explanation): TraceStep[] =>
   word === 'Not logged' || RESULT_OF_WORD[word] === 'match' ? trace : trace.filter(({ result }) => result !== 'match')
 
 /** The steps with notes. Conditions have none, because the reason of their rule names the one that decides. */
@@ -42,12 +42,21 @@ const notable = (trace: readonly TraceStep[]): TraceStep[] =>
     ...(step.role === 'group' && step.result === 'not-reached' ? [] : notable(step.steps ?? [])),
   ])
 
+/** The order of an audit policy's rules matters, so each tells why it does not match. A mount has no rules to leave out. */
+function findMarkedSteps(explanation: Explanation): TraceStep[] {
+  const steps = notable(decidingBranches(explanation))
+  if (explanation.kind === 'audit-policy' || explanation.kind === 'csi-driver') return steps
+  const rows = listVisibleRows(outlineAnswer(explanation)).filter(({ importance }) => importance !== 'other')
+  const important = new Set(rows.flatMap(({ step }) => [step, ...(step.steps ?? []).filter(({ repeats }) => repeats)]))
+  return steps.filter(step => important.has(step))
+}
+
 type TonedStep = TraceStep & { brief: string; tone: Tone }
 
 /** The decorations for each file, by URI. */
 export function marksOf(explanations: readonly Explanation[]): Map<string, Marks> {
   const steps = explanations.flatMap(one =>
-    notable(decidingBranches(one)).map(step => ({ ...step, brief: briefOf(step, one), tone: toneOf(step, one) })),
+    findMarkedSteps(one).map(step => ({ ...step, brief: briefOf(step, one), tone: toneOf(step, one) })),
   )
   const uris = new Set(steps.map(({ uri }) => uri))
   return new Map(Array.from(uris, uri => [uri, marksOfText(steps.filter(step => step.uri === uri))]))
@@ -91,14 +100,17 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
 
 /** What to show first: the rules that match. If nothing is allowed, near misses and what denies the request. */
 export function deciding(explanation: Explanation): TraceStep[] {
-  const steps = notable(decidingBranches(explanation))
+  const steps = findMarkedSteps(explanation)
   const order =
-    explanation.word === 'Denied' ? [isDenial, isNear, isMiss, isMatch] : [isMatchWithConditions, isNear, isMatch]
+    explanation.word === 'Denied' ? [isDenial, isNamedRule, isNear, isMiss, isMatch] : [isMatchingRule, isNear, isMatch]
   return order.flatMap(isFirst => steps.filter(isFirst))
 }
 
-const isMatchWithConditions = (step: TraceStep): boolean =>
-  isMatch(step) && (step.steps ?? []).some(({ result }) => result === 'match')
+/** A subject or a pod without policies also matches, but neither has conditions or an effect to tell. */
+const isMatchingRule = (step: TraceStep): boolean =>
+  isMatch(step) && (step.brief !== undefined || (step.steps ?? []).some(({ result }) => result === 'match'))
+
+const isNamedRule = ({ role, decides }: TraceStep): boolean => role === 'rule' && decides === true
 
 const isNear = ({ near }: TraceStep): boolean => near === true
 
@@ -125,15 +137,3 @@ function notesOf(steps: readonly TonedStep[]): Note[] {
   }
   return [...notes.values()]
 }
-
-/** The words of a note that fit after a line of this length, and at least enough of them to say something. */
-export function fitNote(text: string, lineLength: number): string {
-  const ends = Array.from(text.matchAll(/[,;:]? |$/g), ({ index }) => index).filter(end => end >= SHORTEST_NOTE)
-  const end = ends.findLast(one => lineLength + NOTE_MARGIN + one <= DISPLAY_LIMITS.narrowColumns) ?? ends[0]
-  return end === undefined || end === text.length ? text : `${text.slice(0, end)}…`
-}
-
-const SHORTEST_NOTE = 18
-
-/** The characters between a line and its note. */
-export const NOTE_MARGIN = 2

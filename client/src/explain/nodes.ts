@@ -1,14 +1,12 @@
 import { deploymentLines, headlineOf, RESULT_OF_WORD, withPeriod } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { isGoFile } from '../../../server/src/base/file-names.ts'
-import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
-import { wrapWords } from '../../../server/src/base/wording.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
 import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
 import { fileNames } from './file-names.ts'
-import { decidingBranches } from './marks.ts'
 
 /** A row of the tree, as data. */
 export interface TreeRow {
@@ -19,8 +17,8 @@ export interface TreeRow {
   place?: { uri: string; range: Range }
   children: TreeRow[]
   open: boolean
-  /** The request that a click asks. */
-  request?: string
+  /** What a click asks. */
+  followUp?: NonNullable<Answers['followUps']>[number]
   /** For requests: the index of the answer. */
   answer?: number
   /** The text for screen readers, if label and description are not enough. */
@@ -34,20 +32,21 @@ export type Icon =
   | 'text'
   | 'problem'
   | 'near'
+  | 'denies'
   | TraceStep['result']
 
 /** The verdict, its reason, what it assumes, what to ask next, and the steps. Other kinds follow, folded. */
 export function treeRowsOf({ request, result }: Explained, canDownload = false): TreeRow[] {
-  if ('problem' in result) return [leaf(request, 'problem'), ...textRows(result.problem)]
+  if ('problem' in result) return [leaf(request, 'problem'), ...splitSentences(result.problem).map(textRow)]
   const { answers, deciding, followUps = [] } = result
   const { title = request, explanations = [], others = [] } = answers[deciding] ?? {}
   const [first, ...more] = explanations
-  if (!first) return [leaf(title, 'problem'), ...textRows('No policy in this file applies to this request.')]
+  if (!first) return [leaf(title, 'problem'), textRow('No policy in this file applies to this request.')]
   const verdict = forCommand(first, result)
   return [
     verdictRow(verdict, title),
     ...reasonRows(verdict, canDownload),
-    ...followUps.map(({ title, request }) => ({ ...leaf(title, 'fix'), request })),
+    ...followUps.map(followUp => ({ ...leaf(followUp.title, 'fix'), followUp })),
     ...(answers.length > 1 ? answers.map((one, i) => requestRow(one, i, i === deciding)) : stepRows(first)),
     ...[...more, ...others].map(explanation => ({
       ...verdictRow(explanation, explanation.engine),
@@ -73,7 +72,7 @@ const verdictRow = (verdict: Explanation, about: string): TreeRow => ({
 function reasonRows(explanation: Explanation, canDownload: boolean): TreeRow[] {
   const { notes, hasButton } = withDownloadButton(deploymentLines(explanation), canDownload)
   return [
-    ...textRows(withPeriod(explanation.reason)),
+    textRow(withPeriod(explanation.reason)),
     ...(hasButton ? [leaf(DOWNLOAD.title, 'download')] : []),
     ...[notes.join(' · '), ...explanation.remarks.map(withPeriod)]
       .filter(line => line !== '')
@@ -81,9 +80,10 @@ function reasonRows(explanation: Explanation, canDownload: boolean): TreeRow[] {
   ]
 }
 
-/** A row cannot wrap, and the view's message, which can, would come before the verdict. */
-const textRows = (text: string): TreeRow[] =>
-  wrapWords(text, DISPLAY_LIMITS.narrowColumns).map(line => leaf(line, 'text'))
+const textRow = (text: string): TreeRow => leaf(text, 'text')
+
+/** A row cannot wrap, so a long text gets a row for each sentence. */
+const splitSentences = (text: string): string[] => text.split(/(?<=[.?]) (?=[A-Z])/)
 
 /** One of the requests that a command sends. */
 function requestRow({ title, explanations: [first] }: Answered, answer: number, open: boolean): TreeRow {
@@ -95,11 +95,7 @@ function requestRow({ title, explanations: [first] }: Answered, answer: number, 
 function stepRows(explanation: Explanation): TreeRow[] {
   const { uri, trace } = explanation
   const names = fileNames([uri, ...urisIn(trace)])
-  const deciding = decidingBranches(explanation)
-  return trace.map(step => {
-    const row = stepNode(step, { names, ...(names.size === 1 && { uri }) })
-    return { ...row, open: deciding.includes(step) && (row.open || (step === trace[0] && step.role === 'policy')) }
-  })
+  return outlineAnswer(explanation).map(row => toTreeRow(row, { names, ...(names.size === 1 && { uri }) }))
 }
 
 const urisIn = (trace: readonly TraceStep[]): string[] =>
@@ -112,32 +108,32 @@ interface Around {
 }
 
 /** A row names its file if it differs from the one above. Rows that only group others do not. */
-function stepNode(step: TraceStep, around: Around): TreeRow {
-  const { role, label, reason, result, near, denies, uri, range, steps = [] } = step
+function toTreeRow(row: OutlineRow, around: Around): TreeRow {
+  if (!('step' in row)) {
+    const children = row.children.map(child => toTreeRow(child, around))
+    return { label: row.label, description: row.reason, icon: 'not-reached', open: false, children }
+  }
+  const { role, label, reason, result, near, uri, range } = row.step
   const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
-  const hasPlace = role !== 'note' || isMarker(step)
+  // A note in a Go file leads from a rule of a generated role to its marker.
+  const hasPlace = role !== 'note' || isGoFile(uri)
   const inner: Around = { ...around, ...(isNamed && { uri }) }
   return {
     label,
     description: isNamed ? `${reason}  ${around.names.get(uri)}` : reason,
-    icon: denies ? 'verdict-no-match' : near ? 'near' : result,
+    icon: chooseIcon(row),
     ...(hasPlace && { place: { uri, range } }),
-    open: isExpanded(step),
-    children: steps.map(one => stepNode(one, inner)),
+    open: row.isOpen,
+    children: row.children.map(child => toTreeRow(child, inner)),
     spoken: `${label}, ${near ? 'almost matches' : SPOKEN[result]}: ${reason}`,
   }
 }
 
-const isExpanded = (step: TraceStep): boolean =>
-  step.result === 'match' ||
-  step.result === 'depends' ||
-  (step.role === 'group' && step.result !== 'not-reached') ||
-  (step.steps ?? []).some(inner => holdsNear(inner) || isMarker(inner))
-
-/** It leads from a rule of a generated role to its source. */
-const isMarker = ({ role, uri }: TraceStep): boolean => role === 'note' && isGoFile(uri)
-
-const holdsNear = ({ near, steps = [] }: TraceStep): boolean => near === true || steps.some(holdsNear)
+function chooseIcon({ step: { result, near, denies }, importance }: StepRow): Icon {
+  if (denies) return 'verdict-no-match'
+  if (importance === 'decides' && result === 'no-match') return 'denies'
+  return near ? 'near' : result
+}
 
 const SPOKEN: Record<TraceStep['result'], string> = {
   match: 'matches',

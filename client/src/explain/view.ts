@@ -89,18 +89,18 @@ const linksBelow = (parent: TreeRow): [TreeRow, TreeRow][] =>
   parent.children.flatMap(child => [[child, parent] as [TreeRow, TreeRow], ...linksBelow(child)])
 
 function itemOf(node: TreeRow, id: string | undefined): TreeItem {
-  const { label, description, icon, place, children, open, spoken } = node
+  const { label, description, icon, place, children, open, spoken, followUp } = node
   const state = open ? TreeItemCollapsibleState.Expanded : TreeItemCollapsibleState.Collapsed
   const item = new TreeItem(label, children.length > 0 ? state : TreeItemCollapsibleState.None)
   if (id !== undefined) item.id = id
   item.iconPath = ICONS[icon]
-  if (icon.startsWith('verdict') || icon === 'download')
+  if (icon.startsWith('verdict') || icon === 'download' || icon === 'fix')
     item.resourceUri = Uri.from({ scheme: VERDICT, path: ICONS[icon].color?.id })
   if (description !== undefined) item.description = description
   item.tooltip = [label, description].filter(Boolean).join(': ')
   if (spoken !== undefined) item.accessibilityInformation = { label: spoken }
   if (place) item.command = { command: 'whichrule.reveal', title: '', arguments: [place.uri, place.range] }
-  if (node.request) item.command = { command: 'whichrule.followUp', title: '', arguments: [node.request] }
+  if (followUp) item.command = { command: 'whichrule.followUp', title: '', arguments: [followUp] }
   if (icon === 'download') item.command = DOWNLOAD
   return item
 }
@@ -111,13 +111,14 @@ const ICONS: Record<Icon, ThemeIcon> = {
   'verdict-match': new ThemeIcon('pass-filled', new ThemeColor('whichrule.matchForeground')),
   'verdict-no-match': new ThemeIcon('error', new ThemeColor('whichrule.deniedForeground')),
   'verdict-depends': new ThemeIcon('question', new ThemeColor('whichrule.nearForeground')),
-  fix: new ThemeIcon('lightbulb'),
+  fix: new ThemeIcon('lightbulb', new ThemeColor('textLink.foreground')),
   download: new ThemeIcon('cloud-download', new ThemeColor('textLink.foreground')),
   text: new ThemeIcon('blank'),
   problem: new ThemeIcon('info'),
   match: new ThemeIcon('check', new ThemeColor('whichrule.matchForeground')),
+  denies: new ThemeIcon('close', new ThemeColor('whichrule.deniedForeground')),
   near: new ThemeIcon('close', new ThemeColor('whichrule.nearForeground')),
-  'no-match': new ThemeIcon('close', new ThemeColor('disabledForeground')),
+  'no-match': new ThemeIcon('close', new ThemeColor('whichrule.reasonForeground')),
   'not-reached': new ThemeIcon('dash', new ThemeColor('disabledForeground')),
   depends: new ThemeIcon('question'),
 }

@@ -1,4 +1,4 @@
-import type { Explanation, StepRole } from '../api/explanation.ts'
+import type { Explanation, StepRole, Suggestion } from '../api/explanation.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Place } from '../yaml/path.ts'
 import { hasConditions, type Truth } from './truth.ts'
@@ -24,6 +24,10 @@ export interface StepDraft {
   near?: true
   /** It matches, and its action is to deny. */
   denies?: true
+  /** The reason of the verdict is about this step, although it does not match. */
+  decides?: true
+  /** It only repeats the step above it. An editor marks its line, but lists leave it out. */
+  repeats?: true
   /** Its object, if it is not that of the parent step. */
   object?: KubernetesObject
   steps?: StepDraft[]
@@ -35,8 +39,8 @@ export const stepResult = (matches: Truth): StepDraft['result'] =>
 
 /** Why an answer is what it is. Sentences have no period, and start with a capital letter unless a name comes first. */
 export interface Reason {
-  /** The names that a request may have meant in place of unknown ones. */
-  suggestion?: string
+  /** What a request may have meant in place of unknown names. */
+  suggestion?: Suggestion | undefined
   /** What decides, in about 100 characters at most. It does not repeat the word of the verdict. */
   text: string
   remarks?: readonly string[]

@@ -1,4 +1,5 @@
 /** How an answer says that the request names a workload, a Service or an account that the files do not have. */
+import type { Request } from '../api/request.ts'
 import { listAnd } from '../base/wording.ts'
 import { similarName } from '../kubernetes/similar-name.ts'
 import { titleIn } from '../objects/applied-to.ts'
@@ -8,6 +9,8 @@ import type { Reason } from './explanation.ts'
 export interface UnknownName {
   title: string
   suggestion: string | undefined
+  /** The object that `suggestion` names. */
+  meant: Named | undefined
   /** The suggestion is probably what was meant. The same name in another namespace is not, because people ask that on purpose. */
   isMistake: boolean
   /** It was looked for in a running cluster. */
@@ -23,7 +26,12 @@ export function describeUnknown(title: string, asked: Partial<Named> & Pick<Name
   const known = all.filter(({ namespace, name }) => !hasPlaceholder(namespace + name))
   const similar = similarName(asked, known)
   const found = similar ?? known.find(({ name }) => name === asked.name)
-  return { title, suggestion: found && titleIn(found.namespace, found.name), isMistake: similar !== undefined }
+  return {
+    title,
+    suggestion: found && titleIn(found.namespace, found.name),
+    meant: found,
+    isMistake: similar !== undefined,
+  }
 }
 
 /** For `dependsOn`: with a mistake in a name, the answer is not about what was meant. */
@@ -37,10 +45,19 @@ export function unknownNamesInWords(names: readonly UnknownName[], remark = ''):
   return `${absent}${remark}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
 }
 
-/** With a mistake in a name, the reason is about something that was not meant. `irrelevance` says why a name does not matter. */
-export function withUnknownNames(reason: Reason, names: readonly UnknownName[], irrelevance = ''): Reason {
+/**
+ * With a mistake in a name, the reason is about something that was not meant. `meantRequest` has the suggested names, and
+ * `irrelevance` says why a name does not matter.
+ */
+export function withUnknownNames(
+  reason: Reason,
+  names: readonly UnknownName[],
+  meantRequest: Request,
+  irrelevance = '',
+): Reason {
   if (names.length === 0) return reason
-  const suggestion = listAnd(names.flatMap(name => name.suggestion ?? []))
+  const suggested = names.flatMap(name => name.suggestion ?? [])
+  const suggestion = suggested.length > 0 ? { names: listAnd(suggested), request: meantRequest } : undefined
   if (names.some(({ isMistake }) => isMistake)) return { text: unknownNamesInWords(names), suggestion }
   return { ...reason, suggestion, remarks: [unknownNamesInWords(names, irrelevance), ...(reason.remarks ?? [])] }
 }

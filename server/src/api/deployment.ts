@@ -34,6 +34,14 @@ export interface DeploymentSummary {
   needsDownload?: true
 }
 
+/** Values that switch a policy, role or binding on, and so change an answer. */
+export interface ValuesSwitch {
+  /** The chart's folder, or its name in .whichrule.yaml. */
+  deployment: string
+  /** Arguments of Helm's --set: "networkPolicy.enabled=true". */
+  set: readonly string[]
+}
+
 /** What every answer says about its deployments. */
 export interface AboutDeployments {
   /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
@@ -44,6 +52,8 @@ export interface AboutDeployments {
   assumptions: string[]
   /** What is switched off, and would change the answer: "With networkPolicy.enabled=true: denied". */
   notes: string[]
+  /** The values of a chart that `notes` names. */
+  switches?: ValuesSwitch[]
   /** It has a gap that can matter, and that `whichrule download` can close. */
   needsDownload?: true
 }

@@ -1,6 +1,6 @@
 import type { BucketPermission } from './bucket-permission.ts'
 import type { AboutDeployments, DeploymentDefinition } from './deployment.ts'
-import type { RequestProblem } from './request.ts'
+import type { Request, RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
 
 export interface ExplainOptions {
@@ -18,6 +18,12 @@ export interface ExplainOptions {
 
 export type VerdictWord = 'Allowed' | 'Denied' | 'Depends' | 'Logged' | 'Not logged' | 'Mounted' | 'Not mounted'
 
+export interface Suggestion {
+  /** "shop/web and shop/db" */
+  names: string
+  request: Request
+}
+
 interface ExplanationOf<K extends string, O> extends AboutDeployments {
   kind: K
   /** The object that gives the answer, or the first one if there are several. */
@@ -32,6 +38,8 @@ interface ExplanationOf<K extends string, O> extends AboutDeployments {
   remarks: string[]
   /** All of these in one line. */
   verdict: string
+  /** If the request has a name that the files do not have: the similar names, and the request with them. */
+  suggestion?: Suggestion
   outcome: O
   trace: TraceStep[]
 }
@@ -70,6 +78,10 @@ export interface TraceStep {
   near?: true
   /** It matches, and its action is to deny. */
   denies?: true
+  /** The reason of the verdict is about this step, although it does not match. */
+  decides?: true
+  /** It only repeats the step above it. An editor marks its line, but lists leave it out. */
+  repeats?: true
   steps?: TraceStep[]
 }
 

@@ -95,8 +95,6 @@ export const DISPLAY_LIMITS = {
   steps: 1_000,
   /** The characters of the reason of a verdict, which fit on one line of a terminal. */
   reason: 100,
-  /** The characters of a note at the end of a line. */
-  brief: 40,
   /** The names in a sentence. */
   names: 4,
   /** The items of a list in a hover or a line of output. */

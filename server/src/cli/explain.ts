@@ -19,7 +19,8 @@ Usage: whichrule explain REQUEST [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
-${questionHelp(`  --format FORMAT            ${EXPLANATION_FORMATS.join(', ')} (one line for each request). Default: text.`)}
+${questionHelp(`  --format FORMAT            ${EXPLANATION_FORMATS.join(', ')} (one line for each request). Default: text.
+  --verbose                  Also tell why each other rule does not match.`)}
 
 Forms of a request (docs/requests.md lists all):
   GET /api/v1/namespaces/shop/pods/web-0/log as alice groups dev
@@ -45,7 +46,7 @@ Examples:
 export const explainCommand: Command = { name: 'explain', summary: 'see which rule matches a request', help: HELP, run }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const parsed = readArguments(args, QUESTION_OPTIONS)
+  const parsed = readArguments(args, { ...QUESTION_OPTIONS, verbose: { type: 'boolean' } })
   const format = choiceOption('format', parsed.values.format, EXPLANATION_FORMATS) ?? 'text'
   const { lines, chosen } = await openQuestions('explain', parsed, terminal)
   const answer = (request: Request) =>
@@ -56,7 +57,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
         terminal,
       ),
     )
-  const view = { ...terminal, nameObject: objectNames(chosen.map(({ group }) => group)) }
+  const isVerbose = parsed.values.verbose === true
+  const view = { ...terminal, isVerbose, nameObject: objectNames(chosen.map(({ group }) => group)) }
   let status: ExitStatus = 0
   let between = ''
   for await (const { requests, main } of lines) {

@@ -37,6 +37,8 @@ export const pathInObject = (path: string): string => path.replace(/^\.?items\[\
 /** What a format needs to know about its output. */
 export interface View {
   color: boolean
+  /** Answers also list the steps that do not decide. */
+  isVerbose?: boolean
   /** Only for a running cluster. */
   nameObject?: NameObject | undefined
 }

@@ -2,6 +2,7 @@ import type { CheckOptions } from '../api/problem.ts'
 import type { Task } from '../base/task.ts'
 import { isChart, isFileOf } from '../workspace/charts/chart-deployment.ts'
 import { type OpenDeployment, openDeployment } from '../workspace/choice/open-deployment.ts'
+import type { Deployment } from '../workspace/deployment.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { snapshotFor } from '../workspace/snapshot.ts'
@@ -50,13 +51,19 @@ export function* renderingOf(text: OpenText): Task<OpenDeployment | undefined> {
   return snapshot.project().charts.isOfChart(path) || found.chosen.some(isChart) ? found : undefined
 }
 
-/** The deployment of a file if downloads add objects to it, which the text of the user's files does not show. */
-export function* deploymentWithDownloads(text: OpenText): Task<OpenDeployment | undefined> {
+/** The deployment of a file if kustomize renames its objects, or downloads add some. The text of the files shows neither. */
+export function* deploymentWithOtherNames(text: OpenText): Task<OpenDeployment | undefined> {
   const { uri, options, fileContext } = text
   if (fileContext.isIncomplete) return undefined
   const { snapshot } = fileContext
   const { built } = yield* snapshot.deployments()
   const isDownloaded = (path: string) => snapshot.project().fileAt(path)?.download !== undefined
-  const hasDownloads = built.some(({ files }) => files.has(pathOf(uri)) && [...files].some(isDownloaded))
-  return hasDownloads ? yield* openDeployment(snapshot, { ...options, openFile: uri }) : undefined
+  const deployments = built.filter(({ files }) => files.has(pathOf(uri)))
+  const hasDownloads = deployments.some(({ files }) => [...files].some(isDownloaded))
+  return hasDownloads || deployments.some(hasRenamedObjects)
+    ? yield* openDeployment(snapshot, { ...options, openFile: uri })
+    : undefined
 }
+
+const hasRenamedObjects = ({ resources }: Deployment): boolean =>
+  resources.some(({ prefixes, suffixes }) => prefixes !== '' || suffixes !== '')

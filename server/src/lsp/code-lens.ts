@@ -4,7 +4,7 @@ import { type LensPlace, lensPlacesOf, renderedSummaryAt, summaryOf } from '../f
 import { objectAt } from '../features/editor/object-at.ts'
 import type { OpenDeployment } from '../workspace/choice/open-deployment.ts'
 import { documentAt } from '../yaml/position.ts'
-import { deploymentWithDownloads, renderingOf } from './asked.ts'
+import { deploymentWithOtherNames, renderingOf } from './asked.ts'
 import { changeLenses } from './change-lens.ts'
 import type { Converter } from './convert.ts'
 import { isObject, rangeIn } from './params.ts'
@@ -24,8 +24,11 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
   const lenses = session.memo(createLenses)
   return yield* flatMapTask(stream.documents, at => {
     const places = lenses.of(uri, at, options).map(one => ({ ...one, range: moveRange(one.range, at.line) }))
-    const own = places.flatMap(({ range, hasCoverage }) =>
-      (hasCoverage ? ['explain', 'coverage'] : ['summary']).map(shows => ({ range, data: { uri, shows } })),
+    const own = places.flatMap(({ range, summaryLeadsTo }) =>
+      (summaryLeadsTo === 'question' ? ['summary'] : ['explain', summaryLeadsTo]).map(shows => ({
+        range,
+        data: { uri, shows },
+      })),
     )
     // A long summary would push the change out of view.
     return [
@@ -44,7 +47,7 @@ export const lensUri = (lens: unknown): string | undefined =>
   isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
 
 function* deploymentOfLens(text: OpenText): Task<OpenDeployment | undefined> {
-  return (yield* renderingOf(text)) ?? (yield* deploymentWithDownloads(text))
+  return (yield* renderingOf(text)) ?? (yield* deploymentWithOtherNames(text))
 }
 
 /** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
@@ -65,6 +68,11 @@ export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const at = documentAt(stream, position)
   const summary =
     deployed && at ? renderedSummaryAt(at, position, { ...options, deployed }) : found && summaryOf(found, options)
+  if (shows === 'bindings')
+    return {
+      ...lens,
+      command: { title: summary ?? 'Show bindings', command: 'whichrule.showBindings', arguments: [uri, start] },
+    }
   const command =
     shows === 'coverage' ? { title: 'Show coverage', command: 'whichrule.showCoverage', arguments: [uri] } : explain
   return { ...lens, command: { ...command, title: summary ?? command.title, tooltip: command.title } }

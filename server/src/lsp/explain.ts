@@ -4,7 +4,7 @@ import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import { mapTask, type Task } from '../base/task.ts'
 import { objectsFrom, policiesAmong } from '../features/editor/deployed-objects.ts'
-import { followUpsOf } from '../features/editor/questions/follow-ups.ts'
+import { followUpsOf, suggestSwitches } from '../features/editor/questions/follow-ups.ts'
 import { requestExamplesTask } from '../features/editor/request-examples.ts'
 import { underSentRequests } from '../features/query/command-answers.ts'
 import { explainRequest as explainInSnapshot, titleOfAnalyzer } from '../features/query/explain.ts'
@@ -53,7 +53,12 @@ function* explainFrom(
   const command = underSentRequests(all, parsed.main)
   const answers = command.answers.map(({ request, explanations }) => ({ request, ...partsOf(explanations, asked) }))
   const main = answers[command.main]
-  const followUps = main ? followUpsOf(text, main, snapshot, options) : []
+  const followUps = main
+    ? [
+        ...followUpsOf(text, main, snapshot, options),
+        ...suggestSwitches(main.explanations, snapshot, options.deployment),
+      ]
+    : []
   return {
     ...overall(answers, command.main),
     request: answers.map(({ request }) => request),

@@ -5,7 +5,7 @@ import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import type { Position, Range, TextEdit } from '../api/text.ts'
 import type { Questions } from '../features/editor/questions/at-position.ts'
-import type { FollowUp } from '../features/editor/questions/follow-ups.ts'
+import type { DeploymentFollowUp, FollowUp } from '../features/editor/questions/follow-ups.ts'
 import type { Overall } from '../features/query/overall.ts'
 import type { LogWords } from '../node/audit-log/words.ts'
 import type { Block } from '../output/diff/plan.ts'
@@ -28,7 +28,7 @@ export interface Answers extends Overall {
   request: Request[]
   /** `others` are from kinds that were not asked for, such as RBAC for a question about an audit policy. */
   answers: { title: string; explanations: TitledExplanation[]; others?: TitledExplanation[] }[]
-  followUps?: FollowUp[]
+  followUps?: (FollowUp | DeploymentFollowUp)[]
 }
 
 export type { Page, Question } from '../analyzers/editing.ts'

@@ -43,13 +43,15 @@ const activating = [
 test('package.nls.json has exactly the texts of the manifest', () =>
   assert.deepEqual(sorted(Object.keys(strings)), sorted(all(/"%([^%"]+)%"/g, text))))
 
-test('every command in VS Code exists, and all except those of rows in views and of quick fixes are shown', () => {
+test('every command in VS Code exists, and all except those of rows in views, of lenses and of quick fixes are shown', () => {
   const registered = all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources)
   assert.deepEqual(
     sorted(registered),
     sorted([
       ...activating,
       'whichrule.followUp',
+      'whichrule.selectDeployment',
+      'whichrule.showBindings',
       'whichrule.reveal',
       'whichrule.showWhy',
       'whichrule.meetExpectation',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { deciding, fitNote, type Marks, marksOf } from '../../../client/src/explain/marks.ts'
+import { deciding, type Marks, marksOf } from '../../../client/src/explain/marks.ts'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'
@@ -68,16 +68,6 @@ test('nothing is highlighted or fades if no rule matches', () => {
   assert.equal(notes.length, 4)
 })
 
-for (const [lineLength, shown] of [
-  [10, '✗ matches the peer, but not the port'],
-  [30, '✗ matches the peer, but not…'],
-  [36, '✗ matches the peer…'],
-  [48, '✗ matches the peer…'],
-  [200, '✗ matches the peer…'],
-] as const)
-  test(`after ${lineLength} characters, a note is "${shown}"`, () =>
-    assert.equal(fitNote('✗ matches the peer, but not the port', lineLength), shown))
-
 test('each file has its own notes', () => {
   const texts = ['a.yaml', 'b.yaml'].map(uri => ({ uri, text: POLICY }))
   assert.deepEqual([...marksOf(explain(texts, LOG)).keys()], ['a.yaml', 'b.yaml'])
@@ -99,8 +89,6 @@ const across: [what: string, folder: string, request: string, drawn: string[]][]
     [
       'policies/from-shop.yaml:7 denied ✗ isolates the pod for ingress',
       'policies/from-shop.yaml:16 denied ✗ not for shop/web',
-      'policies/from-shop.yaml:28 denied ✗ not for TCP 5432',
-      'policies/default-deny.yaml:8 denied ✗ isolates the pod for ingress',
     ],
   ],
   ['a connection that no policy is about', 'connections', 'analytics/(app=report) -> 10.0.0.7 443', []],

@@ -32,18 +32,19 @@ const lines = (nodes: readonly TreeRow[], indent = ''): string[] =>
     ...lines(children, `${indent}  `),
   ])
 
-test('the verdict comes first, then its reason, and then the rules', () =>
+test('the verdict comes first, then its reason, then the rule that decides, and the others in one row', () =>
   assert.deepEqual(lines(treeRowsOf(asked('get pods web-0 in shop · alice'))), [
     '  verdict-match Logged at level Metadata: get pods web-0 in shop · alice',
     '  text Rule 2 is the first of 3 that matches.',
-    '  no-match rule 1: users: only for bob',
     'v match rule 2: Metadata',
     '    match verbs: get',
     '    match writes: ResponseComplete; no bodies',
-    '  not-reached rule 3: not reached',
+    '> not-reached 1 other rule: does not match; rule 3: not reached',
+    '    no-match rule 1: users: only for bob',
+    '    not-reached rule 3: not reached',
   ]))
 
-test('a long reason has several rows, policies name their files, and only the direction that decides is open', () => {
+test('a long reason has one row, policies name their files, and only the direction that decides is open', () => {
   const request = 'shop/web -> db/postgres TCP 5432'
   const explanations = explain(editorFiles('connections'), request).map(one => ({ ...one, engine: 'Network' }))
   const rows = treeRowsOf(
@@ -56,12 +57,11 @@ test('a long reason has several rows, policies name their files, and only the di
     lines(rows).filter(line => !line.startsWith('    ')),
     [
       `  verdict-no-match Denied: ${request}`,
-      '  text Ingress rule 1 of db/from-shop allows TCP 5432, but not from',
-      '  text shop/web.',
-      'v no-match ingress of db/postgres: 2 policies isolate it',
-      '  v no-match db/from-shop: no rule allows it  from-shop.yaml',
+      '  text Ingress rule 1 of db/from-shop allows TCP 5432, but not from shop/web.',
+      'v denies ingress of db/postgres: 2 policies isolate it',
+      '  v denies db/from-shop: no rule allows it  from-shop.yaml',
       '> match egress of shop/web: 1 policy isolates it',
-      '  v match shop/web-egress: allows it  web-egress.yaml',
+      '  > match shop/web-egress: allows it  web-egress.yaml',
     ],
   )
 })
@@ -86,19 +86,14 @@ test('a command depends on the cluster if it does not always send the request th
 })
 
 test('a rule leads to its condition', () => {
-  const place = treeRowsOf(asked('request'))[2]?.place
+  const place = treeRowsOf(asked('request'))[3]?.children[0]?.place
   assert.deepEqual([place?.uri, place?.range.start], [question.uri, { line: 5, character: 11 }])
 })
 
 test('a screen reader hears the verdict and the results, which others see as signs', () =>
   assert.deepEqual(
     treeRowsOf(asked('request')).flatMap(({ spoken }) => spoken ?? []),
-    [
-      'Logged at level Metadata: request. Rule 2 is the first of 3 that matches.',
-      'rule 1, does not match: users: only for bob',
-      'rule 2, matches: Metadata',
-      'rule 3, not reached: not reached',
-    ],
+    ['Logged at level Metadata: request. Rule 2 is the first of 3 that matches.', 'rule 2, matches: Metadata'],
   ))
 
 test('a text that is not a request is answered with the reason', () =>

@@ -269,8 +269,6 @@ Ingress rule 1 of db/p allows TCP 5433, not TCP 5432.
 ├ ✗ ingress of db/postgres  1 policy isolates it
 │ └ ✗ db/p  no rule allows it  a.yaml:5
 │   └ ✗ rule 1  matches the peer, but allows TCP 5433, not TCP 5432 (near miss)  a.yaml:6
-│     ├ ✓ peer 1  selects shop/web
-│     └ ✗ port 1  TCP 5433, not TCP 5432
 └ ✓ egress of shop/web      no policy selects it  b.yaml:8
 `,
     )

@@ -1,5 +1,6 @@
 import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
+import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
 import { printable } from '../../base/printable.ts'
 import { overall } from '../../features/query/overall.ts'
@@ -65,7 +66,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
       `${paint.bold(paint.result(result, `${SIGNS[result]} ${headlineOf(explanation)}`))}  ${title}`,
       printable(withPeriod(explanation.reason)),
       ...notes.map(line => paint.dim(printable(line))),
-      ...drawn(stepsTree(explanation.trace, paint, view)),
+      ...drawn(toBranches(outlineAnswer(explanation), paint, view)),
       '',
     ].join('\n')
   })
@@ -83,16 +84,25 @@ interface Branch {
   below: Branch[]
 }
 
-function stepsTree(steps: readonly TraceStep[], paint: Paint, view: View, above = ''): Branch[] {
-  const width = steps.reduce((most, { label }) => Math.max(most, label.length), 0)
-  return steps.map(step => {
-    const { label, result, reason, steps: inner = [] } = step
+/** Without --verbose, only the rows that are open show their children. */
+function toBranches(given: readonly OutlineRow[], paint: Paint, view: View, placeAbove = ''): Branch[] {
+  const rows = given.flatMap((row): OutlineRow[] => (view.isVerbose && !('step' in row) ? row.children : [row]))
+  const labels = rows.map(row => printable('step' in row ? row.step.label : row.label))
+  const width = labels.reduce((most, { length }) => Math.max(most, length), 0)
+  return rows.map((row, i) => {
+    const label = labels[i]?.padEnd(width)
+    if (!('step' in row))
+      return {
+        line: paint.dim(`${SIGNS['not-reached']} ${label}  ${printable(row.reason)} (--verbose lists them)`),
+        below: [],
+      }
+    const { step, isOpen, children } = row
     const place = placeOf(step, view)
-    const line =
-      `${paint.result(step.denies ? 'no-match' : result, SIGNS[result])} ${printable(label).padEnd(width)}  ${printable(reason)}`.trimEnd()
+    const sign = paint.result(step.denies ? 'no-match' : step.result, SIGNS[step.result])
+    const line = `${sign} ${label}  ${printable(step.reason)}`.trimEnd()
     return {
-      line: place === '' || place === above ? line : `${line}  ${paint.dim(place)}`,
-      below: stepsTree(inner, paint, view, place),
+      line: place === '' || place === placeAbove ? line : `${line}  ${paint.dim(place)}`,
+      below: isOpen || view.isVerbose ? toBranches(children, paint, view, place) : [],
     }
   })
 }

@@ -18,8 +18,8 @@ import { objectsAt, policiesAmong } from './deployed-objects.ts'
 
 export interface LensPlace {
   range: Range
-  /** The summary is a figure of the coverage page, so it is a lens of its own. */
-  hasCoverage: boolean
+  /** What a click on the object's summary opens. */
+  summaryLeadsTo: 'question' | 'coverage' | 'bindings'
 }
 
 /** One for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
@@ -27,10 +27,15 @@ export const lensPlacesOf = (uri: string, stream: YamlStream, options: CheckOpti
   stream.documents.flatMap(document =>
     supportedObjects(uri, document, options).flatMap(({ object, analyzer }) =>
       hasKind(object, analyzer) && analyzer.editing.forms.length > 0
-        ? [{ range: startOf(object), hasCoverage: analyzer.id === 'audit-policy' }]
+        ? [{ range: startOf(object), summaryLeadsTo: findSummaryTarget(object, analyzer) }]
         : [],
     ),
   )
+
+function findSummaryTarget({ kind }: KubernetesObject, analyzer: Analyzer): LensPlace['summaryLeadsTo'] {
+  if (analyzer.id === 'audit-policy') return 'coverage'
+  return kind === 'Role' || kind === 'ClusterRole' ? 'bindings' : 'question'
+}
 
 /** What an object does, in a few words; undefined if nothing is certain. */
 export function summaryOf(

@@ -4,10 +4,8 @@ import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
-import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { shorten, type TreeShape } from '../../base/shorten.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
-import { shorten as shortenText } from '../../base/wording.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { isEnd } from '../../request/connection.ts'
@@ -83,7 +81,7 @@ const shortAnswer = (answer: DeployedAnswer, most: number | undefined): Deployed
 const STEPS: TreeShape<StepDraft> = {
   below: ({ steps }) => steps,
   withBelow: (step, steps) => ({ ...step, steps }),
-  matters: ({ result, near }) => result !== 'no-match' || near === true,
+  matters: ({ result, near, decides }) => result !== 'no-match' || near === true || decides === true,
   rest: ([first, ...others]) => ({
     role: 'group',
     label: `${others.length + 1} more`,
@@ -135,7 +133,7 @@ function toStep(
   locatedOf: (object: KubernetesObject) => ObjectWithRanges,
   furtherSteps: FurtherSteps,
 ): TraceStep {
-  const { role = 'condition', label, result, reason, subject, brief, at, near, denies, steps, object = around } = step
+  const { role = 'condition', label, result, reason, at, steps, object = around, ...details } = step
   const written = sourceOf(object, at)
   const below = [
     ...(steps ?? []).map(inner => toStep(object, inner, locatedOf, furtherSteps)),
@@ -146,13 +144,10 @@ function toStep(
     label,
     result,
     reason,
-    ...(subject !== undefined && { subject }),
-    ...(brief !== undefined && { brief: shortenText(brief, DISPLAY_LIMITS.brief) }),
     uri: written.object.uri,
     range: locatedOf(written.object).rangeOf(written.at),
     path: formatPlace(object.outerPath, at),
-    ...(near && { near }),
-    ...(denies && { denies }),
+    ...details,
     ...((steps || below.length > 0) && { steps: below }),
   }
 }

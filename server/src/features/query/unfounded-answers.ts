@@ -23,13 +23,14 @@ export function withoutVerdict(
   snapshot: Snapshot,
 ): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
-  const reason = () => ({
-    text: `These files have nothing about ${listOr(titlesOf(targets))}`,
-    remarks: [
-      ...(draft.reason().suggestion ? [`Did you mean ${draft.reason().suggestion}?`] : []),
-      ...unreadRemarks(gaps, snapshot),
-    ],
-  })
+  const reason = (): Reason => {
+    const { suggestion } = draft.reason()
+    return {
+      text: `These files have nothing about ${listOr(titlesOf(targets))}`,
+      remarks: [...(suggestion ? [`Did you mean ${suggestion.names}?`] : []), ...unreadRemarks(gaps, snapshot)],
+      suggestion,
+    }
+  }
   const open = {
     allowed: 'depends' as const,
     dependsOn: [NOT_IN_FILES, ...reasonsOf(gaps).slice(0, DISPLAY_LIMITS.names)],

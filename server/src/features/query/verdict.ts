@@ -29,11 +29,18 @@ export function answerInWords(answer: ExplanationDraft): string {
 
 export function verdictOf(
   answer: ExplanationDraft,
-): Pick<Explanation, 'word' | 'extent' | 'reason' | 'remarks' | 'verdict'> {
+): Pick<Explanation, 'word' | 'extent' | 'reason' | 'remarks' | 'verdict' | 'suggestion'> {
   const headline = wordOf(answer)
-  const [reason, ...remarks] = sentencesOf(answer.reason())
+  const { suggestion, ...texts } = answer.reason()
+  const [reason, ...remarks] = sentencesOf(texts)
   const line = [reason, ...remarks].reduce((before, next) => `${withPeriod(before)} ${next}`)
-  return { ...headline, reason, remarks, verdict: `${headlineOf(headline)}: ${line}` }
+  return {
+    ...headline,
+    reason,
+    remarks,
+    verdict: `${headlineOf(headline)}: ${line}`,
+    ...(suggestion && { suggestion }),
+  }
 }
 
 /** If an answer is only likely, what it depends on comes first. */

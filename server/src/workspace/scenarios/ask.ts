@@ -108,14 +108,22 @@ export function* askSnapshot<T>(
     const names = [...new Set([...deployments, ...byName().flatMap(result => result.names)])].sort()
     // A list shows the reason instead of the condition.
     const reasons = question.request ? gap.flatMap(({ note }) => (note ? capital(note) : [])) : []
+    const switchNotes = answer.assumptions.length > 0 ? [] : yield* notesOnSwitches(asking, shown, answer)
+    const switches = switchNotes.flatMap(({ values }) => values ?? [])
     const notes = [
       ...reasons,
-      ...(answer.assumptions.length > 0 ? [] : yield* notesOnSwitches(asking, shown, answer)),
+      ...switchNotes.map(({ text }) => text),
       ...(yield* notesOnOutranked(asking, choice, answer)),
       ...(choice.isUnreached ? ['No entry point of Flux or Argo CD reaches this'] : []),
     ]
     const needsDownload = gaps.flat().some(unknown => unknown.needsDownload)
-    return { deployments: names, ...described, notes, ...(needsDownload && { needsDownload }) }
+    return {
+      deployments: names,
+      ...described,
+      notes,
+      ...(switches.length > 0 && { switches }),
+      ...(needsDownload && { needsDownload }),
+    }
   }
 
   return {
@@ -234,21 +242,23 @@ function* conditionsOf<T>(
   return canDiffer || !question.isSame(value, answer.value) ? [WITH_CONDITIONS] : []
 }
 
+type SwitchNote = { text: string } & Partial<Pick<Switch, 'values'>>
+
 /** What is switched off, and would change the answer. */
 function* notesOnSwitches<T>(
   { snapshot, question, ask }: Asking<T>,
   shown: ClusterCandidate,
   answer: Answer<T>,
-): Task<string[]> {
+): Task<SwitchNote[]> {
   const { wordFor, analyzer } = question
   if (!wordFor || question.isFinal?.(answer.value)) return []
   const { switches, together, untried } = yield* switchesOf(snapshot, shown, policyKindsOf(analyzer.id))
-  const noteOn = function* ({ title, candidate }: Switch) {
+  const noteOn = function* ({ title, candidate, values }: Switch): Task<SwitchNote[]> {
     const { value } = yield* ask([candidate])
     const isOther = !question.isSame(value, answer.value) && wordFor(value) !== 'depends'
-    return isOther ? [`With ${title}: ${wordFor(value)}`] : []
+    return isOther ? [{ text: `With ${title}: ${wordFor(value)}`, ...(values && { values }) }] : []
   }
   const alone = (yield* mapTask(switches, noteOn)).flat()
   const notes = alone.length === 0 && together ? yield* noteOn(together) : alone
-  return untried > 0 ? [...notes, `Not tried: ${untried} more of the files that are switched off`] : notes
+  return untried > 0 ? [...notes, { text: `Not tried: ${untried} more of the files that are switched off` }] : notes
 }

@@ -1,6 +1,7 @@
 /** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
 
 import { joined } from '../../analyzers/quoting.ts'
+import type { ValuesSwitch } from '../../api/deployment.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { isChart } from '../charts/chart-deployment.ts'
@@ -14,6 +15,8 @@ export interface Switch {
   /** "networkPolicy.enabled=true", "base/network-policy.yaml" */
   title: string
   candidate: ClusterCandidate
+  /** Only for a chart. */
+  values?: ValuesSwitch
 }
 
 interface Switches {
@@ -44,7 +47,7 @@ export function* switchesOf(
     .filter(isChart)
     .flatMap(chart => chart.silent.map(template => ({ chart, template })))
     .filter(({ template }) => canPrintKind(template, kinds))
-  const switches = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
+  const switches: Switch[] = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
     title: snapshot.nameOf(part),
     candidate: clusterCandidate(snapshot, deployments, [...parts, part]),
   }))
@@ -54,7 +57,8 @@ export function* switchesOf(
     if (!changed || title === undefined || changed.deployment.gaps.length > chart.gaps.length) continue
     if (switches.some(one => one.title === title)) continue
     const others = deployments.map(one => (one === chart ? changed.deployment : one))
-    switches.push({ title, candidate: clusterCandidate(snapshot, others, parts) })
+    const values = { deployment: chart.path, set: changed.set }
+    switches.push({ title, candidate: clusterCandidate(snapshot, others, parts), values })
   }
   const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
   const title = joined([...optional], 'and', snapshot.nameOf)

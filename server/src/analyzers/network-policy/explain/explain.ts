@@ -18,7 +18,7 @@ import { suggestConnections } from './suggested-ends.ts'
 import { sideStep } from './trace/side-step.ts'
 import { isolating, policyAllows } from './trace/side-words.ts'
 import { decidingSides, reasonOf } from './trace/verdict.ts'
-import { unknownEnds } from './unknown-ends.ts'
+import { unknownEnds, withMeantEnds } from './unknown-ends.ts'
 
 /** Explains connections, one at a time. There is no answer if there are no objects. */
 export function connectionExplainer(
@@ -101,13 +101,15 @@ function explanationOf(
   return {
     kind: 'network-policy',
     object,
-    reason: () => reasonOf(evaluated, unknown, cluster, condition),
+    reason: () => reasonOf(evaluated, { unknown, meant: withMeantEnds(request, unknown) }, cluster, condition),
     outcome,
     trace() {
       if (unknown.some(({ isMistake }) => isMistake)) return []
       const deciding = decidingSides(evaluated)
       const sides = new Set([...deciding, egress, ingress])
-      return Array.from(sides, side => sideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object))
+      return Array.from(sides, side =>
+        sideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster),
+      )
     },
   }
 }

@@ -2,23 +2,37 @@ import type { Connection, End } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { mayProvide } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
-import { titleIn } from '../../../objects/applied-to.ts'
+import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
 import { canBecome } from '../../../yaml/placeholder.ts'
 import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
 import { isDnsName } from '../dns-pod.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { ResolvedConnection } from './side-result.ts'
 
+export type UnknownEnd = UnknownName & { side: 'from' | 'to' }
+
 /** The ends that the request names and that no file has. `asked` is the connection before it got namespaces. */
 export function unknownEnds(
   asked: Connection,
   resolved: Pick<ResolvedConnection, 'from' | 'to'>,
   cluster: ManifestCluster,
-): UnknownName[] {
-  const names = (['from', 'to'] as const).flatMap(side => unknownEnd(asked[side], resolved[side], cluster))
+): UnknownEnd[] {
+  const names = (['from', 'to'] as const).flatMap(side =>
+    unknownEnd(asked[side], resolved[side], cluster).map(name => ({ ...name, side })),
+  )
   return names
     .filter(({ title }, i) => i === 0 || title !== names[0]?.title)
     .map(one => ({ ...one, isStored: cluster.isStored }))
+}
+
+/** The connection with the ends that are suggested. */
+export function withMeantEnds(asked: Connection, unknown: readonly UnknownEnd[]): Connection {
+  const endAt = (side: UnknownEnd['side']): End => {
+    const meant = unknown.find(end => end.side === side)?.meant
+    if (!meant) return asked[side]
+    return { ...(meant.namespace !== FILES_NAMESPACE && { namespace: meant.namespace }), podName: meant.name }
+  }
+  return { ...asked, from: endAt('from'), to: endAt('to') }
 }
 
 function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): UnknownName[] {
@@ -39,5 +53,5 @@ function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): Unknow
   const ofKind = 'workload' in end && cluster.workloadsIn(found.namespace).find(one => one.name === name)
   if (!ofKind) return [unknown]
   const withKind = (kind: string) => titleIn(found.namespace, `${kind}/${name}`)
-  return [{ title: withKind(end.workload.kind), suggestion: withKind(ofKind.kind), isMistake: true }]
+  return [{ title: withKind(end.workload.kind), suggestion: withKind(ofKind.kind), meant: ofKind, isMistake: true }]
 }

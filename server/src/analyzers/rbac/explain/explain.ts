@@ -24,7 +24,7 @@ import { checkBody } from './body-checks.ts'
 import { reasonOf } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
 import { decisionInWords } from './trace/verdict.ts'
-import { unknownAccount } from './unknown-account.ts'
+import { unknownAccount, withMeantAccount } from './unknown-account.ts'
 import { withUnknownGroups } from './unknown-groups.ts'
 import { withUnknownNamespace } from './unknown-namespace.ts'
 
@@ -58,7 +58,7 @@ export function rbacExplainer(
     if (request.rejection !== undefined) return [explainRejection(request.rejection, fallback)]
     const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
     const explain = (asked: ApiRequest) =>
-      withUnknownAccount(explanationOf(asked, indexFor(asked), evaluateBucket, fallback, context), unknown)
+      withUnknownAccount(explanationOf(asked, indexFor(asked), evaluateBucket, fallback, context), unknown, request)
     const answer = withUnknownNamespace(request, index, asked => withUnknownGroups(asked, index, explain))
     yield
     const { fallbackVerb } = request
@@ -74,12 +74,19 @@ function explainRejection(rejection: string, object: KubernetesObject): Explanat
 }
 
 /** What a group allows, it allows whatever the account is named. */
-function withUnknownAccount(answer: ExplanationDraft, found: readonly UnknownName[]): ExplanationDraft {
+function withUnknownAccount(
+  answer: ExplanationDraft,
+  found: readonly UnknownName[],
+  request: ApiRequest,
+): ExplanationDraft {
   if (found.length === 0 || answer.kind !== 'rbac') return answer
   const { outcome } = answer
   const unknown = outcome.allowed === true ? found.map(one => ({ ...one, isMistake: false })) : found
   const reasons = mistakeReasons(unknown)
-  const named = { ...answer, reason: () => withUnknownNames(answer.reason(), unknown) }
+  const named = {
+    ...answer,
+    reason: () => withUnknownNames(answer.reason(), unknown, withMeantAccount(request, unknown)),
+  }
   const dependsOn = [...reasons, ...outcome.dependsOn]
   return reasons.length > 0
     ? { ...named, outcome: { ...outcome, allowed: 'depends', dependsOn }, trace: () => [] }

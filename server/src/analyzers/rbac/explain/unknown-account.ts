@@ -1,10 +1,12 @@
+import type { ApiRequest } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { mayProvide } from '../../../cluster/gap.ts'
 import { podTexts } from '../../../cluster/read-containers.ts'
-import { serviceAccountOf, userOfAccount } from '../../../kubernetes/identities.ts'
+import { impliedGroups, serviceAccountOf, userOfAccount } from '../../../kubernetes/identities.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../../../kubernetes/names.ts'
 import { similarName } from '../../../kubernetes/similar-name.ts'
 import { titleIn } from '../../../objects/applied-to.ts'
+import { authorizedRequest } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import { canBecome } from '../../../yaml/placeholder.ts'
 import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
@@ -42,7 +44,18 @@ function similarAccount(
   if (!found || !isDns1123Subdomain(found.name)) return []
   const isPlaced = isDns1123Label(found.namespace)
   const suggestion = isPlaced ? userOfAccount(found.namespace, found.name) : `the service account ${found.name}`
-  return [{ title: `User ${user}`, suggestion, isMistake: false, isStored }]
+  return [{ title: `User ${user}`, suggestion, meant: found, isMistake: false, isStored }]
+}
+
+/** The request as sent by the account that is suggested. One without a namespace is in that of the question. */
+export function withMeantAccount(request: ApiRequest, [unknown]: readonly UnknownName[]): ApiRequest {
+  if (!unknown?.meant) return request
+  const { actingAs, user, groups, ...target } = request
+  const asked = serviceAccountOf(authorizedRequest(request).user ?? '')
+  const { namespace, name } = unknown.meant
+  const home = isDns1123Label(namespace) ? namespace : (asked?.namespace ?? (request.namespace || 'default'))
+  const account = userOfAccount(home, name)
+  return { ...target, user: account, groups: impliedGroups(account) }
 }
 
 const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestCluster) => [

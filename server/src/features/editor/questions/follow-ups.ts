@@ -1,10 +1,13 @@
 import { analyzers } from '../../../analyzers/index.ts'
-import type { Explanation } from '../../../api/explanation.ts'
+import type { DeploymentDefinition } from '../../../api/deployment.ts'
+import type { ExplainOptions, Explanation } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
+import { requestTitle } from '../../../request/format-request.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
 import { requestLine } from '../../../request/request-line.ts'
 import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { folderPath } from '../../../workspace/kustomize/kustomization.ts'
 import { requestFilesOf } from '../../../workspace/request-files.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 
@@ -14,6 +17,32 @@ export interface FollowUp {
   request: string
 }
 
+/** The same request about a chart with further values. */
+export interface DeploymentFollowUp {
+  title: string
+  deployment: DeploymentDefinition
+}
+
+/** For each value that would change the answer. A selected deployment of that chart keeps its values and names. */
+export function suggestSwitches(
+  explanations: readonly Explanation[],
+  snapshot: Snapshot,
+  selected: ExplainOptions['deployment'],
+): DeploymentFollowUp[] {
+  return explanations
+    .flatMap(({ switches = [] }) => switches)
+    .map(({ deployment, set }) => {
+      const configured = snapshot.settings.deployments?.find(({ name }) => name === deployment)
+      const isSelected = typeof selected === 'object' && folderPath(selected.helm ?? '') === deployment
+      const { name, ...definition } =
+        configured ?? (isSelected ? selected : { name: undefined, helm: deployment, set: [] })
+      return {
+        title: `Ask with ${set.join(' and ')}`,
+        deployment: { ...definition, set: [...(definition.set ?? []), ...set] },
+      }
+    })
+}
+
 /** What to ask next, after the answer to the main request of `text`. */
 export function followUpsOf(
   text: string,
@@ -21,12 +50,23 @@ export function followUpsOf(
   snapshot: Snapshot,
   options: FeatureOptions,
 ): FollowUp[] {
-  if (!('verb' in request)) return []
+  const corrected = explanations.flatMap(withSuggestedNames)
+  if (!('verb' in request)) return corrected
   const isAudited = explanations.some(({ kind }) => kind === 'audit-policy')
   const isUnlabeled = explanations.some(
     ({ kind, outcome }) => kind === 'rbac' && outcome.bucketPermission?.by === 'unlabelled',
   )
-  return [...(isAudited ? asSender(request) : []), ...(isUnlabeled ? withLabels(text, snapshot, options) : [])]
+  return [
+    ...corrected,
+    ...(isAudited ? asSender(request) : []),
+    ...(isUnlabeled ? withLabels(text, snapshot, options) : []),
+  ]
+}
+
+function withSuggestedNames({ suggestion }: Explanation): FollowUp[] {
+  if (!suggestion) return []
+  const { names, request } = suggestion
+  return [{ title: `Ask for ${names}`, request: 'verb' in request ? requestLine(request) : requestTitle(request) }]
 }
 
 /** Audit rules check neither versions, kinds nor labels, and without them the request fits in a short line. */

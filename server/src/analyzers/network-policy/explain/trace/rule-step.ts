@@ -9,8 +9,13 @@ import type { ResolvedConnection } from '../side-result.ts'
 import { isNearPeer, peerMatchInWords } from './peer-words.ts'
 import { askedInWords, nearestPort, portCauseInWords, portInWords } from './port-words.ts'
 
-/** A rule with its peers and ports. Its place is the part that decides. */
-export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, asking: ResolvedConnection): StepDraft {
+/** A rule with its peers and ports. Its place is the part that decides. `isClosest`: it needs the smallest repair. */
+export function ruleStep(
+  evaluation: NetworkPolicyRuleResult,
+  side: ShownSide,
+  asking: ResolvedConnection,
+  isClosest: boolean,
+): StepDraft {
   const { rule, peers, ports, matches, isReached } = evaluation
   if (!isReached)
     return {
@@ -37,7 +42,9 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, a
     ...(isNear && { near: true, brief: `not for ${miss}` }),
     ...(side.isDeciding && matches === true && { brief: effectOf(evaluation, side) }),
     ...(matches === true && rule.action === 'Deny' && { denies: true }),
-    ...(steps.length > 0 && { steps }),
+    ...(isNear && isClosest && { decides: true }),
+    // The reason of a match has its peer and its port.
+    ...(steps.length > 0 && { steps: matches === true ? steps.map(step => ({ ...step, repeats: true })) : steps }),
   }
 }
 

@@ -1,4 +1,5 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
@@ -7,7 +8,7 @@ import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { TIERS } from '../../model.ts'
 import { nearLabel } from '../../unmatched-selector.ts'
 import { unmetBy, unmetByPod } from '../peer-result.ts'
-import type { PolicyResult, ShownSide, SideResult } from '../results.ts'
+import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { unmetInWords } from './peer-words.ts'
 import { closestRule, EFFECTS, ruleStep, stepResult } from './rule-step.ts'
@@ -16,16 +17,22 @@ import { policyAllows, rankInWords, sideInWords } from './side-words.ts'
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
 /** One end of the connection: its policies and their rules. Where they have no order, the policy that decides comes first. */
-export function sideStep(evaluated: ShownSide, asking: ResolvedConnection, fallback: KubernetesObject): StepDraft {
+export function sideStep(
+  evaluated: ShownSide,
+  asking: ResolvedConnection,
+  fallback: KubernetesObject,
+  cluster: ManifestCluster,
+): StepDraft {
   const { verdict, policies, others } = evaluated
-  const first = evaluated.ruling?.policy ?? policies.find(policyAllows) ?? closestRule(evaluated)?.policy
+  const closest = closestRule(evaluated)
+  const first = evaluated.ruling?.policy ?? policies.find(policyAllows) ?? closest?.policy
   const rank = (one: PolicyResult) =>
     2 * TIERS.indexOf(one.indexed.tier) - Number(one === first && one.indexed.api !== 'admin')
   const sorted = policies.toSorted((a, b) => rank(a) - rank(b))
   const steps = [
-    ...sorted.map(policy => policyStep(policy, evaluated, asking)),
+    ...sorted.map(policy => policyStep(policy, evaluated, asking, closest?.evaluation)),
     ...evaluated.rejected.map(rejectedStep),
-    ...otherSteps(others(), evaluated),
+    ...otherSteps(others(), evaluated, cluster),
   ]
   return {
     // Without a policy, the step is about the pod's labels.
@@ -61,7 +68,12 @@ function sidePlace(
   return { object: fallback, at: atValue(fallback.path) }
 }
 
-function policyStep(evaluation: PolicyResult, side: ShownSide, asking: ResolvedConnection): StepDraft {
+function policyStep(
+  evaluation: PolicyResult,
+  side: ShownSide,
+  asking: ResolvedConnection,
+  closest: NetworkPolicyRuleResult | undefined,
+): StepDraft {
   const { indexed, rules, selects, isReached, isolates } = evaluation
   const [rank, { result, reason }] = [rankInWords(indexed), resultOfPolicy(evaluation)]
   const when = hasConditions(selects) && isReached ? `if ${conditionsInWords(selects)}, ` : ''
@@ -75,7 +87,7 @@ function policyStep(evaluation: PolicyResult, side: ShownSide, asking: ResolvedC
     ...(isCause && { brief: `isolates the pod for ${side.side}` }),
     at: atEntry(indexed.policy.podSelector.path),
     object: indexed.object,
-    ...(rules.length > 0 && isReached && { steps: rules.map(rule => ruleStep(rule, side, asking)) }),
+    ...(rules.length > 0 && isReached && { steps: rules.map(rule => ruleStep(rule, side, asking, rule === closest)) }),
   }
 }
 
@@ -107,17 +119,24 @@ const rejectedStep = ({ title, object, policy }: IndexedPolicy): StepDraft => ({
   object,
 })
 
-function otherSteps(others: readonly IndexedPolicy[], { subject, verdict, policies }: SideResult): StepDraft[] {
+function otherSteps(
+  others: readonly IndexedPolicy[],
+  { subject, verdict, policies }: SideResult,
+  cluster: ManifestCluster,
+): StepDraft[] {
   const [first] = others
   if (!first || subject.type !== 'pod') return []
   const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title, api }): StepDraft => {
     const unmet = unmetByPod(subject, policy.podSelector, api)
     const { namespaceSelector } = policy.extension ?? {}
     const elsewhere = namespaceSelector && unmetBy(subject.namespaceLabels, namespaceSelector)
-    // The policies of a chart all differ in one label, which only matters if the pod has no rules or if it is a typo.
-    const mayBeMeant =
-      policies.every(({ rules }) => rules.length === 0) || nearLabel(policy.podSelector, [subject.labels])
-    const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant
+    // The policies of a chart all differ in one label. One that selects another workload is meant for that workload.
+    const isUnused = () =>
+      cluster.workloadsIn(subject.namespace).every(({ labels }) => unmetBy(labels, policy.podSelector))
+    const mayBeMeant = () =>
+      (policies.every(({ rules }) => rules.length === 0) && isUnused()) ||
+      nearLabel(policy.podSelector, [subject.labels])
+    const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant()
     return {
       role: 'policy',
       label: title,

@@ -1,3 +1,4 @@
+import type { Connection } from '../../../../api/request.ts'
 import { capital } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { Reason } from '../../../explanation.ts'
@@ -29,7 +30,7 @@ export function decidingSides({ egress, ingress }: EvaluatedConnection): SideRes
 /** "Ingress rule 1 of db/from-shop allows TCP 5433, not TCP 5432". `condition` says which namespace is meant. */
 export function reasonOf(
   evaluated: EvaluatedConnection,
-  unknown: readonly UnknownName[],
+  { unknown, meant }: { unknown: readonly UnknownName[]; meant: Connection },
   cluster: ManifestCluster,
   condition?: string,
 ): Reason {
@@ -62,6 +63,7 @@ export function reasonOf(
   return withUnknownNames(
     reason,
     unknown,
+    meant,
     isCertain ? `; ${unknown.length > 1 ? 'their' : 'its'} labels do not matter` : '',
   )
 }
@@ -128,7 +130,7 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection): strin
     if (titles.length > 2) return [`${titles.length} policies isolate ${subject.title}, and no ${side} rule allows it`]
     if (policies.some(({ rules }) => rules.some(({ rule }) => rule.noMatch === undefined)))
       return [`No ${side} rule of ${titles.join(' or ')} allows it`]
-    return [`${titles.join(' and ')} ${titles.length > 1 ? 'deny' : 'denies'} all ${side} of ${subject.title}`]
+    return [describeDenyAll(titles, evaluated)]
   }
   const { rule, peers, ports, peerMatches } = closest.evaluation
   const title = `${capital(side)} ${ruleTitle(rule, closest.policy.indexed)}`
@@ -139,4 +141,11 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection): strin
     `${title} allows ${ports.length > 0 ? askedInWords(asking.connection) : 'every port'}, but not ${direction} ${other.title}`,
     ...(near ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, other)}`] : []),
   ]
+}
+
+/** Charts give a policy the name of its workload, so the sentence has to tell which is which. */
+function describeDenyAll(titles: readonly string[], { side, subject }: SideResult): string {
+  const denial = `${titles.join(' and ')} ${titles.length > 1 ? 'deny' : 'denies'} all ${side}`
+  if (!titles.includes(subject.title)) return `${denial} of ${subject.title}`
+  return `${titles.length > 1 ? 'The policies' : 'The policy'} ${denial} of the pod ${subject.title}`
 }

@@ -10,8 +10,8 @@ import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
 import { ruleInWords, subjectInWords } from '../../words.ts'
 import { ruleSteps } from './rule-step.ts'
 
-/** A binding that matches the user: its subject, its role, and the role's rules. */
-export function bindingStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
+/** A binding that matches the user: its subject, its role, and the role's rules. `isClosest`: the reason is about it. */
+export function bindingStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
   const { binding, answer, subject } = evaluation
   const { object, model, title } = binding
   const subjectStep: StepDraft[] = subject
@@ -23,6 +23,7 @@ export function bindingStep(evaluation: BindingResult, request: RequestAttribute
           result: 'match',
           reason: subjectInWords(subject, binding.namespace),
           at: atEntry(subject.path),
+          ...(subject.kind !== 'Group' && { repeats: true }),
         },
       ]
     : []
@@ -35,7 +36,8 @@ export function bindingStep(evaluation: BindingResult, request: RequestAttribute
     at: atEntry([...model.path, 'roleRef']),
     object,
     ...(answer === false && evaluation.nearest() && { near: true as const }),
-    steps: [...subjectStep, roleStep(evaluation, request)],
+    ...(isClosest && { decides: true }),
+    steps: [...subjectStep, roleStep(evaluation, request, isClosest)],
   }
 }
 
@@ -63,7 +65,7 @@ export function unknownInWords({ title, role, isDefault, sameName, isCut, isUnre
   return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
 }
 
-function roleStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
+function roleStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
   const { given, binding, rule } = evaluation
   const { role, title, rules, complete } = given
   const result = rule ? 'match' : complete ? 'no-match' : 'depends'
@@ -78,7 +80,7 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes): StepDr
       : unknownInWords(given).replace(/^which is /, '')
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
-  const steps = ruleSteps(rules, request)
+  const steps = ruleSteps(rules, request, isClosest ? evaluation.nearest()?.rule.effective : undefined)
   return {
     role: 'policy',
     label: title,
@@ -91,7 +93,7 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes): StepDr
 }
 
 /** A RoleBinding of the user that does not apply where the request is. */
-export function outsideStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
+export function outsideStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
   const { model, object, title } = evaluation.binding
   return {
     role: 'policy',
@@ -102,7 +104,8 @@ export function outsideStep(evaluation: BindingResult, request: RequestAttribute
     ...(evaluation.rule && { near: true }),
     at: atKey([...model.metadata.path, 'namespace']),
     object,
-    steps: [roleStep(evaluation, request)],
+    ...(isClosest && { decides: true }),
+    steps: [roleStep(evaluation, request, false)],
   }
 }
 

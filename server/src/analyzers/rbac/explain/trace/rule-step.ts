@@ -1,4 +1,3 @@
-import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
@@ -12,32 +11,16 @@ import type { PolicyRule } from '../../model.ts'
 import { ruleInWords } from '../../words.ts'
 import { listInWords } from './list-words.ts'
 
-/** The results of a role's rules, up to the one that allows the request. */
-export function ruleSteps(rules: readonly EffectiveRule[], request: RequestAttributes): StepDraft[] {
+/** The results of a role's rules, up to the one that allows the request. `closest` needs the smallest repair. */
+export function ruleSteps(
+  rules: readonly EffectiveRule[],
+  request: RequestAttributes,
+  closest?: EffectiveRule,
+): StepDraft[] {
   const evaluated = rules.map(effective => evaluateRule(effective, request))
   const allowing = evaluated.findIndex(({ answer }) => answer === true)
   const asked = allowing < 0 ? evaluated : evaluated.slice(0, allowing + 1)
-  const shown = asked.length <= DISPLAY_LIMITS.items ? asked : nearest(asked)
-  const rest = asked.length - shown.length
-  const [first] = asked
-  if (rest === 0 || !first) return shown.map(ruleStep)
-  const others: StepDraft = {
-    label: `${rest} other ${rest === 1 ? 'rule' : 'rules'}`,
-    result: 'no-match',
-    reason: `${rest === 1 ? 'does' : 'do'} not allow it either`,
-    at: atEntry(first.effective.rule.path),
-  }
-  return [...shown.map(ruleStep), { ...others, ...objectOf(first.effective) }]
-}
-
-/** The rule that allows the request, near misses, and then the first rules. */
-function nearest(evaluated: readonly RuleResult[]): readonly RuleResult[] {
-  const kept = new Set([
-    ...evaluated.filter(({ answer }) => answer !== false),
-    ...evaluated.filter(({ near }) => near).slice(0, DISPLAY_LIMITS.items),
-    ...evaluated.slice(0, DISPLAY_LIMITS.items),
-  ])
-  return evaluated.filter(one => kept.has(one)).slice(-DISPLAY_LIMITS.items)
+  return asked.map(result => ({ ...ruleStep(result), ...(result.effective === closest && { decides: true }) }))
 }
 
 function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
@@ -83,4 +66,5 @@ const listStep = (evaluation: ListResult): StepDraft => ({
   result: stepResult(evaluation.answer),
   reason: listInWords(evaluation),
   at: atValue(evaluation.at),
+  repeats: true,
 })

@@ -24,7 +24,9 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
   const first = allowed ? undefined : closestBinding(decision, request)
   const all = [...new Set([...(first ? [first] : []), ...own, ...outside.filter(({ rule }) => rule)])]
   return [
-    ...all.slice(0, DISPLAY_LIMITS.items).map(one => (one.scope === false ? outsideStep : bindingStep)(one, request)),
+    ...all
+      .slice(0, DISPLAY_LIMITS.items)
+      .map(one => (one.scope === false ? outsideStep : bindingStep)(one, request, one === first)),
     ...rest(all, 'also for this user'),
     ...unbound.slice(0, DISPLAY_LIMITS.items).map(
       ({ title, model, object }): StepDraft => ({

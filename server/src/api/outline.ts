@@ -1,0 +1,116 @@
+/** The order in which the terminal, the editor and the playground show the steps of an answer: what decides comes first. */
+
+import { RESULT_OF_WORD } from './answer-notes.ts'
+import type { Explanation, TraceStep } from './explanation.ts'
+
+export type OutlineRow = StepRow | FoldedRow
+
+export interface StepRow {
+  step: TraceStep
+  importance: 'decides' | 'near miss' | 'other'
+  isOpen: boolean
+  children: OutlineRow[]
+}
+
+/** One row for the steps that neither decide nor nearly match. */
+export interface FoldedRow {
+  label: string
+  reason: string
+  children: StepRow[]
+}
+
+type Answer = Pick<Explanation, 'kind' | 'word' | 'trace'>
+
+/** In each list, the steps that decide come first. Near misses and notes follow, and the rest is one folded row. */
+export function outlineAnswer(answer: Answer): OutlineRow[] {
+  const { kind, word, trace } = answer
+  // The steps of a mount are not alternatives. Each tells something that the driver gets.
+  if (kind === 'csi-driver') return trace.map(step => listStep(step, RESULT_OF_WORD[word]))
+  return outlineSteps(trace, findDecidingResult(answer), word !== 'Allowed')
+}
+
+/** The rows that are visible before anything is opened. */
+export const listVisibleRows = (rows: readonly OutlineRow[]): StepRow[] =>
+  rows.flatMap(row => ('step' in row ? [row, ...(row.isOpen ? listVisibleRows(row.children) : [])] : []))
+
+/** If an answer depends on a gap, its steps are those of the answer that the files alone give. */
+function findDecidingResult({ kind, word, trace }: Answer): TraceStep['result'] {
+  const hasResult = (result: TraceStep['result']) => trace.some(step => step.result === result)
+  if (kind === 'audit-policy') return 'match'
+  if (word !== 'Depends' || hasResult('depends')) return RESULT_OF_WORD[word]
+  const isDenied = kind === 'rbac' ? !hasResult('match') : hasResult('no-match')
+  return isDenied ? 'no-match' : 'match'
+}
+
+/** `result` is that of the step above. A near miss is only shown if there can be something to repair. */
+function outlineSteps(
+  given: readonly TraceStep[],
+  result: TraceStep['result'],
+  showsNearMisses: boolean,
+): OutlineRow[] {
+  const steps = given.filter(step => !step.repeats)
+  const deciding = findDecidingSteps(steps, result)
+  const others = steps.filter(step => !deciding.includes(step))
+  const nearMisses = showsNearMisses && !deciding.some(containsNearMiss) ? others.filter(containsNearMiss) : []
+  const notes = others.filter(step => step.role === 'note' && !nearMisses.includes(step))
+  const rest = others.filter(step => step.role !== 'note' && !nearMisses.includes(step))
+  return [
+    ...deciding.map(step => openStep(step, 'decides', showsNearMisses)),
+    ...nearMisses.map(step => openStep(step, 'near miss', showsNearMisses)),
+    ...notes.map(closeStep),
+    ...foldSteps(rest),
+  ]
+}
+
+function findDecidingSteps(steps: readonly TraceStep[], result: TraceStep['result']): TraceStep[] {
+  if (result === 'not-reached') return []
+  const named = steps.filter(step => contains(step, inner => inner.decides === true || inner.denies === true))
+  const agrees = (step: TraceStep) => {
+    if (step.result === 'depends') return true
+    if (step.result !== result) return false
+    if (result !== 'no-match' || step.role === 'group') return true
+    // A request is denied because no rule matches, so a single rule only decides if the reason names it.
+    return named.length === 0 && step.role !== 'rule'
+  }
+  return [...new Set([...named, ...steps.filter(agrees)])]
+}
+
+const contains = (step: TraceStep, isWanted: (step: TraceStep) => boolean): boolean =>
+  isWanted(step) || (step.steps ?? []).some(inner => contains(inner, isWanted))
+
+const containsNearMiss = (step: TraceStep): boolean => contains(step, ({ near }) => near === true)
+
+function openStep(step: TraceStep, importance: StepRow['importance'], showsNearMisses: boolean): StepRow {
+  const { role, result, steps = [] } = step
+  // The reason of a rule that does not match already names the condition that fails.
+  if (role === 'rule' && result === 'no-match')
+    return { ...closeStep(step), importance, isOpen: steps.some(inner => inner.role === 'note') }
+  return { step, importance, isOpen: true, children: outlineSteps(steps, result, showsNearMisses) }
+}
+
+function closeStep(step: TraceStep): StepRow {
+  const children = (step.steps ?? []).filter(inner => !inner.repeats).map(closeStep)
+  return { step, importance: 'other', isOpen: false, children }
+}
+
+function listStep(step: TraceStep, result: TraceStep['result']): StepRow {
+  const importance = step.result === result || step.result === 'depends' ? 'decides' : 'other'
+  return { step, importance, isOpen: true, children: (step.steps ?? []).map(inner => listStep(inner, result)) }
+}
+
+/** A single step takes no more room than a folded row. */
+function foldSteps(steps: readonly TraceStep[]): OutlineRow[] {
+  const children = steps.map(closeStep)
+  if (children.length < 2) return children
+  const misses = steps.filter(({ role, result }) => role === 'rule' && result === 'no-match')
+  const further = steps.filter(step => !misses.includes(step))
+  if (misses.length === 0) return [{ label: `${steps.length} more`, reason: 'do not decide', children }]
+  const label = misses.length === 1 ? '1 other rule' : `${misses.length} other rules`
+  const clauses = [misses.length === 1 ? 'does not match' : 'do not match', ...describeFurtherSteps(further)]
+  return [{ label, reason: clauses.join('; '), children }]
+}
+
+function describeFurtherSteps(steps: readonly TraceStep[]): string[] {
+  if (steps.length > 1) return [`${steps.length} more do not decide`]
+  return steps.map(({ label, reason }) => `${label}: ${reason}`)
+}

@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict'
+import { fileURLToPath } from 'node:url'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
+
+const folderNamed = (name: string) => fileURLToPath(new URL(name, import.meta.url))
+
+const readLabels = async (code: VsCode): Promise<string[]> => (await code.tree('Whichrule')).map(({ label }) => label)
+
+const seeVerdict = (code: VsCode, verdict: string) =>
+  eventually(async () => assert.equal((await readLabels(code))[0], verdict))
+
+async function ask(code: VsCode, request: string): Promise<void> {
+  await eventually(async () => assert.ok((await code.status()).some(text => text.includes('Kubernetes'))))
+  await code.input.openBy(() => code.run('Whichrule: Explain...'))
+  await code.page.keyboard.insertText(request)
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Allowed|Denied|Depends/))
+  await code.page.keyboard.press('Enter')
+}
+
+test('an answer starts at the rule that decides, and a folded row has the others', async () => {
+  const size = { width: 800, height: 800, scale: 1 }
+  await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml', size }, async code => {
+    await ask(code, 'delete pods -n shop --as shop/web')
+    const reason = 'Rule 4 of Role shop/web lacks "delete" in its verbs.'
+    await eventually(async () =>
+      assert.deepEqual(await readLabels(code), [
+        'Denied',
+        reason,
+        'RoleBinding shop/web',
+        'Role shop/web',
+        'rule 4',
+        '3 other rules',
+      ]),
+    )
+    await code.screenshot('answer-decides')
+    await code.toggleTree('Whichrule', '3 other rules')
+    await eventually(async () => assert.ok((await readLabels(code)).includes('rule 1')))
+  })
+})
+
+test('a person clicks a suggested name, looks at two edits, and follows a lens to its binding', async () => {
+  await inWindow({ folder: folderNamed('many-rules'), file: 'rbac.yaml' }, async code => {
+    await ask(code, 'delete pods web-0 -n shop --as shop/wbe')
+    await seeVerdict(code, 'Depends')
+    await code.screenshot('answer-suggestion')
+    await code.clickTree('Whichrule', 'Ask for shop/web')
+    await seeVerdict(code, 'Denied')
+
+    await code.page.getByRole('button', { name: 'Allow This' }).click()
+    const preview = code.page.locator('.multiDiffEntry').first()
+    await eventually(async () => assert.match(await preview.innerText(), /\[get,\slist,\sdelete\]/))
+    await code.page.keyboard.press('ArrowDown')
+    await eventually(async () => assert.match(await preview.innerText({ timeout: 1_000 }), /resourceNames/))
+    await code.screenshot('answer-second-edit')
+    await code.page.keyboard.press('Enter')
+    await seeVerdict(code, 'Allowed')
+    assert.match(await code.save('rbac.yaml'), /resourceNames: \[web-0\]/)
+
+    await code.goTo(1, 1)
+    await code.clickLens('Used by 1 binding')
+    await code.page.locator('.tab.active', { hasText: 'binding.yaml' }).waitFor()
+  })
+})
+
+test('a person clicks the value that switches a policy on', async () => {
+  await inWindow({ folder: folderNamed('chart'), file: 'shop/templates/rbac.yaml' }, async code => {
+    await code.open('shop/templates/workloads.yaml')
+    await ask(code, 'shop-web -> shop-db 80')
+    await seeVerdict(code, 'Allowed')
+    await code.clickTree('Whichrule', 'Ask with networkPolicy.enabled=true')
+    await seeVerdict(code, 'Denied')
+    await eventually(async () => assert.ok((await code.status()).includes('shop + networkPolicy.enabled=true')))
+    await code.screenshot('answer-switched-on')
+  })
+})
