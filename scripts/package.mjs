@@ -11,6 +11,16 @@ const { name, version } = JSON.parse(readFileSync(`${root}package.json`, 'utf8')
 /** On an extension's page, VS Code only loads pictures by https. It removes the address of a packed file, and data URLs. */
 const withoutLocalLinks = page => page.replace(/^!\[.*\n+/gm, '').replace(/\[([^\]]*)\]\((?!https:)[^)]*\)/g, '$1')
 
+const FIRST_STEPS = `## Try it
+
+Open the folder with your manifests, run **Whichrule: Explain...**, and paste an error. In the terminal, a 403 error is a link to its
+answer. **Whichrule: Open Walkthrough** shows the same with an example.
+
+`
+
+/** The README says how to build Whichrule, which the reader of the extension's page does not need. */
+const withFirstSteps = page => page.replace(/^## Try it\n.*?(?=^## )/ms, FIRST_STEPS)
+
 /**
  * Writes the .vsix and returns its path. Marketplaces need absolute links in README, which a release gets from the
  * address of its repository.
@@ -25,7 +35,8 @@ export function packageExtension(file = `${root}${name}-${version}.vsix`) {
   const copy = mkdtempSync(join(tmpdir(), 'whichrule-pack-'))
   const named = readFileSync(`${root}.vscodeignore`, 'utf8').match(/(?<=^!)[^*\r\n]+/gm)
   for (const path of ['.vscodeignore', ...named]) cpSync(root + path, join(copy, path), { recursive: true })
-  if (!address) writeFileSync(`${copy}/README.md`, withoutLocalLinks(readFileSync(`${root}README.md`, 'utf8')))
+  const page = withFirstSteps(readFileSync(`${root}README.md`, 'utf8'))
+  writeFileSync(`${copy}/README.md`, address ? page : withoutLocalLinks(page))
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [`${root}node_modules/@vscode/vsce/vsce`, 'package', ...options],
@@ -46,7 +57,7 @@ export function packageLibrary(folder = root) {
   try {
     for (const path of ['package.json', 'README.md', 'THIRD_PARTY_NOTICES.txt', 'bin', 'dist'])
       cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
-    for (const path of ['docs/rules', 'LICENSE', 'SECURITY.md'])
+    for (const path of ['docs/rules', 'skills', 'LICENSE', 'SECURITY.md'])
       cpSync(root + path, join(copy, path), { recursive: true })
     execSync('npm pack --silent', { cwd: copy })
     cpSync(join(copy, file), join(folder, file))

@@ -28,7 +28,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     async take(code, addFrame) {
       await explain(code, FORBIDDEN)
       await addFrame(4)
-      await code.run('Whichrule: Allow This')
+      await code.clickViewAction('Allow This')
       await eventually(async () => {
         const { placeholder, rows } = await code.input.read()
         if (rows.length > 1) await code.page.keyboard.press('Enter')

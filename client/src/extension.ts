@@ -10,10 +10,10 @@ import { createDeployments } from './deployment/deployments.ts'
 import { openDiff } from './diff/commands.ts'
 import { offerDownload } from './download/commands.ts'
 import { createExplaining } from './explain/commands.ts'
-import { explainExample, openExample, openWalkthrough } from './first-steps.ts'
 import { offerMarkerFixes, reportSavedGoFiles } from './go-files.ts'
 import { indentNewLines } from './indent-new-lines.ts'
 import { selector } from './languages.ts'
+import { openExample } from './open-example.ts'
 import { openPermissions } from './permissions/commands.ts'
 import { type Policies, watchPolicies } from './policies.ts'
 import { createReaching } from './reach/commands.ts'
@@ -23,6 +23,8 @@ import { startWhenNeeded } from './start-when-needed.ts'
 import { showStatus } from './status.ts'
 import { suggestions } from './suggestions.ts'
 import { offerTemplates, snippetFilesOf, suggestFirstValue } from './templates.ts'
+import { provideWalkthroughFiles } from './walkthrough/files.ts'
+import { offerWalkthrough } from './walkthrough/steps.ts'
 
 /** The part of the extension that is the same in Node and in a browser. */
 export function activateWith(context: ExtensionContext, door: ServerLauncher): void {
@@ -40,11 +42,13 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   createExplaining(context, server, policies)
   reportSavedGoFiles(context, server)
   offerMarkerFixes(context, server)
-  openPermissions(context, server, policies)
+  openPermissions(context, server)
   openCoverage(context, server, policies, door.runsPrograms)
   if (door.runsPrograms) openAuditLogs(context, server, policies)
   createReaching(context, server)
-  openDiff(context, server, sendBaselines(context, server))
+  const walkthroughFiles = provideWalkthroughFiles(context)
+  offerWalkthrough(context, server, walkthroughFiles)
+  openDiff(context, server, sendBaselines(context, server, walkthroughFiles))
   createDeployments(context, server, policies)
   offerDownload(context, server, door.runsPrograms)
   const templates = offerTemplates(snippetFilesOf(context))
@@ -58,11 +62,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
     server.onDidStart(activated),
     commands.registerCommand('whichrule.changeVersion', () => changeVersion(policies.active)),
     commands.registerCommand('whichrule.openRule', (id?: string) => openRule(context.extensionUri, id)),
-    commands.registerCommand('whichrule.openExample', (kind?: unknown) => openExample(context.extensionUri, kind)),
-    commands.registerCommand('whichrule.explainExample', (kind?: unknown) =>
-      explainExample(context.extensionUri, kind),
-    ),
-    commands.registerCommand('whichrule.openWalkthrough', () => openWalkthrough(context.extension.id)),
+    commands.registerCommand('whichrule.openExample', () => openExample(context.extensionUri)),
     commands.registerCommand('whichrule.restartServer', () => server.restart()),
     commands.registerCommand('whichrule.showOutput', () => server.showOutput()),
   )

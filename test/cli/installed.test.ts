@@ -38,6 +38,12 @@ test('npx runs the command', () => {
   assert.equal(status, 1)
 })
 
+test('The package contains the skill', () =>
+  assert.equal(
+    openProject().run(`tar -xOf ${packed} package/skills/whichrule/SKILL.md`).stdout,
+    read('skills/whichrule/SKILL.md'),
+  ))
+
 test('The example of the library prints what its page says', () => {
   const { cwd, run } = openProject()
   const [, code = '', printed] = /```js\n([^`]*)```\n[^`]*```\n([^`]*)```/.exec(read('docs/library.md')) ?? []

@@ -24,7 +24,7 @@ test('a person pastes a 403, allows it in a file that is not open, and undoes th
     await code.page.keyboard.press('Enter')
     await eventually(async () => assert.match((await code.notifications()).join(), /a file has changed/))
 
-    await code.run('Whichrule: Allow This')
+    await code.clickViewAction('Allow This')
     await seePreview(code)
     await code.page.keyboard.press('Enter')
     await seeAnswer(code, /Allowed/)
@@ -40,7 +40,7 @@ test('a person pastes a 403, allows it in a file that is not open, and undoes th
 test('a person allows a request with a new file of an overlay, and logs one at another level', async () => {
   await inWindow({ folder: `${folder}-overlays`, file: 'base/account.yaml' }, async code => {
     await paste(code, FORBIDDEN.replaceAll('shop', 'prod'))
-    await code.run('Whichrule: Allow This')
+    await code.clickViewAction('Allow This')
     await seePreview(code)
     await code.screenshot('allow-new-file')
     await code.page.keyboard.press('Enter')
@@ -55,7 +55,7 @@ test('a person allows a request with a new file of an overlay, and logs one at a
     await eventually(async () => assert.deepEqual((await code.lines())[0]?.squiggles, ['error']))
     await code.applyFix('Request', 'Show why')
     await seeAnswer(code, /Metadata/)
-    await code.run('Whichrule: Log This Request at Level...')
+    await code.clickViewAction('Log This Request at Level...')
     await code.input.pick('Request')
     await seePreview(code)
     await code.page.keyboard.press('Enter')

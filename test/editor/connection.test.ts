@@ -64,7 +64,7 @@ async function askFromLens(code: VsCode): Promise<void> {
   await code.input.openBy(() => code.clickLens('Selects web'))
   await eventually(async () => {
     const { placeholder, rows } = await code.input.read()
-    assert.equal(placeholder, 'shop/web -> db/postgres TCP 5432')
+    assert.match(placeholder, /^Paste an error or a dropped flow/)
     assert.ok(
       rows.some(row => row.startsWith('shop/web →')),
       rows.join('\n'),

@@ -127,7 +127,7 @@ async function followEdits(code: VsCode): Promise<void> {
 }
 
 async function dismiss(code: VsCode): Promise<void> {
-  await code.run('Whichrule: Clear Explanation')
+  await code.clickViewAction('Clear Explanation')
   await notesAre(code, [])
   await eventually(async () => assert.deepEqual(await rows(code), []))
 }

@@ -38,7 +38,7 @@ async function fix(code: VsCode): Promise<void> {
 
 async function preview(code: VsCode): Promise<void> {
   await code.input.openBy(() => code.clickLens('Used by web'))
-  await eventually(async () => assert.equal((await code.input.read()).placeholder, 'mount shop/web-0 volume data'))
+  await eventually(async () => assert.match((await code.input.read()).placeholder, /mount POD volume/))
   await code.screenshot('mount-ask')
   await code.input.answer('mount shop/web volume creds')
   await eventually(async () => {

@@ -70,7 +70,7 @@ const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
 
 /** If there are several edits, it takes the first. */
 async function allow(code: VsCode): Promise<void> {
-  await code.run('Whichrule: Allow This')
+  await code.clickViewAction('Allow This')
   await eventually(async () => {
     const { placeholder, rows } = await code.input.read()
     if (rows.length > 1) await code.page.keyboard.press('Enter')

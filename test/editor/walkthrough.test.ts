@@ -2,36 +2,66 @@ import assert from 'node:assert/strict'
 import { inject, onTestFinished, test } from 'vitest'
 import { eventually, startVsCode, type VsCode, withWindow } from './vscode/index.ts'
 
-const size = { width: 1600, height: 1000, scale: 1 }
-
-const QUESTIONS = [
-  { step: 'explain', offer: 'get secrets db', answer: 'get secrets db -n shop --as alice' },
-  { step: 'connection', offer: 'stall/', answer: '10.0.0.1 -> stall/(app=till) TCP 80' },
-  { step: 'version', offer: 'A range', answer: '1.30' },
-]
+const size = { width: 1440, height: 900, scale: 1 }
 
 test('without a folder each step of the walkthrough works, and is done after its answer', async () => {
-  // Without a folder, the chosen version is a user setting, which would reach the windows of other tests.
+  // VS Code remembers the steps that are done, also those of the windows of other tests.
   const { address, stop } = await startVsCode({ version: inject('vscodeVersion') })
   onTestFinished(stop)
   await withWindow(address, { size }, async code => {
     await code.run('Whichrule: Open Walkthrough')
-    for (const { step, offer, answer } of QUESTIONS) {
-      await press(code, step)
-      await code.page.locator('.quick-input-widget', { hasText: offer }).waitFor()
-      assert.ok(!(await isDone(code, step)), step)
-      await code.input.answer(answer)
-      await eventually(async () => assert.ok(await isDone(code, step), step))
-      await code.screenshot(`walkthrough-${step}`)
+    await stepOf(code, 'error').waitFor()
+    await code.screenshot('walkthrough')
+    for (const [id, finish] of Object.entries({ error: pasteError, allow, diff: seeChange, chart: askChart })) {
+      assert.ok(!(await isDone(code, id)), id)
+      await press(code, id)
+      await finish(code)
+      await code.screenshot(`walkthrough-${id}`)
+      await eventually(async () => assert.ok(await isDone(code, id), id))
     }
-    // The first step comes last, because the others have to work without it.
-    assert.ok(!(await isDone(code, 'check')))
-    await press(code, 'check')
-    await eventually(async () => assert.ok(await isDone(code, 'check')))
-    assert.equal(await code.page.locator('.tab .label-name', { hasText: /^Untitled/ }).count(), 2)
-    await eventually(async () => assert.ok((await code.problems()).length >= 9))
+    await code.page.setViewportSize({ width: 800, height: 900 })
+    await code.screenshot('walkthrough-narrow')
   })
 })
+
+async function pasteError(code: VsCode): Promise<void> {
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /is forbidden.*Denied/))
+  await code.page.keyboard.press('Enter')
+  await seeAnswer(code, /^Denied list configmaps/)
+}
+
+/** If there are several edits, it takes the first. */
+async function allow(code: VsCode): Promise<void> {
+  await eventually(async () => {
+    if (await code.page.locator('.quick-input-widget:visible').count()) await code.page.keyboard.press('Enter')
+    assert.match(await readAnswer(code), /^Allowed/)
+  })
+}
+
+async function seeChange(code: VsCode): Promise<void> {
+  // The first webview is the picture of the step.
+  const totals = code.page
+    .locator('iframe.webview.ready')
+    .last()
+    .contentFrame()
+    .frameLocator('#active-frame')
+    .locator('h1')
+  await eventually(async () =>
+    assert.equal(await totals.textContent({ timeout: 2_000 }), '+2 permissions for shop/web'),
+  )
+}
+
+async function askChart(code: VsCode): Promise<void> {
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^shop-reports.*Denied/))
+  await code.page.keyboard.press('Enter')
+  await seeAnswer(code, /^Denied shop-reports.*chart shop/s)
+}
+
+const readAnswer = async (code: VsCode): Promise<string> =>
+  (await code.tree('Whichrule')).map(({ label, description }) => `${label} ${description}`).join('\n')
+
+const seeAnswer = (code: VsCode, answer: RegExp): Promise<void> =>
+  eventually(async () => assert.match(await readAnswer(code), answer))
 
 const stepOf = ({ page }: VsCode, id: string) => page.locator(`.getting-started-step[data-step-id$="#${id}"]`)
 

@@ -50,6 +50,20 @@ test('Subjects with access have the line of the subject', async () => {
   )
 })
 
+test.each(['who can get pods', 'Who can pods -n shop?', 'pods'])('"%s" asks who has access', async question => {
+  const client = await startClient()
+  client.open(ROLES)
+  const answer = await holdersOf(client, question)
+  assert.deepEqual('holders' in answer && answer.holders.map(({ name }) => name), ['alice'])
+})
+
+test('A problem after "who can" has its place in the whole question', async () => {
+  const client = await startClient()
+  client.open(ROLES)
+  const answer = await holdersOf(client, 'who can get podz')
+  assert.equal('problem' in answer && answer.problem.offset, 'who can get '.length)
+})
+
 test('No one has access for a text that is not a request to the API server', async () => {
   const client = await startClient()
   client.open(ROLES)

@@ -5,6 +5,7 @@ import type { FileContent } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../languages.ts'
 import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
+import type { WalkthroughFiles } from '../walkthrough/files.ts'
 import { CHANGE_LISTS, findGit, type Git, type GitExtension, type Repository, UNTRACKED } from './git.ts'
 
 export interface LastCommit {
@@ -25,7 +26,7 @@ interface Commit {
 }
 
 /** Sends the last committed version of each file that is open or has changed to the server. */
-export function sendBaselines(context: ExtensionContext, server: Server): LastCommit {
+export function sendBaselines(context: ExtensionContext, server: Server, walkthrough: WalkthroughFiles): LastCommit {
   /** By the URI of the repository. */
   let commits = new Map<string, Commit>()
   let told: string | undefined
@@ -45,6 +46,7 @@ export function sendBaselines(context: ExtensionContext, server: Server): LastCo
       await readCommit(commit, repository, openFiles().filter(isOwn))
     }
     const files = [...commits.values()].flatMap(one => [...one.files]).filter(([uri]) => isCompared(Uri.parse(uri)))
+    files.push(...(await walkthrough.readOriginals()))
     const state = JSON.stringify([Array.from(commits.values(), ({ id }) => id), files.map(([uri]) => uri)])
     if (state === told) return
     told = state

@@ -1,29 +1,38 @@
-import { commands, type ExtensionContext, l10n, Uri, type WorkspaceFolder, workspace } from 'vscode'
+import {
+  type CancellationToken,
+  commands,
+  type ExtensionContext,
+  l10n,
+  Uri,
+  type WorkspaceFolder,
+  window,
+  workspace,
+} from 'vscode'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
 import { isCompared, type LastCommit } from '../baseline/last-commit.ts'
 import { openPanel } from '../page/panel.ts'
 import type { Server } from '../server.ts'
+import { isOfWalkthrough } from '../walkthrough/files.ts'
 import { diffPage } from './page.ts'
 
-/** "Show What Changed" for the whole workspace. */
+/** What a page compares. */
+type Compared = 'workspace' | 'walkthrough'
+
+/** "Show What Changed" for the whole workspace. In a file of the walkthrough, it is about the walkthrough's files. */
 export function openDiff(context: ExtensionContext, server: Server, lastCommit: LastCommit): void {
   const title = l10n.t('What changed')
-  const panel = openPanel<undefined>({
+  const panel = openPanel<Compared>({
     context,
     server,
     viewType: 'whichrule.diff',
-    async html(_, nonce, token) {
+    async html(compared, nonce, token) {
       const roots = await lastCommit.whenSent()
-      const folders = workspace.workspaceFolders ?? []
-      const problems = folders.flatMap(folder => problemOf(folder, roots) ?? [])
-      const found =
-        problems.length === folders.length
-          ? { totals: l10n.t('Nothing to compare with'), blocks: [], notes: folders.length > 0 ? [] : [NO_FOLDER] }
-          : await server.ask<DiffResult | null>('whichrule/diff', {}, token)
-      if (!found) return undefined
-      const hidden = workspace.getConfiguration('git').get('untrackedChanges') === 'hidden' ? [UNTRACKED_HIDDEN] : []
-      const notes = [...(problems.length < folders.length ? [COMPARED] : []), ...problems, ...hidden, ...found.notes]
-      return diffPage(title, { ...found, notes }, nonce, place => ({
+      const diff = await (compared === 'workspace'
+        ? compareWorkspace(server, roots, token)
+        : compareWalkthrough(server, token))
+      if (!diff) return undefined
+      commands.executeCommand('setContext', 'whichrule.compared', true)
+      return diffPage(title, diff, nonce, place => ({
         text: `${workspace.asRelativePath(Uri.parse(place.uri))}:${place.range.start.line + 1}`,
         place: { uri: place.isRemoved ? lastCommit.uriOf(place.uri) : place.uri, range: place.range },
       }))
@@ -31,11 +40,36 @@ export function openDiff(context: ExtensionContext, server: Server, lastCommit: 
   })
   context.subscriptions.push(
     commands.registerCommand('whichrule.showDiff', async () => {
+      const editor = window.activeTextEditor ?? window.visibleTextEditors[0]
       await Promise.all([server.start(), lastCommit.refresh()])
-      await panel.show(title, undefined)
+      await panel.show(title, editor && isOfWalkthrough(editor.document) ? 'walkthrough' : 'workspace')
     }),
   )
 }
+
+async function compareWorkspace(
+  server: Server,
+  roots: readonly Uri[],
+  token: CancellationToken,
+): Promise<DiffResult | undefined> {
+  const folders = workspace.workspaceFolders ?? []
+  const problems = folders.flatMap(folder => problemOf(folder, roots) ?? [])
+  const diff =
+    problems.length === folders.length
+      ? { totals: l10n.t('Nothing to compare with'), blocks: [], notes: folders.length > 0 ? [] : [NO_FOLDER] }
+      : await server.ask<DiffResult | null>('whichrule/diff', {}, token)
+  if (!diff) return undefined
+  const hidden = workspace.getConfiguration('git').get('untrackedChanges') === 'hidden' ? [UNTRACKED_HIDDEN] : []
+  const notes = [...(problems.length < folders.length ? [COMPARED] : []), ...problems, ...hidden, ...diff.notes]
+  return { ...diff, notes }
+}
+
+async function compareWalkthrough(server: Server, token: CancellationToken): Promise<DiffResult | undefined> {
+  const diff = await server.ask<DiffResult | null>('whichrule/walkthroughDiff', {}, token)
+  return diff ? { ...diff, notes: [COMPARED_WITH_EXAMPLE, ...diff.notes] } : undefined
+}
+
+const COMPARED_WITH_EXAMPLE = 'Compared with the original example. Your own files are compared with the last commit.'
 
 const COMPARED = 'Compared with the last commit.'
 

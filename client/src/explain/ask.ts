@@ -46,9 +46,11 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   const picker = window.createQuickPick<RequestItem>()
   const { title, placeholder, forms } = asking.texts
   const { recent, questions, start: typed } = asking
-  const offer: RequestSuggestion = { typed, recent, questions, examples: [], paste: env.uiKind === UIKind.Web, forms }
+  const paste = env.uiKind === UIKind.Web
+  const offer: RequestSuggestion = { typed, recent, questions, examples: undefined, paste, forms }
   const show = (change: Partial<RequestSuggestion>) => {
     Object.assign(offer, change)
+    picker.busy = offer.examples === undefined
     showChoices(picker, requestChoices(offer))
   }
   const evaluate = serially(async () => {

@@ -1,33 +1,37 @@
-import { commands, type ExtensionContext, l10n, type TextDocument, Uri, window } from 'vscode'
+import { commands, type ExtensionContext, Uri, window } from 'vscode'
 import type { Position } from '../../../server/src/api/text.ts'
 import type { DocumentInfo, Page, Question, Questions } from '../../../server/src/lsp/protocol.ts'
-import { isGo, LANGUAGES } from '../languages.ts'
+import { isConfigurationUri } from '../../../server/src/lsp/shared-uris.ts'
+import { WHO_CAN } from '../../../server/src/lsp/who-can.ts'
+import { findAskedUri } from '../asked-uri.ts'
+import { isGo } from '../languages.ts'
+import { completeAccess, previewHolders } from '../permissions/holders.ts'
 import type { Server } from '../server.ts'
 import { askForRequest } from './ask.ts'
+import { listExamples } from './examples.ts'
 import type { ExplainedRequest } from './explained.ts'
 import { withRequest } from './history.ts'
 import { historiesOf, textsFor } from './kind-texts.ts'
 import { explain } from './session.ts'
 
-type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Question[] }
+export type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Question[] }
 
 /** A code lens passes a URI and a position, a menu passes the editor's Uri, and the palette passes nothing. */
 export async function aboutCursor(server: Server, of: unknown, at?: Partial<Position>): Promise<About | undefined> {
-  const given = of instanceof Uri || typeof of === 'string' ? of.toString() : undefined
+  const uri = of instanceof Uri || typeof of === 'string' ? of.toString() : await findAskedUri()
+  if (uri === undefined) return undefined
   const editor = [window.activeTextEditor, ...window.visibleTextEditors].find(
-    candidate => candidate && (given ? candidate.document.uri.toString() === given : canAskIn(candidate.document)),
+    candidate => candidate?.document.uri.toString() === uri,
   )
-  const uri = given ?? editor?.document.uri.toString()
-  if (uri === undefined) return void offerExample()
   const { line = 0, character = 0 } = at?.line === undefined ? (editor?.selection.active ?? {}) : at
   // A file that only has workloads does not start the server.
   await server.start()
   if (editor && isGo(editor.document)) return { uri, kind: 'rbac' }
+  // Without an editor there is no cursor, and the box does not have to wait until the folder is built.
+  if (!editor && at === undefined) return { uri }
   const params = { textDocument: { uri }, position: { line, character } }
   return { uri, ...(await server.ask<Questions | null>('whichrule/questions', params)) }
 }
-
-const canAskIn = (document: TextDocument): boolean => LANGUAGES.includes(document.languageId) || isGo(document)
 
 /** Each gets the file's URI, what the page is about, and the index of the document. */
 const PAGES: Readonly<Record<Page, string>> = {
@@ -53,36 +57,25 @@ export function createAsking(
       texts: textsFor(kinds),
       start,
       recent,
-      examples: examples(server, about),
+      examples: listExamples(server, about),
       questions,
       openPage: (page, subject) => commands.executeCommand(PAGES[page], uri, subject, document),
-      complete: request => server.ask('whichrule/requestCompletions', { textDocument: { uri }, request, kind }),
-      explain: text => explain(server, { ...about, request: text }),
+      complete: request =>
+        WHO_CAN.test(request)
+          ? completeAccess(server, uri, request)
+          : server.ask('whichrule/requestCompletions', { textDocument: { uri }, request, kind }),
+      explain: request =>
+        WHO_CAN.test(request) ? previewHolders(server, uri, request) : explain(server, { ...about, request }),
     })
     if (request === undefined) return
     await context.workspaceState.update(history, withRequest(recentIn(history), request))
-    await show({ ...about, request })
+    if (WHO_CAN.test(request)) await commands.executeCommand(PAGES.holders, uri, request)
+    else await show({ ...about, request })
   }
 }
 
-/** The command was called where no manifest is open. */
-async function offerExample(): Promise<void> {
-  const open = l10n.t('Open an Example')
-  const chosen = await window.showInformationMessage(
-    l10n.t('Open a policy or workload first. The active editor has none.'),
-    open,
-  )
-  if (chosen === open) await commands.executeCommand('whichrule.openExample')
-}
-
 async function kindsIn(server: Server, uri: string): Promise<string[]> {
+  if (isConfigurationUri(uri)) return []
   const info = await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri } })
   return info?.objects.map(({ kind }) => kind) ?? []
 }
-
-const examples = async (server: Server, { uri, kind, document }: About): Promise<readonly string[]> =>
-  (await server.ask<string[]>('whichrule/requestExamples', {
-    textDocument: { uri },
-    ...(kind !== undefined && { kind }),
-    ...(document !== undefined && { document }),
-  })) ?? []

@@ -30,7 +30,8 @@ export interface RequestSuggestion {
   /** The answer for the typed text; undefined until the server has answered. */
   said?: ParsedInput
   recent: readonly string[]
-  examples: readonly string[]
+  /** undefined until the server has answered. */
+  examples: readonly string[] | undefined
   /** About the object at the cursor. */
   questions?: readonly Question[]
   /** Lines that continue the typed text. */
@@ -66,13 +67,14 @@ export function requestChoices(offer: RequestSuggestion): ChoiceGroup[] {
 }
 
 function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
-  const { recent, examples, clipboard, paste, questions = [], completions = [] } = offer
+  const { recent, examples = [], clipboard, paste, questions = [], completions = [] } = offer
   const contains = (request: string): boolean => request !== text && request.toLowerCase().includes(text.toLowerCase())
-  // Other rows already show how a request is written. The forms wait for the answer, so that they do not flash.
-  const needsForms =
-    text === ''
-      ? examples.length + questions.length === 0
-      : completions.length === 0 && offer.said !== undefined && !isAnswer(offer.said)
+  // The help waits for the answer, so that it does not flash.
+  const needsHelp =
+    text === '' ? questions.length === 0 : completions.length === 0 && offer.said !== undefined && !isAnswer(offer.said)
+  const shownExamples = examples.filter(example => (needsHelp || contains(example)) && !recent.includes(example))
+  // The forms have invented names, so they are only for files that give no example.
+  const needsForms = needsHelp && offer.examples?.length === 0
   return [
     {
       heading: 'at the cursor',
@@ -81,10 +83,7 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
     { heading: 'suggestions', choices: completions.map(line => asked('completion', line)) },
     { heading: 'recent', choices: recent.filter(contains).map(request => asked('recent', request)) },
     { heading: 'clipboard', choices: clipboard === undefined ? [] : [asked('clipboard', clipboard)] },
-    {
-      heading: 'examples',
-      choices: examples.filter(one => contains(one) && !recent.includes(one)).map(request => asked('example', request)),
-    },
+    { heading: 'examples', choices: shownExamples.map(request => asked('example', request)) },
     { heading: 'clipboard', choices: paste && text === '' ? [PASTE] : [] },
     { heading: 'forms', choices: needsForms ? offer.forms.map(form => ({ kind: 'form', ...form })) : [] },
   ]

@@ -14,12 +14,13 @@ import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { offerEdits } from '../allow/commands.ts'
-import { completeSteps } from '../first-steps.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
+import { completeSteps } from '../walkthrough/steps.ts'
 import { aboutCursor, createAsking } from './asking.ts'
 import { decorate } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
+import { offerExplainingText } from './from-text.ts'
 import { pinComment } from './pin.ts'
 import { reveal, revealDeciding } from './reveal.ts'
 import { createSession, type ExplainSession } from './session.ts'
@@ -32,13 +33,14 @@ export function createExplaining(context: ExtensionContext, server: Server, poli
   offerEdits(context, server, session)
   const show = createShowing(context, server, session)
   const ask = createAsking(context, server, show)
+  offerExplainingText(context, server, { show, ask })
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
   const { registerCommand } = commands
   context.subscriptions.push(
     session.onDidChange(setContexts),
-    registerCommand('whichrule.explain', async (of?: unknown, at?: Position) => {
+    registerCommand('whichrule.explain', async (of?: unknown, at?: Position, start?: unknown) => {
       const about = await aboutCursor(server, of, at)
-      if (about) await ask(about, '')
+      if (about) await ask(about, typeof start === 'string' ? start : '')
     }),
     registerCommand('whichrule.followUp', (request: string) =>
       withCurrent(({ uri, kind, document }) => show({ uri, kind, document, request }))(),
@@ -87,7 +89,7 @@ function setContexts(explained: Explained | undefined): void {
   commands.executeCommand('setContext', 'whichrule.canAllow', !shown.every(isOpen))
   const isAudit = shown.some(({ kind }) => kind === 'audit-policy')
   commands.executeCommand('setContext', 'whichrule.canLog', isAudit)
-  if (explained) completeSteps(shown)
+  if (explained) completeSteps(explained.request, shown)
 }
 
 /** Writes the request above the policy that was asked, or above the file's first policy if all were asked. */

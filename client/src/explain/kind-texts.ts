@@ -2,7 +2,7 @@
 export interface KindTexts {
   /** The title of the input box. */
   title: string
-  /** Shown while the box is empty. */
+  /** Shown while the box is empty. It has no names, because they would not be those of the user's files. */
   placeholder: string
   /** The supported forms of a request. */
   forms: readonly Form[]
@@ -26,7 +26,7 @@ const REQUESTS: readonly Form[] = [
 const BY_KIND: { readonly [kind: string]: KindTexts } = {
   'audit-policy': {
     title: 'Which rule matches this request?',
-    placeholder: 'get pods/log web-0 -n shop --as alice',
+    placeholder: 'Paste an error or an audit event, or enter a request or a kubectl command',
     forms: [
       ...REQUESTS,
       form('GET /healthz as nobody', 'a request whose authentication failed'),
@@ -39,7 +39,7 @@ const BY_KIND: { readonly [kind: string]: KindTexts } = {
   },
   'network-policy': {
     title: 'Do the policies allow this connection?',
-    placeholder: 'shop/web -> db/postgres TCP 5432',
+    placeholder: 'Paste an error or a dropped flow, or enter SOURCE -> DESTINATION PORT',
     forms: [
       form('shop/web -> db/postgres TCP 5432', 'workloads or pods in the files, by namespace and name'),
       form('shop/(app=web) -> db/(app=postgres) 5432', 'pods by label; the default is TCP'),
@@ -50,7 +50,7 @@ const BY_KIND: { readonly [kind: string]: KindTexts } = {
   },
   rbac: {
     title: 'Which role and binding allow this request?',
-    placeholder: 'get configmaps app -n shop --as alice',
+    placeholder: 'Paste an error, or enter a request or "who can get secrets"',
     forms: [
       ...REQUESTS,
       form('kubectl auth can-i list secrets -n shop --as alice', 'the request that this command asks about'),
@@ -61,7 +61,7 @@ const BY_KIND: { readonly [kind: string]: KindTexts } = {
   },
   'csi-driver': {
     title: 'What does the driver get for this volume?',
-    placeholder: 'mount shop/web-0 volume data',
+    placeholder: 'Paste an error, or enter "mount POD volume NAME"',
     forms: [
       form('mount shop/web-0 volume data', 'a pod or workload in the files, and the name of its volume'),
       form('mount shop/web-0 volume data kubelet 1.35', 'for nodes that are older than the API server'),
@@ -74,7 +74,7 @@ const BY_KIND: { readonly [kind: string]: KindTexts } = {
 /** For "Who has access": a request without a user. */
 export const HOLDERS_TEXTS: KindTexts = {
   title: 'Who has access?',
-  placeholder: 'get secrets db -n shop',
+  placeholder: 'Enter a resource or a request, such as "secrets" or "create pods/exec"',
   forms: [
     form('get secrets db -n shop', 'verb and resource, as the API names them'),
     form('GET /api/v1/namespaces/shop/pods/web-0/log', 'HTTP method and URL'),
@@ -84,8 +84,8 @@ export const HOLDERS_TEXTS: KindTexts = {
 }
 
 const ANY: KindTexts = {
-  title: 'Explain a request',
-  placeholder: BY_KIND['audit-policy']?.placeholder ?? '',
+  title: 'Explain an error or request',
+  placeholder: 'Paste an error, or enter a request or "who can get secrets"',
   forms: REQUESTS,
   history: 'whichrule.requests',
 }
@@ -96,8 +96,7 @@ export function textsFor(kinds: readonly string[]): KindTexts {
   const [first = ANY, ...others] = all
   if (others.length === 0) return first
   const forms = new Map(all.flatMap(texts => texts.forms.map(one => [one.label, one])))
-  const placeholder = [...new Set(all.map(texts => texts.placeholder))].join('   or   ')
-  return { ...ANY, placeholder, forms: [...forms.values()] }
+  return { ...ANY, forms: [...forms.values()] }
 }
 
 /** The kinds under which requests are remembered. New ones are stored under the first. */

@@ -1,5 +1,6 @@
 import { type Event, EventEmitter, type ExtensionContext, l10n, Uri, workspace } from 'vscode'
 import type { ExplainResult } from '../../../server/src/lsp/protocol.ts'
+import { isConfigurationUri } from '../../../server/src/lsp/shared-uris.ts'
 import { isSentToServer } from '../languages.ts'
 import type { Policies } from '../policies.ts'
 import { serially } from '../serially.ts'
@@ -82,6 +83,7 @@ export function createSession(context: ExtensionContext, server: Server, policie
 
 /** The server only answers for open files, so a file whose tab was closed is loaded again, without a tab. */
 async function isLoaded(uri: string): Promise<boolean> {
+  if (isConfigurationUri(uri)) return true
   if (workspace.textDocuments.some(one => one.uri.toString() === uri)) return true
   if (uri.startsWith('untitled:')) return false
   return await workspace.openTextDocument(Uri.parse(uri)).then(

@@ -1,28 +1,24 @@
 import { type CancellationToken, commands, type ExtensionContext, l10n, type QuickPickItem, Uri, window } from 'vscode'
-import { dependsOnLines, holderName, sourceInWords } from '../../../server/src/api/answer-notes.ts'
-import type { Holders, Permissions, Who } from '../../../server/src/api/permissions.ts'
-import type { RequestProblem } from '../../../server/src/api/request.ts'
+import type { Permissions, Who } from '../../../server/src/api/permissions.ts'
 import type { Limited, SubjectsResult } from '../../../server/src/lsp/protocol.ts'
+import { findAskedUri } from '../asked-uri.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { askForRequest } from '../explain/ask.ts'
-import type { ParsedInput } from '../explain/choices.ts'
 import { withRequest } from '../explain/history.ts'
 import { HOLDERS_TEXTS } from '../explain/kind-texts.ts'
 import { openPanel } from '../page/panel.ts'
-import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
+import { completeAccess, type HoldersTold, previewHolders, removeUser } from './holders.ts'
 import { holdersPage, permissionsPage } from './page.ts'
 import { readWho } from './who.ts'
-
-type HoldersTold = (Limited<Holders> & { title: string }) | { problem: RequestProblem } | null
 
 type PermissionsQuestion = { uri: string } & ({ who: Who } | { request: string })
 
 const titleOf = ({ user, groups = [] }: Who): string =>
   l10n.t('Permissions of {0}', user.replace(/^system:serviceaccount:(.+):/, '$1/') || `group ${groups.join(', ')}`)
 
-/** "Show User Permissions" and "Show Who Has Access", for the roles and bindings around the active file. */
-export function openPermissions(context: ExtensionContext, server: Server, policies: Policies): void {
+/** "Show User Permissions" and "Show Who Has Access", for the roles and bindings around the active file or in its folder. */
+export function openPermissions(context: ExtensionContext, server: Server): void {
   const panel = openPanel<PermissionsQuestion>({
     context,
     server,
@@ -31,22 +27,23 @@ export function openPermissions(context: ExtensionContext, server: Server, polic
     html: (question, nonce, token) => pageFor(server, question, nonce, token),
   })
   // "Explain" passes the file's URI first; the palette passes nothing.
-  const addressed = (of: unknown): string | undefined => {
-    const uri = of instanceof Uri || typeof of === 'string' ? of : policies.active?.document.uri
-    return uri?.toString()
+  const addressed = async (of: unknown): Promise<string | undefined> => {
+    const uri = of instanceof Uri || typeof of === 'string' ? of.toString() : await findAskedUri()
+    if (uri !== undefined) await server.start()
+    return uri
   }
   context.subscriptions.push(
     commands.registerCommand('whichrule.showPermissions', async (of?: unknown, user?: unknown) => {
-      const uri = addressed(of)
+      const uri = await addressed(of)
       if (uri === undefined) return
       const who = typeof user === 'string' ? { user } : await askForWho(server, uri)
       if (who) await panel.show(titleOf(who), { uri, who })
     }),
-    commands.registerCommand('whichrule.showHolders', async (of?: unknown, _about?: unknown, document?: unknown) => {
-      const uri = addressed(of)
+    commands.registerCommand('whichrule.showHolders', async (of?: unknown, question?: unknown, document?: unknown) => {
+      const uri = await addressed(of)
       if (uri === undefined) return
       const about = { textDocument: { uri }, kind: 'rbac', document }
-      const request = await askForAct(context, server, about)
+      const request = typeof question === 'string' ? question : await askForAct(context, server, about)
       if (request !== undefined) await panel.show(l10n.t('Who has access'), { uri, request })
     }),
   )
@@ -88,7 +85,7 @@ async function askForWho(server: Server, uri: string): Promise<Who | undefined> 
     picker.items = [...listed, ...typed]
   }
   picker.title = l10n.t('Select or enter a service account, user or group')
-  picker.placeholder = l10n.t('shop/web, alice, alice groups dev,ops or group dev')
+  picker.placeholder = l10n.t('NAMESPACE/ACCOUNT, USER, "USER groups A,B" or "group GROUP"')
   picker.busy = true
   picker.onDidChangeValue(update)
   server.ask<SubjectsResult>('whichrule/subjects', { textDocument: { uri } }).then(subjects => {
@@ -121,19 +118,10 @@ async function askForAct(
     start: '',
     recent,
     // The user of an example would be the answer.
-    examples: examples().then(lines => [...new Set(lines.map(line => line.replace(/ (?:--)?as .*/, '')))]),
-    complete: request => server.ask('whichrule/requestCompletions', { textDocument, request }),
-    explain: async text => saidOf(await server.ask<HoldersTold>('whichrule/holders', { textDocument, request: text })),
+    examples: examples().then(lines => [...new Set(['get secrets', ...lines.map(removeUser)])]),
+    complete: text => completeAccess(server, textDocument.uri, text),
+    explain: text => previewHolders(server, textDocument.uri, text),
   })
   if (request !== undefined) await context.workspaceState.update(HOLDERS_TEXTS.history, withRequest(recent, request))
   return request
-}
-
-function saidOf(told: HoldersTold | undefined): ParsedInput {
-  if (!told || 'problem' in told) return told ?? null
-  const names = [...new Set(told.holders.map(holderName))]
-  const who = names.length > 0 ? names.join(', ') : `no one, according to ${sourceInWords(told)}`
-  const others = [...new Set(told.byOtherVerbs?.map(one => `${holderName(one)} with ${one.verb}`))]
-  const verdict = [who, ...others, ...dependsOnLines(told.dependsOn)].join(' · ')
-  return { answers: [{ explanations: [{ verdict }] }] }
 }

@@ -14,15 +14,28 @@ import type { DiffResult } from './protocol.ts'
 import { cancelled } from './requests.ts'
 import { deploymentFor } from './selection.ts'
 import type { Session } from './session.ts'
+import { isWalkthroughUri } from './shared-uris.ts'
 import { runCancellable } from './turn.ts'
 
 /** Answers whichrule/diff for the whole workspace. */
-export async function diffRequest(session: Session, token: CancellationToken): Promise<DiffResult | null> {
+export const diffRequest = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>
+  diffFiles(session, uri => !isWalkthroughUri(uri), token)
+
+/** Answers whichrule/walkthroughDiff. */
+export const diffWalkthrough = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>
+  diffFiles(session, isWalkthroughUri, token)
+
+async function diffFiles(
+  session: Session,
+  isCompared: (uri: string) => boolean,
+  token: CancellationToken,
+): Promise<DiffResult | null> {
   const { workspace, baselines } = session
   await workspace.whenRead('')
   const contents = baselines.contents()
   if (!contents) return null
-  const groups = new Set(workspace.versionsOf(contents).map(({ group }) => group))
+  const versions = workspace.versionsOf(contents).filter(({ uri }) => isCompared(uri))
+  const groups = new Set(versions.map(({ group }) => group))
   const tasks = await Promise.all(Array.from(groups, group => diffOf(session, group)))
   const diffs = await runCancellable(
     mapTask(tasks, task => task()),

@@ -9,6 +9,7 @@ import { createGroup, type FileGroup } from './file-groups.ts'
 import { chartFoldersIn, isSkippedFolder, mayHaveRole } from './file-kinds.ts'
 import { type Content, fileOfContent, isOnlyForMarkers, type ListedFiles } from './file-source.ts'
 import { PREVIEW_SCHEME, RENDERED_SCHEME } from './protocol.ts'
+import { isWalkthroughUri, WALKTHROUGH_SCHEME } from './shared-uris.ts'
 
 export interface FileStore {
   folders: readonly string[]
@@ -73,6 +74,7 @@ export function createStore(
 
   function groupNameOf(uri: string): string {
     if (standsAlone(uri)) return uri
+    if (isWalkthroughUri(uri)) return `${WALKTHROUGH_SCHEME}:/${CONFIG_FILE}`
     return configurationFor(uri)?.uri ?? `${tops.findLast(top => uri.startsWith(top)) ?? tops[0] ?? '/'}${CONFIG_FILE}`
   }
 
@@ -181,7 +183,7 @@ export function createStore(
       // The open files can belong to other groups now.
       if (listed.configurationFor) for (const known of [groups, revisions]) known.clear()
     },
-    groupNames: () => [...groups.keys()].filter(name => !standsAlone(name)),
+    groupNames: () => [...groups.keys()].filter(name => !standsAlone(name) && !isWalkthroughUri(name)),
     valuesFiles: () => [...groups.values()].flatMap(({ values }) => [...values]),
   }
 }

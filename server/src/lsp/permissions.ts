@@ -1,5 +1,5 @@
 import type { Holders, Permissions } from '../api/permissions.ts'
-import type { Request, RequestProblem } from '../api/request.ts'
+import type { ParsedRequest, Request, RequestProblem } from '../api/request.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
 import { namesIn } from '../features/editor/questions/names.ts'
@@ -18,6 +18,7 @@ import { locatedObject } from './located-object.ts'
 import { isObject, textParam } from './params.ts'
 import type { Limited, SubjectsResult } from './protocol.ts'
 import type { OpenText } from './session.ts'
+import { WHO_CAN } from './who-can.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
 export const permissions = async (text: OpenText, params: unknown) => permissionsFrom(await askedIn(text), text, params)
@@ -39,11 +40,9 @@ export const holders = async (text: OpenText, params: unknown) => holdersFrom(aw
 
 function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<HoldersAnswer> {
   const { namespace = ANY_NAMESPACE, kubernetesVersion } = asked.options
-  const parsed = parseRequest(
-    textParam(params, 'request'),
-    requestFilesIn(asked.snapshot, asked.options),
-    namespace,
-    kubernetesVersion,
+  const files = requestFilesIn(asked.snapshot, asked.options)
+  const parsed = parseAccessQuestion(textParam(params, 'request'), line =>
+    parseRequest(line, files, namespace, kubernetesVersion),
   )
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
@@ -53,6 +52,16 @@ function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<Holde
   const { byOtherVerbs: others = [] } = found
   const shown = { holders, byOtherVerbs: others.slice(0, DISPLAY_LIMITS.entries - holders.length) }
   return { request, title: requestTitle(request), ...found, ...shown, ...leftOut([...found.holders, ...others]) }
+}
+
+/** A request, also as "who can get secrets?". Without a verb, it is about "get", whose answer also lists who can list or watch. */
+function parseAccessQuestion(question: string, parse: (line: string) => ParsedRequest): ParsedRequest {
+  // Spaces replace the first words, so that a problem keeps its offset.
+  const line = question.replace(WHO_CAN, words => ' '.repeat(words.length)).replace(/\?\s*$/, '')
+  const asWritten = parse(line)
+  if ('requests' in asWritten) return asWritten
+  const withVerb = parse(`get ${line}`)
+  return 'requests' in withVerb ? withVerb : asWritten
 }
 
 /** Answers whichrule/subjects. */

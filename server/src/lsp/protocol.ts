@@ -111,7 +111,7 @@ export type SubjectsResult = { kind: string; name: string }[]
 
 export const SubjectsRequest = new RequestType<InFile, SubjectsResult, void>('whichrule/subjects')
 
-/** Who can send a request, in any form that docs/requests.md describes. The request's user is ignored. */
+/** Who can send a request, in any form that docs/requests.md describes, or "who can get secrets". Its user is ignored. */
 export const HoldersRequest = new RequestType<
   { textDocument: { uri: string }; request: string },
   (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem } | null,
@@ -347,3 +347,8 @@ export interface DiffResult {
 
 /** null: the client has sent no baseline. */
 export const DiffRequest = new RequestType<Record<string, never>, DiffResult | null, void>('whichrule/diff')
+
+/** The same for the files of the extension's walkthrough, which whichrule/diff leaves out. */
+export const WalkthroughDiffRequest = new RequestType<Record<string, never>, DiffResult | null, void>(
+  'whichrule/walkthroughDiff',
+)

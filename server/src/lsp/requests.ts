@@ -13,6 +13,7 @@ import { contextWithoutBuild, fileContextOf } from './checker.ts'
 import type { OpenDocument } from './documents.ts'
 import { uriIn } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
+import { isConfigurationUri } from './shared-uris.ts'
 import { runCancellable } from './turn.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -33,7 +34,7 @@ export interface Requests {
     type: Type<P, R, PR, E, RO>,
     handler: (params: P, token: CancellationToken) => R | Promise<R>,
   ): void
-  /** For an open file or a Go file; `nothing` is the answer if it is not open, or disabled. */
+  /** For an open file, a Go file or a configuration; `nothing` is the answer if it is not open, or disabled. */
   answerText<P, R, PR, E, RO>(
     type: Type<P, R, PR, E, RO>,
     nothing: R,
@@ -115,11 +116,12 @@ async function openText(
   return { session, document, uri, stream: document.stream(), scope, options, fileContext, features }
 }
 
-/** Clients do not send Go files. A question can be asked in one, like in an open file without YAML documents. */
-const documentAt = ({ documents }: Session, uri: string): OpenDocument | undefined =>
-  isGoFile(uri)
-    ? { uri, version: 0, revision: 0, writing: undefined, stream: () => ({ documents: [] }) }
-    : documents.get(uri)
+/** Clients do not send Go files. A question can be asked in one, and in a configuration that is not open. */
+function documentAt({ documents }: Session, uri: string): OpenDocument | undefined {
+  const withoutYaml = { uri, version: 0, revision: 0, writing: undefined, stream: () => ({ documents: [] }) }
+  if (isGoFile(uri)) return withoutYaml
+  return documents.get(uri) ?? (isConfigurationUri(uri) ? withoutYaml : undefined)
+}
 
 async function build(workspace: Workspace, uri: string, needs: Needs, isStale: () => boolean): Promise<boolean> {
   if (needs === 'own text') return false

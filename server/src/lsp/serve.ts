@@ -3,9 +3,10 @@ import manifest from '../../package.json' with { type: 'json' }
 import { answerRequests } from './answers.ts'
 import { capabilitiesFor } from './capabilities.ts'
 import { answerDeployments } from './deployments.ts'
+import { diffWalkthrough } from './diff.ts'
 import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
-import type { DownloadCapabilities } from './protocol.ts'
+import { type DownloadCapabilities, WalkthroughDiffRequest } from './protocol.ts'
 import { createRequests, rejection } from './requests.ts'
 import { type ConnectionState, createSession } from './session.ts'
 
@@ -18,6 +19,7 @@ export function serve(connection: Connection, host: Environment): void {
     lifecycle.state = 'running'
     const requests = createRequests(connection, session, lifecycle)
     answerRequests(requests, session)
+    requests.answer(WalkthroughDiffRequest, (_, token) => diffWalkthrough(session, token))
     answerDeployments(requests, session, handleNotifications(connection, session).lookAgain)
     return {
       capabilities: { ...capabilitiesFor(session.client), ...downloadCapabilities(host) },

@@ -47,9 +47,10 @@ test('the first row, which Enter accepts, has no heading', () => {
 })
 
 for (const { id } of analyzers) {
-  test(`forms and placeholder for ${id} are valid requests`, () => {
+  test(`the box for ${id} asks for an error, and its forms are valid requests`, () => {
     const { placeholder, forms } = textsFor([id])
-    const requests = [placeholder, ...forms.flatMap(({ request }) => (request === '' ? [] : [request]))]
+    assert.match(placeholder, /^Paste an error/)
+    const requests = forms.flatMap(({ request }) => (request === '' ? [] : [request]))
     assert.deepEqual(
       requests.filter(request => !('requests' in parseRequest(request))),
       [],
@@ -121,6 +122,15 @@ test('the forms are shown until the text is a request', () => {
     requestChoices({ ...nothing, ...offer }).map(({ heading }) => heading)
   assert(headings({ typed: 'GE', said: { problem: { message: 'Not a verb.', offset: 0 } } }).includes('forms'))
   assert(!headings({ typed: 'GET /a', said: answersTo('GET /a') }).includes('forms'))
+})
+
+test('the forms with their invented names only appear once it is known that the files give no example', () => {
+  const said = { problem: { message: 'Not a verb.', offset: 0 } }
+  assert.deepEqual(rows({ typed: 'xy', said, examples: ['get pods -n kiln'] }), [
+    ': Not a verb.',
+    'examples: get pods -n kiln',
+  ])
+  assert.deepEqual(rows({ examples: undefined }), [])
 })
 
 test('typing filters earlier requests and examples, and nothing is offered twice', () =>

@@ -40,6 +40,8 @@ const activating = [
   ...all(/onCommand:(\S+)/g, manifest.activationEvents.join(' ')),
 ]
 
+const paletteCondition = (id: string) => menus.commandPalette?.find(({ command }) => command === id)?.when
+
 test('package.nls.json has exactly the texts of the manifest', () =>
   assert.deepEqual(sorted(Object.keys(strings)), sorted(all(/"%([^%"]+)%"/g, text))))
 
@@ -65,11 +67,17 @@ test('the palette finds a command by its words, and no view: VS Code adds "Focus
     ...Object.values(views).flatMap(shown => shown.map(({ name }) => read(name))),
   ]
   assert.deepEqual(sorted(named), ['Whichrule'])
-  const titles = commands.map(({ title }) => read(title))
+  const titles = commands.filter(({ command }) => paletteCondition(command) !== 'false').map(({ title }) => read(title))
   assert.deepEqual(
     titles.filter(title => named.some(name => title.includes(name))),
     [],
   )
+})
+
+test('the main commands are always in the palette, and the buttons of the view never', () => {
+  for (const name of ['explain', 'showHolders', 'showPermissions', 'showDiff'])
+    assert.equal(paletteCondition(`whichrule.${name}`), undefined, name)
+  for (const { command } of menus['view/title'] ?? []) assert.equal(paletteCondition(command), 'false', command)
 })
 
 test('menus, walkthrough and links name commands that exist', () => {
@@ -107,7 +115,7 @@ test('all declared colors are used, and all used ones are declared', () =>
   ))
 
 test('files that the manifest names exist', () => {
-  const paths = sorted(all(/"(?:\.\/)?((?:media|syntaxes|snippets)\/[^"]+)"/g, text))
+  const paths = sorted(all(/"(?:\.\/)?((?:media|skills|syntaxes|snippets)\/[^"]+)"/g, text))
   assert(paths.length > 5)
   assert.deepEqual(
     paths.filter(path => !existsSync(root + path)),

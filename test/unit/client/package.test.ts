@@ -24,6 +24,10 @@ const CONTENTS = [
   'docs/rules/*/*.md',
   'docs/rules/README.md',
   'examples/*/*.yaml',
+  'examples/*/shop/Chart.yaml',
+  'examples/*/shop/templates/network-policy.yaml',
+  'examples/*/shop/templates/workloads.yaml',
+  'examples/*/shop/values.yaml',
   'media/icon.png',
   'media/walkthrough/*.svg',
   'package.json',
@@ -31,6 +35,7 @@ const CONTENTS = [
   'readme.md',
   'server/dist/lsp/audit-log-worker.js',
   'server/dist/lsp/server.js',
+  'skills/whichrule/SKILL.md',
   'snippets/*.json',
   'syntaxes/*.json',
 ]
@@ -49,10 +54,16 @@ test('the package contains what the extension needs to run, its documentation, a
   assert.deepEqual([...new Set(kinds)].sort(), CONTENTS)
 })
 
+const readPage = (): string => Buffer.from(unzipSync(readFileSync(vsix))['extension/readme.md'] ?? []).toString()
+
 test("without the address of a repository, the extension's page has no picture or link that VS Code cannot open", () => {
-  const page = Buffer.from(unzipSync(readFileSync(vsix))['extension/readme.md'] ?? []).toString()
-  assert.match(page, /^# Whichrule\n.*npm start.*SECURITY\.md lists/s)
-  assert.doesNotMatch(page, /\]\((?!https:)/)
+  assert.match(readPage(), /SECURITY\.md lists/)
+  assert.doesNotMatch(readPage(), /\]\((?!https:)/)
+})
+
+test("the extension's page says how to use it, and not how to build it", () => {
+  assert.match(readPage(), /^# Whichrule\n.*Open Walkthrough/s)
+  assert.doesNotMatch(readPage(), /npm start|not published/)
 })
 
 test('the package is small: under 1.5 MB', () => assert(statSync(vsix).size < 1_500_000))

@@ -47,6 +47,10 @@ export const views = (page: Page) => {
   const toggleTree = async (view: string, label: string): Promise<void> =>
     await treeRow(view, label).locator('.monaco-tl-twistie').click()
 
+  /** Clicks a button in the title of the panel's view. */
+  const clickViewAction = async (name: string): Promise<void> =>
+    await page.locator(`.part.panel .title-actions [aria-label^="${name}"]`).first().click()
+
   /** Texts of the notifications that are shown. */
   const notifications = async (): Promise<string[]> =>
     (await page.locator('.notification-toast .notification-list-item-message').allInnerTexts()).map(oneLine)
@@ -55,7 +59,7 @@ export const views = (page: Page) => {
   const status = async (): Promise<string[]> =>
     (await page.locator('.statusbar .statusbar-item:visible').allInnerTexts()).map(oneLine).filter(Boolean)
 
-  return { problems, tree, clickTree, toggleTree, notifications, status }
+  return { problems, tree, clickTree, toggleTree, clickViewAction, notifications, status }
 }
 
 /** Rejects soon where the row has gone meanwhile: who asks asks again. */

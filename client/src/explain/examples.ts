@@ -1,0 +1,21 @@
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import type { Server } from '../server.ts'
+import type { ExplainedRequest } from './explained.ts'
+
+type Asked = Omit<ExplainedRequest, 'request'>
+
+/** Requests that the asked policies decide. If no object is asked, a few of these, and some for the accounts and workloads of the files. */
+export async function listExamples(server: Pick<Server, 'ask'>, { uri, kind, document }: Asked): Promise<string[]> {
+  const textDocument = { uri }
+  const complete = async (request: string): Promise<string[]> => {
+    const lines = await server.ask<string[]>('whichrule/requestCompletions', { textDocument, request })
+    return (lines ?? []).slice(0, DISPLAY_LIMITS.names)
+  }
+  const decided = (await server.ask<string[]>('whichrule/requestExamples', { textDocument, kind, document })) ?? []
+  if (document !== undefined) return decided
+  const requests = await complete('list secrets -A --as ')
+  const sources = kind === undefined ? await complete('->') : []
+  const connections = await Promise.all(sources.map(async source => (await complete(source)).slice(0, 1)))
+  const lines = [...decided.slice(0, DISPLAY_LIMITS.names), ...requests, ...connections.flat()]
+  return [...new Set(lines.map(line => line.trim()))]
+}

@@ -1,0 +1,30 @@
+import { dependsOnLines, holderName, sourceInWords } from '../../../server/src/api/answer-notes.ts'
+import type { Holders } from '../../../server/src/api/permissions.ts'
+import type { RequestProblem } from '../../../server/src/api/request.ts'
+import type { Limited } from '../../../server/src/lsp/protocol.ts'
+import { WHO_CAN } from '../../../server/src/lsp/who-can.ts'
+import type { ParsedInput } from '../explain/choices.ts'
+import type { Server } from '../server.ts'
+
+export type HoldersTold = (Limited<Holders> & { title: string }) | { problem: RequestProblem } | null
+
+/** Who has access, in one line for an input box. */
+export async function previewHolders(server: Server, uri: string, request: string): Promise<ParsedInput> {
+  const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument: { uri }, request })
+  if (!told || 'problem' in told) return told ?? null
+  const names = [...new Set(told.holders.map(holderName))]
+  const who = names.length > 0 ? names.join(', ') : `no one, according to ${sourceInWords(told)}`
+  const byOtherVerbs = new Set(told.byOtherVerbs?.map(holder => `${holderName(holder)} with ${holder.verb}`))
+  const verdict = [who, ...byOtherVerbs, ...dependsOnLines(told.dependsOn)].join(' · ')
+  return { answers: [{ explanations: [{ verdict }] }] }
+}
+
+/** Continues a question about who has access. It offers no user, because that is the answer. */
+export async function completeAccess(server: Server, uri: string, question: string): Promise<string[]> {
+  const [start = ''] = WHO_CAN.exec(question) ?? []
+  const request = question.slice(start.length)
+  const lines = await server.ask<string[]>('whichrule/requestCompletions', { textDocument: { uri }, request })
+  return (lines ?? []).filter(line => line === removeUser(line)).map(line => start + line)
+}
+
+export const removeUser = (request: string): string => request.replace(/ (?:--)?as .*/, '')

@@ -1,0 +1,18 @@
+/** The files of the walkthrough, by their paths in examples/, and what its steps ask about them. */
+
+export const ROLE = 'forbidden/access.yaml'
+
+export const TEMPLATE = 'charts/shop/templates/network-policy.yaml'
+
+export const PATHS: readonly string[] = [
+  ROLE,
+  TEMPLATE,
+  'charts/shop/templates/workloads.yaml',
+  'charts/shop/values.yaml',
+  'charts/shop/Chart.yaml',
+]
+
+export const FORBIDDEN =
+  'configmaps is forbidden: User "system:serviceaccount:shop:web" cannot list resource "configmaps" in API group "" in the namespace "shop"'
+
+export const CONNECTION = 'shop-reports -> shop-db 5432'

@@ -1,0 +1,11 @@
+/** URIs with a meaning for both the client and the server. Unlike protocol.ts, this loads no library. */
+
+/** A question about all files of a folder is asked in its configuration file, which does not have to exist. */
+export const configurationUriIn = (folder: string): string => `${folder.replace(/\/$/, '')}/.whichrule.yaml`
+
+export const isConfigurationUri = (uri: string): boolean => uri.endsWith('/.whichrule.yaml')
+
+/** The scheme of the files of the extension's walkthrough. They are related to each other, and not to the user's files. */
+export const WALKTHROUGH_SCHEME = 'whichrule-walkthrough'
+
+export const isWalkthroughUri = (uri: string): boolean => uri.startsWith(`${WALKTHROUGH_SCHEME}:`)
