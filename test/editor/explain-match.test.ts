@@ -52,10 +52,6 @@ async function askFromPalette(code: VsCode): Promise<void> {
   await eventually(async () => {
     const { rows } = await code.input.read()
     assert.ok(rows.includes('get secrets db -n default --as alice'), rows.join('\n'))
-    assert.ok(
-      rows.some(row => row.startsWith('kubectl logs')),
-      rows.join('\n'),
-    )
   })
   await code.screenshot('ask')
   await code.input.type('get sekrets')
@@ -127,7 +123,7 @@ async function followEdits(code: VsCode): Promise<void> {
 }
 
 async function dismiss(code: VsCode): Promise<void> {
-  await code.run('Whichrule: Clear Explanation')
+  await code.clickViewAction('Clear Explanation')
   await notesAre(code, [])
   await eventually(async () => assert.deepEqual(await rows(code), []))
 }

@@ -69,7 +69,7 @@ const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
   eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
 
 async function allow(code: VsCode): Promise<void> {
-  await code.run('Whichrule: Allow This')
+  await code.clickViewAction('Allow This')
   await eventually(async () => {
     const { placeholder } = await code.input.read()
     assert.match(placeholder, /^Press Enter to apply/)

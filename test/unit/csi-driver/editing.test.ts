@@ -188,10 +188,7 @@ describe('the other parts of an editor for a CSIDriver', () => {
 
   it('the volumes of the files are the examples', () => {
     const objects = parseStream(DRIVER).documents.flatMap(document => supportedObjects(URI, document))
-    assert.deepEqual(requestExamplesOf(objects, workspace(DRIVER)), [
-      'mount shop/web volume creds',
-      'mount shop/web-0 volume data',
-    ])
+    assert.deepEqual(requestExamplesOf(objects, workspace(DRIVER)), ['mount shop/web volume creds'])
   })
 
   it('an answer is short', () => {

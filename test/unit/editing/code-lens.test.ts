@@ -75,11 +75,7 @@ describe('request examples', () => {
     ])
   })
 
-  it('without a policy the forms are shown', () => {
-    assert.deepEqual(examplesOf(''), [
-      'get pods/log web-0 -n shop --as alice --as-group dev',
-      'kubectl logs web-0 -n shop',
-      'GET /api/v1/namespaces/shop/pods as alice groups dev',
-    ])
+  it('without a policy there are none', () => {
+    assert.deepEqual(examplesOf(''), [])
   })
 })

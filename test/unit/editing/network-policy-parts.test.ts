@@ -80,7 +80,6 @@ describe('the outline of a network policy', () => {
 })
 
 describe('examples of connections', () => {
-  const FORM = 'shop/web -> db/postgres TCP 5432'
 
   function examplesOf(text: string, ...others: string[]): string[] {
     const objects = parseStream(text).documents.flatMap(document => supportedObjects(URI, document))
@@ -132,7 +131,7 @@ describe('examples of connections', () => {
     },
   ]
   for (const { it: title, text, others = [], lines } of cases) {
-    it(title, () => assert.deepEqual(examplesOf(text, ...others), [...lines, FORM]))
+    it(title, () => assert.deepEqual(examplesOf(text, ...others), lines))
   }
 
   it('are answered as connections', () => {

@@ -82,7 +82,10 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
   const words = EVIDENCE[draft.kind]
   // Without a deployment, a connection is only allowed because no file has a policy for it.
   if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoDeployment)) {
-    const causes = gaps.length > 0 ? [`The cause can be in ${formatShortList(reasonsOf(gaps), identity)}`] : []
+    const causes =
+      gaps.length > 0
+        ? [`The cause can be in ${formatShortList(reasonsOf(gaps), identity)}`]
+        : ['They may not be applied yet']
     const remarks = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
     return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks) }
   }
