@@ -28,7 +28,7 @@ export function meantUser(user: string, snapshot: Snapshot, likely = 'default'):
   if (!isAccount || [...snapshot.files.values()].some(hasUser)) return { user }
   if (namespace !== undefined) return { user: userOfAccount(namespace, name) }
   const named = runSync(accountsNamed(name, snapshot))
-  const homes = [...new Set(named.map(one => (one.namespace === '' ? likely : one.namespace)))]
+  const homes = [...new Set(named.map(member => (member.namespace === '' ? likely : member.namespace)))]
   const [home, ...others] = homes.includes(likely) ? [likely] : homes
   if (home === undefined) return { user }
   if (others.length === 0) return { user: userOfAccount(home, name) }
@@ -40,8 +40,9 @@ function usersIn({ kind, root, path }: KubernetesObject): string[] {
     readerOf(root, path)
       .items(key)
       .map(item => readerOf(item.node, item.path))
-  if (kind !== 'RoleBinding' && kind !== 'ClusterRoleBinding') return items('rules').flatMap(one => one.texts('users'))
-  return items('subjects').flatMap(one => (one.text('kind') === 'User' ? one.text('name') : []))
+  if (kind !== 'RoleBinding' && kind !== 'ClusterRoleBinding')
+    return items('rules').flatMap(rule => rule.texts('users'))
+  return items('subjects').flatMap(subject => (subject.text('kind') === 'User' ? subject.text('name') : []))
 }
 
 /** Of several charts, only those that the name spells out are rendered. Only these get a release from it, or any user would fit. */
@@ -61,8 +62,10 @@ function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
   )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>
-    accountsIn([release]).map(one =>
-      one.namespace === release.namespace && !likely[i]?.definition.namespace ? { ...one, namespace: '' } : one,
+    accountsIn([release]).map(member =>
+      member.namespace === release.namespace && !likely[i]?.definition.namespace
+        ? { ...member, namespace: '' }
+        : member,
     ),
   )
 }

@@ -127,7 +127,7 @@ function createFinder(snapshot: Snapshot) {
       indexes.length > 0
         ? companionsIn(JSON.stringify(indexes))
         : { companions: [deployment], shared: alone, plain: alone }
-    const own = memoize((switchedOn: SwitchedOn) =>
+    const deploymentCluster = memoize((switchedOn: SwitchedOn) =>
       deployment.source === 'files' ? plain() : clusterWith([deployment], switchedOn),
     )
     function* withCharts(choice: ReleaseChoice): Task<Cluster> {
@@ -138,16 +138,16 @@ function createFinder(snapshot: Snapshot) {
       const releases = (yield* mapTask(charts, chart => checkedReleases(chart, choice))).flat()
       return clusterWith([...releases.map(release => release.deployment), ...companions], true, true)
     }
-    return { own, shared, withCharts }
+    return { own: deploymentCluster, shared, withCharts }
   })
 
   return (source: SourceDocument, releases: readonly CheckedRelease[][], choice: ReleaseChoice): BuiltObject[] => {
     const builtIn = (deployment: Deployment, object: KubernetesObject, optional?: string): BuiltObject => {
       // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
       const switchedOn = optional !== undefined && (deployment.source !== 'entry point' || optional)
-      const { own, shared, withCharts } = clustersFor(deployment)
+      const { own: deploymentCluster, shared, withCharts } = clustersFor(deployment)
       const overlay = deployment.source === 'files' ? undefined : deployment.path
-      return { object, overlay, own: () => own(switchedOn), shared, withCharts: () => withCharts(choice) }
+      return { object, overlay, own: () => deploymentCluster(switchedOn), shared, withCharts: () => withCharts(choice) }
     }
     const path = snapshot.files.get(source.uri)?.path ?? ''
     const plain = plainByFile.get(path)
@@ -159,12 +159,12 @@ function createFinder(snapshot: Snapshot) {
       )
     // An object is checked in the first release of its chart that has it.
     const rendered = releases.flatMap(ofChart => {
-      const built = ofChart.flatMap(release => builtBy(release.deployment).map(one => ({ ...one, release })))
+      const built = ofChart.flatMap(release => builtBy(release.deployment).map(build => ({ ...build, release })))
       const same = groupBy(built, ({ object }) => JSON.stringify([object.kind, nameOf(object)]))
-      return [...same.values()].flatMap(some => some.filter(({ release }) => release === some[0]?.release))
+      return [...same.values()].flatMap(builds => builds.filter(({ release }) => release === builds[0]?.release))
     })
     if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
-    const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
+    const objects = objectsIn(source).filter(object => object.outerPath.length === 0 && !hasDirective(object))
     const installed = askingIn(plain).length > 0 ? builtBy(plain).filter(({ object }) => object.rendered) : []
     return [...objects.map(object => builtIn(plain, object)), ...installed, ...rendered]
   }

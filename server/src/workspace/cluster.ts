@@ -66,7 +66,7 @@ export const inNamespace = (object: KubernetesObject, namespace: string | undefi
   namespace === undefined ? object : object.memo(objectIn)(namespace)
 
 function viewOf({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedObjects {
-  const objects = policies.filter(one => one.analyzer === analyzer).map(({ object }) => object)
+  const objects = policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object)
   const partitions = once(() => groupBy(objects, object => partitionOf({ object, analyzer })))
   return createDeployedObjects({
     cluster: manifests,
@@ -99,7 +99,7 @@ export function createClusterReader(settings: DetectionSettings): ClusterReader 
   return {
     policyOf,
     read(objects, key, reuse, gaps = []) {
-      const policies = objects.map(policyOf).filter(one => one !== undefined)
+      const policies = objects.map(policyOf).filter(policy => policy !== undefined)
       const parts = objects.map(partOf).filter(part => part !== EMPTY_PART)
       const manifests = reuse(`manifests ${key}`, [...parts, ...gaps], () =>
         clusterOf(gaps.length > 0 ? [...parts, { ...EMPTY_PART, gaps }] : parts),

@@ -125,9 +125,11 @@ const outputsIn = memoizeByObject(({ files, resourcesAt }: Project): Deployment[
   files.flatMap(({ path, outputOf, cluster }) => {
     if (!outputOf) return []
     const { name, assumptions, namespace } = outputOf
-    const resources = resourcesAt(path).map(one => {
-      if (cluster) return { ...one, object: createObject({ ...one.object, isStored: true }) }
-      return namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) }
+    const resources = resourcesAt(path).map(resource => {
+      if (cluster) return { ...resource, object: createObject({ ...resource.object, isStored: true }) }
+      return namespace === undefined
+        ? resource
+        : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
     })
     return { source: 'output', path: name, files: new Set([path]), resources, gaps: cluster?.gaps ?? [], assumptions }
   }),
@@ -175,15 +177,16 @@ function buildOverlays(
   const overlays = project.overlays.filter(({ object }) => !isReached(pathOf(object.uri)))
   return mapTask(overlays, overlay => {
     const { folder, isComponent } = overlay
-    const own = definitions?.find(({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === folder)
-    const path = own?.name ?? folder
+    const definition = definitions?.find(({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === folder)
+    const path = definition?.name ?? folder
     const inputs = project.filesFor(overlay)
     return reuse(`overlay ${path}`, inputs, () =>
       onceTask(function* (): Task<Deployment> {
         const built = yield* build(overlay)
-        const resources = built.resources.map(one => {
-          const { namespace } = own ?? {}
-          const placed = namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) }
+        const resources = built.resources.map(resource => {
+          const { namespace } = definition ?? {}
+          const placed =
+            namespace === undefined ? resource : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
           return isComponent ? { optional: folder, ...placed } : placed
         })
         const files = new Set(pathsOf(inputs))

@@ -15,10 +15,10 @@ export function createManifestRoom(): (uri: string, text: string) => boolean {
   return (uri, text) => {
     setSize(uri, text.length)
     unmeasured.set(uri, text)
-    for (const [other, content] of unmeasured) {
+    for (const [unmeasuredUri, content] of unmeasured) {
       if (sum <= INPUT_LIMITS.manifestsLength) break
-      setSize(other, mayBeManifest({ uri: other, text: content }) ? parsedLength(content) : 0)
-      unmeasured.delete(other)
+      setSize(unmeasuredUri, mayBeManifest({ uri: unmeasuredUri, text: content }) ? parsedLength(content) : 0)
+      unmeasured.delete(unmeasuredUri)
     }
     const fits = sum <= INPUT_LIMITS.manifestsLength
     if (!fits) setSize(uri, 0)

@@ -112,8 +112,10 @@ function objectsAt<T extends { uri: string }>(
   files: readonly T[],
   read: (file: T) => readonly KubernetesObject[],
 ): FileObject[] | undefined {
-  const found = files.filter(({ uri }) => isAt(uri, path))
-  return found.length === 0 ? undefined : found.flatMap(file => read(file).flatMap(object => fileObject(object) ?? []))
+  const matchingFiles = files.filter(({ uri }) => isAt(uri, path))
+  return matchingFiles.length === 0
+    ? undefined
+    : matchingFiles.flatMap(file => read(file).flatMap(object => fileObject(object) ?? []))
 }
 
 /** A custom resource that the files define, or else one that roles name in only one group. */
@@ -125,13 +127,15 @@ function resourceFinder(
   return (word, group) => {
     const lower = word.toLowerCase()
     const defined = definitions().find(
-      one => (group === undefined || one.group === group) && (one.resource === lower || one.names.includes(lower)),
+      definition =>
+        (group === undefined || definition.group === group) &&
+        (definition.resource === lower || definition.names.includes(lower)),
     )
     if (defined) return { apiGroup: defined.group, resource: defined.resource, namespaced: defined.namespaced }
     if (group !== undefined) return undefined
     const suggestion = named().filter(({ resource }) => resource === lower || resource === pluralOf(lower))
     const [first] = suggestion
-    if (!first || suggestion.some(one => one.group !== first.group)) return undefined
+    if (!first || suggestion.some(candidate => candidate.group !== first.group)) return undefined
     const { namespaced = true } = resourceIn(first.group, first.resource) ?? {}
     return { apiGroup: first.group, resource: first.resource, namespaced }
   }
@@ -150,11 +154,11 @@ function namedIn(object: KubernetesObject): { group: string; resource: string }[
 
 /** "rules/web.yaml" and "./rules/web.yaml" match the end of the file's URI, and "rules" and "rules/" that of its folder. */
 function isAt(uri: string, path: string): boolean {
-  const own = decoded(uri).replaceAll('\\', '/')
-  const folder = own.slice(0, Math.max(own.lastIndexOf('/'), 0))
+  const filePath = decoded(uri).replaceAll('\\', '/')
+  const folder = filePath.slice(0, Math.max(filePath.lastIndexOf('/'), 0))
   const asked = path.replaceAll('\\', '/').replace(/^(?:\.\/)+|\/$/g, '')
   const end = asked.startsWith('/') ? asked : `/${asked}`
-  return asked !== '' && [own, folder].some(place => place === asked || place.endsWith(end))
+  return asked !== '' && [filePath, folder].some(place => place === asked || place.endsWith(end))
 }
 
 function decoded(uri: string): string {

@@ -51,16 +51,16 @@ export function revise(old: Revisions, change: FileChange, project: () => Projec
     return { ...old, latest, ofAll: latest, structure: isChartFile(after.path) ? {} : old.structure }
   const { gone, come } = changedDocuments(before.documents(), after.documents())
   const isPatch = project().isPatch(after.path)
-  const structureOf = (all: readonly SourceDocument[]) =>
-    all.map(one => (isPatch ? textOf(one) : outlineOf(one))).join()
+  const structureOf = (documents: readonly SourceDocument[]) =>
+    documents.map(document => (isPatch ? textOf(document) : outlineOf(document))).join()
   const structure = structureOf(gone) === structureOf(come) ? old.structure : {}
-  const isSame = gone.length === come.length && gone.every((one, i) => haveSameValues(one, come[i]))
+  const isSame = gone.length === come.length && gone.every((document, i) => haveSameValues(document, come[i]))
   if (isSame && structure === old.structure) return old
   const changed = [...gone, ...come]
   const objects = changed.flatMap(objectsIn)
   const concernsAll =
     !project().isPlain(after.path) ||
-    changed.some(one => mayHaveDeployer(textOf(one))) ||
+    changed.some(document => mayHaveDeployer(textOf(document))) ||
     objects.some(object => partOf(object) !== EMPTY_PART)
   const partitions = objects.flatMap(object => {
     const policy = reader.policyOf(object)
@@ -80,12 +80,12 @@ const outlineOf = memoizeByObject((source: SourceDocument): string =>
   isKustomization(source.uri) || mayHaveDeployer(textOf(source))
     ? textOf(source)
     : JSON.stringify(
-        objectsIn(source).map(one => [
-          one.apiVersion,
-          one.kind,
-          nameOf(one),
-          one.kind === 'Namespace' ? labelsOf(one) : isWorkload(one),
-          canDiffer(one),
+        objectsIn(source).map(object => [
+          object.apiVersion,
+          object.kind,
+          nameOf(object),
+          object.kind === 'Namespace' ? labelsOf(object) : isWorkload(object),
+          canDiffer(object),
         ]),
       ),
 )
@@ -109,13 +109,17 @@ const partitionName = ({ id }: Analyzer, key: string): string => `${id} ${key}`
 export function createRevisionFinder(reader: ClusterReader) {
   const dependenciesOf = memoizeByObject((source: SourceDocument) => {
     const objects = objectsIn(source)
-    const own = objects.flatMap(object => reader.policyOf(object) ?? []).map(one => ({ ...one, key: partitionOf(one) }))
+    const keyedPolicies = objects
+      .flatMap(object => reader.policyOf(object) ?? [])
+      .map(policy => ({ ...policy, key: partitionOf(policy) }))
     const ofWorkloads = objects
       .flatMap(object => partOf(object).workloads)
       .flatMap(({ namespace: key }) => analyzers.flatMap(analyzer => (analyzer.checkWorkload ? { analyzer, key } : [])))
     // An object whose namespace is missing or a template value can be in any partition. Those with the key "" are about all.
-    const names = [...own, ...ofWorkloads].flatMap(({ analyzer, key }) =>
-      (key === '' ? [ANY] : [key, '', 'default', PLACEHOLDER]).map(one => partitionName(analyzer, one)),
+    const names = [...keyedPolicies, ...ofWorkloads].flatMap(({ analyzer, key }) =>
+      (key === '' ? [ANY] : [key, '', 'default', PLACEHOLDER]).map(partitionKey =>
+        partitionName(analyzer, partitionKey),
+      ),
     )
     return { partitions: [...new Set(names)], ofWorkloads }
   })

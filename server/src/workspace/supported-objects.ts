@@ -95,9 +95,9 @@ export const isForcedAuditPolicy = (document: StreamDocument, { as }: Pick<Check
   as !== undefined && document.index === 0
 
 /** The objects of each kind. */
-export const objectsByAnalyzer = memoizeByObject((all: readonly SupportedObject[]) =>
+export const objectsByAnalyzer = memoizeByObject((policies: readonly SupportedObject[]) =>
   analyzers.map(analyzer => ({
     analyzer,
-    own: all.filter(found => found.analyzer === analyzer).map(({ object }) => object),
+    own: policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object),
   })),
 )

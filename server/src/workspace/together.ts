@@ -14,5 +14,5 @@ export function createTogetherTest({ files, deployments }: Snapshot): AreTogethe
       ...charts.filter(chart => isFileOf(chart, path)),
     ])
   })
-  return (a, b) => a.uri === b.uri || [...containing(a.uri)].some(one => containing(b.uri).has(one))
+  return (a, b) => a.uri === b.uri || [...containing(a.uri)].some(deployment => containing(b.uri).has(deployment))
 }

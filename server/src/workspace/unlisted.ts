@@ -4,12 +4,12 @@ import { type Gap, searchedIn } from '../cluster/gap.ts'
 import type { StoredCluster } from './source-file.ts'
 
 /** The words for several gaps together. */
-export function describeUnlisted(all: readonly NonNullable<Gap['unlisted']>[]) {
-  const many = listAnd([...new Set(all.map(({ many }) => many))])
+export function describeUnlisted(unlistedKinds: readonly NonNullable<Gap['unlisted']>[]) {
+  const many = listAnd([...new Set(unlistedKinds.map(({ many }) => many))])
   return {
-    reason: `${many}, which context ${all[0]?.context} cannot list`,
-    condition: `no ${listOr([...new Set(all.map(({ one }) => one))])} changes this`,
-    note: `context ${all[0]?.context} cannot list ${many}`,
+    reason: `${many}, which context ${unlistedKinds[0]?.context} cannot list`,
+    condition: `no ${listOr([...new Set(unlistedKinds.map(({ one: singular }) => singular))])} changes this`,
+    note: `context ${unlistedKinds[0]?.context} cannot list ${many}`,
   }
 }
 

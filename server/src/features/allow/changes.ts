@@ -38,7 +38,7 @@ export function writeChanges(built: KubernetesObject, given: readonly Change[], 
 function widensLogic(built: KubernetesObject, { path }: Change, snapshot: Snapshot): boolean {
   const item = path.findIndex((step, i) => i >= built.path.length && typeof step === 'number')
   if (item < 0) return false
-  const [list, key] = [path.slice(0, item), path].map(one => keyInTemplate(built, one, snapshot))
+  const [list, key] = [path.slice(0, item), path].map(keyPath => keyInTemplate(built, keyPath, snapshot))
   return !!list && !!key && (`${blocksAt(key)}` !== `${blocksAt(list)}` || hasLogicInItem(list, key))
 }
 
@@ -98,9 +98,9 @@ function writtenAt(built: KubernetesObject, path: Path): { object: KubernetesObj
   const below = firstScalarIn(built, path)
   const { object, at } = sourceOf(built, atValue([...path, ...below]))
   const full = at.span ? pathAt(object.document.root, at.span.end) : at.path
-  const own = full.slice(0, full.length - below.length)
-  return `${full.slice(own.length).map(step => typeof step)}` === `${below.map(step => typeof step)}`
-    ? { object, path: own }
+  const ownerPath = full.slice(0, full.length - below.length)
+  return `${full.slice(ownerPath.length).map(step => typeof step)}` === `${below.map(step => typeof step)}`
+    ? { object, path: ownerPath }
     : undefined
 }
 

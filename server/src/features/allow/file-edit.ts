@@ -19,7 +19,7 @@ export const textsAfter = (edits: readonly FileEdit[], { files }: Snapshot): Map
   new Map(
     Array.from(
       groupBy(edits, ({ uri }) => uri),
-      ([uri, own]) => [uri, applyEdits(files.get(uri)?.text() ?? '', own)],
+      ([uri, fileEdits]) => [uri, applyEdits(files.get(uri)?.text() ?? '', fileEdits)],
     ),
   )
 
@@ -28,7 +28,7 @@ export const isInFolder = (uri: string, folder: string): boolean => pathOf(uri).
 /** Where a document of `built` starts. undefined if it is in a string, an archive, a dependency or the output of a program. */
 export function offsetOf(written: KubernetesObject, built: KubernetesObject, { files }: Snapshot): number | undefined {
   const file = files.get(written.uri)
-  const isDependency = installedChartOf(built)?.chart.subchartFolders.some(one => isInFolder(written.uri, one))
+  const isDependency = installedChartOf(built)?.chart.subchartFolders.some(folder => isInFolder(written.uri, folder))
   if (written.embedding || file?.outputOf || file?.path.endsWith('.tgz') || isDependency) return undefined
   return file?.stream().documents.find(({ document }) => document === written.outer)?.offset
 }
@@ -42,6 +42,6 @@ export const inFile = (uri: string, offset: number | undefined, edits: readonly 
 export function mapStrings(value: Json, map: (text: string, keys: Path) => string | undefined, keys: Path = []): Json {
   if (Array.isArray(value)) return value.map(item => mapStrings(item, map, keys))
   if (typeof value !== 'object' || value === null) return typeof value === 'string' ? (map(value, keys) ?? null) : value
-  const entries = Object.entries(value).map(([key, one]) => [key, mapStrings(one, map, [...keys, key])])
-  return Object.fromEntries(entries.filter(([, one]) => one !== null))
+  const entries = Object.entries(value).map(([key, child]) => [key, mapStrings(child, map, [...keys, key])])
+  return Object.fromEntries(entries.filter(([, child]) => child !== null))
 }

@@ -89,9 +89,9 @@ function createBaseTest(object: KubernetesObject, overlays: readonly Kustomizati
 
 /** Overlays build different objects from the same text. */
 const hasObject = ({ resources }: Deployment, object: KubernetesObject): boolean =>
-  resources.some(({ object: own }) => {
-    if (own.uri !== object.uri || own.index !== object.index) return false
-    const [a, b] = [nameOf(own), nameOf(object)]
+  resources.some(({ object: applied }) => {
+    if (applied.uri !== object.uri || applied.index !== object.index) return false
+    const [a, b] = [nameOf(applied), nameOf(object)]
     return a.name === b.name && ['', b.namespace].includes(a.namespace)
   })
 
@@ -138,23 +138,23 @@ function kustomizationsAbove(
 ): Kustomization[] {
   const project = snapshot.project()
   const { uri } = object
-  const homes = deployments.filter(one => hasObject(one, object))
+  const homes = deployments.filter(deployment => hasObject(deployment, object))
   const paths = new Set(
     (homes.length > 0 ? homes : deployments).flatMap(({ files }) => (files.has(pathOf(uri)) ? [...files] : [])),
   )
-  const all = [...paths].flatMap(path => {
-    const found = project.kustomizationAt(pathOf(path, '..'))
-    return found && pathOf(found.object.uri) === path ? found : []
+  const kustomizations = [...paths].flatMap(path => {
+    const kustomization = project.kustomizationAt(pathOf(path, '..'))
+    return kustomization && pathOf(kustomization.object.uri) === path ? kustomization : []
   })
-  const sizes = new Map(all.map(one => [one, project.filesFor(one)]))
-  const takesIn = (one: Kustomization) =>
-    sizes.get(one)?.some(file => typeof file === 'object' && 'uri' in file && file.uri === uri)
-  const above = all.filter(takesIn)
+  const sizes = new Map(kustomizations.map(kustomization => [kustomization, project.filesFor(kustomization)]))
+  const takesIn = (kustomization: Kustomization) =>
+    sizes.get(kustomization)?.some(file => typeof file === 'object' && 'uri' in file && file.uri === uri)
+  const above = kustomizations.filter(takesIn)
   // One entry point can apply several overlays of a base.
-  const namespaceOf = (one: Kustomization) => readerOf(one.object.root, []).text('namespace')
+  const namespaceOf = (kustomization: Kustomization) => readerOf(kustomization.object.root, []).text('namespace')
   const { namespace } = nameOf(object)
-  const isSet = namespace !== '' && above.some(one => namespaceOf(one) === namespace)
+  const isSet = namespace !== '' && above.some(kustomization => namespaceOf(kustomization) === namespace)
   return above
-    .filter(one => !isSet || ['', namespace].includes(namespaceOf(one)))
+    .filter(kustomization => !isSet || ['', namespace].includes(namespaceOf(kustomization)))
     .toSorted((a, b) => (sizes.get(a)?.length ?? 0) - (sizes.get(b)?.length ?? 0))
 }

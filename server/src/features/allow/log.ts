@@ -32,7 +32,9 @@ export function* logRequest(
       .find(({ analyzer }) => analyzer.id === 'audit-policy'),
   })
   const start = policyIn(snapshot.files.get(uri)?.text() ?? '')
-  const except = requests.flatMap(one => ('verb' in one && !one.isOptional ? (one.sentAs ?? one) : []))
+  const except = requests.flatMap(request =>
+    'verb' in request && !request.isOptional ? (request.sentAs ?? request) : [],
+  )
   const remaining: Allowance['remaining'] = []
   const leave = (request: Request, reason: string) => remaining.push({ request: requestTitle(request), reason })
   if (!start.policy || except.length === 0) {

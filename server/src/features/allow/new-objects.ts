@@ -104,7 +104,7 @@ const linesOf = (values: readonly Value[], { document, root }: KubernetesObject)
 
 function newFile(values: readonly Value[], besides: string, like: KubernetesObject, { files }: Snapshot): FileEdit {
   const folder = besides.slice(0, besides.lastIndexOf('/') + 1)
-  const name = freeName([(values[0] as NewObject).metadata.name], one => files.has(`${folder}${one}.yaml`))
+  const name = freeName([(values[0] as NewObject).metadata.name], fileName => files.has(`${folder}${fileName}.yaml`))
   const newText = [...linesOf(values, like).slice(1), ''].join(breakOf(like.document.text))
   return { uri: `${folder}${name}.yaml`, span: { start: 0, end: 0 }, newText }
 }

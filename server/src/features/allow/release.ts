@@ -17,7 +17,7 @@ export function forAnyRelease(neighbors: readonly KubernetesObject[], at: Templa
   const wordFor = (part: string) => `template-part-${parts.push(part) - 1}`
   const toWord = (text: string, keys: Path): string => {
     const copied = hasRootScope(at)
-      ? neighbors.map(one => writtenFor(text, keys, one, snapshot)).find(Boolean)
+      ? neighbors.map(neighbor => writtenFor(text, keys, neighbor, snapshot)).find(Boolean)
       : undefined
     const part = copied ?? withRelease(text, String(keys.at(-1)), installed, hasRootScope(at) ? '' : '$')
     if (part !== text) return wordFor(part)
@@ -57,7 +57,7 @@ function withRelease(text: string, key: string, installed: InstalledChart, root:
   const { name, namespace } = installed.release
   if (text === namespace && /(?:^|\.pod\.)namespace$|\/metadata\.name$/.test(key))
     return `{{ ${root}.Release.Namespace }}`
-  const withName = (other: string) => `-${text}-`.replaceAll(`-${name}-`, `-${other}-`).slice(1, -1)
+  const withName = (newName: string) => `-${text}-`.replaceAll(`-${name}-`, `-${newName}-`).slice(1, -1)
   // The result is written without quotes, so it must have no character that means something in YAML.
   if (withName('') === text || !/^\w[\w.:/-]*(?<!:)$/.test(text)) return text
   const lines = linesOfOtherRelease(installed)

@@ -62,7 +62,7 @@ function printedOf(line: string): string {
 /** The lines that can print the value of a key at `column`, and the last end of a line that has only the key's conditions. */
 export function linesOfValue({ text, offset }: TemplateKey, column: number): { lines: string[]; end: number } {
   const branchAt = branchesIn(text, [])
-  const own = branchAt(offset)
+  const keyBranch = branchAt(offset)
   const lines: string[] = []
   let [end, isPending] = [lineEnd(text, offset), false]
   const start = end
@@ -73,10 +73,10 @@ export function linesOfValue({ text, offset }: TemplateKey, column: number): { l
     const isContent = !/^\s*(?:#|$)/.test(content)
     const isInside = isContent && (indent > column || (indent === column && /^\s*- /.test(content)))
     const isNextKey = isContent && !isInside && !/^\s*\{\{/.test(content)
-    if (isNextKey || line.startsWith('---') || own.some((block, i) => block !== blocks[i])) break
+    if (isNextKey || line.startsWith('---') || keyBranch.some((block, i) => block !== blocks[i])) break
     lines.push(line)
     isPending ||= isInside
-    if (isPending && blocks.length === own.length) [end, isPending] = [start + index + line.length, false]
+    if (isPending && blocks.length === keyBranch.length) [end, isPending] = [start + index + line.length, false]
   }
   return { lines, end }
 }

@@ -18,7 +18,7 @@ export function withAssumedVersion(findings: Finding[], checkIn: (version: Minor
       new Map(
         checkIn(OLDEST)
           .filter(isError)
-          .map(one => [formatPath(one.at.path), one]),
+          .map(finding => [formatPath(finding.at.path), finding]),
       ),
   )
   const isOldError = (path: Path) =>

@@ -45,24 +45,26 @@ export function* builtFindings(
   settings: BuiltSettings,
 ): Task<SourceFinding[]> {
   const byObject = groupBy(built, ({ object }) => `${object.uri} ${object.index} ${object.path}`)
-  const found: SourceFinding[] = []
+  const findings: SourceFinding[] = []
   for (const builds of byObject.values()) {
     const each = yield* mapTask(builds, function* (build) {
       const policy = build === builds[0] ? settings.snapshot.reader.policyOf(build.object) : undefined
       if (policy && settings.limit.isReached()) return []
-      const own = yield* findingsOf(build, settings)
-      return (policy ? settings.limit.add(policy, own) : own)
+      const reports = yield* findingsOf(build, settings)
+      return (policy ? settings.limit.add(policy, reports) : reports)
         .filter(({ finding }) => !isAboutUnsetValue(finding, build))
-        .map(one => (build.object.rendered ? { ...one, finding: inOutput(one.finding, build) } : one))
-        .map(one => toSource(one, inNamespace(build.object, settings.namespace)))
+        .map(report => (build.object.rendered ? { ...report, finding: inOutput(report.finding, build) } : report))
+        .map(report => toSource(report, inNamespace(build.object, settings.namespace)))
         .filter(({ object }) => object.outer === document)
-        .map(one => ({ ...one, build }))
+        .map(report => ({ ...report, build }))
     })
-    const all = each.flat()
-    for (const one of builds[0]?.overlay === undefined ? all : mergeOverlays(all, builds, settings.snapshot))
-      found.push(one)
+    const reportsOfBuilds = each.flat()
+    for (const report of builds[0]?.overlay === undefined
+      ? reportsOfBuilds
+      : mergeOverlays(reportsOfBuilds, builds, settings.snapshot))
+      findings.push(report)
   }
-  return found
+  return findings
 }
 
 /** Only the object's own deployment can contradict it, and only what all that can share its cluster lack is missing. */
@@ -86,12 +88,14 @@ function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
         }),
     })
   if (lookUp) yield* validatePolicies(build.own(), analyzer, serverSettingsOf(settings))
-  const own = findIn(build.own)
-  if (!own.some(({ finding }) => withSeverity(finding, settings).length > 0)) return [...own, ...ofWorkload]
-  const places = new Set(own.map(placeKeyOf))
+  const inOwnCluster = findIn(build.own)
+  if (!inOwnCluster.some(({ finding }) => withSeverity(finding, settings).length > 0))
+    return [...inOwnCluster, ...ofWorkload]
+  const places = new Set(inOwnCluster.map(placeKeyOf))
   const wider = hasLookedUp ? yield* build.withCharts() : undefined
-  const found = wider && wider !== build.own() ? findIn(() => wider).filter(one => places.has(placeKeyOf(one))) : own
-  return [...withWrittenNames(found, build, settings), ...ofWorkload]
+  const confirmed =
+    wider && wider !== build.own() ? findIn(() => wider).filter(report => places.has(placeKeyOf(report))) : inOwnCluster
+  return [...withWrittenNames(confirmed, build, settings), ...ofWorkload]
 }
 
 /** Rules see the policies that answers see. One that is rejected or replaced itself is still checked, next to all others. */
@@ -101,65 +105,67 @@ function withAdmitted(cluster: Cluster, object: KubernetesObject, analyzer: Anal
 }
 
 /** If kustomize renames objects, messages and fixes still need the names in the files. */
-function withWrittenNames(found: AnalyzerFinding[], build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
+function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
   const written = build.overlay === undefined || build.object.rendered ? undefined : settings.writtenOf(build.object)
-  if (!written || nameOf(written.object).name === nameOf(build.object).name) return found
+  if (!written || nameOf(written.object).name === nameOf(build.object).name) return reports
   const { lookUp, snapshot } = settings
-  const all = policyFindings(written, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
-  const byPlace = groupBy(all, placeKeyOf)
-  return found.map(one => {
-    const isPatched = sourceOf(build.object, one.finding.at).object !== build.object
-    const same = isPatched ? undefined : byPlace.get(placeKeyOf(one))?.shift()
-    return same && (!build.object.patches?.length || same.finding.severity === one.finding.severity) ? same : one
+  const asWritten = policyFindings(written, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
+  const byPlace = groupBy(asWritten, placeKeyOf)
+  return reports.map(report => {
+    const isPatched = sourceOf(build.object, report.finding.at).object !== build.object
+    const same = isPatched ? undefined : byPlace.get(placeKeyOf(report))?.shift()
+    return same && (!build.object.patches?.length || same.finding.severity === report.finding.severity) ? same : report
   })
 }
 
-function toSource(found: AnalyzerFinding, built: KubernetesObject): SourceFinding {
-  const { finding } = found
+function toSource(report: AnalyzerFinding, built: KubernetesObject): SourceFinding {
+  const { finding } = report
   const isMoved = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
-  if (!isMoved(built) && !finding.related?.some(({ object }) => isMoved(object))) return { ...found, object: built }
+  if (!isMoved(built) && !finding.related?.some(({ object }) => isMoved(object))) return { ...report, object: built }
   const { object, at } = sourceOf(built, finding.at)
-  const related = finding.related?.map(one => {
-    const source = sourceOf(one.object ?? built, one.at)
-    return { at: source.at, message: one.message, ...(source.object !== object && { object: source.object }) }
+  const related = finding.related?.map(relatedPlace => {
+    const source = sourceOf(relatedPlace.object ?? built, relatedPlace.at)
+    return { at: source.at, message: relatedPlace.message, ...(source.object !== object && { object: source.object }) }
   })
   const fixes = object === built ? finding.fixes?.filter(fix => isInFile(fix, built)) : []
-  return { ...found, object, isRendered: built.rendered !== undefined, finding: { ...finding, at, related, fixes } }
+  return { ...report, object, isRendered: built.rendered !== undefined, finding: { ...finding, at, related, fixes } }
 }
 
 /** Whether a fix only changes values that no patch has written or moved. */
-function isInFile({ changes }: FixPlan, { patches = [], path: own }: KubernetesObject): boolean {
+function isInFile({ changes }: FixPlan, { patches = [], path: objectPath }: KubernetesObject): boolean {
   const overlap = (a: Path, b: Path) => a.every((step, i) => i >= b.length || step === b[i])
   const paths = changes.flatMap(change => {
     const path = change.op === 'insert' ? [...change.path, change.key] : change.path
     return 'to' in change && typeof change.to !== 'string' ? [path, change.to] : [path]
   })
-  return paths.every(path => !patches.some(patch => overlap(patch.path, path.slice(own.length))))
+  return paths.every(path => !patches.some(patch => overlap(patch.path, path.slice(objectPath.length))))
 }
 
 type OverlayFinding = SourceFinding & { build: BuiltObject }
 
 function mergeOverlays(
-  all: readonly OverlayFinding[],
+  reports: readonly OverlayFinding[],
   builds: readonly BuiltObject[],
   snapshot: Snapshot,
 ): SourceFinding[] {
   const overlays = new Set(builds.map(({ overlay }) => overlay))
-  return [...groupBy(all, one => `${placeKeyOf(one)} ${one.finding.severity}`).values()].flatMap(same => {
+  return [...groupBy(reports, report => `${placeKeyOf(report)} ${report.finding.severity}`).values()].flatMap(same => {
     const byBuild = [...groupBy(same, ({ build }) => build).values()]
     const names = [...new Set(same.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
     const note = names.length < overlays.size ? ` Only in ${joined(names, 'and', name => name)}.` : ''
     const isUnknown = same.every(({ build }) => build.object.changedBy !== undefined)
-    return (byBuild[0] ?? []).map(({ build, ...one }, i) => {
+    return (byBuild[0] ?? []).map(({ build, ...report }, i) => {
       const isCommon = (fix: FixPlan) =>
-        byBuild.every(others => others[i]?.finding.fixes?.some(other => JSON.stringify(other) === JSON.stringify(fix)))
-      const { message, fixes } = one.finding
+        byBuild.every(others =>
+          others[i]?.finding.fixes?.some(otherFix => JSON.stringify(otherFix) === JSON.stringify(fix)),
+        )
+      const { message, fixes } = report.finding
       const finding = {
-        ...one.finding,
+        ...report.finding,
         message: message + note,
         fixes: byBuild.length > 1 ? fixes?.filter(isCommon) : fixes,
       }
-      return { ...one, finding: isUnknown ? withUnknownChange(finding) : finding }
+      return { ...report, finding: isUnknown ? withUnknownChange(finding) : finding }
     })
   })
 }

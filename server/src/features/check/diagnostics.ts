@@ -46,8 +46,12 @@ import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
 
 /** The problems of all files of a snapshot, or of some, in their order. */
-export function checkSnapshot(all: Snapshot, given: CheckOptions = {}, isChecked = (_: SourceFile) => true): Problem[] {
-  const snapshot = snapshotFor(all, given)
+export function checkSnapshot(
+  wholeSnapshot: Snapshot,
+  given: CheckOptions = {},
+  isChecked = (_: SourceFile) => true,
+): Problem[] {
+  const snapshot = snapshotFor(wholeSnapshot, given)
   const options = keepValidOptions(given)
   const files = [...snapshot.files.values()].filter(isChecked)
   const settings = { ...options, snapshot, findOld: createBaseline(options.baseline) }
@@ -55,8 +59,8 @@ export function checkSnapshot(all: Snapshot, given: CheckOptions = {}, isChecked
     ...files
       .slice(0, 1)
       .flatMap(({ uri }) =>
-        optionProblems(uri, given, unknownDefinitions(snapshot.project(), snapshot.settings.deployments)).flatMap(one =>
-          withSeverity(one, options),
+        optionProblems(uri, given, unknownDefinitions(snapshot.project(), snapshot.settings.deployments)).flatMap(
+          problem => withSeverity(problem, options),
         ),
       ),
     ...files.flatMap(file => documentsOf(file, options).flatMap(at => checkDocument(file.uri, at, settings))),
@@ -95,8 +99,8 @@ export function* checkTask(uri: string, document: StreamDocument, settings: Chec
   const { snapshot, isIncomplete, onLookUp, ...options } = settings
   if (snapshot?.project().isAssertion(pathOf(uri))) return []
   const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
-  const all = () => snapshot?.written().policies ?? []
-  const supported = written.map(one => withStrictMode(withServerVersion(one, all), all))
+  const listPolicies = () => snapshot?.written().policies ?? []
+  const supported = written.map(policy => withStrictMode(withServerVersion(policy, listPolicies), listPolicies))
   const { kept, remarks } = suppressed(document, yield* findIn(uri, document, supported, settings))
   const known = isIncomplete ? undefined : snapshot
   const expectations = yield* checkExpectations(uri, document, supported, { ...options, snapshot: known })
@@ -106,16 +110,18 @@ export function* checkTask(uri: string, document: StreamDocument, settings: Chec
     ...foundInText(uri, document, 'comment', remarks),
     ...expectations.flatMap(({ host, findings }) => foundIn(host, 'comment', findings)),
   ]
-  const found = [...kept, ...inComments].flatMap(one =>
-    withSeverity(one.finding, options).map(finding => (finding === one.finding ? one : { ...one, finding })),
+  const reports = [...kept, ...inComments].flatMap(report =>
+    withSeverity(report.finding, options).map(finding =>
+      finding === report.finding ? report : { ...report, finding },
+    ),
   )
   const findRisks = createRiskFinder(document, options, () => problems)
   const accepted: ChooseFixes = fixes =>
     firstAccepted(fixes, ({ edits }) =>
       checkDocument(uri, editedDocument(document, edits), { ...settings, isIncomplete: true }),
     )
-  const problems = yield* flatMapTask(removeDuplicates(found), one => [
-    toProblem(one, findRisks, one.finding.rule === 'yaml/syntax' ? accepted : fixes => fixes),
+  const problems = yield* flatMapTask(removeDuplicates(reports), report => [
+    toProblem(report, findRisks, report.finding.rule === 'yaml/syntax' ? accepted : fixes => fixes),
   ])
   return problems
 }
@@ -140,7 +146,7 @@ function* findIn(
     object.outerPath.length > 0 ? foundIn(object, analyzer.id, syntaxFindings(object.document)) : [],
   )
   const finderOf = memoize(rangeFinder)
-  const found = (yield* objectFindings(uri, document, supported, settings)).map(
+  const reports = (yield* objectFindings(uri, document, supported, settings)).map(
     ({ object, analyzer, finding, versions }) => {
       const toRange = finderOf(object)
       return { object, kind: analyzer.id, finding, range: toRange(finding.at), toRange, versions }
@@ -149,13 +155,13 @@ function* findIn(
   // Parts that contain or follow a syntax error may only seem wrong because of it.
   const isReadable = ({ object, range }: LocatedFinding) =>
     object.document.problems.length === 0 ||
-    [...broken, ...held.filter(one => one.object.document === object.document)].every(one =>
-      isBefore(range.end, one.range.start),
+    [...broken, ...held.filter(report => report.object.document === object.document)].every(report =>
+      isBefore(range.end, report.range.start),
     )
   const { snapshot, isIncomplete, as, onLookUp } = settings
   const isFirst = document.index === 0 && snapshot && !isIncomplete && !as
   const ofFile = isFirst ? namedPolicyFindings(uri, supported, snapshot, onLookUp) : []
-  const ofObjects = yield* withMarkers(found.filter(isReadable), uri, document, settings)
+  const ofObjects = yield* withMarkers(reports.filter(isReadable), uri, document, settings)
   return [...broken, ...foundInText(uri, document, 'audit-policy', ofFile), ...held, ...ofObjects]
 }
 
@@ -199,14 +205,16 @@ function* objectFindings(
   }
   const written = snapshot && !isIncomplete ? () => lookUp(snapshot.written()) : undefined
   const limit = createProblemLimit(settings)
-  const byPath = once(() => new Map(supported.map(one => [`${one.object.outerPath} ${one.object.path}`, one])))
+  const byPath = once(
+    () => new Map(supported.map(policy => [`${policy.object.outerPath} ${policy.object.path}`, policy])),
+  )
   const writtenOf = ({ outer, path }: KubernetesObject) =>
     outer === document.document ? byPath().get(` ${path}`) : undefined
   const given = { ...settings, findOld, limit, writtenOf, lookUp: written && lookUp }
-  const found = snapshot ? yield* builtFindings(document.document, built, { ...given, snapshot }) : []
+  const ofBuilt = snapshot ? yield* builtFindings(document.document, built, { ...given, snapshot }) : []
   const builds = new Map(
-    built.flatMap(one =>
-      one.object.outer === document.document && !one.object.rendered ? [[one.object.path.join(), one]] : [],
+    built.flatMap(build =>
+      build.object.outer === document.document && !build.object.rendered ? [[build.object.path.join(), build]] : [],
     ),
   )
   const obsolete = new Set<string>()
@@ -216,21 +224,21 @@ function* objectFindings(
     const build = isStored ? builds.get(object.path.join()) : undefined
     const find = (given: FindOld | undefined) =>
       policyFindings(policy, settings, { cluster: isStored && !build ? undefined : written, findOld: given })
-    if (!build) return limit.isReached() ? [] : limit.add(policy, find(findOld)).map(one => ({ ...one, object }))
+    if (!build) return limit.isReached() ? [] : limit.add(policy, find(findOld)).map(report => ({ ...report, object }))
     if (build.overlay === undefined || !findOld(object, analyzer)) return []
     // A baseline is not built, so what it adds and removes is found for the text.
     const [withOld, withoutOld] = [find(findOld), find(undefined)]
     const [now, before] = [new Set(withOld.map(placeKeyOf)), new Set(withoutOld.map(placeKeyOf))]
     for (const key of before) if (!now.has(key)) obsolete.add(key)
-    return withOld.filter(one => !before.has(placeKeyOf(one))).map(one => ({ ...one, object }))
+    return withOld.filter(report => !before.has(placeKeyOf(report))).map(report => ({ ...report, object }))
   })
   // A patch is also checked alone, and only then has fixes.
-  for (const one of asWritten) if (one.object.outerPath.length === 0) obsolete.add(placeKeyOf(one))
+  for (const report of asWritten) if (report.object.outerPath.length === 0) obsolete.add(placeKeyOf(report))
   const workloads = builds.size === 0 && mayHoldWorkloads(document.document.text) ? objectsOf(uri, document) : []
   const inText = [
-    ...asWritten.filter(one => !(isOfChart && isForOtherVersions(one, file))),
-    ...found.filter(one => !one.isRendered && (obsolete.size === 0 || !obsolete.has(placeKeyOf(one)))),
-    ...workloads.flatMap(object => workloadFindings(object, settings, {}).map(one => ({ ...one, object }))),
+    ...asWritten.filter(report => !(isOfChart && isForOtherVersions(report, file))),
+    ...ofBuilt.filter(report => !report.isRendered && (obsolete.size === 0 || !obsolete.has(placeKeyOf(report)))),
+    ...workloads.flatMap(object => workloadFindings(object, settings, {}).map(report => ({ ...report, object }))),
   ]
   const rendered = built.filter(({ object }) => object.rendered)
   if (!snapshot || rendered.length === 0) return inText
@@ -238,7 +246,7 @@ function* objectFindings(
   const alone = inText.length === 0 ? [] : yield* builtFindings(document.document, rendered, apart)
   return mergeWithText(
     inText,
-    found.filter(({ isRendered }) => isRendered),
+    ofBuilt.filter(({ isRendered }) => isRendered),
     alone,
   )
 }

@@ -14,9 +14,9 @@ import type { LocatedFinding } from './problems.ts'
  * The problems in the order of the text. Advice is listed once for each place: the content of an anchor is checked again at
  * each alias, with the same result. Problems from the API server are kept, because it reports each path separately.
  */
-export function removeDuplicates(found: readonly LocatedFinding[]): LocatedFinding[] {
+export function removeDuplicates(findings: readonly LocatedFinding[]): LocatedFinding[] {
   const known = new Set<string>()
-  return found
+  return findings
     .toSorted((a, b) => compare(a.range.start, b.range.start))
     .filter(({ finding: { rule, message, apiServer }, range: { start }, versions }) => {
       if (apiServer) return true
@@ -31,7 +31,7 @@ const compare = (a: Position, b: Position): number => a.line - b.line || a.chara
 export interface ProblemLimit {
   isReached(): boolean
   /** Counts the findings of an object, and adds one if they reach the limit. */
-  add(policy: SupportedObject, found: AnalyzerFinding[]): AnalyzerFinding[]
+  add(policy: SupportedObject, findings: AnalyzerFinding[]): AnalyzerFinding[]
 }
 
 export function createProblemLimit(options: CheckOptions): ProblemLimit {
@@ -39,10 +39,10 @@ export function createProblemLimit(options: CheckOptions): ProblemLimit {
   const isReached = () => count > INPUT_LIMITS.documentProblems
   return {
     isReached,
-    add({ object, analyzer }, found) {
+    add({ object, analyzer }, findings) {
       // A rule can be switched off.
-      count += found.flatMap(({ finding }) => withSeverity(finding, options)).length
-      return isReached() ? [...found, { analyzer, finding: tooManyProblems(object) }] : found
+      count += findings.flatMap(({ finding }) => withSeverity(finding, options)).length
+      return isReached() ? [...findings, { analyzer, finding: tooManyProblems(object) }] : findings
     },
   }
 }

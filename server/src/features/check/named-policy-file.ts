@@ -31,11 +31,11 @@ export function namedPolicyFindings(
   if (!snapshot.project().isPlain(file.path) || !snapshot.memo(mentionsPolicyFlag)) return []
   const { policies } = snapshot.written()
   const servers = policies.flatMap(({ analyzer, object }) => (analyzer.readsAsPolicy?.(object, uri) ? object.uri : []))
-  const isOtherPolicy = (one: SupportedObject) =>
-    one.object.uri !== uri &&
-    (servers.includes(one.object.uri)
-      ? one.analyzer.id === 'audit-policy'
-      : isWholePolicy(one) && nameOf(one.object.uri) === nameOf(uri))
+  const isOtherPolicy = (policy: SupportedObject) =>
+    policy.object.uri !== uri &&
+    (servers.includes(policy.object.uri)
+      ? policy.analyzer.id === 'audit-policy'
+      : isWholePolicy(policy) && nameOf(policy.object.uri) === nameOf(uri))
   if (servers[0] === undefined || policies.some(isOtherPolicy)) return []
   const { start = 0, end = 0 } = documents[0]?.document.root ?? {}
   return [

@@ -65,8 +65,8 @@ export function policyFindings(
   }
   const check = (version: Minor) => analyzer.check(object, { ...context, version })
   const findingsIn = (version: Minor) =>
-    withoutTemplateArtifacts(check(version), object, one =>
-      analyzer.check(one, { ...context, version, deployed: undefined }),
+    withoutTemplateArtifacts(check(version), object, variant =>
+      analyzer.check(variant, { ...context, version, deployed: undefined }),
     )
   const minors = minorsOf(versionsOf(kubernetesVersion, object))
   if (minors.length === 1) {
@@ -76,14 +76,14 @@ export function policyFindings(
       finding,
     }))
   }
-  const all = minors.flatMap(version => findingsIn(version).map(finding => ({ version, finding })))
-  const same = groupBy(all, ({ finding: { rule, at, apiServer, message } }) =>
+  const versionedFindings = minors.flatMap(version => findingsIn(version).map(finding => ({ version, finding })))
+  const same = groupBy(versionedFindings, ({ finding: { rule, at, apiServer, message } }) =>
     JSON.stringify([rule, at, apiServer?.path, message]),
   )
-  return [...same.values()].flatMap(some => {
-    const own = [...new Set(some.map(({ version }) => version))]
-    const versions = own.length < minors.length ? formatMinors(own) : undefined
-    return some.slice(0, 1).map(({ finding }) => ({ analyzer, finding, versions }))
+  return [...same.values()].flatMap(sameFindings => {
+    const affectedMinors = [...new Set(sameFindings.map(({ version }) => version))]
+    const versions = affectedMinors.length < minors.length ? formatMinors(affectedMinors) : undefined
+    return sameFindings.slice(0, 1).map(({ finding }) => ({ analyzer, finding, versions }))
   })
 }
 
@@ -97,9 +97,10 @@ export function workloadFindings(
   return partOf(object).workloads.flatMap(workload =>
     analyzers.flatMap(analyzer => {
       // After a syntax error the content is partly guessed.
-      const own = object.document.problems.length > 0 ? [] : analyzer.checkWorkloadAlone?.(workload, version)
+      const standaloneFindings =
+        object.document.problems.length > 0 ? [] : analyzer.checkWorkloadAlone?.(workload, version)
       const related = cluster && analyzer.checkWorkload?.(workload, admittedIn(cluster(), analyzer, options), version)
-      return [...(own ?? []), ...(related ?? [])].map(finding => ({ analyzer, finding }))
+      return [...(standaloneFindings ?? []), ...(related ?? [])].map(finding => ({ analyzer, finding }))
     }),
   )
 }

@@ -58,18 +58,18 @@ export function toProblem(
 
 /** For people. What happens is at the start of a message, and what to do at its end. */
 function worded(text: string): string {
-  const all = displayText(text)
+  const fullText = displayText(text)
   const half = DISPLAY_LIMITS.messageLength / 2
-  return all.length > 2 * half ? `${all.slice(0, half)} … ${all.slice(3 - half)}` : all
+  return fullText.length > 2 * half ? `${fullText.slice(0, half)} … ${fullText.slice(3 - half)}` : fullText
 }
 
 function toRelated(
   { at, message: whole, object }: RelatedPath,
-  own: KubernetesObject,
+  checkedObject: KubernetesObject,
   toRange: LocatedFinding['toRange'],
 ): Related {
   const message = worded(whole)
-  if (!object) return { uri: own.uri, range: toRange(at), message }
+  if (!object) return { uri: checkedObject.uri, range: toRange(at), message }
   return relatedInDocument(object.outer, { uri: object.uri, range: rangeOfPlace(object, at), message })
 }
 

@@ -21,7 +21,7 @@ export function inOutput(finding: Finding, { object, release }: BuiltObject): Fi
   const isUnset = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
   const notes = [
     ...(isUnset ? ['A value is empty here unless the user of the chart sets it.'] : []),
-    ...(switches.length > 0 ? [`Checked with ${joined(switches, 'and', one => one)}.`] : []),
+    ...(switches.length > 0 ? [`Checked with ${joined(switches, 'and', argument => argument)}.`] : []),
   ]
   // Helm accepts repeated keys. kustomize does not, and Flux passes the output through it.
   const isRepeated = finding.rule === 'yaml/duplicate-key'
@@ -65,15 +65,15 @@ const startOf = ({ object, finding: { at } }: SourceFinding): number =>
 const ABOUT_VERSIONS = ['apiserver/no-kind-match', 'rbac/resource-not-served']
 
 /** A block that asks for .Capabilities can be meant for other clusters. If this one gets it, the output has the finding. */
-export function isForOtherVersions(one: SourceFinding, file: SourceFile): boolean {
-  const { document, outer } = one.object
-  if (!ABOUT_VERSIONS.includes(one.finding.rule)) return false
-  return /capabilities/i.test(branchesIn(document.text, branchesBefore(file).get(outer) ?? [])(startOf(one)).join())
+export function isForOtherVersions(report: SourceFinding, file: SourceFile): boolean {
+  const { document, outer } = report.object
+  if (!ABOUT_VERSIONS.includes(report.finding.rule)) return false
+  return /capabilities/i.test(branchesIn(document.text, branchesBefore(file).get(outer) ?? [])(startOf(report)).join())
 }
 
 /** An action and what it prints start at different columns. */
-const lineKeyOf = (one: SourceFinding): string =>
-  `${one.finding.rule} ${one.object.outerPath} ${lineAt(lineStarts(one.object.document), startOf(one))}`
+const lineKeyOf = (report: SourceFinding): string =>
+  `${report.finding.rule} ${report.object.outerPath} ${lineAt(lineStarts(report.object.document), startOf(report))}`
 
 /**
  * One finding for what the text and the output have in common. `alone` are those of the output without other objects: if
@@ -85,21 +85,21 @@ export function mergeWithText(
   alone: readonly SourceFinding[],
 ): SourceFinding[] {
   const [byLine, aloneByLine] = [groupBy(printed, lineKeyOf), groupBy(alone, lineKeyOf)]
-  const merged = written.flatMap(one => {
-    const find = (all: typeof byLine) => {
-      const same = all.get(lineKeyOf(one)) ?? []
-      return same.find(other => startOf(other) === startOf(one)) ?? same[0]
+  const merged = written.flatMap(report => {
+    const find = (reportsByLine: typeof byLine) => {
+      const same = reportsByLine.get(lineKeyOf(report)) ?? []
+      return same.find(otherReport => startOf(otherReport) === startOf(report)) ?? same[0]
     }
     const [known, unknown] = [find(byLine)?.finding, find(aloneByLine)?.finding]
-    if (!unknown || (known?.message === unknown.message && known.severity === unknown.severity)) return one
+    if (!unknown || (known?.message === unknown.message && known.severity === unknown.severity)) return report
     // Only the text has fixes.
-    return known ? { ...one, finding: { ...known, at: one.finding.at, fixes: one.finding.fixes } } : []
+    return known ? { ...report, finding: { ...known, at: report.finding.at, fixes: report.finding.fixes } } : []
   })
   const lines = new Set(written.map(lineKeyOf))
   // Several objects can include the same definition.
   const others = groupBy(
-    printed.filter(one => !lines.has(lineKeyOf(one))),
-    one => `${startOf(one)} ${one.finding.message}`,
+    printed.filter(report => !lines.has(lineKeyOf(report))),
+    report => `${startOf(report)} ${report.finding.message}`,
   )
   return [...merged, ...[...others.values()].flatMap(same => same.slice(0, 1))]
 }

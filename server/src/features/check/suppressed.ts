@@ -9,14 +9,19 @@ import { applySuppressions } from './suppression/suppress.ts'
 /** Applies the document's "disable" comments to its problems, and finds problems in these comments. */
 export function suppressed(
   { document, line }: StreamDocument,
-  found: readonly LocatedFinding[],
+  findings: readonly LocatedFinding[],
 ): { kept: LocatedFinding[]; remarks: Finding[] } {
-  const { kept, remarks } = applySuppressions(document.comments, offset => lineAt(document.lineStarts, offset), found, {
-    rule: ({ finding }) => finding.rule,
-    line: ({ range }) => range.start.line - line,
-    text: document.text,
-    ruleIds,
-  })
+  const { kept, remarks } = applySuppressions(
+    document.comments,
+    offset => lineAt(document.lineStarts, offset),
+    findings,
+    {
+      rule: ({ finding }) => finding.rule,
+      line: ({ range }) => range.start.line - line,
+      text: document.text,
+      ruleIds,
+    },
+  )
   return { kept, remarks: remarks.map(toFinding) }
 }
 

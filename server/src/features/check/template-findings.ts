@@ -40,21 +40,23 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
   if (branches.length > INPUT_LIMITS.alternatives || !branches.some(a => branches.some(b => excludes(a, b))))
     return () => true
   const branchAt = branchesIn(object.document.text, [])
-  const findingKeys = (one: KubernetesObject | undefined) => new Set(one && check(one).map(found => keyOf(found, one)))
+  const findingKeys = (variant: KubernetesObject | undefined) =>
+    new Set(variant && check(variant).map(finding => keyOf(finding, variant)))
   const withAll = once(() => findingKeys(object))
   const withBranches = memoize((json: string) => {
     const chosen: Branch[] = JSON.parse(json)
-    return findingKeys(takenPart(object, branch => !chosen.some(one => excludes(one, branch))))
+    return findingKeys(takenPart(object, branch => !chosen.some(chosenBranch => excludes(chosenBranch, branch))))
   })
-  function extend(own: Branch, others: readonly Branch[]): Branch[] {
-    const all = [own]
-    for (const one of others) if (!all.some(other => excludes(one, other))) all.push(one)
-    return all
+  function extend(firstBranch: Branch, others: readonly Branch[]): Branch[] {
+    const compatible = [firstBranch]
+    for (const branch of others)
+      if (!compatible.some(otherBranch => excludes(branch, otherBranch))) compatible.push(branch)
+    return compatible
   }
   return finding => {
     const key = keyOf(finding, object)
-    const own = branchAt(startOf(finding, object))
-    const isFound = (order: readonly Branch[]) => withBranches(JSON.stringify(extend(own, order))).has(key)
+    const findingBranch = branchAt(startOf(finding, object))
+    const isFound = (order: readonly Branch[]) => withBranches(JSON.stringify(extend(findingBranch, order))).has(key)
     return !withAll().has(key) || isFound(branches) || isFound(branches.toReversed())
   }
 }

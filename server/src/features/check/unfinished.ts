@@ -16,10 +16,10 @@ interface Lines {
 export function* finishedProblems(
   text: string,
   line: number,
-  all: Problem[],
+  problems: Problem[],
   check: (text: string) => Task<Problem[]>,
 ): Task<Problem[]> {
-  if (all.length === 0) return all
+  if (problems.length === 0) return problems
   const lines = text.split(/\r\n|\r|\n/)
   const entry = blockAt(lines, line)
   const item = itemAround(lines, line) ?? entry
@@ -40,21 +40,23 @@ export function* finishedProblems(
     return problems.filter(problem => keys.has(problemKey(problem)))
   }
   // A line that cannot be parsed yet hides the problems elsewhere.
-  const isBroken = all.some(isSyntax)
-  const found = isBroken ? yield* check(textWithout(entry, openLines(lines, entry.from, open))) : all
+  const isBroken = problems.some(isSyntax)
+  const currentProblems = isBroken ? yield* check(textWithout(entry, openLines(lines, entry.from, open))) : problems
   const isIn = ({ range: { start } }: Problem, block: Lines) => isLineIn(start.line, block)
-  const inItem = found.filter(one => isIn(one, item) && !isIn(one, entry))
-  const elsewhere = found.filter(one => !isIn(one, item))
+  const inItem = currentProblems.filter(problem => isIn(problem, item) && !isIn(problem, entry))
+  const elsewhere = currentProblems.filter(problem => !isIn(problem, item))
   const kept = new Set([
     ...(yield* without(entry, next === undefined ? 0 : indentOf(next) + 1, inItem)),
     ...(yield* without(item, open, elsewhere)),
   ])
   // Problems that only exist because of other files are kept, except for a selector that is being written.
   const around = new Set(linesAround(lines, line))
-  const others = isBroken ? [] : elsewhere.filter(one => !kept.has(one) && !around.has(one.range.start.line))
+  const others = isBroken
+    ? []
+    : elsewhere.filter(problem => !kept.has(problem) && !around.has(problem.range.start.line))
   const alone = new Set(others.length > 0 ? (yield* check(text)).map(problem => problemKey(problem)) : [])
-  for (const one of others) if (!alone.has(problemKey(one))) kept.add(one)
-  return found.filter(one => kept.has(one))
+  for (const problem of others) if (!alone.has(problemKey(problem))) kept.add(problem)
+  return currentProblems.filter(problem => kept.has(problem))
 }
 
 /**

@@ -32,10 +32,12 @@ export function* clusterPairs(
     before: yield* setsIn('before', snapshots, options),
     after: yield* setsIn('after', snapshots, options),
   }
-  const byPath = forVersions(version => new Map(sets[version].flat().map(one => [keyOf(one), one])))
+  const byPath = forVersions(
+    version => new Map(sets[version].flat().map(deployment => [keyOf(deployment), deployment])),
+  )
   const counterparts = (version: Version, set: readonly Deployment[]) =>
-    set.flatMap(one => byPath[otherVersion(version)].get(keyOf(one)) ?? [])
-  const isRemoved = (one: Deployment) => !byPath.after.has(keyOf(one))
+    set.flatMap(deployment => byPath[otherVersion(version)].get(keyOf(deployment)) ?? [])
+  const isRemoved = (deployment: Deployment) => !byPath.after.has(keyOf(deployment))
   const withRemoved = sets.before.filter(set => set.some(isRemoved))
   // Objects can move between folders, and a folder can be renamed.
   const pairs = sets.after.map(after => {
@@ -43,7 +45,7 @@ export function* clusterPairs(
     return { before: [...counterparts('after', after), ...like.filter(isRemoved)], after }
   })
   const paired = new Set(pairs.flatMap(({ before }) => before))
-  const left = withRemoved.filter(set => set.some(one => !paired.has(one)))
+  const left = withRemoved.filter(set => set.some(deployment => !paired.has(deployment)))
   const merged = findMergedClusters(sets.before, pairs)
   const further = [...new Set([...left, ...merged])]
   return [...pairs, ...further.map(before => ({ before, after: counterparts('before', before) }))]
@@ -61,7 +63,8 @@ function findMergedClusters(oldClusters: Sets, pairs: readonly ClusterPair[]): S
   const changesByDeployment = groupBy(changes, ({ deployment }) => deployment)
   return oldClusters.filter(cluster => {
     const members = new Set(cluster)
-    const hasAlternative = ({ before }: { before: readonly Deployment[] }) => before.some(member => !members.has(member))
+    const hasAlternative = ({ before }: { before: readonly Deployment[] }) =>
+      before.some(member => !members.has(member))
     return cluster.some(deployment => changesByDeployment.get(deployment)?.every(hasAlternative))
   })
 }
@@ -72,9 +75,10 @@ const titlesIn = memoizeByObject(({ resources }: Deployment) => resources.map(({
 
 /** The set that has the most deployments and objects in common with this one; none if no set has any. */
 function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deployment[] {
-  const namesIn = (some: readonly Deployment[]) => some.flatMap(one => [keyOf(one), ...titlesIn(one)])
-  const own = new Set(namesIn(set))
-  const scores = sets.map(one => namesIn(one).filter(name => own.has(name)).length)
+  const namesIn = (deployments: readonly Deployment[]) =>
+    deployments.flatMap(deployment => [keyOf(deployment), ...titlesIn(deployment)])
+  const names = new Set(namesIn(set))
+  const scores = sets.map(otherSet => namesIn(otherSet).filter(name => names.has(name)).length)
   return sets[scores.indexOf(Math.max(1, ...scores))] ?? []
 }
 
@@ -90,7 +94,7 @@ function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: Expla
     return selected.some(isChart) || selected.length === 0 ? selected.map(deployment => [deployment]) : groups
   }
   const others = (yield* snapshots[otherVersion(version)].deployments()).charts
-  const changed = charts.filter(chart => !others.some(other => hasSameFiles(chart, other, snapshots)))
+  const changed = charts.filter(chart => !others.some(otherChart => hasSameFiles(chart, otherChart, snapshots)))
   const releases = yield* mapTask(changed, chart => chart.deploy(choiceOf(options)))
   return [...(yield* cover()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]
 }

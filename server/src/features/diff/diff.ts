@@ -94,7 +94,7 @@ export function* diffClusters(
 
 export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   const joined = <List extends keyof Diff>(list: List) =>
-    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(one => one[list] ?? []))
+    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(diff => diff[list] ?? []))
   return {
     permissions: dangerFirst(joined('permissions')),
     connections: dangerFirst(joined('connections')),
@@ -107,13 +107,15 @@ export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
 }
 
 const isSame = ({ before, after }: Versions<readonly Deployment[]>): boolean =>
-  before.length === after.length && before.every(one => after.includes(one))
+  before.length === after.length && before.every(deployment => after.includes(deployment))
 
 /** Clusters have deployments in common. */
-const distinct = <T>(all: readonly T[]): T[] => [...new Map(all.map(one => [JSON.stringify(one), one])).values()]
+const distinct = <T>(entries: readonly T[]): T[] => [
+  ...new Map(entries.map(entry => [JSON.stringify(entry), entry])).values(),
+]
 
-const dangerFirst = <T extends DiffEntry>(all: readonly T[]): T[] =>
-  all.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
+const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
+  entries.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
 
 /** With the number of policies that kube-apiserver rejects after the change. */
 type ClusterDiff = Partial<Diff> & { rejectedCount: number }
@@ -125,7 +127,7 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
     pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespace = given ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
   const objects = forVersions(version =>
-    Array.from(selections[version].sources.keys(), one => inNamespace(one, namespace)),
+    Array.from(selections[version].sources.keys(), object => inNamespace(object, namespace)),
   )
   const changes = createObjectChanges(objects)
   const compared = yield* mapTask(affectedAnalyzers(selections, snapshots.after), analyzer =>
@@ -144,8 +146,8 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
     drivers: place(drafts.flatMap(draft => draft.drivers ?? [])),
     notCompared: [
       ...drafts
-        .flatMap(one => one.notCompared ?? [])
-        .map(one => ({ ...one, deployment: deploymentOf(one.cause.object) })),
+        .flatMap(draft => draft.notCompared ?? [])
+        .map(omission => ({ ...omission, deployment: deploymentOf(omission.cause.object) })),
       ...gaps,
     ].map(({ deployment, reason, cause, ...gap }) => ({
       deployment,
@@ -157,9 +159,12 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
     assumptions: assumptions(),
     rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
     notes: compared
-      .flatMap(({ rejected }) => rejected.filter(one => changes.isChanged('after', inNamespace(one, namespace))))
-      .map(one => `kube-apiserver rejects ${objectTitle(one)}, so it counts as missing. "whichrule check" shows why.`)
-      .concat(drafts.flatMap(one => one.notes ?? [])),
+      .flatMap(({ rejected }) => rejected.filter(object => changes.isChanged('after', inNamespace(object, namespace))))
+      .map(
+        object =>
+          `kube-apiserver rejects ${objectTitle(object)}, so it counts as missing. "whichrule check" shows why.`,
+      )
+      .concat(drafts.flatMap(draft => draft.notes ?? [])),
   }
 }
 
@@ -284,7 +289,8 @@ function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Cluste
     paths.add(path)
     return snapshots.after.nameOf(path)
   })
-  const assumptions = () => selections.after.deployments.flatMap(one => (paths.has(one.path) ? one.assumptions : []))
+  const assumptions = () =>
+    selections.after.deployments.flatMap(deployment => (paths.has(deployment.path) ? deployment.assumptions : []))
   return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
 }
 

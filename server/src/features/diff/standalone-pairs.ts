@@ -19,7 +19,7 @@ interface Standalone {
 export type StandalonePair = Omit<Standalone, 'object'> & Partial<Versions<KubernetesObject>>
 
 /** Policies with the same key are paired in their order. What is left tries the next key, as after a file is renamed. */
-const KEYS: readonly ((one: Standalone) => string)[] = [
+const KEYS: readonly ((policy: Standalone) => string)[] = [
   ({ object, deployment }) => `${deployment} ${object.uri}`,
   ({ object }) => object.document.text,
   () => '',
@@ -47,29 +47,31 @@ export function standalonePairs(
     )
     const written = [...files.values()]
       .filter(({ path, uri }) => !isUnchanged(path, snapshots) && !built.some(({ object }) => object.uri === uri))
-      .filter(({ path }) => options.deployment === undefined || deployments.some(one => one.files.has(path)))
+      .filter(
+        ({ path }) => options.deployment === undefined || deployments.some(deployment => deployment.files.has(path)),
+      )
       .flatMap(file => policies(file.objects(), file.path.replace(/\/?[^/]*$/, '')))
     return new Set([...built, ...written])
   })
   const pairs = KEYS.flatMap(keyOf => {
     const candidates = groupBy([...left.before], keyOf)
-    return [...left.after].flatMap(one => {
-      const old = candidates.get(keyOf(one))?.shift()
-      return old && left.before.delete(old) && left.after.delete(one)
-        ? { ...one, before: old.object, after: one.object }
+    return [...left.after].flatMap(policy => {
+      const old = candidates.get(keyOf(policy))?.shift()
+      return old && left.before.delete(old) && left.after.delete(policy)
+        ? { ...policy, before: old.object, after: policy.object }
         : []
     })
   })
-  const added = Array.from(left.after, one => ({ ...one, after: one.object }))
-  return [...pairs, ...added, ...Array.from(left.before, one => ({ ...one, before: one.object }))]
+  const added = Array.from(left.after, policy => ({ ...policy, after: policy.object }))
+  return [...pairs, ...added, ...Array.from(left.before, policy => ({ ...policy, before: policy.object }))]
 }
 
 /** What a rendered object has in a string is placed at the start of that string. */
 function withEmbedded(host: KubernetesObject): KubernetesObject[] {
   const { uri, document, index, outer } = host
-  const embedded = objectsOf(uri, { document, index, offset: 0, line: 0 }).flatMap(one => {
-    const start = one.outerPath.length > 0 && nodeAt(document.root, one.outerPath)?.start
-    return start ? createObject({ ...one, outer, toRange: () => host.toRange({ start, end: start + 1 }) }) : []
+  const embedded = objectsOf(uri, { document, index, offset: 0, line: 0 }).flatMap(object => {
+    const start = object.outerPath.length > 0 && nodeAt(document.root, object.outerPath)?.start
+    return start ? createObject({ ...object, outer, toRange: () => host.toRange({ start, end: start + 1 }) }) : []
   })
   return [host, ...embedded]
 }

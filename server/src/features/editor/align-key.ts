@@ -25,9 +25,10 @@ export function alignKey(
   if (before === undefined || key === undefined) return undefined
   const withoutColon = { ...place, document: parseEdited(document, { start: end - 1, end, newText: '' }) }
   const typed = { line: position.line, character: position.character - 1 }
-  const found = completionsIn(uri, withoutColon, typed, options).find(({ label }) => wordOf(label) === key)
-  if (!found) return undefined
-  const after = before.slice(0, found.range.start.character) + found.newText.slice(0, found.newText.indexOf(key))
+  const completion = completionsIn(uri, withoutColon, typed, options).find(({ label }) => wordOf(label) === key)
+  if (!completion) return undefined
+  const after =
+    before.slice(0, completion.range.start.character) + completion.newText.slice(0, completion.newText.indexOf(key))
   // A missing dash can also be a mistake in the key.
   if (after === before || after.includes('-') !== before.includes('-')) return undefined
   const at = (character: number): Position => ({ line: position.line, character })

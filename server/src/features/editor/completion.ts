@@ -31,16 +31,19 @@ export function completionsIn(
   if (inComment) return inComment
   if (isEnded(place, position)) return []
   const before = beforeTyping(place, position)
-  const fitting = (all: Completion[]) => fittingOf(place, before, all)
-  const found = new Map<string, Completion>()
+  const fitting = (completions: Completion[]) => fittingOf(place, before, completions)
+  const completionsByLabel = new Map<string, Completion>()
   for (const cursor of cursorsAt(uri, place, position)) {
-    for (const one of fitting(completionsFor(cursor, options))) {
+    for (const completion of fitting(completionsFor(cursor, options))) {
       // What continues an item is not offered again for a new one.
-      const word = wordOf(one.label)
-      if (!found.has(word)) found.set(word, one)
+      const word = wordOf(completion.label)
+      if (!completionsByLabel.has(word)) completionsByLabel.set(word, completion)
     }
   }
-  return [...found.values(), ...fitting(newObjectCompletions(place, position, found.size > 0))]
+  return [
+    ...completionsByLabel.values(),
+    ...fitting(newObjectCompletions(place, position, completionsByLabel.size > 0)),
+  ]
 }
 
 /** After a "..." line, only "---" can follow. */
@@ -60,11 +63,11 @@ function beforeTyping({ document, line }: StreamDocument, position: Position): Y
  * The completions that add no syntax error, such as a second value of a key, and no text that kube-apiserver never reads.
  * One of each form shows it for the others.
  */
-function fittingOf(place: StreamDocument, before: YamlDocument, all: readonly Completion[]): Completion[] {
+function fittingOf(place: StreamDocument, before: YamlDocument, completions: readonly Completion[]): Completion[] {
   const known = new Map<string, boolean>()
-  return all.filter(one => {
-    const form = formOf(one)
-    const isFitting = known.get(form) ?? staysReadable(before, textWith(place, one))
+  return completions.filter(completion => {
+    const form = formOf(completion)
+    const isFitting = known.get(form) ?? staysReadable(before, textWith(place, completion))
     known.set(form, isFitting)
     return isFitting
   })

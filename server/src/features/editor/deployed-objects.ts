@@ -16,11 +16,11 @@ export const policiesAmong = ({ snapshot }: OpenDeployment, objects: readonly Ku
 
 /** Those that start last before a position. A loop in a template prints several from the same lines. */
 export function objectsAt(deployment: OpenDeployment, at: StreamDocument, { line }: Position): KubernetesObject[] {
-  const own = deployment.objects().filter(({ outer }) => outer === at.document)
+  const fromDocument = deployment.objects().filter(({ outer }) => outer === at.document)
   const lineOf = (object: KubernetesObject) => object.toRange(object.root).start.line + at.line
-  const lines = own.map(lineOf)
-  const start = lines.findLast(one => one <= line) ?? lines[0]
-  return own.filter((_, i) => lines[i] === start)
+  const lines = fromDocument.map(lineOf)
+  const start = lines.findLast(startLine => startLine <= line) ?? lines[0]
+  return fromDocument.filter((_, i) => lines[i] === start)
 }
 
 /** The first key, value or dash of a policy that is printed from an offset of a document, with the span that it comes from. */

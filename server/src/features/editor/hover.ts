@@ -27,18 +27,18 @@ export function hoverAt(
   position: Position,
   options: FeatureOptions = {},
 ): Hover | undefined {
-  const found = objectAt(uri, stream, position)
-  const spot = found && spotAt(found.object.document.root, found.offset)
-  const isInObject = found && spot && startsWith(spot.path, found.object.path)
-  const inString = isInObject && spot.part === 'value' ? stringHover(found, spot.path, options) : undefined
+  const atCursor = objectAt(uri, stream, position)
+  const spot = atCursor && spotAt(atCursor.object.document.root, atCursor.offset)
+  const isInObject = atCursor && spot && startsWith(spot.path, atCursor.object.path)
+  const inString = isInObject && spot.part === 'value' ? stringHover(atCursor, spot.path, options) : undefined
   if (inString) return inString.hover
-  const printed = found?.object.embedding ? undefined : renderedHover(stream, position, options)
+  const printed = atCursor?.object.embedding ? undefined : renderedHover(stream, position, options)
   if (printed || !isInObject) return printed
-  const range = found.object.toRange(spot.span)
+  const range = atCursor.object.toRange(spot.span)
   // The indentation of an embedded text is not part of it.
   if (position.line === range.start.line && position.character < range.start.character) return undefined
-  const markdown = markdownFor(found, spot, options)
-  const links = markerLinksAt(found.object, spot.path, options.snapshot)
+  const markdown = markdownFor(atCursor, spot, options)
+  const links = markerLinksAt(atCursor.object, spot.path, options.snapshot)
   const parts = [
     markdown ?? [],
     links.length > 0 ? `Generated from ${formatShortList(links.map(linkTo), identity)}.` : [],
@@ -49,22 +49,23 @@ export function hoverAt(
 const linkTo = ({ uri, range, place }: MarkerLink): string =>
   `[${escapeMarkdown(place)}](<${uri}#L${range.start.line + 1}>)`
 
-function markdownFor(found: SupportedObject, spot: Spot, options: FeatureOptions): string | undefined {
-  const { analyzer, object } = found
-  const own = analyzer.editing.hover(object, spot, contextOf(options, analyzer, object))
+function markdownFor(policy: SupportedObject, spot: Spot, options: FeatureOptions): string | undefined {
+  const { analyzer, object } = policy
+  const kindHover = analyzer.editing.hover(object, spot, contextOf(options, analyzer, object))
   // In a chart, only the lines that the values switch off have no real names.
   const isVague =
-    own === undefined || (options.deployed !== undefined && displayText(own).includes(displayText(PLACEHOLDER)))
-  const markdown = isVague ? schemaHover(found, spot, options) : own
+    kindHover === undefined ||
+    (options.deployed !== undefined && displayText(kindHover).includes(displayText(PLACEHOLDER)))
+  const markdown = isVague ? schemaHover(policy, spot, options) : kindHover
   return markdown && displayText(markdown)
 }
 
 /** For a line of a chart: the hover of what it prints. */
 function renderedHover(stream: YamlStream, position: Position, options: FeatureOptions): Hover | undefined {
   const at = documentAt(stream, position)
-  const found = at && options.deployed && printedAt(options.deployed, at.document, offsetAt(at, position))
-  const markdown = found && markdownFor(found, found.spot, options)
-  return at && found && markdown ? { markdown, range: rangeOf(at, found.written) } : undefined
+  const printed = at && options.deployed && printedAt(options.deployed, at.document, offsetAt(at, position))
+  const markdown = printed && markdownFor(printed, printed.spot, options)
+  return at && printed && markdown ? { markdown, range: rangeOf(at, printed.written) } : undefined
 }
 
 /** The rest of the containing object is not supported. */
@@ -77,13 +78,13 @@ function schemaHover(
   options: FeatureOptions,
 ): string | undefined {
   const root = schemaOf(analyzer.id, contextOf(options, analyzer, object).version, analyzer.variantOf?.(object))
-  const own = path.slice(object.path.length)
-  const schema = schemaAt(root, own)
-  if (schema === undefined || own.length === 0) return undefined
+  const pathInObject = path.slice(object.path.length)
+  const schema = schemaAt(root, pathInObject)
+  if (schema === undefined || pathInObject.length === 0) return undefined
   const node = part === 'value' ? deref(nodeAt(object.document.root, path)) : undefined
   const meaning = node?.type === 'scalar' ? schema['x-values']?.[node.text] : undefined
   if (node?.type === 'scalar' && meaning !== undefined) return valueDocs(node.text, meaning)
-  const name = own.findLast(step => typeof step === 'string')
+  const name = pathInObject.findLast(step => typeof step === 'string')
   return part === 'dash' && schema.properties === undefined ? undefined : fieldDocs(String(name), schema)
 }
 
@@ -103,8 +104,8 @@ function stringHover(
   if (!language) return undefined
   const node = deref(nodeAt(object.document.root, path))
   const scalar = node?.type === 'scalar' ? scalarText(object.document, node) : undefined
-  const own = scalar && offsetInScalar(scalar, offset)
-  const found = scalar && own !== undefined ? language.hover(scalar.text, own) : undefined
-  const range = scalar && found && object.toRange(hostSpan(scalar, found.span))
-  return { hover: range && found && { markdown: found.markdown, range } }
+  const offsetInString = scalar && offsetInScalar(scalar, offset)
+  const languageHover = scalar && offsetInString !== undefined ? language.hover(scalar.text, offsetInString) : undefined
+  const range = scalar && languageHover && object.toRange(hostSpan(scalar, languageHover.span))
+  return { hover: range && languageHover && { markdown: languageHover.markdown, range } }
 }

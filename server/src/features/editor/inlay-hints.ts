@@ -59,12 +59,12 @@ function objectHints(uri: string, document: StreamDocument, options: FeatureOpti
       return { position: { line: line + lines, character }, label, ...(tooltip !== undefined && { tooltip }) }
     })
   const rendered = deployed ? policiesAmong(deployed, objectsFrom(deployed, document.document)) : []
-  const printed = rendered.filter(({ object }) => object.rendered).flatMap(one => hintsOf(one, document.line))
+  const printed = rendered.filter(({ object }) => object.rendered).flatMap(policy => hintsOf(policy, document.line))
   const isPrinted = ({ object }: SupportedObject) =>
-    !object.embedding && rendered.some(one => one.object.rendered && one.object.outer === object.outer)
+    !object.embedding && rendered.some(policy => policy.object.rendered && policy.object.outer === object.outer)
   return [
-    ...supportedObjects(uri, document).flatMap(one => (isPrinted(one) ? [] : hintsOf(one, 0))),
-    ...new Map(printed.map(one => [JSON.stringify(one), one])).values(),
+    ...supportedObjects(uri, document).flatMap(policy => (isPrinted(policy) ? [] : hintsOf(policy, 0))),
+    ...new Map(printed.map(hint => [JSON.stringify(hint), hint])).values(),
   ]
 }
 

@@ -33,16 +33,20 @@ export function navigationAt(
   deployed?: OpenDeployment,
 ): Navigation {
   const { policies: objects, manifests: cluster } = deployed?.cluster() ?? snapshot.written()
-  const all = deployed?.objects() ?? snapshot.writtenObjects()
+  const allObjects = deployed?.objects() ?? snapshot.writtenObjects()
   const referencesOf = (object: KubernetesObject) =>
-    objectsByAnalyzer(objects).flatMap(({ analyzer, own }) => analyzer.references?.(object, own, cluster) ?? [])
+    objectsByAnalyzer(objects).flatMap(
+      ({ analyzer, own: policies }) => analyzer.references?.(object, policies, cluster) ?? [],
+    )
   const isAtCursor = ({ object, at }: ObjectPlace) => {
     const source = nodeAt(object.document.root, at.path) && sourceOf(object, at)
     return source?.object.outer === outer && contains(rangeOfPlace(source.object, source.at), position)
   }
-  const own = all.filter(one => one.outer === outer && contains(one.toRange(one.root), position))
-  const origin = (deployed ? objectsFrom(deployed, outer) : own).flatMap(referencesOf).find(isAtCursor)
-  const targets = origin ? all.filter(origin.leadsTo) : own.slice(-1)
+  const enclosing = allObjects.filter(
+    object => object.outer === outer && contains(object.toRange(object.root), position),
+  )
+  const origin = (deployed ? objectsFrom(deployed, outer) : enclosing).flatMap(referencesOf).find(isAtCursor)
+  const targets = origin ? allObjects.filter(origin.leadsTo) : enclosing.slice(-1)
   const definitions = targets.map(object => ({
     object,
     at: atValue([...object.path, ...(fieldOf(object.root, 'metadata') ? ['metadata', 'name'] : ['kind'])]),
@@ -52,11 +56,11 @@ export function navigationAt(
     definitions,
     word: origin ?? definitions.find(isAtCursor),
     references: uri =>
-      all
-        .filter(one => one.uri === (uri ?? one.uri))
+      allObjects
+        .filter(object => object.uri === (uri ?? object.uri))
         .flatMap(referencesOf)
         .filter(({ leadsTo }) => targets.some(leadsTo)),
-    all,
+    all: allObjects,
   }
 }
 

@@ -30,9 +30,10 @@ export function innermostObjectAt(
   { document }: StreamDocument,
   offset: number,
 ): ObjectAt | undefined {
-  for (const found of objects.toReversed()) {
-    const own = ownOffset(found.object, offset)
-    if (own !== undefined && containsOffset(found.object, document.text.length, own)) return { ...found, offset: own }
+  for (const policy of objects.toReversed()) {
+    const offsetInObject = ownOffset(policy.object, offset)
+    if (offsetInObject !== undefined && containsOffset(policy.object, document.text.length, offsetInObject))
+      return { ...policy, offset: offsetInObject }
   }
   return undefined
 }

@@ -23,9 +23,9 @@ export function refactoringsAt(
 ): RefactoringData[] {
   const document = documentAt(stream, position)
   const inComment = document ? toExpectation(uri, document, position, options) : []
-  const found = objectAt(uri, stream, position)
-  if (!found || found.object.document.problems.length > 0) return inComment
-  const { object, analyzer, offset } = found
+  const atCursor = objectAt(uri, stream, position)
+  if (!atCursor || atCursor.object.document.problems.length > 0) return inComment
+  const { object, analyzer, offset } = atCursor
   const path = pathAt(object.document.root, offset)
   const inObject = analyzer.editing
     .refactorings(object, path, contextOf(options, analyzer, object))

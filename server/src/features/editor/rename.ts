@@ -22,7 +22,7 @@ const KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
 
 /** A binding that is left behind silently grants nothing, so there is only a renaming if all places are certain. */
 export function prepareRenaming(
-  { word, definitions, references, all }: Navigation,
+  { word, definitions, references, all: objects }: Navigation,
   snapshot: Snapshot,
 ): Renaming | { problem: string } {
   const object = definitions[0]?.object
@@ -32,11 +32,14 @@ export function prepareRenaming(
   const { name } = nameOf(object)
   if (object.kind === 'ServiceAccount' && name === 'default')
     return { problem: 'Pods use "default" without naming it.' }
-  const found = references()
-  const twins = all.filter(one => one !== object && KINDS.includes(one.kind ?? '') && nameOf(one).name === name)
-  const twin = twins.find(one => found.some(({ leadsTo }) => leadsTo(one)))
+  const usages = references()
+  const twins = objects.filter(
+    otherObject =>
+      otherObject !== object && KINDS.includes(otherObject.kind ?? '') && nameOf(otherObject).name === name,
+  )
+  const twin = twins.find(namesake => usages.some(({ leadsTo }) => leadsTo(namesake)))
   if (twin) return { problem: `${fileName(twin.uri)} has another ${twin.kind} "${name}" that may be meant.` }
-  const places = [...definitions, ...found]
+  const places = [...definitions, ...usages]
   const unclear =
     places.find(isShared)?.object ??
     [...snapshot.files.values()]
@@ -51,9 +54,9 @@ export function prepareRenaming(
           isKustomization(uri) ||
           snapshot.findKustomizeUse(uri)?.isPatch
         const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
-        const count = isUnread ? words.filter(one => one === name).length : 0
+        const count = isUnread ? words.filter(word => word === name).length : 0
         if (count > 0 && count > namesOfOtherKinds(document.root, object)) return true
-        return object.kind === 'ServiceAccount' && words.some(one => isUserOf(one, name))
+        return object.kind === 'ServiceAccount' && words.some(word => isUserOf(word, name))
       })
   if (unclear || hasPlaceholder(name))
     return { problem: `${fileName((unclear ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
@@ -64,12 +67,12 @@ export function prepareRenaming(
 function namesOfOtherKinds(node: Node | undefined, object: KubernetesObject): number {
   const children = node?.type === 'mapping' ? node.entries : node?.type === 'sequence' ? node.items : []
   const textAt = (...path: string[]) => {
-    const found = nodeAt(node, path)
-    return found?.type === 'scalar' && found.anchor === undefined ? found.text : ''
+    const child = nodeAt(node, path)
+    return child?.type === 'scalar' && child.anchor === undefined ? child.text : ''
   }
   const isOther = /^\w+$/.test(textAt('kind')) && textAt('kind') !== object.kind
-  const own = isOther && [textAt('name'), textAt('metadata', 'name')].includes(nameOf(object).name)
-  return children.reduce((sum, { value }) => sum + namesOfOtherKinds(value, object), Number(own))
+  const namesObject = isOther && [textAt('name'), textAt('metadata', 'name')].includes(nameOf(object).name)
+  return children.reduce((sum, { value }) => sum + namesOfOtherKinds(value, object), Number(namesObject))
 }
 
 const isUserOf = (word: string, account: string): boolean =>
@@ -92,14 +95,16 @@ const fileName = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 export function renameEdits(
   { object, places }: Renaming,
   name: string,
-  { all }: Navigation,
+  { all: objects }: Navigation,
   placed: (object: KubernetesObject) => KubernetesObject,
 ): Pick<ProposedFix, 'edits'> | { problem: string } {
   const isValid = object.kind === 'ServiceAccount' ? isDns1123Subdomain(name) : /^(?!\.\.?$)[^/%\s]+$/.test(name)
   if (!isValid) return { problem: `"${name}" is not a valid name for a ${object.kind}.` }
-  const isRival = (one: KubernetesObject) =>
-    one !== object && one.kind === object.kind && nameOf(one).namespace === nameOf(object).namespace
-  if (all.some(one => isRival(one) && nameOf(one).name === name))
+  const isRival = (otherObject: KubernetesObject) =>
+    otherObject !== object &&
+    otherObject.kind === object.kind &&
+    nameOf(otherObject).namespace === nameOf(object).namespace
+  if (objects.some(otherObject => isRival(otherObject) && nameOf(otherObject).name === name))
     return { problem: `There already is a ${object.kind} "${name}".` }
   const fixes = places.flatMap(({ object, at }) =>
     toFix(placed(object), { title: '', changes: [{ op: 'set', path: at.path, value: name }] }),

@@ -14,10 +14,10 @@ export function* requestExamplesTask(
   objects: readonly SupportedObject[],
   options: FeatureOptions = {},
 ): Task<string[]> {
-  const own = yield* flatMapTask(objects.slice(0, DISPLAY_LIMITS.names), ({ object, analyzer }) =>
+  const decidedRequests = yield* flatMapTask(objects.slice(0, DISPLAY_LIMITS.names), ({ object, analyzer }) =>
     analyzer.editing.examples(object, contextOf(options, analyzer, object)),
   )
-  return [...new Set(own.map(lineOf))]
+  return [...new Set(decidedRequests.map(lineOf))]
 }
 
 const lineOf = (request: Request): string =>

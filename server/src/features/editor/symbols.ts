@@ -37,7 +37,7 @@ function symbolsIn(
 ): DocumentSymbolData[] {
   if (supported.length === 0) return []
   const whole = supported.find(({ object }) => isWhole(object))
-  const held = supported.filter(({ object }) => !isWhole(object)).map(found => heldSymbol(document, found, context))
+  const held = supported.filter(({ object }) => !isWhole(object)).map(policy => heldSymbol(document, policy, context))
   if (whole) {
     const symbol = objectSymbol(whole, context)
     return [{ ...symbol, children: [...symbol.children, ...held] }]
@@ -65,9 +65,9 @@ function objectSymbol({ object, analyzer }: SupportedObject, context: CheckConte
 }
 
 /** Named after the key that contains it: "data['policy.yaml'] · Policy". */
-function heldSymbol(document: StreamDocument, found: SupportedObject, context: CheckContext): DocumentSymbolData {
-  const { object } = found
-  const symbol = objectSymbol(found, context)
+function heldSymbol(document: StreamDocument, policy: SupportedObject, context: CheckContext): DocumentSymbolData {
+  const { object } = policy
+  const symbol = objectSymbol(policy, context)
   const path = object.embedding ? object.outerPath : object.path
   const { root } = document.document
   const range = rangeOf(document, spanOf(root, atEntry(path)))

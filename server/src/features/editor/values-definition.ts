@@ -21,28 +21,28 @@ export interface ValuesReference {
 
 /** `position` counts from the first line of the document. In a reference, only the keys up to the cursor count. */
 export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, character }: Position) {
-  const all = [...text.slice(lineStarts[line], lineStarts[line + 1]).matchAll(/\.Values((?:\.\w+)+)/g)]
-  const own = all.find(({ index, 0: { length } }) => index <= character && character <= index + length)
-  const found = own ?? all[0]
-  if (!found) return undefined
-  const keys = found[0].split('.').slice(2)
-  const count = own ? own[0].slice(0, character - own.index + 1).split('.').length - 2 : 0
-  return { keys: count > 0 ? keys.slice(0, count) : keys, isAtCursor: own !== undefined } satisfies ValuesReference
+  const references = [...text.slice(lineStarts[line], lineStarts[line + 1]).matchAll(/\.Values((?:\.\w+)+)/g)]
+  const atCursor = references.find(({ index, 0: { length } }) => index <= character && character <= index + length)
+  const reference = atCursor ?? references[0]
+  if (!reference) return undefined
+  const keys = reference[0].split('.').slice(2)
+  const count = atCursor ? atCursor[0].slice(0, character - atCursor.index + 1).split('.').length - 2 : 0
+  return { keys: count > 0 ? keys.slice(0, count) : keys, isAtCursor: atCursor !== undefined } satisfies ValuesReference
 }
 
 /** The place that sets a value. Mappings are merged, so each of them counts. If no file has the value, the keys above it. */
 export function valuesDefinitions({ snapshot, objects }: OpenDeployment, uri: string, keys: string[]): ObjectPlace[] {
   const project = snapshot.project()
   const path = pathOf(uri)
-  const around = [...project.charts.folders].filter(one => path.startsWith(prefixOf(one)))
+  const around = [...project.charts.folders].filter(chartFolder => path.startsWith(prefixOf(chartFolder)))
   const [folder = ''] = around.sort((a, b) => b.length - a.length)
   const releases = [...new Set(objects().flatMap(object => installedChartOf(object) ?? []))]
-  const stacks = releases.map(one => layersOf(one, folder, keys)).filter(layers => layers.length > 0)
+  const stacks = releases.map(release => layersOf(release, folder, keys)).filter(layers => layers.length > 0)
   const alone = [{ values: { file: { path: `${prefixOf(folder)}values.yaml` } }, keys }]
   return (stacks.length > 0 ? stacks : [alone]).flatMap(layers => {
-    const found = layers.flatMap(layer => entryIn(layer, project) ?? [])
-    const fewest = Math.min(...found.map(({ missing }) => missing))
-    const best = found.filter(({ missing }) => missing === fewest && missing < keys.length)
+    const entries = layers.flatMap(layer => entryIn(layer, project) ?? [])
+    const fewest = Math.min(...entries.map(({ missing }) => missing))
+    const best = entries.filter(({ missing }) => missing === fewest && missing < keys.length)
     const replacing = best.findIndex(({ isMapping }) => !isMapping)
     return best.slice(0, replacing < 0 ? undefined : Math.max(replacing, 1)).map(({ place }) => place)
   })

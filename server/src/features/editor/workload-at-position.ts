@@ -16,9 +16,9 @@ export interface WorkloadAtPosition {
 }
 
 /** The workload that an object is, and its namespace, whatever its kind. */
-export function scopesOf(found: KubernetesObject | undefined, namespace = FILES_NAMESPACE): WorkloadAtPosition {
-  if (!found?.kind) return {}
-  const object = appliedTo(found, namespace)
+export function scopesOf(manifest: KubernetesObject | undefined, namespace = FILES_NAMESPACE): WorkloadAtPosition {
+  if (!manifest?.kind) return {}
+  const object = appliedTo(manifest, namespace)
   const workload = readWorkload(object)
   return { namespace: objectNamespace(object), ...(workload && { workload: workloadAddress(workload) }) }
 }

@@ -95,9 +95,9 @@ function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: 
 function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly Fix[]) {
   const edited = editText(place.document.text)
   const applied = [...safe, ...others].filter(({ edits }) => {
-    const own = inDocument(place, edits)
-    const fits = edited.fits(own)
-    if (fits) edited.add(own)
+    const documentEdits = inDocument(place, edits)
+    const fits = edited.fits(documentEdits)
+    if (fits) edited.add(documentEdits)
     return fits
   })
   return { text: edited.result(), applied: applied.slice(safe.length) }

@@ -20,16 +20,16 @@ export interface PendingFixes {
 
 export function createPendingFixes(): PendingFixes {
   let items: ProblemToFix[] | undefined
-  let found = new Map<Problem, ProblemToFix>()
+  let pending = new Map<Problem, ProblemToFix>()
   return {
     find(problems, texts) {
       const now = itemsOf(problems, texts)
-      found = items === undefined ? now : match(now, items)
+      pending = items === undefined ? now : match(now, items)
       items ??= [...now.values()]
-      return new Set(found.keys())
+      return new Set(pending.keys())
     },
     next(fixed, moves) {
-      const done = new Set(fixed.map(problem => found.get(problem)))
+      const done = new Set(fixed.map(problem => pending.get(problem)))
       items = items
         ?.filter(item => !done.has(item))
         .map(item => ({ ...item, starts: item.starts.flatMap(start => moves.get(item.uri)?.(start) ?? [start]) }))
@@ -62,14 +62,14 @@ function match(
     }
   }
   const taken = new Set<ProblemToFix>()
-  const found = new Map<Problem, ProblemToFix>()
+  const stillPending = new Map<Problem, ProblemToFix>()
   for (const [problem, now] of problems) {
-    const item = keysOf(now).flatMap(key => open.get(key)?.find(one => !taken.has(one)) ?? [])[0]
+    const item = keysOf(now).flatMap(key => open.get(key)?.find(pendingProblem => !taken.has(pendingProblem)) ?? [])[0]
     if (!item) continue
     taken.add(item)
-    found.set(problem, item)
+    stillPending.set(problem, item)
   }
-  return found
+  return stillPending
 }
 
 const keysOf = ({ uri, rule, starts }: ProblemToFix): string[] =>

@@ -8,11 +8,11 @@ import { hostEdits } from '../../yaml/embedded.ts'
 
 /** The edits of a plan and of the object that it adds; [] if they cannot be made safely. */
 export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes' | 'beside' | 'outer'>): TextEdit[] {
-  const own = ownEdits(object, plan)
+  const objectEdits = ownEdits(object, plan)
   const { embedding } = object
-  if (!embedding || !plan.outer?.length || (own.length === 0 && plan.changes.length > 0)) return own
+  if (!embedding || !plan.outer?.length || (objectEdits.length === 0 && plan.changes.length > 0)) return objectEdits
   return [
-    ...own,
+    ...objectEdits,
     ...editsFor(object.outer, plan.outer).map(({ span, newText }) => ({ range: embedding.toRange(span), newText })),
   ]
 }
@@ -32,7 +32,9 @@ function ownEdits(object: KubernetesObject, { changes, beside }: Pick<FixPlan, '
   }
   // The object is embedded in another one, which cannot contain a second one.
   if (path.length > 0) return []
-  const own = editsOf(changes)
+  const innerEdits = editsOf(changes)
   const behind = newDocumentAfter(document, beside)
-  return behind.length === 0 || (own.length === 0 && changes.length > 0) ? [] : hostEdits(object, [...own, ...behind])
+  return behind.length === 0 || (innerEdits.length === 0 && changes.length > 0)
+    ? []
+    : hostEdits(object, [...innerEdits, ...behind])
 }

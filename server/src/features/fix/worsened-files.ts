@@ -28,16 +28,16 @@ function isWorse(before: Errors | undefined, after: Errors): boolean {
 }
 
 function errorsOf(problems: readonly Problem[]): Map<string, Errors> {
-  const found = new Map<string, Errors>()
+  const errorsByDocument = new Map<string, Errors>()
   for (const problem of problems) {
     if (problem.severity !== 'error') continue
     const { uri, rule, apiServer } = problem
     const key = documentKey(problem)
-    const errors = found.get(key) ?? { uri, byRule: new Map(), server: 0, fatal: 0 }
-    found.set(key, errors)
+    const errors = errorsByDocument.get(key) ?? { uri, byRule: new Map(), server: 0, fatal: 0 }
+    errorsByDocument.set(key, errors)
     errors.byRule.set(rule, (errors.byRule.get(rule) ?? 0) + 1)
     if (isServerProblem(problem)) errors.server++
     if (apiServer?.fatal) errors.fatal++
   }
-  return found
+  return errorsByDocument
 }

@@ -53,14 +53,14 @@ export function* answersTo(request: Request, snapshot: Snapshot, options: Answer
   const asked = (options.asked ?? analyzers).filter(
     ({ id }) => analyzersFor(request).includes(id) && !snapshot.memo(storedClusterOf)?.lacks.includes(id),
   )
-  const found = yield* mapTask(asked, analyzer =>
+  const answersByAnalyzer = yield* mapTask(asked, analyzer =>
     (analyzer.partitionKey ? askDeployments : askAlone)(request, analyzer, snapshot, options),
   )
   // Next to an audit policy, "denied" is only of interest if the files have anything about RBAC.
-  const isAudited = found.some(([first]) => first?.kind === 'audit-policy')
+  const isAudited = answersByAnalyzer.some(([first]) => first?.kind === 'audit-policy')
   const hasObjects = (analyzer: Analyzer) => snapshot.written().deployed(analyzer).objects.length > 0
   return asked.flatMap((analyzer, i) =>
-    isAudited && analyzer.partitionKey && !hasObjects(analyzer) ? [] : (found[i] ?? []),
+    isAudited && analyzer.partitionKey && !hasObjects(analyzer) ? [] : (answersByAnalyzer[i] ?? []),
   )
 }
 
@@ -113,15 +113,15 @@ function createQuestion(
     targets: targetsOf(request),
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
     namespaces: namespacesIn(request),
-    decidingObjects: (all: ExplanationDraft[]) =>
-      all.flatMap(one => (isByDefault(one) ? [] : [one.object, ...matchingObjects(one.trace())])),
+    decidingObjects: (answers: ExplanationDraft[]) =>
+      answers.flatMap(answer => (isByDefault(answer) ? [] : [answer.object, ...matchingObjects(answer.trace())])),
   }
   if ('volume' in request) {
-    const verdictsOf = (all: ExplanationDraft[]) => all.map(one => verdictOf(one).verdict).join('\n')
+    const verdictsOf = (answers: ExplanationDraft[]) => answers.map(answer => verdictOf(answer).verdict).join('\n')
     return {
       ...common,
       isSame: (a, b) => verdictsOf(a) === verdictsOf(b),
-      weightOf: all => all.length,
+      weightOf: answers => answers.length,
     }
   }
   // Without roles nothing is allowed, and without policies everything is.
@@ -131,11 +131,11 @@ function createQuestion(
     ...common,
     wordFor: ([first]) => (first ? answerInWords(first) : byDefault ? 'allowed' : 'denied'),
     isSame: (a, b) => resultOf(a) === resultOf(b) && portsOf(a[0]) === portsOf(b[0]),
-    weightOf: all => (all.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(all))),
+    weightOf: answers => (answers.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(answers))),
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Further roles and bindings take no permission away, and no policy blocks loopback.
     isFinal: drafts => resultOf(drafts) === true && (!byDefault || ('from' in request && isToLoopback(request))),
-    isObserved: 'wasDenied' in request && request.wasDenied ? all => resultOf(all) !== true : undefined,
+    isObserved: 'wasDenied' in request && request.wasDenied ? answers => resultOf(answers) !== true : undefined,
   }
 }
 
@@ -157,7 +157,7 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
-    const added = once(() => analyzers.flatMap(other => completeAnswer(other, answer, snapshot)))
+    const added = once(() => analyzers.flatMap(otherAnalyzer => completeAnswer(otherAnalyzer, answer, snapshot)))
     return {
       ...answer,
       trace: () => [...answer.trace(), ...added()],
@@ -185,8 +185,10 @@ const hasPolicies = ({ files, reader }: Snapshot) =>
 const writtenPolicies = (snapshot: Snapshot) =>
   memoize((analyzer: Analyzer) => {
     const { policies, manifests } = snapshot.written()
-    const own = policies.filter(one => one.analyzer === analyzer).map(one => withServerVersion(one, () => policies))
-    return createCluster(own, manifests)
+    const ofAnalyzer = policies
+      .filter(policy => policy.analyzer === analyzer)
+      .map(policy => withServerVersion(policy, () => policies))
+    return createCluster(ofAnalyzer, manifests)
   })
 
 const clusterWith = memoizeByObject((policies: readonly SupportedObject[]) =>

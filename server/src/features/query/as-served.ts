@@ -94,11 +94,12 @@ const split = (results: readonly (ServedObject | Rejection)[]): Served => ({
   rejections: results.filter(result => 'message' in result),
 })
 
-function createServer(options: CheckOptions): (one: SupportedObject) => (ServedObject | Rejection)[] {
+function createServer(options: CheckOptions): (policy: SupportedObject) => (ServedObject | Rejection)[] {
   const { to: version } = versionsOf(options.kubernetesVersion)
   const { featureGates: gates = {}, bucketPermission } = options
   const findOld = createBaseline(options.baseline)
-  return one => serveObject(one, { version, gates, bucketPermission, old: findOld(one.object, one.analyzer) })
+  return policy =>
+    serveObject(policy, { version, gates, bucketPermission, old: findOld(policy.object, policy.analyzer) })
 }
 
 const rejectionOf = (object: KubernetesObject, at: Place, message: string): Rejection => ({
@@ -122,14 +123,16 @@ const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
       }))
     : []
 
-function serveObject(one: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
-  const { object, analyzer } = one
-  if (!analyzer.applyDefaults || !hasKnownFields(one)) return []
+function serveObject(policy: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
+  const { object, analyzer } = policy
+  if (!analyzer.applyDefaults || !hasKnownFields(policy)) return []
   if (object.document.template) return [rejectionOf(object, atEntry(object.path), TEMPLATE)]
-  const stored = analyzer.applyDefaults(object, context) ?? serveLeniently(one, context)
+  const stored = analyzer.applyDefaults(object, context) ?? serveLeniently(policy, context)
   if (Array.isArray(stored)) return stored.map(({ at, message }) => rejectionOf(object, at, message))
   const { apiVersion, kind: name } = object
-  return [{ object: { apiVersion, kind: name, ...stored }, differences: differencesOf(one, stored, context.version) }]
+  return [
+    { object: { apiVersion, kind: name, ...stored }, differences: differencesOf(policy, stored, context.version) },
+  ]
 }
 
 const TEMPLATE = 'This object depends on a template. For a chart, use --helm. Otherwise, render it first.'

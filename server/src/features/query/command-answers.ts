@@ -18,17 +18,17 @@ export interface CommandAnswers<E> {
  * the request that is not sent is left out.
  */
 export function underSentRequests<E extends { kind: AnalyzerId }>(
-  all: readonly RequestAnswers<E>[],
+  answered: readonly RequestAnswers<E>[],
   main = 0,
 ): CommandAnswers<E> {
-  const parts = all.map((answer): RequestAnswers<E>[] => {
+  const parts = answered.map((answer): RequestAnswers<E>[] => {
     const { request, explanations } = answer
     const sent = 'verb' in request ? request.sentAs : undefined
     const audited = explanations.filter(({ kind }) => kind === 'audit-policy')
     if (!sent || audited.length === 0) return [answer]
-    const isListed = all.some(one => requestTitle(one.request) === requestTitle(sent))
+    const isListed = answered.some(listed => requestTitle(listed.request) === requestTitle(sent))
     return [
-      { request, explanations: explanations.filter(one => !audited.includes(one)) },
+      { request, explanations: explanations.filter(explanation => !audited.includes(explanation)) },
       { request: sent, explanations: isListed ? [] : audited },
     ].filter(part => part.explanations.length > 0)
   })

@@ -20,20 +20,20 @@ export const portsOf = (answer: ExplanationDraft | undefined): string | undefine
   answer?.kind === 'network-policy' ? JSON.stringify(answer.outcome.ports) : undefined
 
 /** The reasons of the assumptions, and then those that an evaluator has given. */
-export const listReasons = (assumptions: readonly Assumption[], own: readonly string[] = []): string[] => [
-  ...new Set([...assumptions.map(({ reason }) => reason), ...own]),
+export const listReasons = (assumptions: readonly Assumption[], ofEvaluator: readonly string[] = []): string[] => [
+  ...new Set([...assumptions.map(({ reason }) => reason), ...ofEvaluator]),
 ]
 
 export function underAssumptions(answer: ExplanationDraft, assumptions: readonly Assumption[]): ExplanationDraft {
   if (assumptions.length === 0 || answer.kind === 'audit-policy') return answer
   const dependsOn = listReasons(assumptions, answer.outcome.dependsOn)
   const reason = () => {
-    const own = answer.reason()
+    const definite = answer.reason()
     return {
-      ...own,
+      ...definite,
       ...(wordOf(answer).word !== 'Depends' && { likely: answerInWords(answer) }),
-      conditions: [...assumptions.flatMap(({ condition }) => condition ?? []), ...(own.conditions ?? [])],
-      gaps: assumptions.flatMap(one => (one.condition === undefined ? one.reason : [])),
+      conditions: [...assumptions.flatMap(({ condition }) => condition ?? []), ...(definite.conditions ?? [])],
+      gaps: assumptions.flatMap(assumption => (assumption.condition === undefined ? assumption.reason : [])),
     }
   }
   if (answer.kind === 'csi-driver')
@@ -49,13 +49,15 @@ export function reasonByName<T>(values: readonly NamedValue<T>[], wordFor: (valu
   const byWord = groupBy(values, ({ value, isDefinite }) => (isDefinite ? wordFor(value) : 'depends'))
   const sentences = (most: number) =>
     Array.from(byWord, ([word, same]) => {
-      const names = same.flatMap(one => one.names)
+      const names = same.flatMap(namedValue => namedValue.names)
       const place = names.length > most ? `${names.length} deployments` : joined(names, 'and', titleOfDeployment)
       return `${capital(word)} in ${place || 'the others'}`
     }).join('. ')
   if (byWord.size < 2) return undefined
-  const [all, short] = [sentences(Infinity), sentences(1)]
-  return all.length <= DISPLAY_LIMITS.reason || all === short ? { text: all } : { text: short, remarks: [all] }
+  const [complete, short] = [sentences(Infinity), sentences(1)]
+  return complete.length <= DISPLAY_LIMITS.reason || complete === short
+    ? { text: complete }
+    : { text: short, remarks: [complete] }
 }
 
 /** "NetworkPolicy db" */

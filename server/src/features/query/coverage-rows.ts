@@ -21,28 +21,28 @@ export interface CoverageTableRow extends Recording {
 export const coverageGroups = ({ operations, exceptions }: Coverage): [string, CoverageTableRow[]][] =>
   Array.from(
     groupBy([...operations, ...exceptions].map(asLogged), ({ group }) => group),
-    ([group, own]) => [group, coverageRows(own)],
+    ([group, requests]) => [group, coverageRows(requests)],
   )
 
 /** "Records 38 of 42 operations that matter, and 2 more in part"; undefined if that depends on template values. */
-export function coverageInWords(found: Coverage): string | undefined {
-  if (templateGapOf(found)) return undefined
-  const { operations, exceptions } = found
-  const all = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
+export function coverageInWords(coverage: Coverage): string | undefined {
+  if (templateGapOf(coverage)) return undefined
+  const { operations, exceptions } = coverage
+  const requestsByOperation = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
   const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
-  const fully = all.filter(requests => requests.every(isLogged)).length
-  const partly = all.filter(requests => requests.some(isLogged)).length - fully
-  return `Records ${fully} of ${all.length} operations that matter${partly > 0 ? `, and ${partly} more in part` : ''}`
+  const fully = requestsByOperation.filter(requests => requests.every(isLogged)).length
+  const partly = requestsByOperation.filter(requests => requests.some(isLogged)).length - fully
+  return `Records ${fully} of ${requestsByOperation.length} operations that matter${partly > 0 ? `, and ${partly} more in part` : ''}`
 }
 
 /** If all stages of a request are omitted, it is not logged at any level. */
-const asLogged = (one: RecordedRequest): RecordedRequest =>
-  one.contains === 'nothing' ? { ...one, level: 'None' } : one
+const asLogged = (request: RecordedRequest): RecordedRequest =>
+  request.contains === 'nothing' ? { ...request, level: 'None' } : request
 
 /** One row for each operation, or for each way in which its requests are recorded. */
 const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] =>
-  [...groupBy(requests, ({ title }) => title)].flatMap(([title, own]) => {
-    const ways = [...groupBy(own, ({ level, rule }) => `${level} ${rule}`).values()]
+  [...groupBy(requests, ({ title }) => title)].flatMap(([title, sameTitle]) => {
+    const ways = [...groupBy(sameTitle, ({ level, rule }) => `${level} ${rule}`).values()]
     return ways.flatMap((same, i) => {
       const [first] = same
       const requests = same.map(({ request, contains }) => `${request}: logs ${contains}`)
@@ -52,10 +52,10 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
   })
 
 /** What the answers leave out, if anything. */
-export function limitsInWords(found: Coverage): string | undefined {
-  const template = templateGapOf(found)
+export function limitsInWords(coverage: Coverage): string | undefined {
+  const template = templateGapOf(coverage)
   const notes = [
-    found.dependsOn.includes(GAPS.otherPolicies) &&
+    coverage.dependsOn.includes(GAPS.otherPolicies) &&
       'The file contains several audit policies. The answers are about the first.',
     template &&
       `The policy is a template. The answers leave out what depends on ${template}. To be certain, render it first.`,

@@ -51,20 +51,20 @@ const policiesIn = (file: SourceText): KubernetesObject[] =>
 /** The same for the policies of a file that is already parsed. */
 export function coverageOf(
   [object, ...others]: readonly KubernetesObject[],
-  { kubernetesVersion, operations: own = {} }: CoverageOptions,
+  { kubernetesVersion, operations: customOperations = {} }: CoverageOptions,
 ): Coverage | undefined {
   if (!object) return undefined
   const version = versionsOf(kubernetesVersion, object).to
   const policy = acceptedPolicy(object, version)
   if (!policy) return undefined
   const dependsOn = [...templateGap(object, version), ...(others.length > 0 ? [GAPS.otherPolicies] : [])]
-  return { ...recordedBy(policy, version, own), dependsOn, deployments: [] }
+  return { ...recordedBy(policy, version, customOperations), dependsOn, deployments: [] }
 }
 
 function recordedBy(
   policy: AuditPolicy,
   version: Minor,
-  own: OwnOperations,
+  customOperations: OwnOperations,
 ): Pick<Coverage, 'operations' | 'exceptions'> {
   const evaluate = compileRules(policy, version)
   const record = (
@@ -77,12 +77,12 @@ function recordedBy(
   const typical = operations().flatMap(operation => operation.requests.map(request => record(operation, request)))
   const varied = operations()
     .flatMap(operation => variationsOf(operation).map(request => record(operation, request)))
-    .filter(({ id, level }) => !typical.some(one => one.id === id && one.level === level))
+    .filter(({ id, level }) => !typical.some(request => request.id === id && request.level === level))
   const shown = new Set([...typical, ...varied].map(({ id, rule }) => `${id} ${rule}`))
   const named = droppedInScopes(policy, version)
     .flatMap(({ dropped }) => dropped.map(({ operation, request }) => record(operation, request)))
     .filter(({ id, rule }) => !shown.has(`${id} ${rule}`))
-  const further = requestsOf(own).map(({ title, text, request }) =>
+  const further = requestsOf(customOperations).map(({ title, text, request }) =>
     record({ id: title, title, group: OWN }, { text, request: normalizeRequest(request) }),
   )
   return { operations: [...typical, ...further], exceptions: [...varied, ...named] }
@@ -90,8 +90,8 @@ function recordedBy(
 
 type OwnOperations = NonNullable<CoverageOptions['operations']>
 
-const requestsOf = (own: OwnOperations) =>
-  Object.entries(own).flatMap(([title, requests]) =>
+const requestsOf = (customOperations: OwnOperations) =>
+  Object.entries(customOperations).flatMap(([title, requests]) =>
     requests.flatMap(text => {
       const request = mainRequest(parseRequest(text))
       return request ? [{ title, text, request }] : []

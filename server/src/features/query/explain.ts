@@ -62,11 +62,11 @@ export const readInput = (input: Request | string, snapshot: Snapshot, options: 
 export function explainInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): Explanations {
   const parsed = readInput(input, snapshot, options)
   if ('problem' in parsed) return Object.assign([], { problem: parsed.problem })
-  const all = parsed.requests.map(request => ({
+  const answered = parsed.requests.map(request => ({
     request,
     explanations: runSync(explainRequest(request, snapshot, options)),
   }))
-  return underSentRequests(all).answers.flatMap(({ explanations }) => explanations)
+  return underSentRequests(answered).answers.flatMap(({ explanations }) => explanations)
 }
 
 function isRequest(request: unknown): boolean {
@@ -102,12 +102,12 @@ function toExplanation(
   furtherSteps: FurtherSteps,
 ): Explanation {
   const known = new Map<KubernetesObject, ObjectWithRanges>()
-  const locatedOf = (one: KubernetesObject): ObjectWithRanges => {
-    const before = known.get(one)
+  const locatedOf = (built: KubernetesObject): ObjectWithRanges => {
+    const before = known.get(built)
     if (before) return before
-    const object = locate(one)
+    const object = locate(built)
     const located = { object, rangeOf: rangeFinder(object) }
-    known.set(one, located)
+    known.set(built, located)
     return located
   }
   const { object, trace, reason: _, about: __, ...result } = answer

@@ -23,7 +23,7 @@ export function overall(answers: CommandAnswers, main = 0): Overall {
   if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
   const { deciding, failure, condition } = decideCommand(answers, main)
   if (failure) return { deciding, text: failureInWords(failure, condition), ...(condition && { condition }) }
-  const dispensable = verdicts.findIndex(own => own.some(one => one !== 'Allowed'))
+  const dispensable = verdicts.findIndex(words => words.some(word => word !== 'Allowed'))
   const request = answers[dispensable]?.request
   return request
     ? { deciding: main, text: `Allowed: the command also works without ${requestTitle(request)}` }
@@ -56,14 +56,14 @@ interface Decision {
 /** A command fails with any request that is not optional. A certain failure comes before a possible one. */
 export function decideCommand(answers: CommandAnswers, main = 0): Decision {
   const denied = failuresOf(answers, 'Denied')
-  const certain = denied.find(one => !one.request.onlyIf || inOtherState(one, denied))
+  const certain = denied.find(failure => !failure.request.onlyIf || inOtherState(failure, denied))
   const failures = [...denied, ...failuresOf(answers, 'Depends')]
   const first = certain ?? failures[0]
   if (!first) return { deciding: main }
-  const other = inOtherState(first, failures)
-  const isAlways = other?.verdict === first.verdict
+  const otherFailure = inOtherState(first, failures)
+  const isAlways = otherFailure?.verdict === first.verdict
   // Granting the verb that is missing in one state would only lead to the check that fails in the other.
-  const failure = isAlways && other.check && !first.check ? other : first
+  const failure = isAlways && otherFailure.check && !first.check ? otherFailure : first
   return { deciding: failure.index, failure, ...(!isAlways && { condition: first.request.onlyIf }) }
 }
 
@@ -76,7 +76,7 @@ const failuresOf = (answers: CommandAnswers, verdict: VerdictWord): Failure[] =>
   })
 
 const inOtherState = ({ request }: Failure, failures: readonly Failure[]): Failure | undefined =>
-  failures.find(one => isOtherState(request, one.request))
+  failures.find(failure => isOtherState(request, failure.request))
 
 /** Whether the second request creates the object that the first one changes. */
 const isOtherState = (change: ApiRequest, create: ApiRequest): boolean =>
@@ -85,4 +85,4 @@ const isOtherState = (change: ApiRequest, create: ApiRequest): boolean =>
   (['apiGroup', 'resource', 'namespace'] as const).every(key => change[key] === create[key])
 
 const verdictsOf = ({ explanations }: CommandAnswers[number]): VerdictWord[] =>
-  explanations.flatMap(one => (one.kind === 'rbac' ? wordOf(one).word : []))
+  explanations.flatMap(explanation => (explanation.kind === 'rbac' ? wordOf(explanation).word : []))

@@ -44,8 +44,8 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       notes: [doubt],
     }
   const { rows, ...rest } = yield* widestList(snapshot, settings, targetsOf({ verb: '', user }), (rbac, ...given) => {
-    const found = rbac.permissions?.(...given, { user, groups })
-    return found && { ...found, rows: found.permissions }
+    const draft = rbac.permissions?.(...given, { user, groups })
+    return draft && { ...draft, rows: draft.permissions }
   })
   return { user, groups, permissions: rows, ...rest }
 }
@@ -54,8 +54,8 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
   const targets = [{ type: 'namespace' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
   const { rows, ...rest } = yield* widestList(snapshot, settings, targets, (rbac, ...given) => {
-    const found = rbac.holders?.(...given, request)
-    return found && { ...found, rows: found.holders }
+    const draft = rbac.holders?.(...given, request)
+    return draft && { ...draft, rows: draft.holders }
   })
   const byOtherVerbs = rows.filter(({ verb }) => verb)
   return { holders: rows.filter(({ verb }) => !verb), ...(byOtherVerbs.length > 0 && { byOtherVerbs }), ...rest }
@@ -146,8 +146,8 @@ const meaningOf = ({ object, at, ...row }: Row): string => JSON.stringify(row)
 function withDeployments<R extends Row>(rows: readonly R[], values: readonly NamedValue<{ rows: readonly R[] }>[]) {
   const lists = values.map(({ names, value }) => ({ names, meanings: new Set(value.rows.map(meaningOf)) }))
   return rows.map((row): R & { onlyIn?: string[] } => {
-    const some = lists.filter(({ meanings }) => meanings.has(meaningOf(row)))
-    const onlyIn = some.length < lists.length ? some.flatMap(({ names }) => names) : []
+    const listsWithRow = lists.filter(({ meanings }) => meanings.has(meaningOf(row)))
+    const onlyIn = listsWithRow.length < lists.length ? listsWithRow.flatMap(({ names }) => names) : []
     return onlyIn.length > 0 ? { ...row, onlyIn } : row
   })
 }
@@ -183,9 +183,9 @@ function toCompared<R extends Row, Default>(list: List<R, Default>, namespace: s
 /** Converts paths to ranges, with one walk through each object's tree. */
 function createRangeAdder(locate: Locate) {
   const finderOf = memoize((object: KubernetesObject) => rangeFinder(locate(object)))
-  return <R extends Row>({ object: built, at: place, ...own }: R) => {
+  return <R extends Row>({ object: built, at: place, ...fields }: R) => {
     const { object, at } = sourceOf(built, place)
     const path = formatPlace(built.outerPath, place)
-    return { ...own, uri: object.uri, document: locate(object).index, range: finderOf(object)(at), path }
+    return { ...fields, uri: object.uri, document: locate(object).index, range: finderOf(object)(at), path }
   }
 }

@@ -14,11 +14,11 @@ export function parseScope(text: string): { namespace?: string; kind?: string; n
 export function scopeOf(text: string | undefined, cluster: ManifestCluster): Omit<ReachScope, 'mostConnections'> {
   if (text === undefined) return { title: '', isIn: () => true }
   const { namespace, kind, name } = parseScope(text)
-  const isNamed = (one: Pick<Workload, 'kind' | 'name'>) =>
-    one.name === (name ?? one.name) && one.kind === (kind ?? one.kind)
+  const isNamed = (workload: Pick<Workload, 'kind' | 'name'>) =>
+    workload.name === (name ?? workload.name) && workload.kind === (kind ?? workload.kind)
   const home = namespace ?? cluster.workloadsIn(cluster.namespace).find(isNamed)?.namespace
   return {
     title: name === undefined ? (namespace ?? '') : text,
-    isIn: one => isNamed(one) && one.namespace === (home ?? one.namespace),
+    isIn: workload => isNamed(workload) && workload.namespace === (home ?? workload.namespace),
   }
 }

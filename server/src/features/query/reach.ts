@@ -26,11 +26,11 @@ import { parseScope, scopeOf } from './reach-scope.ts'
 /** The workloads of the deployments that are asked, which can be the scope. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
   const snapshot = snapshotFor(given, options)
-  const all = mergeCandidates(
+  const merged = mergeCandidates(
     snapshot,
     runSync(chooseClusters(snapshot, { analyzer: 'network-policy', targets: [] }, options)).clusters,
   )
-  return all.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+  return merged.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
 }
 
 /** The number of connections that take a few seconds. People read much shorter lists. */
@@ -68,7 +68,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
         return cluster
       },
       isSame: (a, b) =>
-        objectsIn(a).size === objectsIn(b).size && [...objectsIn(a)].every(one => objectsIn(b).has(one)),
+        objectsIn(a).size === objectsIn(b).size && [...objectsIn(a)].every(object => objectsIn(b).has(object)),
       weightOf: cluster => objectsIn(cluster).size,
       decidingObjects: cluster => [...objectsIn(cluster)],
     },
@@ -111,8 +111,8 @@ const NOTHING: Reach = {
 
 /** Converts places to ranges. Walks the tree of each object only once. */
 function withRanges(reach: ReachDraft, locate: Locate): Reach {
-  const locatedOf = memoize((found: KubernetesObject) => {
-    const object = locate(found)
+  const locatedOf = memoize((built: KubernetesObject) => {
+    const object = locate(built)
     return { uri: object.uri, document: object.index, rangeOf: rangeFinder(object) }
   })
   const locationOf = (built: Pick<ReachDraft['policies'][number], 'object' | 'at'>) => {
@@ -127,10 +127,10 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
       // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.
-      const { object, at, type, ...own } = end
-      return { type, ...own, ...locationOf({ object, at }) }
+      const { object, at, type, ...fields } = end
+      return { type, ...fields, ...locationOf({ object, at }) }
     }),
-    policies: reach.policies.map(({ object, at, ...own }) => ({ ...own, ...locationOf({ object, at }) })),
+    policies: reach.policies.map(({ object, at, ...fields }) => ({ ...fields, ...locationOf({ object, at }) })),
     rules: reach.rules.flatMap(({ at, ...rule }) => {
       const object = reach.policies[rule.policy]?.object
       if (!object) return []

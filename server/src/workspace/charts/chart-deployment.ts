@@ -173,6 +173,6 @@ export function assumptionOf(
 
 /** Whether a file is the chart's own, one of a subchart, or has values for it. */
 export const isFileOf = ({ chart, definition }: InstallableChart, path: string): boolean =>
-  (definition.values ?? []).some(one => pathOf(one) === path) ||
+  (definition.values ?? []).some(valuesFile => pathOf(valuesFile) === path) ||
   ([chart.folder, ...chart.subchartFolders].some(folder => path.startsWith(prefixOf(folder))) &&
     chart.files.some(file => file.path === path))

@@ -25,14 +25,15 @@ export interface CheckedRelease {
 export function* checkedReleases(chart: InstallableChart, choice: ReleaseChoice, path = ''): Task<CheckedRelease[]> {
   const release = yield* chart.deploy(choice)
   const { namespace = choice.namespace, values = [], set = [] } = chart.definition
-  const isShared = /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(one => pathOf(one) === path)
+  const isShared =
+    /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(valuesFile => pathOf(valuesFile) === path)
   const templates = release.silent.filter(
-    one => (isShared || one.path === path) && mayContainSupportedObject(one.text(), analyzers),
+    file => (isShared || file.path === path) && mayContainSupportedObject(file.text(), analyzers),
   )
   const switched = yield* mapTask(templates, release.withTemplate)
-  const all = new Map([[release, [] as readonly string[]]])
-  for (const one of switched) if (one) all.set(one.deployment, one.set)
-  return Array.from(all, ([deployment, switches]) => ({
+  const switchesByRelease = new Map([[release, [] as readonly string[]]])
+  for (const switchedOn of switched) if (switchedOn) switchesByRelease.set(switchedOn.deployment, switchedOn.set)
+  return Array.from(switchesByRelease, ([deployment, switches]) => ({
     deployment: namespace === undefined ? inAnyNamespace(deployment) : deployment,
     switches,
     hasDefaultValues: values.length + set.length === 0,
@@ -43,8 +44,8 @@ export function* checkedReleases(chart: InstallableChart, choice: ReleaseChoice,
 const inAnyNamespace = memoizeByObject(
   (release: ChartDeployment): Deployment => ({
     ...release,
-    resources: release.resources.map(one =>
-      nameOf(one.object).namespace === release.namespace ? withoutNamespace(one) : one,
+    resources: release.resources.map(resource =>
+      nameOf(resource.object).namespace === release.namespace ? withoutNamespace(resource) : resource,
     ),
   }),
 )

@@ -57,13 +57,13 @@ type ToWritten = (span: Span) => WrittenSpan | undefined
 function objectsIn(document: YamlDocument, toWritten: ToWritten, template: Origin, fileAt: FileAt): KubernetesObject[] {
   const { text } = document
   const whole = { start: 0, end: text.length }
-  const all = once(() => linesIn(text, whole).flatMap(line => toWritten(line) ?? []))
+  const writtenLines = once(() => linesIn(text, whole).flatMap(line => toWritten(line) ?? []))
   const [first] = linesIn(text, document.root ?? whole)
   const head = (first && toWritten(first)) ?? writtenSpanOf(template, fileAt)
   if (!head) return []
   const { uri, index, outer } = head.object
   const rendered = {
-    documents: once(() => new Set([outer, ...all().map(({ object }) => object.outer)])),
+    documents: once(() => new Set([outer, ...writtenLines().map(({ object }) => object.outer)])),
     sourceOf: (span: Span) => joinSpans(linesIn(text, span).flatMap(line => toWritten(line) ?? [])) ?? head,
   }
   const toRange = (span: Span) => {
@@ -71,8 +71,8 @@ function objectsIn(document: YamlDocument, toWritten: ToWritten, template: Origi
     return head.object.toRange((written.object.outer === outer ? written : head).span)
   }
   return objectsOf(uri, { document, index, offset: 0, line: 0 })
-    .filter(one => one.outerPath.length === 0 && one.kind !== undefined && isInstalled(one))
-    .map(one => createObject({ ...one, outer, rendered, toRange }))
+    .filter(object => object.outerPath.length === 0 && object.kind !== undefined && isInstalled(object))
+    .map(object => createObject({ ...object, outer, rendered, toRange }))
 }
 
 function isInstalled({ root }: KubernetesObject): boolean {
@@ -87,18 +87,18 @@ function isInstalled({ root }: KubernetesObject): boolean {
 
 /** The parts of a span on each line, without blanks. */
 function linesIn(text: string, { start, end }: Span): Span[] {
-  const found = Array.from(text.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ index, 0: { length } }) => ({
+  const lines = Array.from(text.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ index, 0: { length } }) => ({
     start: start + index,
     end: start + index + length,
   }))
-  return found.length > 0 ? found : [{ start: Math.max(start - 1, 0), end: start }]
+  return lines.length > 0 ? lines : [{ start: Math.max(start - 1, 0), end: start }]
 }
 
 /** From the first part to the last one that follows it in the same document. */
 function joinSpans([first, ...others]: readonly WrittenSpan[]): WrittenSpan | undefined {
   if (!first) return undefined
-  const own = others.filter(({ object }) => object === first.object)
-  const end = own.reduce((last, { span }) => Math.max(last, span.end), first.span.end)
+  const inSameObject = others.filter(({ object }) => object === first.object)
+  const end = inSameObject.reduce((last, { span }) => Math.max(last, span.end), first.span.end)
   return { object: first.object, span: { start: first.span.start, end } }
 }
 

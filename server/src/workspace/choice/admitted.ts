@@ -56,11 +56,11 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
       const isRejected = (object: KubernetesObject) =>
         analyzer.id !== 'csi-driver' && !object.isStored && object.memo(rejections)(analyzer)(settings)
       const rejected = objects.filter(isRejected)
-      const all = clusterOf(latestObjects(objects))
+      const asIfAccepted = clusterOf(latestObjects(objects))
       const valid =
         rejected.length > 0
           ? latestObjects(objects.filter(object => !isRejected(object)))
-          : all.policies.map(({ object }) => object)
+          : asIfAccepted.policies.map(({ object }) => object)
       const isValid = new Set(valid)
       const validNames = new Set(rejected.length > 0 ? valid.map(object => object.memo(identityInFile)) : [])
       const leftOut = new Set(objects.filter(object => !isValid.has(object)))
@@ -70,7 +70,12 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
           ? object.memo(withoutEffect)
           : []
       }
-      return { all, rejected, leftOut, accepted: rejected.length > 0 ? clusterOf(objects.flatMap(inEffect)) : all }
+      return {
+        all: asIfAccepted,
+        rejected,
+        leftOut,
+        accepted: rejected.length > 0 ? clusterOf(objects.flatMap(inEffect)) : asIfAccepted,
+      }
     }),
   )
 

@@ -161,9 +161,9 @@ function* findAllSets<T>(units: readonly T[], claims: ReadonlyMap<T, Claims>, mo
 
 /** Only has the units with at least one alternative. */
 function rivalsAmong<T>(units: readonly T[], claims: ReadonlyMap<T, Claims>): Map<T, Set<T>> {
-  const all = units.flatMap(unit => Array.from(claims.get(unit) ?? [], ([key, value]) => ({ unit, key, value })))
+  const allClaims = units.flatMap(unit => Array.from(claims.get(unit) ?? [], ([key, value]) => ({ unit, key, value })))
   const rivals = new Map<T, Set<T>>()
-  for (const sameKey of groupBy(all, ({ key }) => key).values()) {
+  for (const sameKey of groupBy(allClaims, ({ key }) => key).values()) {
     if (sameKey.every(({ value }) => value === sameKey[0]?.value)) continue
     for (const { unit, value } of sameKey) {
       const known = rivals.get(unit) ?? new Set()

@@ -26,12 +26,12 @@ export function* listDeploymentsFor(
   question: ClusterQuestion,
   options: ExplainOptions,
 ): Task<ListedDeployments> {
-  const { charts, ...all } = yield* snapshot.deployments()
+  const { charts, ...withoutCharts } = yield* snapshot.deployments()
   const openFile = options.openFile === undefined ? undefined : pathOf(options.openFile)
-  const built = all.built.map(deployment =>
+  const built = withoutCharts.built.map(deployment =>
     openFile !== undefined && deployment.files.has(openFile) ? withOpenFile(deployment)(openFile) : deployment,
   )
-  yield* readObjects(all.built)
+  yield* readObjects(withoutCharts.built)
   const isSelected = createSelectionTest(snapshot, options)
   const selectedCharts = charts.filter(chart => isSelected({ source: 'chart', path: chart.path, files: chart.files }))
   const openCharts = charts.filter(chart => openFile !== undefined && isFileOf(chart, openFile))

@@ -107,7 +107,7 @@ function* tellRelease(
       0,
     )
   const candidates = named.map(target => candidatesFor(target, probe, chart))
-  const votesFor = (release: string) => candidates.filter(some => some.includes(release)).length
+  const votesFor = (release: string) => candidates.filter(releaseNames => releaseNames.includes(release)).length
   // "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not.
   const names = membersOf(best).map(({ name }) => name)
   const isMisspelled = ({ name }: QueryTarget) => name !== undefined && (names.includes(name) || nearest(name, names))

@@ -53,10 +53,10 @@ export function* renderChartsFor(
   )
   const isInNeeded = (target: QueryTarget) => ofNeeded.some(release => hasTarget(release, target))
   const others = question.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
-  const render = function* (some: readonly InstallableChart[]) {
+  const render = function* (wantedCharts: readonly InstallableChart[]) {
     return [
       ...ofNeeded,
-      ...(yield* releasesFor(some, targets, choice, target => isKnown(target) || isInNeeded(target))),
+      ...(yield* releasesFor(wantedCharts, targets, choice, target => isKnown(target) || isInNeeded(target))),
     ]
   }
 

@@ -147,7 +147,7 @@ export function membersLike(target: QueryTarget, deployment: Deployment): readon
     const [same = [], ...shorter] = namesFor(target).map(name => membersByName(deployment).get(`${type} ${name}`) ?? [])
     return same.length > 0
       ? same
-      : shorter.flat().filter(({ kind, ...one }) => kind && isNameFrom(name, { kind, ...one }))
+      : shorter.flat().filter(({ kind, ...member }) => kind && isNameFrom(name, { kind, ...member }))
   }
   const labels = Object.entries(target.labels ?? {})
   return labels.length === 0

@@ -33,15 +33,15 @@ export function readApplicationSet(object: KubernetesObject, reading: Reading): 
   const title = titleOfObject(object)
   const { budget } = reading
   return spec.items('generators').flatMap(({ node }, i): Application | Application[] => {
-    const found = attempt(budget, () => {
+    const applicationsOrError = attempt(budget, () => {
       if (spec.given('templatePatch')) fail('templatePatch is not supported')
       return generate(node, set).flatMap(parameters => readArgoApplication(filledIn(parameters, set), reading))
     })
-    if (!(found instanceof RenderError))
-      return found.map(application => ({ ...application, assumptions: [...set.assumptions] }))
+    if (!(applicationsOrError instanceof RenderError))
+      return applicationsOrError.map(application => ({ ...application, assumptions: [...set.assumptions] }))
     const namespace = knownNamespace(structAt(spec, 'template', 'spec', 'destination').text('namespace'))
     const gap = {
-      reason: `the objects of ${title} (${budget.steps < 0 ? 'too many to follow' : found.message})`,
+      reason: `the objects of ${title} (${budget.steps < 0 ? 'too many to follow' : applicationsOrError.message})`,
       namespace,
       isClusterWide: true,
     }
@@ -57,13 +57,13 @@ function filledIn(parameters: Dict, set: Generating) {
   const value = fillIn(template, parameters, set, texts)
   const withEntry = (outer: Node | undefined, old: Node | undefined, value: Node) =>
     outer?.type === 'mapping'
-      ? { ...outer, entries: outer.entries.map(one => (one.value === old ? { ...one, value } : one)) }
+      ? { ...outer, entries: outer.entries.map(entry => (entry.value === old ? { ...entry, value } : entry)) }
       : fail('it has no template')
   const spec = nodeAt(object.root, ['spec'])
   const filled = createObject({ ...object, root: withEntry(object.root, spec, withEntry(spec, template, value)) })
-  const own = structAt(specOf(filled), 'template')
-  const name = structAt(own, 'metadata').text('name')
-  return { object: filled, name, spec: structAt(own, 'spec'), inputs: [object, JSON.stringify(texts)] }
+  const specTemplate = structAt(specOf(filled), 'template')
+  const name = structAt(specTemplate, 'metadata').text('name')
+  return { object: filled, name, spec: structAt(specTemplate, 'spec'), inputs: [object, JSON.stringify(texts)] }
 }
 
 /** Each string is a template of its own. `texts` gets the results. */
@@ -75,9 +75,9 @@ function fillIn(node: Node, parameters: Dict, set: Generating, texts: string[] =
     if (!old.text.includes('{{')) return old
     const text = isGo
       ? runGoTemplate(old.text, parameters)
-      : old.text.replace(/\{\{([^{}]*)\}\}/g, (all, name: string) => {
+      : old.text.replace(/\{\{([^{}]*)\}\}/g, (placeholder, name: string) => {
           spendCharacters(flat.get(name.trim())?.length ?? 0)
-          return flat.get(name.trim()) ?? all
+          return flat.get(name.trim()) ?? placeholder
         })
     if (set.assumptions.size > 0 && /<no value>|\{\{ *metadata\./.test(text))
       fail('it needs a label or an annotation of a cluster')
@@ -106,23 +106,24 @@ function generate(node: Node, set: Generating): Dict[] {
   const [kind = 'empty'] = [...((readNode(node, () => NOWHERE) as Dict | null)?.keys?.() ?? [])].filter(
     key => key !== 'selector',
   )
-  const own = structAt(generator, kind)
+  const settings = structAt(generator, kind)
   if (!['list', 'git', 'matrix', 'merge', 'clusters'].includes(kind))
     fail(`the generator "${kind}" cannot be computed from these files`)
-  if (generator.given('selector') || own.given('elementsYaml') || !structAt(own, 'template', 'spec').empty)
+  if (generator.given('selector') || settings.given('elementsYaml') || !structAt(settings, 'template', 'spec').empty)
     fail('a selector, template or elementsYaml of a generator is not supported')
-  if (kind === 'git') return generateFromGit(own, set)
-  if (kind === 'clusters') return [assumeCluster(own, set)]
-  if (kind === 'merge') return mergeGenerators(own, set)
-  if (kind === 'list') return own.items('elements').flatMap(one => dictsIn(readNode(one.node, () => NOWHERE)))
-  const [first, second] = own.items('generators')
+  if (kind === 'git') return generateFromGit(settings, set)
+  if (kind === 'clusters') return [assumeCluster(settings, set)]
+  if (kind === 'merge') return mergeGenerators(settings, set)
+  if (kind === 'list')
+    return settings.items('elements').flatMap(element => dictsIn(readNode(element.node, () => NOWHERE)))
+  const [first, second] = settings.items('generators')
   if (!first || !second) fail('a matrix needs two generators')
   // The second generator can use the parameters of the first.
   return generate(first.node, set).flatMap(outer => {
     const isPlain = readerOf(second.node, []).given('list') && !set.isGo
     const inner = generate(isPlain ? second.node : fillIn(second.node, outer, set), set)
     spend(100 * inner.length)
-    return inner.map(one => mergeLayers(one, outer))
+    return inner.map(parameters => mergeLayers(parameters, outer))
   })
 }
 
@@ -159,23 +160,23 @@ function generateFromGit(git: StructReader, set: Generating): Dict[] {
   const isFiles = git.items('files').length > 0
   const items = git.structs(isFiles ? 'files' : 'directories')
   const [included = [], excluded = []] = [false, true].map(isExcluded =>
-    items.filter(one => (one.bool('exclude') ?? false) === isExcluded).map(one => joinPath('', one.text('path'))),
+    items.filter(item => (item.bool('exclude') ?? false) === isExcluded).map(item => joinPath('', item.text('path'))),
   )
   const root =
     repository.rootOf(object, git.text('repoURL'), included[0] ?? '') ?? fail('its repository is not in these files')
   const paths = [...new Set(included.map(glob => joinPath(root, literalPart(glob))))]
-  for (const path of paths) for (const one of repository.list(path) ?? []) paths.push(one)
+  for (const path of paths) for (const child of repository.list(path) ?? []) paths.push(child)
   spend(paths.length)
   // For files, "*" also matches "/", as in "git ls-files".
   const matches = (path: string) => (glob: string) =>
     matchesGlob(isFiles ? glob.replace(/\*\*\/|\*+/g, '**') : glob.replace(/\*+/g, '*'), path)
-  const found = [...new Set(paths)]
+  const matchingPaths = [...new Set(paths)]
     .filter(path => (isFiles ? project.has(path) : repository.list(path)))
     .map(path => path.slice(prefixOf(root).length))
     .filter(path => (isFiles || !/(?:^|\/)\./.test(path)) && included.some(matches(path)))
     .filter(path => !excluded.some(matches(path)))
-  if (found.length === 0) fail(`${included[0] ?? 'its path'} is not in these files`)
-  return found.sort().flatMap(path => {
+  if (matchingPaths.length === 0) fail(`${included[0] ?? 'its path'} is not in these files`)
+  return matchingPaths.sort().flatMap(path => {
     const text = isFiles ? project.fileAt(joinPath(root, path))?.text() : undefined
     if (text === '') fail(`${path} is not read`)
     const contents = text === undefined ? [new Map()] : [...readYaml(text, NOWHERE)].flatMap(dictsIn)
@@ -194,7 +195,7 @@ function describePath(path: string, isFile: boolean, git: StructReader, { isGo }
     ...(filename !== undefined && { filename, filenameNormalized: normalize(filename) }),
   }
   const folder = segments.join('/') || '.'
-  const own = isGo
+  const pathParameters = isGo
     ? dictOf({ path: dictOf({ ...names, path: folder, segments: stringsOf(segments) }) })
     : dictOf({
         path: folder,
@@ -202,7 +203,7 @@ function describePath(path: string, isFile: boolean, git: StructReader, { isGo }
         ...Object.fromEntries(segments.map((name, i) => [`path[${i}]`, name])),
       })
   const prefix = git.text('pathParamPrefix')
-  return prefix === '' ? own : dictOf({ [prefix]: own })
+  return prefix === '' ? pathParameters : dictOf({ [prefix]: pathParameters })
 }
 
 function withValues(parameters: Dict, generator: StructReader, set: Generating): Dict {

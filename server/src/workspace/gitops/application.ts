@@ -99,14 +99,14 @@ export function buildEdited(folder: string, edit: Edit, { project, build, reuse 
   const written = project.kustomizationAt(folder)
   const { object, patches, resources = [] } = edit
   const edited = reuse('kustomization', [written, folder, ...edit.inputs, ...resources], (): Kustomization => {
-    const own = written ?? { ...emptyKustomization(folder, object), resources }
+    const kustomization = written ?? { ...emptyKustomization(folder, object), resources }
     return {
-      ...own,
-      namespace: edit.namespace || own.namespace,
-      prefix: edit.prefix || own.prefix,
-      suffix: edit.suffix || own.suffix,
-      labels: [...own.labels, ...edit.labels],
-      components: [...new Set([...own.components, ...edit.components])],
+      ...kustomization,
+      namespace: edit.namespace || kustomization.namespace,
+      prefix: edit.prefix || kustomization.prefix,
+      suffix: edit.suffix || kustomization.suffix,
+      labels: [...kustomization.labels, ...edit.labels],
+      components: [...new Set([...kustomization.components, ...edit.components])],
       edit: { object, patches, reuse },
     }
   })
@@ -146,14 +146,14 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
         { inlineValues: { object, path: valuesPath } },
       )
       const [first] = unknown
-      const missing = unknown.map(one => ({
+      const missing = unknown.map(source => ({
         values: first,
         inputs: [...unknownInputs, ...inputsOfValues(release.values)],
         namespace: release.namespace,
-        reason: `the values of ${title} from ${one.replaceAll(PLACEHOLDER, '…')}`,
+        reason: `the values of ${title} from ${source.replaceAll(PLACEHOLDER, '…')}`,
       }))
       return {
-        resources: first === undefined ? resources : resources.map(one => withUnknownChange(one, first)),
+        resources: first === undefined ? resources : resources.map(resource => withUnknownChange(resource, first)),
         gaps: [...missing, ...gaps].map(gap => ({
           ...gap,
           namespace: knownNamespace(gap.namespace ?? ''),

@@ -87,8 +87,8 @@ export function readArgoApplication(
     })
     const change = context.reuse('namespace', [namespace], () =>
       memoizeByObject((resource: Resource) => {
-        const one = substituted(resource, undefined)
-        return namespace === '' ? one : withRoot(one, inDefaultNamespace(one.object, namespace).root)
+        const literal = substituted(resource, undefined)
+        return namespace === '' ? literal : withRoot(literal, inDefaultNamespace(literal.object, namespace).root)
       }),
     )
     return context.reuse('sources', [change, ...parts], () => mergeSources(parts, change, namespace))
@@ -145,12 +145,16 @@ function folderOf(source: StructReader, { object, name }: ArgoApplication, repos
 }
 
 /** If several sources have an object, the last one wins. */
-function mergeSources(parts: readonly Applied[], change: (one: Resource) => Resource, namespace: string) {
-  const all = parts.map(({ resources }) => resources.map(change))
+function mergeSources(parts: readonly Applied[], change: (resource: Resource) => Resource, namespace: string) {
+  const resourcesBySource = parts.map(({ resources }) => resources.map(change))
   const keyOf = ({ object, optional }: Resource) => `${object.memo(titleOfObject)} ${optional}`
-  const last = new Map(all.flatMap((some, i) => some.map(one => [keyOf(one), i] as const)))
+  const last = new Map(
+    resourcesBySource.flatMap((resources, i) => resources.map(resource => [keyOf(resource), i] as const)),
+  )
   return {
-    resources: all.flatMap((some, i) => some.filter(one => last.get(keyOf(one)) === i)),
+    resources: resourcesBySource.flatMap((resources, i) =>
+      resources.filter(resource => last.get(keyOf(resource)) === i),
+    ),
     gaps: parts.flatMap(({ gaps }) => gaps.map(gap => ({ ...gap, near: gap.near ?? [namespace] }))),
     files: parts.flatMap(({ files }) => files),
     excluded: parts.flatMap(({ excluded = [] }) => excluded),
@@ -168,7 +172,8 @@ const overrideOf = memoizeByObject(({ text }: SourceFile) => {
   const keysOf = (node: Node | undefined) =>
     node?.type === 'mapping' ? node.entries.map(({ key }) => keyName(key) ?? '') : []
   const fields = keysOf(root).flatMap(key => keysOf(nodeAt(root, [key])).map(inner => `${key}.${inner}`))
-  const isKnown = problems.length === 0 && fields.every(one => ['helm.parameters', 'kustomize.images'].includes(one))
+  const isKnown =
+    problems.length === 0 && fields.every(field => ['helm.parameters', 'kustomize.images'].includes(field))
   return { isKnown, helm: fields.includes('helm.parameters') ? structAt(readerOf(root, []), 'helm') : undefined }
 })
 
@@ -187,27 +192,27 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
   const chart = source.given('kustomize') ? undefined : project.charts.at(folder)
   if (chart) return yield* installChart(chart, releaseOf(source, folder, application, context), context)
   if (!project.kustomizationAt(folder)) return readDirectory(structAt(source, 'directory'), folder, context)
-  const own = structAt(source, 'kustomize')
-  const added = [...own.textMap('commonLabels')]
-  const to = !own.bool('labelWithoutSelector')
+  const settings = structAt(source, 'kustomize')
+  const added = [...settings.textMap('commonLabels')]
+  const to = !settings.bool('labelWithoutSelector')
     ? 'selectors'
-    : own.bool('labelIncludeTemplates')
+    : settings.bool('labelIncludeTemplates')
       ? 'templates'
       : 'objects'
   const edit = {
-    namespace: own.text('namespace'),
-    prefix: own.text('namePrefix'),
-    suffix: own.text('nameSuffix'),
+    namespace: settings.text('namespace'),
+    prefix: settings.text('namePrefix'),
+    suffix: settings.text('nameSuffix'),
     labels: added.length > 0 ? [{ to, added, folder } as const] : [],
-    components: own.texts('components').map(one => joinPath(folder, one)),
+    components: settings.texts('components').map(component => joinPath(folder, component)),
   }
-  return yield* buildEdited(folder, { ...edit, patches: own, object, inputs }, context)
+  return yield* buildEdited(folder, { ...edit, patches: settings, object, inputs }, context)
 }
 
 function readDirectory(settings: StructReader, folder: string, { project, repository, reuse }: Context): Applied {
   const paths = [...(repository.list(folder) ?? [])]
   for (const path of settings.bool('recurse') ? paths : [])
-    for (const one of repository.list(path) ?? []) paths.push(one)
+    for (const child of repository.list(path) ?? []) paths.push(child)
   const matches = (key: string, path: string) =>
     matchesGlob(settings.text(key).replace(/\*+/g, '**'), path.slice(prefixOf(folder).length))
   const files = paths
@@ -230,28 +235,30 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
   const helm = structAt(source, 'helm')
   const files = helm.texts('valueFiles').flatMap(written => {
     const [, ref, path = written] = /^(?:\$([^/]*))?\/(.*)/.exec(written) ?? []
-    const other = ref === undefined ? source : sourcesOf(spec).find(one => one.text('ref') === ref)
+    const referredSource =
+      ref === undefined ? source : sourcesOf(spec).find(candidateSource => candidateSource.text('ref') === ref)
     const inRepository =
-      other && repository.rootOf(object, other.text('repoURL'), other.text('path') || pathOf(path, '..'))
-    const start = path === written || other?.given('chart') ? folder : inRepository
+      referredSource &&
+      repository.rootOf(object, referredSource.text('repoURL'), referredSource.text('path') || pathOf(path, '..'))
+    const start = path === written || referredSource?.given('chart') ? folder : inRepository
     const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
     const isSkipped = start !== undefined && !written.includes('://') && helm.bool('ignoreMissingValueFiles')
     return file ?? (isSkipped ? [] : written)
   })
   const key = helm.given('valuesObject') ? 'valuesObject' : 'values'
   const path = [...helm.path, key]
-  const own =
+  const inlineValues =
     key === 'values' ? parseDocument(helm.text(key)).root : nodeAt(object.root, path.slice(object.path.length))
   const overrides = overridesIn(folder, name, context)
   const values: ValuesLayer[] = [
     ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
-    ...(own ? [valuesIn(object, path, own, project)] : []),
-    ...(overrides.flatMap(one => overrideOf(one).helm ?? []).at(-1) ?? helm).structs('parameters').map(toSetArgument),
+    ...(inlineValues ? [valuesIn(object, path, inlineValues, project)] : []),
+    ...(overrides.flatMap(file => overrideOf(file).helm ?? []).at(-1) ?? helm).structs('parameters').map(toSetArgument),
   ]
   const others = helm.items('fileParameters').map(({ node }) => readerOf(node, []).text('path'))
   return {
     object,
-    valuesPath: [...source.path, 'helm', own ? key : 'valuesObject'],
+    valuesPath: [...source.path, 'helm', inlineValues ? key : 'valuesObject'],
     title: `Application ${name}`,
     name: helm.text('releaseName') || name,
     namespace: helm.text('namespace') || structAt(spec, 'destination').text('namespace') || 'default',

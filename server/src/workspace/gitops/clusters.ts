@@ -37,27 +37,29 @@ export function* groupEntries(started: readonly Entry[]): Task<{ groups: Group[]
   const excluded = new Set(started.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
   // The file of the first Application is often excluded from the folder that it applies.
   const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excluded.has(path))
-  const all = started.filter(entry => !isRetired(entry))
-  const gaps = all.filter(({ root }) => root === undefined).map(alone)
+  const activeEntries = started.filter(entry => !isRetired(entry))
+  const gaps = activeEntries.filter(({ root }) => root === undefined).map(alone)
   const byRoot = groupBy(
-    all.filter(({ root }) => root !== undefined),
+    activeEntries.filter(({ root }) => root !== undefined),
     ({ root }) => root,
   )
   const ofRoots = yield* mapTask(byRoot.values(), function* (entries) {
     const clusters = entries.filter(({ isCluster }) => isCluster)
-    const isUnused = (one: Entry) =>
-      !one.isCluster &&
-      one.isLeaf &&
-      one.start.files.length === 1 &&
-      ((clusters.length > 0 && !clusters.some(cluster => isNextTo(one, cluster))) ||
-        (one.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
-    const others = yield* mergeByFolder(entries.filter(one => !one.isCluster && !isUnused(one)).map(alone))
-    const groups = yield* mapTask(clusters, one => withCompatible(alone(one), others))
-    const left = others.filter(({ entries: [one] }) => !groups.some(({ entries }) => one && entries.includes(one)))
+    const isUnused = (entry: Entry) =>
+      !entry.isCluster &&
+      entry.isLeaf &&
+      entry.start.files.length === 1 &&
+      ((clusters.length > 0 && !clusters.some(cluster => isNextTo(entry, cluster))) ||
+        (entry.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
+    const others = yield* mergeByFolder(entries.filter(entry => !entry.isCluster && !isUnused(entry)).map(alone))
+    const groups = yield* mapTask(clusters, cluster => withCompatible(alone(cluster), others))
+    const left = others.filter(
+      ({ entries: [firstEntry] }) => !groups.some(({ entries }) => firstEntry && entries.includes(firstEntry)),
+    )
     // If an application applies others, one that it does not reach is likely a leftover, unless its files can be anywhere.
     const gapsFor = ({ entries }: Group) =>
       gaps.filter(gap => clusters.length === 0 && (entries.every(({ isLeaf }) => isLeaf) || isClusterWide(gap)))
-    const rest = yield* mapTask(left, one => withCompatible(one, gapsFor(one)))
+    const rest = yield* mapTask(left, group => withCompatible(group, gapsFor(group)))
     return { groups: [...groups, ...rest], unused: entries.filter(isUnused).map(alone) }
   })
   return {
@@ -97,18 +99,18 @@ function* withCompatible(group: Group, others: readonly Group[]): Task<Group> {
 }
 
 /** From the deepest folders up, so that "prod/apps" joins "prod/infra", and not "dev/infra". */
-function* mergeByFolder(all: readonly Group[], depth = 0): Task<Group[]> {
-  const [first] = all
-  if (!first || all.length === 1) return [...all]
-  const below = groupBy(all, one => one.path.split('/')[depth] ?? one)
-  const parts = (yield* mapTask(below.values(), some => mergeByFolder(some, depth + 1))).flat()
+function* mergeByFolder(groups: readonly Group[], depth = 0): Task<Group[]> {
+  const [first] = groups
+  if (!first || groups.length === 1) return [...groups]
+  const below = groupBy(groups, group => group.path.split('/')[depth] ?? group)
+  const parts = (yield* mapTask(below.values(), subgroups => mergeByFolder(subgroups, depth + 1))).flat()
   if (below.size === 1) return parts
   const sets = yield* setsOf(parts, parts.length)
   const left = new Set(parts)
   return sets.flatMap(set => {
-    const added = set.filter(one => left.delete(one))
-    const own = added.filter(one => !sets.every(other => other.includes(one)))
-    const largest = largestOf(own.length > 0 ? own : added)
+    const added = set.filter(group => left.delete(group))
+    const distinguishing = added.filter(group => !sets.every(otherSet => otherSet.includes(group)))
+    const largest = largestOf(distinguishing.length > 0 ? distinguishing : added)
     const folder = first.path.split('/').slice(0, depth).join('/')
     const isWhole = sets.length === 1 && folder !== largest?.entries[0]?.root
     return largest ? { path: isWhole ? folder : largest.path, entries: entriesOf(set) } : []

@@ -55,13 +55,13 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const tools = createTools()
   yield
   let entries: Entry[] = []
-  const isReachedBy = (start: Start) => (other: Entry) =>
-    !start.definition && other.start !== start && start.files.every(path => other.reached.has(path))
+  const isReachedBy = (start: Start) => (otherEntry: Entry) =>
+    !start.definition && otherEntry.start !== start && start.files.every(path => otherEntry.reached.has(path))
   for (const start of [...findStarts(tools, definitions), ...chartStarts]) {
     if (entries.some(isReachedBy(start))) continue
-    const own = reuse(`start ${start.definition?.name ?? start.path}`, [], createReuse)
-    const entry = toEntry(start, yield* follow(yield* start.build(own), tools, own))
-    if (entry) entries = [...entries.filter(one => !isReachedBy(one.start)(entry)), entry]
+    const startReuse = reuse(`start ${start.definition?.name ?? start.path}`, [], createReuse)
+    const entry = toEntry(start, yield* follow(yield* start.build(startReuse), tools, startReuse))
+    if (entry) entries = [...entries.filter(earlierEntry => !isReachedBy(earlierEntry.start)(entry)), entry]
   }
   const names = new Set<string>()
   const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
@@ -79,17 +79,19 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
   const followed = active.filter(({ application }) => application?.folder !== undefined)
   const appliesItself = ({ applied, application, depth }: Part) =>
     depth === 1 &&
-    applied.resources.some(one => one.optional === undefined && one.object.outer === application?.object.outer)
-  const own = followed.find(appliesItself)?.application
-  const further = followed.filter(({ application }) => application?.object.outer !== own?.object.outer)
+    applied.resources.some(
+      resource => resource.optional === undefined && resource.object.outer === application?.object.outer,
+    )
+  const selfApplication = followed.find(appliesItself)?.application
+  const further = followed.filter(({ application }) => application?.object.outer !== selfApplication?.object.outer)
   const { definition } = start
   return {
     start,
-    path: definition ? (definition.name ?? start.path) : (own?.folder ?? start.path),
+    path: definition ? (definition.name ?? start.path) : (selfApplication?.folder ?? start.path),
     parts: [first, ...others],
     reached: new Set(others.flatMap(({ applied }) => applied.files)),
     root: followed[0]?.application?.root ?? start.root,
-    isCluster: definition ? followed.length > 0 : own !== undefined && further.length > 0,
+    isCluster: definition ? followed.length > 0 : selfApplication !== undefined && further.length > 0,
     isLeaf: further.every(({ depth }) => depth === 1),
   }
 }
@@ -102,11 +104,11 @@ function toDeployments(
   { names, project, isSwitchedOff }: { names: Set<string>; project: Project; isSwitchedOff: boolean },
   reuse: Reuse,
 ): Deployment[] {
-  const all = entries.flatMap(({ parts }) => parts)
+  const parts = entries.flatMap(({ parts }) => parts)
   const targets = new Set(
-    all.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
+    parts.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
   )
-  const clusters = groupBy(all, ({ cluster }) => (targets.size === 1 && targets.has(cluster) ? '' : cluster))
+  const clusters = groupBy(parts, ({ cluster }) => (targets.size === 1 && targets.has(cluster) ? '' : cluster))
   // The start alone says nothing about the cluster in which the tool runs.
   if (targets.size > 1 && !targets.has('')) clusters.delete('')
   const namespace = entries[0]?.start.definition?.namespace
@@ -130,12 +132,12 @@ function joinParts(path: string, parts: readonly Part[], namespace: string | und
   const first = parts.flatMap(part => (part.application ? [] : part.applied.resources))
   const seen = new Set<string>()
   // Several applications can apply the same text.
-  const resources = [...first.filter(({ object }) => !documents.has(object.outer)), ...applied].filter(one => {
-    const key = one.object.memo(identityOf) && `${one.optional} ${keyOf(one)}`
+  const resources = [...first.filter(({ object }) => !documents.has(object.outer)), ...applied].filter(resource => {
+    const key = resource.object.memo(identityOf) && `${resource.optional} ${keyOf(resource)}`
     return !key || (!seen.has(key) && seen.add(key))
   })
   const active = parts.filter(({ optional }) => optional === undefined)
-  const placed = (one: Resource) => withRoot(one, inDefaultNamespace(one.object, namespace ?? '').root)
+  const placed = (resource: Resource) => withRoot(resource, inDefaultNamespace(resource.object, namespace ?? '').root)
   return {
     source: 'entry point',
     path,

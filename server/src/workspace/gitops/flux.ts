@@ -72,16 +72,16 @@ function readKustomizationSpec(
     })
   const needs = structAt(spec, 'postBuild')
     .structs('substituteFrom')
-    .map(one => titleOfSource(one, object))
+    .map(source => titleOfSource(source, object))
   const prepare = (context: Context) => {
     const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
-    const components = spec.texts('components').map(one => joinPath(folder, one))
+    const components = spec.texts('components').map(component => joinPath(folder, component))
     const edit = {
       namespace,
       prefix: spec.text('namePrefix'),
       suffix: spec.text('nameSuffix'),
       labels: labels.length > 0 ? [{ to: 'objects', added: labels, folder } as const] : [],
-      components: components.filter(one => !spec.bool('ignoreMissingComponents') || repository.list(one)),
+      components: components.filter(component => !spec.bool('ignoreMissingComponents') || repository.list(component)),
       resources: context.project.kustomizationAt(folder) ? [] : manifestsBelow(folder, context.project, repository),
     }
     return buildEdited(folder, { ...edit, patches: spec, object, inputs: [object, ...edit.components] }, context)
@@ -126,9 +126,9 @@ export function dataOf({ root, kind }: KubernetesObject): Map<string, string> {
 }
 
 function variablesOf(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {
-  const read = sources.flatMap(one => (one ? [...one.memo(dataOf)] : []))
-  const all = [...read, ...structAt(spec, 'postBuild').textMap('substitute')]
-  const values = new Map(all.map(([name, text]) => [name, text.replaceAll('\n', '')]))
+  const read = sources.flatMap(source => (source ? [...source.memo(dataOf)] : []))
+  const variables = [...read, ...structAt(spec, 'postBuild').textMap('substitute')]
+  const values = new Map(variables.map(([name, text]) => [name, text.replaceAll('\n', '')]))
   const isComplete = !sources.includes(undefined) && !read.some(([, text]) => hasPlaceholder(text))
   return values.size === 0 && isComplete ? undefined : { values, isComplete }
 }
@@ -140,21 +140,21 @@ export function manifestsBelow(top: string, project: Project, { list }: Reposito
       .reverse()
       .flatMap(folder => {
         const file = project.fileAt(`${prefixOf(folder)}.sourceignore`)
-        const own = path.slice(prefixOf(folder).length)
-        return file ? patternsIn(file).filter(({ matches }) => matches(own)) : []
+        const relative = path.slice(prefixOf(folder).length)
+        return file ? patternsIn(file).filter(({ matches }) => matches(relative)) : []
       })
       .at(-1)?.isIgnored === true
-  const found: string[] = []
+  const manifests: string[] = []
   const waiting = [top]
   for (const folder of waiting) {
     for (const path of list(folder) ?? []) {
       const by = project.kustomizationAt(path)
       if (list(path) && !by) waiting.push(path)
       else if (by ? !isIgnored(`${path}/kustomization.yaml`) : /\.ya?ml$/.test(path) && !isIgnored(path))
-        found.push(path)
+        manifests.push(path)
     }
   }
-  return found.filter(path => !project.charts.isOfChart(path))
+  return manifests.filter(path => !project.charts.isOfChart(path))
 }
 
 /** The lines of a .sourceignore are those of a .gitignore. A name without a slash matches at any depth. */
@@ -163,7 +163,7 @@ const patternsIn = memoizeByObject(({ text }: { text(): string }) =>
     const glob = line.replace(/^\/|\/$/g, '')
     const globs = [...new Set([glob, glob.replace(/(^|\/)\*\*\//, '$1')])]
     const partsOf = (path: string) => (/\/./.test(line) ? withFolders(path) : path.split('/'))
-    const matches = memoize((path: string) => partsOf(path).some(part => globs.some(one => matchesGlob(one, part))))
+    const matches = memoize((path: string) => partsOf(path).some(part => globs.some(glob => matchesGlob(glob, part))))
     return { matches, isIgnored: negation === '' }
   }),
 )

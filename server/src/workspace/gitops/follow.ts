@@ -42,10 +42,10 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
   const done = new Set<string>()
   let waiting: Waiting[] = []
   const keyOf = ({ cluster, optional = '', application }: Waiting) => `${cluster} ${optional} ${application.title}`
-  const contextOf = (one: Waiting): Context => ({
+  const contextOf = (pending: Waiting): Context => ({
     ...tools,
-    reuse: reuse(keyOf(one), [], createReuse),
-    find: title => generatedIn(one.parent, title) ?? known.get(`${one.cluster} ${title}`),
+    reuse: reuse(keyOf(pending), [], createReuse),
+    find: title => generatedIn(pending.parent, title) ?? known.get(`${pending.cluster} ${title}`),
   })
 
   function* add(part: Part): Task<void> {
@@ -54,13 +54,13 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     for (const { object, optional = part.optional } of withNamedData(applied)) {
       if ((isData(object) || isChartSource(object)) && optional === undefined)
         known.set(`${cluster} ${titleOfObject(object)}`, object)
-      const found = readApplications(object, tools)
+      const applications = readApplications(object, tools)
       // An application that applies the start can change it.
-      if (found.length > 0 && depth === 1 && optional === undefined)
-        waiting = waiting.filter(one => one.depth > 1 || one.application.object.outer !== object.outer)
-      for (const application of found)
+      if (applications.length > 0 && depth === 1 && optional === undefined)
+        waiting = waiting.filter(pending => pending.depth > 1 || pending.application.object.outer !== object.outer)
+      for (const application of applications)
         waiting.push({ application, cluster, optional, depth: depth + 1, parent: applied })
-      if (found.length > 0) yield
+      if (applications.length > 0) yield
     }
   }
 
@@ -73,19 +73,19 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
 
   yield* add({ applied: start, cluster: '', depth: 0 })
   while (waiting.length > 0) {
-    const best = waiting.reduce((least, one) => Math.min(least, rankOf(one)), 4)
-    const next = waiting.filter(one => rankOf(one) === best)
-    waiting = waiting.filter(one => rankOf(one) !== best)
-    const fresh = next.filter(one => !done.has(keyOf(one)) && done.add(keyOf(one)))
-    for (const one of best === 0 || best === 2 ? fresh : []) {
-      const built = hasRoom(one, tools) ? yield* one.application.prepare?.(contextOf(one)) ?? [] : undefined
+    const best = waiting.reduce((least, pending) => Math.min(least, rankOf(pending)), 4)
+    const next = waiting.filter(pending => rankOf(pending) === best)
+    waiting = waiting.filter(pending => rankOf(pending) !== best)
+    const fresh = next.filter(pending => !done.has(keyOf(pending)) && done.add(keyOf(pending)))
+    for (const pending of best === 0 || best === 2 ? fresh : []) {
+      const built = hasRoom(pending, tools) ? yield* pending.application.prepare?.(contextOf(pending)) ?? [] : undefined
       for (const { object, optional } of built ? withNamedData(built) : [])
         if (isData(object) && optional === undefined && ![...object.memo(dataOf).values()].join().includes('${'))
-          known.set(`${one.cluster} ${titleOfObject(object)}`, object)
+          known.set(`${pending.cluster} ${titleOfObject(object)}`, object)
     }
-    for (const one of fresh) {
-      const applied = yield* applyOne(one, contextOf(one), tools)
-      yield* add({ ...one, applied, cluster: one.application.cluster || one.cluster })
+    for (const pending of fresh) {
+      const applied = yield* applyOne(pending, contextOf(pending), tools)
+      yield* add({ ...pending, applied, cluster: pending.application.cluster || pending.cluster })
       yield
     }
   }
@@ -118,16 +118,16 @@ export function generatedIn({ generated = [] }: Build, title: string): Kubernete
 const hasRoom = ({ depth }: Waiting, { room }: Tools): boolean =>
   room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
 
-function* applyOne(one: Waiting, context: Context, tools: Tools): Task<Applied> {
-  const { object, title, gap, apply } = one.application.resolve?.(context) ?? one.application
+function* applyOne(pending: Waiting, context: Context, tools: Tools): Task<Applied> {
+  const { object, title, gap, apply } = pending.application.resolve?.(context) ?? pending.application
   const only = (gap: Gap, near: string[]) =>
     context.reuse('gap', [...identityOfGap(gap), ...near, object.outer], () => ({
       resources: [],
       files: [],
       gaps: [{ ...gap, near }],
     }))
-  if (gap) return only(gap, gap.namespace === undefined ? namespacesIn(one.parent) : [])
-  if (!hasRoom(one, tools))
+  if (gap) return only(gap, gap.namespace === undefined ? namespacesIn(pending.parent) : [])
+  if (!hasRoom(pending, tools))
     return only({ reason: `the objects of ${title} (too many to follow)`, isClusterWide: true, object }, [])
   const applied = yield* apply(context)
   tools.room.applications--
@@ -137,7 +137,7 @@ function* applyOne(one: Waiting, context: Context, tools: Tools): Task<Applied> 
   // An unknown change of an application can change all that it applies.
   return context.reuse('changed', [applied, changedBy], () => {
     const reason = `the changes that ${titleOf(changedBy)} makes to ${title}`
-    const resources = applied.resources.map(one => withUnknownChange(one, changedBy))
+    const resources = applied.resources.map(resource => withUnknownChange(resource, changedBy))
     return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, { reason, object }] })
   })
 }
@@ -159,5 +159,5 @@ export const resourcesOf = ({ applied, optional }: Part): readonly Resource[] =>
   optional === undefined ? applied.resources : asOptional(applied)(optional)
 
 const asOptional = memoizeByObject(({ resources }: Applied) =>
-  memoize((optional: string) => resources.map(one => ({ ...one, optional: one.optional ?? optional }))),
+  memoize((optional: string) => resources.map(resource => ({ ...resource, optional: resource.optional ?? optional }))),
 )

@@ -130,23 +130,25 @@ function withChart(object: KubernetesObject, { chart, root, template }: ReleaseC
     // An optional Secret is more likely to be created by hand.
     const isAbsent = items.map((item, i) => !sources[i] && item.bool('optional') && item.text('kind') === 'ConfigMap')
     const layers = items.map((item, i) => layerFrom(item, sources[i], project))
-    const files = template.texts('valuesFiles').map(one => project.fileAt(joinPath(root, one)) ?? one)
-    const missing = template.bool('ignoreMissingValuesFiles') ? [] : files.filter(one => typeof one === 'string')
-    const own = nodeAt(object.root, ['spec', 'values'])
+    const files = template
+      .texts('valuesFiles')
+      .map(valuesFile => project.fileAt(joinPath(root, valuesFile)) ?? valuesFile)
+    const missing = template.bool('ignoreMissingValuesFiles') ? [] : files.filter(file => typeof file === 'string')
+    const inlineValues = nodeAt(object.root, ['spec', 'values'])
     const settings = {
       ...common,
       valuesPath: [...spec.path, 'values'],
       name: spec.text('releaseName') || [target, nameOf(object).name].filter(Boolean).join('-'),
       namespace: namespace || 'default',
-      defaults: files.length > 0 ? files.filter(one => typeof one !== 'string') : undefined,
+      defaults: files.length > 0 ? files.filter(file => typeof file !== 'string') : undefined,
       values: [
         ...layers.flatMap(layer => (layer && 'root' in layer ? layer : [])),
-        ...(own ? [valuesIn(object, [...spec.path, 'values'], own, project)] : []),
+        ...(inlineValues ? [valuesIn(object, [...spec.path, 'values'], inlineValues, project)] : []),
         ...layers.flatMap(layer => (layer && 'set' in layer ? layer : [])),
       ],
       unknown: [...missing, ...needs.filter((_, i) => !layers[i] && !isAbsent[i])],
       unknownInputs: items.flatMap((item, i) => (layers[i] ? [] : inputOfValuesSource(item, sources[i]))),
-      assumed: needs.flatMap((one, i) => (isAbsent[i] ? `no optional ${one}` : [])),
+      assumed: needs.flatMap((need, i) => (isAbsent[i] ? `no optional ${need}` : [])),
       inputs: [object, ...sources],
     }
     return postRendered(yield* installChart(chart, settings, context))(object)
@@ -174,16 +176,19 @@ function layerFrom(
 const postRendered = memoizeByObject((built: Applied) =>
   memoizeByObject((object: KubernetesObject): Applied => {
     const renderers = specOf(object).structs('postRenderers')
-    const patches = renderers.flatMap(one => [
+    const patches = renderers.flatMap(renderer => [
       ...readPatches(
         { object },
         'patches',
         { documentsAt: () => [], read: document => document },
-        structAt(one, 'kustomize'),
+        structAt(renderer, 'kustomize'),
       ),
     ])
     const change = (resource: Resource) =>
-      patches.reduce<Resource | undefined>((one, patch) => one && patched(one, patch, pathOf(object.uri)), resource)
-    return { ...built, resources: built.resources.flatMap(one => change(one) ?? []) }
+      patches.reduce<Resource | undefined>(
+        (current, patch) => current && patched(current, patch, pathOf(object.uri)),
+        resource,
+      )
+    return { ...built, resources: built.resources.flatMap(resource => change(resource) ?? []) }
   }),
 )

@@ -11,9 +11,11 @@ const GROUPS = {
 } as const
 
 export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject): keyof typeof GROUPS | undefined {
-  const own = kind as keyof typeof GROUPS
-  return outerPath.length === 0 && Object.hasOwn(GROUPS, own) && apiVersion?.startsWith(`${GROUPS[own]}/`)
-    ? own
+  const deployerKind = kind as keyof typeof GROUPS
+  return outerPath.length === 0 &&
+    Object.hasOwn(GROUPS, deployerKind) &&
+    apiVersion?.startsWith(`${GROUPS[deployerKind]}/`)
+    ? deployerKind
     : undefined
 }
 

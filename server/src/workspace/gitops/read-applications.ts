@@ -24,10 +24,12 @@ const hasApplications = (object: KubernetesObject): boolean =>
 
 /** What controllers apply because an object is in a cluster. */
 export function readApplications(object: KubernetesObject, reading: Reading): Application[] {
-  const all = readByKind(object, reading)
-  if (!object.document.template) return all
+  const applications = readByKind(object, reading)
+  if (!object.document.template) return applications
   const reason = `the objects of ${titleOfObject(object)} (a template that is not rendered)`
-  return all.map(({ title, cluster, ...one }) => asGap({ object, title, cluster }, one.gap ?? { reason }))
+  return applications.map(({ title, cluster, ...application }) =>
+    asGap({ object, title, cluster }, application.gap ?? { reason }),
+  )
 }
 
 function readByKind(object: KubernetesObject, reading: Reading): Application[] {
@@ -109,15 +111,17 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
   const rules = specOf(object).structs('rules')
   return rules.flatMap(rule => {
     const generate = structAt(rule, 'generate')
-    return [generate, ...generate.structs('foreach')].flatMap((one, i) => {
-      const cloned = structAt(one, 'cloneList').texts('kinds')
-      const kinds = [one.text('kind'), ...cloned.map(kind => kind.replace(/.*\//, ''))].filter(kind =>
+    return [generate, ...generate.structs('foreach')].flatMap((generation, i) => {
+      const cloned = structAt(generation, 'cloneList').texts('kinds')
+      const kinds = [generation.text('kind'), ...cloned.map(kind => kind.replace(/.*\//, ''))].filter(kind =>
         GENERATED.includes(kind),
       )
       const title = `rule ${rule.text('name')} of ${owner}`
-      const namespace = knownNamespace(object.kind === 'Policy' ? nameOf(object).namespace : one.text('namespace'))
+      const namespace = knownNamespace(
+        object.kind === 'Policy' ? nameOf(object).namespace : generation.text('namespace'),
+      )
       const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
-      const types = structAt(one, 'data', 'spec').texts('policyTypes')
+      const types = structAt(generation, 'data', 'spec').texts('policyTypes')
       const gap = {
         reason: `the objects that ${title} generates`,
         kinds,

@@ -21,17 +21,17 @@ export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNod
     if (node.type === 'alias') return node
     if (node.anchor !== undefined) known.set(node, node)
     if (node.type === 'sequence') {
-      const items = node.items.map((one, i) => {
-        const value = below(i, one.value)
-        return value === one.value ? one : { ...one, value }
+      const items = node.items.map((item, i) => {
+        const value = below(i, item.value)
+        return value === item.value ? item : { ...item, value }
       })
-      return items.some((one, i) => one !== node.items[i]) ? { ...node, items } : node
+      return items.some((item, i) => item !== node.items[i]) ? { ...node, items } : node
     }
-    const entries = node.entries.map(one => {
-      const [key, value] = [below(keyName(one.key), one.key), below(keyName(one.key), one.value)]
-      return key === one.key && value === one.value ? one : { ...one, key, value }
+    const entries = node.entries.map(entry => {
+      const [key, value] = [below(keyName(entry.key), entry.key), below(keyName(entry.key), entry.value)]
+      return key === entry.key && value === entry.value ? entry : { ...entry, key, value }
     })
-    return entries.some((one, i) => one !== node.entries[i]) ? { ...node, entries } : node
+    return entries.some((entry, i) => entry !== node.entries[i]) ? { ...node, entries } : node
   }
   return isDeep(root) ? root : (replaced(root) as T)
 }

@@ -58,10 +58,14 @@ function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
   const generated = specOf(object)
     .structs('generators')
     .flatMap(withNestedGenerators)
-    .map(one => structAt(one, 'git'))
-    .flatMap(git => git.structs('directories').map(one => ({ source: git.text('repoURL'), path: one.text('path') })))
-  const written = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(one =>
-    one.given('path') ? { source: one.text('repoURL'), path: one.text('path') } : [],
+    .map(generator => structAt(generator, 'git'))
+    .flatMap(git =>
+      git.structs('directories').map(directory => ({ source: git.text('repoURL'), path: directory.text('path') })),
+    )
+  const written = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(sourceReference =>
+    sourceReference.given('path')
+      ? { source: sourceReference.text('repoURL'), path: sourceReference.text('path') }
+      : [],
   )
   return [...written, ...generated, ...valuesFoldersOf(kind ? spec.structs('sources') : [])]
 }
@@ -134,10 +138,12 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   const folders = listFolders(paths)
   const defined = groupBy(
     objects.filter(({ kind }) => kind === 'GitRepository'),
-    one => nameOf(one).name,
+    object => nameOf(object).name,
   )
   const urlOf = memoize((name: string) => {
-    const [url, ...others] = new Set(defined.get(name)?.flatMap(one => normalizeUrl(specOf(one).text('url')) ?? []))
+    const [url, ...others] = new Set(
+      defined.get(name)?.flatMap(object => normalizeUrl(specOf(object).text('url')) ?? []),
+    )
     return others.length === 0 ? url : undefined
   })
   const idOf = (source: Source): string =>
@@ -178,12 +184,13 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   })
   const canBe = (id: string, root: string) => !isUrl(id) || (urlsAt(root)?.includes(id) ?? true)
   const votesFor = memoize((id: string) => {
-    const own = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use])).values()]
-    const found = own.filter(({ roots }) => roots.length > 0)
+    const distinctUses = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use])).values()]
+    const resolvedUses = distinctUses.filter(({ roots }) => roots.length > 0)
     // Many repositories have a folder such as "deploy".
-    const isLikely = found.length * 2 >= own.length || found.some(({ path }) => path.includes('/'))
-    const roots = found.flatMap(use => use.roots)
-    return isLikely || proofs.some(one => one.id === id) ? groupBy(roots, root => root) : undefined
+    const isLikely =
+      resolvedUses.length * 2 >= distinctUses.length || resolvedUses.some(({ path }) => path.includes('/'))
+    const roots = resolvedUses.flatMap(use => use.roots)
+    return isLikely || proofs.some(proof => proof.id === id) ? groupBy(roots, root => root) : undefined
   })
   const users = groupBy(
     uses.flatMap(({ id, file, targets }) => (votesFor(id) ? targets.map(target => ({ target, file })) : [])),
@@ -205,8 +212,9 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
     rootOf({ uri }, source, written) {
       const [votes, path] = [votesFor(idOf(source)), literalPart(written)]
       const countOf = (root: string) => votes?.get(root)?.length ?? 0
-      const found = votes && path !== '' ? rootsFor(pathOf(uri), path) : []
-      const roots = found.length > 0 ? found : foldersAround(pathOf(uri)).filter(root => countOf(root) > 0)
+      const candidateRoots = votes && path !== '' ? rootsFor(pathOf(uri), path) : []
+      const roots =
+        candidateRoots.length > 0 ? candidateRoots : foldersAround(pathOf(uri)).filter(root => countOf(root) > 0)
       return roots.filter(root => canBe(idOf(source), root)).sort((a, b) => countOf(b) - countOf(a))[0]
     },
     lackOf: ({ uri }, path) =>
@@ -214,6 +222,6 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
         ? 'its source seems to be another repository'
         : `${path || 'its source'} is not in these files`,
     isTarget: folder =>
-      foldersAround(`${folder}/.`).some(one => users.get(one)?.some(({ file }) => !isInside(file, folder))),
+      foldersAround(`${folder}/.`).some(parent => users.get(parent)?.some(({ file }) => !isInside(file, folder))),
   }
 }

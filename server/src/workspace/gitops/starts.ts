@@ -37,7 +37,7 @@ export function findStarts(tools: Tools, definitions: readonly DeploymentDefinit
   const candidates = new Set(project.entryFiles())
   const startAt = (path: string, taken: readonly string[]): Start => ({
     path,
-    files: taken.flatMap(one => filesAt(one, project)).filter(file => candidates.has(file)),
+    files: taken.flatMap(takenPath => filesAt(takenPath, project)).filter(file => candidates.has(file)),
     isLeftOut: project.isLeftOut(path),
     build: reuse => buildAll(taken, tools, reuse),
   })
@@ -55,8 +55,8 @@ export function findStarts(tools: Tools, definitions: readonly DeploymentDefinit
     ...project.overlays.flatMap(({ folder, isComponent }) => (isComponent ? [] : startAt(folder, [folder]))),
     ...[...plain].flatMap(([folder, files]) =>
       folders.has(folder)
-        ? groupFiles(folder, files, project).map(one =>
-            startAt(one.files.length === files.length ? folder : one.path, one.files),
+        ? groupFiles(folder, files, project).map(group =>
+            startAt(group.files.length === files.length ? folder : group.path, group.files),
           )
         : [],
     ),
@@ -96,16 +96,16 @@ export function* findChartStarts(project: Project, kubernetesVersion: string, st
 /** Without what is switched off. */
 function filesAt(path: string, project: Project): string[] {
   const paths = new Set([path])
-  for (const one of paths) {
-    const { resources = [], components = [] } = project.kustomizationAt(one) ?? {}
+  for (const path of paths) {
+    const { resources = [], components = [] } = project.kustomizationAt(path) ?? {}
     for (const inner of [...resources, ...components]) paths.add(inner)
   }
   return [...paths]
 }
 
 /** The plain files of a folder are applied together, unless they repeat objects. */
-export function groupFiles(folder: string, all: readonly string[], { resourcesAt, fileAt }: Project) {
-  const files = all.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
+export function groupFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {
+  const files = paths.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
   const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
   const areTogether = files.length > 1 && runSync(combine(alone, { mostSets: 1 })).isComplete
   return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
@@ -116,7 +116,7 @@ function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: R
     const by = project.kustomizationAt(path)
     return by ? project.filesFor(by) : (project.fileAt(path) ?? path)
   })
-  const all = yield* reuse('start', inputs, () =>
+  const started = yield* reuse('start', inputs, () =>
     onceTask(function* (): Task<Applied> {
       const builds = yield* mapTask(paths, function* (path): Task<Build> {
         const by = project.kustomizationAt(path)
@@ -124,9 +124,9 @@ function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: R
           ? yield* build(by)
           : { resources: project.resourcesAt(path), gaps: gapsOfUnread(project.fileAt(path)) }
       })
-      const [resources, gaps] = [builds.flatMap(one => one.resources), builds.flatMap(one => one.gaps)]
-      return { resources, gaps, generated: builds.flatMap(one => one.generated ?? []), files: pathsOf(inputs) }
+      const [resources, gaps] = [builds.flatMap(built => built.resources), builds.flatMap(built => built.gaps)]
+      return { resources, gaps, generated: builds.flatMap(built => built.generated ?? []), files: pathsOf(inputs) }
     }),
   )()
-  return withPlacedGaps(yield* withVariables(all, undefined, { reuse }))
+  return withPlacedGaps(yield* withVariables(started, undefined, { reuse }))
 }

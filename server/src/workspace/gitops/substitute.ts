@@ -25,9 +25,9 @@ function expand(value: string, rest: string): string {
   if (rest === '^^' || rest === ',,') return rest === '^^' ? value.toUpperCase() : value.toLowerCase()
   const [, start, length] = /^:(\d+)(?::(\d+))?$/.exec(rest) ?? []
   if (start !== undefined) return value.slice(Number(start)).slice(0, Number(length ?? value.length))
-  const [, all, old, text = ''] = /^\/(\/?)([^/\\#%]+)\/([^/\\]*)$/.exec(rest) ?? []
+  const [, everyMatch, old, text = ''] = /^\/(\/?)([^/\\#%]+)\/([^/\\]*)$/.exec(rest) ?? []
   if (old === undefined || value.length * text.length > INPUT_LIMITS.substitutedLength) return PLACEHOLDER
-  return all ? value.replaceAll(old, () => text) : value.replace(old, () => text)
+  return everyMatch ? value.replaceAll(old, () => text) : value.replace(old, () => text)
 }
 
 /** A default can contain further variables. */

@@ -228,22 +228,24 @@ export function createBuilder(
       ...inflated,
     ]
     const optional = yield* mapTask(project.optionalFor(by), function* (path) {
-      return (yield* take(path, way)).resources.map(one => asOptional(one, path))
+      return (yield* take(path, way)).resources.map(resource => asOptional(resource, path))
     })
-    room -= [...taken.map(one => one.resources), ...optional].reduce((sum, { length }) => sum + length, 0)
+    room -= [...taken.map(base => base.resources), ...optional].reduce((sum, { length }) => sum + length, 0)
     if (room < 0) return tooLarge
-    let all: Build = {
-      resources: withGenerated([...taken.flatMap(one => one.resources), ...optional.flat()], by, project.fileAt),
-      hasVars: by.hasVars || taken.some(one => one.hasVars),
+    let accumulated: Build = {
+      resources: withGenerated([...taken.flatMap(base => base.resources), ...optional.flat()], by, project.fileAt),
+      hasVars: by.hasVars || taken.some(base => base.hasVars),
       gaps: distinct(taken.flatMap(({ gaps }) => gaps)),
       assumptions: taken.flatMap(({ assumptions = [] }) => assumptions),
-      unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,
+      unreadPatchIn: taken.find(base => base.unreadPatchIn !== undefined)?.unreadPatchIn,
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
-      all = component ? yield* addTo(all, component, way) : { ...all, gaps: [...all.gaps, missingAt(path)] }
+      accumulated = component
+        ? yield* addTo(accumulated, component, way)
+        : { ...accumulated, gaps: [...accumulated.gaps, missingAt(path)] }
     }
-    return yield* change(all, by, isAlone)
+    return yield* change(accumulated, by, isAlone)
   }
 
   /** `isAlone` is for a component without the resources that its patches are for. */
@@ -251,12 +253,15 @@ export function createBuilder(
     const inputs = [by, ...by.patches.flatMap(project.documentsAt)]
     const changes = (by.edit?.reuse ?? reuse)(`changes ${by.folder}`, inputs, () => readChanges(by, project))
     const patched = yield* runStage(changes.first, before.resources)
-    const replaced = changes.replacements.reduce((some, patch) => applyReplacements(some, patch, by.folder), patched)
+    const replaced = changes.replacements.reduce(
+      (current, patch) => applyReplacements(current, patch, by.folder),
+      patched,
+    )
     const resources = yield* runStage(changes.last, replaced)
     const namespace = isDns1123Label(by.namespace) ? by.namespace : undefined
-    const all = [...before.gaps, ...failuresOf(by, before, resources, isAlone ? [] : changes.mergePatches)]
+    const allGaps = [...before.gaps, ...failuresOf(by, before, resources, isAlone ? [] : changes.mergePatches)]
     const changedBy = once(() => inputsOfChanges(by, project))
-    const gaps = all.map(gap => ({
+    const gaps = allGaps.map(gap => ({
       ...gap,
       ...(by.namespace !== '' && { namespace }),
       ...(gap.inputs && { inputs: [...gap.inputs, ...changedBy()] }),
@@ -271,6 +276,6 @@ export function createBuilder(
       overlay.edit?.reuse ?? reuse,
     )
     if (unreadPatchIn === undefined) return built
-    return { ...built, resources: built.resources.map(one => withUnknownChange(one, unreadPatchIn)) }
+    return { ...built, resources: built.resources.map(resource => withUnknownChange(resource, unreadPatchIn)) }
   }
 }

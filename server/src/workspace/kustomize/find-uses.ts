@@ -28,14 +28,14 @@ export function findKustomizeUses(project: Project, { built }: Deployments): Fin
   })
   const waysTo = groupBy(ways, ({ uri }) => uri)
   return memoize(uri => {
-    const own = waysTo.get(uri) ?? []
-    if (own.length === 0 && !project.isTaken(pathOf(uri))) return undefined
-    const [first = '', ...others] = new Set(own.map(one => one.namespace))
+    const ways = waysTo.get(uri) ?? []
+    if (ways.length === 0 && !project.isTaken(pathOf(uri))) return undefined
+    const [first = '', ...others] = new Set(ways.map(way => way.namespace))
     return {
       isPatch: project.isPatch(pathOf(uri)),
       namespace: others.length === 0 ? first : '',
-      labels: own[0]?.labels.filter(added => own.every(({ labels }) => labels.includes(added))) ?? [],
-      accounts: [...new Set(own.map(one => one.accounts))],
+      labels: ways[0]?.labels.filter(added => ways.every(({ labels }) => labels.includes(added))) ?? [],
+      accounts: [...new Set(ways.map(way => way.accounts))],
     }
   })
 }

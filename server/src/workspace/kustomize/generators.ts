@@ -27,7 +27,7 @@ const generatorsOf = memoizeByObject(({ object }: Kustomization) => {
       return {
         item,
         kind,
-        hash: options.some(one => one?.bool('disableNameSuffixHash')) ? '' : `-${PLACEHOLDER}`,
+        hash: options.some(option => option?.bool('disableNameSuffixHash')) ? '' : `-${PLACEHOLDER}`,
         envs: [...item.texts('envs'), item.text('env')].filter(Boolean).map(at),
         files: files.map(([key, path]) => ({ key: key.replace(/.*\//, ''), path: at(path || key) })),
       }
@@ -45,23 +45,25 @@ export function withGenerated(resources: Resource[], by: Kustomization, fileAt: 
     const lines = envs.flatMap(path => (fileAt(path)?.text() || `=${PLACEHOLDER}`).match(/^[ \t]*[^#\s].*/gm) ?? [])
     const data = [
       ...lines.map(line => pairOf(line.trimStart())),
-      ...item.texts('literals').map(one => pairOf(one.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'))),
+      ...item.texts('literals').map(literal => pairOf(literal.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'))),
       ...files.map(({ key, path }) => [key, fileAt(path)?.text() || PLACEHOLDER] as const),
     ]
     const patches = files.flatMap(({ key, path }) => {
       const [first] = fileAt(path)?.documents() ?? []
       return first ? { path: [field, key], object: textObject(first.uri, first.document), at: [] } : []
     })
-    const filled = (one: Resource) => {
-      const kept = item.text('behavior') === 'merge' ? readerOf(one.object.root, []).textMap(field) : []
-      const root = changedAt(one.object.root, [field], () => withTexts(undefined, [...new Map([...kept, ...data])]))
-      return withRoot(one, root, [...(one.object.patches ?? []), ...patches])
+    const filled = (resource: Resource) => {
+      const kept = item.text('behavior') === 'merge' ? readerOf(resource.object.root, []).textMap(field) : []
+      const root = changedAt(resource.object.root, [field], () =>
+        withTexts(undefined, [...new Map([...kept, ...data])]),
+      )
+      return withRoot(resource, root, [...(resource.object.patches ?? []), ...patches])
     }
     if (['merge', 'replace'].includes(item.text('behavior'))) {
       const isMeant = ({ name, namespace }: ObjectName) =>
         name === item.text('name') && (namespace || 'default') === (item.text('namespace') || 'default')
-      for (const [i, one] of resources.entries())
-        if (one.object.kind === kind && one.names.some(isMeant)) resources[i] = filled(one)
+      for (const [i, resource] of resources.entries())
+        if (resource.object.kind === kind && resource.names.some(isMeant)) resources[i] = filled(resource)
     } else {
       const names = ['name', 'namespace'].map(key => [key, item.text(key)] as const)
       const root = changedAt(withTexts(undefined, []), ['metadata'], () => withTexts(undefined, names))

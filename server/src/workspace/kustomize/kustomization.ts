@@ -59,11 +59,12 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
   const { uri, document } = object
   const written = fieldsOf(toValue(object.root))
   // kustomize ignores the case of keys.
-  const field = (key: string) => Object.entries(written).find(([own]) => own.toLowerCase() === key.toLowerCase())?.[1]
+  const field = (key: string) =>
+    Object.entries(written).find(([writtenKey]) => writtenKey.toLowerCase() === key.toLowerCase())?.[1]
   const folder = pathOf(uri, '..')
   const pathsIn = (key: string): string[] =>
-    listOf(field(key)).flatMap(one => {
-      const path = typeof one === 'string' ? one : textOf(fieldsOf(one).path)
+    listOf(field(key)).flatMap(item => {
+      const path = typeof item === 'string' ? item : textOf(fieldsOf(item).path)
       // Patches can also be written into the list.
       return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
     })
@@ -154,7 +155,7 @@ export function pathOf(uri: string, relative = ''): string {
     if (relative === '..' && uri !== '') return uri.slice(0, Math.max(uri.lastIndexOf('/'), 0))
   }
   const path: string[] = []
-  for (const step of [...decoded(uri).split(/[/\\]/), ...relative.split('/').filter(one => one !== '')]) {
+  for (const step of [...decoded(uri).split(/[/\\]/), ...relative.split('/').filter(segment => segment !== '')]) {
     if (step === '..' && path.length > 0 && path.at(-1) !== '..') path.pop()
     else if (step !== '.') path.push(step)
   }

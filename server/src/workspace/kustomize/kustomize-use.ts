@@ -46,7 +46,10 @@ function inNamespace(object: KubernetesObject, { namespace, accounts }: Kustomiz
   const { root, kind } = namespace === '' ? object : inTargetNamespace(object, namespace)
   const unknown = kind === 'ClusterRoleBinding' ? PLACEHOLDER : ''
   return changedAccounts(root, ({ namespace: written, name }) => {
-    const isMoved = written === '' || name === 'default' || accounts.some(own => own.has(`${written}/${name}`))
+    const isMoved =
+      written === '' ||
+      name === 'default' ||
+      accounts.some(definedAccounts => definedAccounts.has(`${written}/${name}`))
     return isMoved ? { name, namespace: namespace || written || unknown } : undefined
   })
 }

@@ -20,8 +20,8 @@ const LEVELS = ['objects', 'templates', 'selectors']
 export function withLabels(root: MappingNode, kind: string | undefined, labels: readonly AddedLabels[]): MappingNode {
   let changed = root
   for (const place of LABELS) {
-    const own = labels.filter(({ to }) => LEVELS.indexOf(place.of) <= LEVELS.indexOf(to))
-    if (own.length === 0 || ('kind' in place && place.kind !== kind)) continue
+    const applicable = labels.filter(({ to }) => LEVELS.indexOf(place.of) <= LEVELS.indexOf(to))
+    if (applicable.length === 0 || ('kind' in place && place.kind !== kind)) continue
     if (place.of === 'templates')
       changed = changedAt(changed, place.at.split('.').slice(0, -1), metadata =>
         metadata?.type === 'mapping' ? metadata : withTexts(undefined, []),
@@ -29,7 +29,7 @@ export function withLabels(root: MappingNode, kind: string | undefined, labels: 
     changed = changedAt(changed, place.at.split('.'), old => {
       const isEmpty = old === undefined || (old.type === 'scalar' && old.value === null)
       if (isEmpty && 'isOld' in place) return old
-      const added = own.flatMap(one => one.added)
+      const added = applicable.flatMap(labelSet => labelSet.added)
       return isEmpty ? withTexts(undefined, added) : old.type === 'mapping' ? withTexts(old, added) : old
     })
   }

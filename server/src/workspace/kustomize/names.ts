@@ -54,11 +54,11 @@ export function changedAccounts(
   change: (account: ObjectName) => ObjectName | undefined,
   kind: 'ServiceAccount' | 'any' = 'ServiceAccount',
 ): MappingNode {
-  const subject: FieldChange = one => {
-    if (one?.type !== 'mapping' || (kind !== 'any' && textOfField(one, 'kind') !== kind)) return one
-    const written = { namespace: textOfField(one, 'namespace'), name: textOfField(one, 'name') }
+  const subject: FieldChange = node => {
+    if (node?.type !== 'mapping' || (kind !== 'any' && textOfField(node, 'kind') !== kind)) return node
+    const written = { namespace: textOfField(node, 'namespace'), name: textOfField(node, 'name') }
     const { namespace, name } = change(written) ?? written
-    const named = name === written.name ? one : withText(one, ['name'], name)
+    const named = name === written.name ? node : withText(node, ['name'], name)
     return namespace === '' || namespace === written.namespace ? named : withText(named, ['namespace'], namespace)
   }
   return changedAt(root, ['subjects'], eachItem(subject))

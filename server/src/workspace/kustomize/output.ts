@@ -17,12 +17,12 @@ export function toOutput(build: Build, folder: string, reuse: Reuse): Build {
   const finish = reuse(`output ${folder}`, [describeRenamings(named), hasVars], () => {
     const withReferences = createReferenceUpdater(named, folder)
     return memoizeByObject((resource: Resource) => {
-      const one = withReferences(resource)
-      return hasVars && mayUseVar(one) ? withUnknownChange(one, folder) : one
+      const updated = withReferences(resource)
+      return hasVars && mayUseVar(updated) ? withUnknownChange(updated, folder) : updated
     })
   })
-  const resources = named.filter(one => one.hash === undefined && !one.object.memo(isLocal)).map(finish)
-  return { ...build, resources, generated: build.resources.filter(one => one.hash !== undefined) }
+  const resources = named.filter(resource => resource.hash === undefined && !resource.object.memo(isLocal)).map(finish)
+  return { ...build, resources, generated: build.resources.filter(resource => resource.hash !== undefined) }
 }
 
 function withHash(resource: Resource): Resource {

@@ -47,7 +47,7 @@ export function* readPatches(
   for (const { node, path } of list.items(key)) {
     const item = readerOf(node, path)
     const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
-    const found = /[:\n]/.test(text)
+    const documents = /[:\n]/.test(text)
       ? parseStream(text).documents.map(({ document }) => ({
           document: object.document.template ? document : withoutPlaceholders(document),
           object,
@@ -59,21 +59,21 @@ export function* readPatches(
           at: [],
         }))
     // An editor keeps files without supported objects as empty texts. As patches, they only matter with a target.
-    if (found.every(({ document }) => document.text === ''))
+    if (documents.every(({ document }) => document.text === ''))
       yield {
         root: text === '' ? node : undefined,
         item,
         object,
         at: path,
-        isUnread: text !== '' && found.length === 0,
+        isUnread: text !== '' && documents.length === 0,
       }
-    for (const { document, object, at } of found) {
+    for (const { document, object, at } of documents) {
       const { root, problems } = document
       if (!root || root.type === 'scalar') continue
-      const own = readerOf(root, at)
+      const struct = readerOf(root, at)
       if (problems.length > 0 || isDeep(root)) yield { root: undefined, item, object, at }
-      else if (!own.text('kind').endsWith('List')) yield { root, item, object, at }
-      else for (const one of own.items('items')) yield { root: one.node, item, object, at: one.path }
+      else if (!struct.text('kind').endsWith('List')) yield { root, item, object, at }
+      else for (const listItem of struct.items('items')) yield { root: listItem.node, item, object, at: listItem.path }
     }
   }
 }
@@ -142,8 +142,8 @@ function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolea
   const metadata = readerOf(patch, []).struct('metadata')
   const [name, namespace] = [metadata?.text('name'), metadata?.text('namespace') || 'default']
   return (
-    names.some(one => one.name === name) &&
-    (!isNamespaced(object) || names.some(one => (one.namespace || 'default') === namespace))
+    names.some(knownName => knownName.name === name) &&
+    (!isNamespaced(object) || names.some(knownName => (knownName.namespace || 'default') === namespace))
   )
 }
 

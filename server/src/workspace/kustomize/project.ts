@@ -66,7 +66,7 @@ const kustomizationsIn = memoizeByObject((file: SourceFile) =>
 export const isEntryFile = memoizeByObject(
   (file: SourceFile) => !isKustomization(file.path) && mayHaveEntryPoint(file.text()),
 )
-const resourcesIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(one => one.memo(asResource)))
+const resourcesIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(object => object.memo(asResource)))
 const folderOf = memoizeByObject((file: SourceFile) => pathOf(file.path, '..'))
 
 const asResource = (object: KubernetesObject): Resource[] =>
@@ -86,31 +86,33 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
 
 /** `chosen`: the folders of the overlays, instead of the kustomizations that no other one takes in. */
 export function readProject(
-  all: readonly SourceFile[],
+  sourceFiles: readonly SourceFile[],
   downloads: Downloads,
   reuse: Reuse,
   chosen?: readonly string[],
 ): Project {
-  const files = new Map(all.map(file => [file.path, file]))
+  const files = new Map(sourceFiles.map(file => [file.path, file]))
   const byFolder = new Map(
-    all
+    sourceFiles
       .flatMap(kustomizationsIn)
       .toReversed()
-      .map(one => [one.folder, one]),
+      .map(kustomization => [kustomization.folder, kustomization]),
   )
   const kustomizations = [...byFolder.values()].reverse()
   const taken = new Set(kustomizations.flatMap(filesOf))
-  const patches = new Set(kustomizations.flatMap(one => one.patches))
-  const commented = new Set(kustomizations.flatMap(one => one.commented))
+  const patches = new Set(kustomizations.flatMap(kustomization => kustomization.patches))
+  const commented = new Set(kustomizations.flatMap(kustomization => kustomization.commented))
   const charts = findCharts(files, downloads, reuse)
   const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
-  const assertions = findAssertionFiles(all)
-  const others = all
+  const assertions = findAssertionFiles(sourceFiles)
+  const others = sourceFiles
     .filter(({ path }) => !assertions.has(path) && !isGoFile(path))
     .filter(({ path, outputOf }) => !outputOf && !taken.has(path) && !charts.isOfChart(path))
     .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
   const othersIn = once(() => groupBy(others, folderOf))
-  const plain = new Set(others.flatMap(one => (byFolder.has(folderOf(one)) || commented.has(one.path) ? [] : one.path)))
+  const plain = new Set(
+    others.flatMap(file => (byFolder.has(folderOf(file)) || commented.has(file.path) ? [] : file.path)),
+  )
   const optionalFor = memoize(({ folder, commented }: Kustomization) => {
     if (!byFolder.has(folder)) return []
     const next = (othersIn().get(folder) ?? []).map(({ path }) => path)
@@ -126,8 +128,10 @@ export function readProject(
           byFolder,
         ),
     plainFiles: [...plain],
-    files: all,
-    entryFiles: once(() => all.flatMap(file => (isEntryFile(file) && !charts.isOfChart(file.path) ? file.path : []))),
+    files: sourceFiles,
+    entryFiles: once(() =>
+      sourceFiles.flatMap(file => (isEntryFile(file) && !charts.isOfChart(file.path) ? file.path : [])),
+    ),
     read: document => document,
     kustomizationAt: folder => byFolder.get(folder),
     fileAt,
@@ -170,9 +174,9 @@ export function readProject(
 
 /** The paths of the files in a result of `filesFor`. */
 export const pathsOf = (inputs: ReturnType<Project['filesFor']>): string[] =>
-  inputs.map(one => (typeof one === 'string' ? one : 'path' in one ? one.path : pathOf(one.object.uri)))
+  inputs.map(input => (typeof input === 'string' ? input : 'path' in input ? input.path : pathOf(input.object.uri)))
 
-const literalResources = memoizeByObject((all: readonly Resource[]) => all.map(literalResource))
+const literalResources = memoizeByObject((resources: readonly Resource[]) => resources.map(literalResource))
 const literalResource = memoizeByObject((resource: Resource) => {
   const object = literalObject(resource.object)
   return object === resource.object ? resource : toResource(object)
@@ -198,12 +202,12 @@ function withCycles(roots: readonly Kustomization[], byFolder: ReadonlyMap<strin
   const reached = new Set<Kustomization>()
   return [...roots, ...byFolder.values()].filter(root => {
     if (reached.has(root)) return false
-    const found = new Set([root])
-    for (const one of found) {
-      reached.add(one)
-      for (const path of [...filesOf(one), ...one.commented]) {
+    const included = new Set([root])
+    for (const kustomization of included) {
+      reached.add(kustomization)
+      for (const path of [...filesOf(kustomization), ...kustomization.commented]) {
         const inner = byFolder.get(path)
-        if (inner && !reached.has(inner)) found.add(inner)
+        if (inner && !reached.has(inner)) included.add(inner)
       }
     }
     return true

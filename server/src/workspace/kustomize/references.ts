@@ -33,39 +33,42 @@ export function createReferenceUpdater(
   resources: readonly Resource[],
   folder: string,
 ): (resource: Resource) => Resource {
-  const earlier = resources.flatMap(one => {
-    const names = one.object.changedBy === undefined ? one.names.slice(0, -1) : one.names
+  const earlier = resources.flatMap(resource => {
+    const names = resource.object.changedBy === undefined ? resource.names.slice(0, -1) : resource.names
     // Any earlier kind counts with any earlier name.
     const kinds = [...new Set(names.map(({ kind }) => kind))]
     return [...new Set(names.map(({ name }) => name))].flatMap(name =>
-      kinds.map(kind => ({ one, key: `${kind} ${name}` })),
+      kinds.map(kind => ({ one: resource, key: `${kind} ${name}` })),
     )
   })
   if (earlier.length === 0) return resource => resource
   const byName = groupBy(earlier, ({ key }) => key)
   const moves = new Set(
-    resources.flatMap(one => [`${firstHomeOf(one)} ${homeOf(one)}`, `${firstHomeOf(one)} ${CLUSTER}`]),
+    resources.flatMap(resource => [
+      `${firstHomeOf(resource)} ${homeOf(resource)}`,
+      `${firstHomeOf(resource)} ${CLUSTER}`,
+    ]),
   )
   return resource => {
     const { object } = resource
     const home = homeOf(resource)
     const subjects = readerOf(object.root, []).items('subjects')
     const named = new Set(subjects.map(({ node }) => readerOf(node, []).optionalText('namespace')))
-    const isVisible = (one: Resource) =>
+    const isVisible = (target: Resource) =>
       home === CLUSTER ||
-      [home, CLUSTER].includes(homeOf(one)) ||
-      (one.object.kind === 'ServiceAccount' && named.has(nameOf(one.object).namespace))
+      [home, CLUSTER].includes(homeOf(target)) ||
+      (target.object.kind === 'ServiceAccount' && named.has(nameOf(target.object).namespace))
     let changedBy: string | undefined
 
     function find(kind: string, name: string, namespace = '') {
-      const visible = (byName.get(`${kind} ${name}`) ?? []).map(({ one }) => one).filter(isVisible)
+      const visible = (byName.get(`${kind} ${name}`) ?? []).map(({ one: target }) => target).filter(isVisible)
       // A namespace means the one in the files, if any object had it there.
-      const isFirst = moves.has(`${namespace} ${home}`) || visible.some(one => firstHomeOf(one) === namespace)
-      const there = visible.filter(one => namespace === '' || (isFirst ? firstHomeOf : homeOf)(one) === namespace)
-      const found = closestTo(resource, there).map(one => one.object)
-      if (new Set(found.map(one => nameOf(one).name)).size > 1) changedBy = folder
-      if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= found[0]?.changedBy
-      return found[0] && nameOf(found[0])
+      const isFirst = moves.has(`${namespace} ${home}`) || visible.some(target => firstHomeOf(target) === namespace)
+      const there = visible.filter(target => namespace === '' || (isFirst ? firstHomeOf : homeOf)(target) === namespace)
+      const objects = closestTo(resource, there).map(target => target.object)
+      if (new Set(objects.map(targetObject => nameOf(targetObject).name)).size > 1) changedBy = folder
+      if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= objects[0]?.changedBy
+      return objects[0] && nameOf(objects[0])
     }
 
     const to = (kind: string) => replaceTexts(name => find(kind, name)?.name ?? name)
@@ -89,13 +92,15 @@ const homeOf = ({ object, names }: Resource, at = -1): string =>
 const firstHomeOf = (resource: Resource): string => homeOf(resource, 0)
 
 /** Of several objects that had a name, a reference means the one that got the same prefixes and suffixes last. */
-function closestTo(own: Resource, all: readonly Resource[]): readonly Resource[] {
-  let found = all
+function closestTo(referrer: Resource, targets: readonly Resource[]): readonly Resource[] {
+  let closest = targets
   for (const canBeEmpty of [true, false]) {
     const agree = (a: string, b: string) =>
       a === '' || b === '' ? canBeEmpty || a === b : a.endsWith(b) || b.endsWith(a)
-    if (found.length > 1)
-      found = found.filter(one => agree(own.prefixes, one.prefixes) && agree(own.suffixes, one.suffixes))
+    if (closest.length > 1)
+      closest = closest.filter(
+        target => agree(referrer.prefixes, target.prefixes) && agree(referrer.suffixes, target.suffixes),
+      )
   }
-  return found
+  return closest
 }

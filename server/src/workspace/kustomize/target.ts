@@ -52,7 +52,7 @@ function matches(pattern: string, texts: readonly string[]): boolean | undefined
 
 /** A dot matches any character. */
 const isLike = (pattern: string, text: string): boolean =>
-  pattern.length === text.length && [...pattern].every((one, i) => one === '.' || one === text[i])
+  pattern.length === text.length && [...pattern].every((character, i) => character === '.' || character === text[i])
 
 const OPERATORS: Partial<Record<LabelOperator, string>> = {
   '=': 'In',

@@ -30,9 +30,9 @@ const FIELD_LISTS = ['fields', 'fieldSpecs', 'commonLabels', 'templateLabels', '
 
 /** The resource after an item of "configurations" or "labels", which can name further fields for labels and names. */
 export function configured(resource: Resource, { root }: Patch, folder: string): Resource {
-  const own = readerOf(root, [])
-  const isChanged = [own, ...own.items('nameReference').map(({ node }) => readerOf(node, []))]
-    .flatMap(one => FIELD_LISTS.flatMap(key => specsFor(resource, one, key)))
+  const configuration = readerOf(root, [])
+  const isChanged = [configuration, ...configuration.items('nameReference').map(({ node }) => readerOf(node, []))]
+    .flatMap(section => FIELD_LISTS.flatMap(key => specsFor(resource, section, key)))
     // Flux's references to generated objects are followed by their written names.
     .some(spec => canMatter(resource, spec.text('path')) && !/(?:values|substitute)From\/name$/.test(spec.text('path')))
   return isChanged ? withUnknownChange(resource, folder) : resource

@@ -30,7 +30,7 @@ export function* describeDeployments(
   const isAsWritten = cases.length === 1 && charts.length === 0 && built.every(({ source }) => source === 'files')
   const concerned = cases.flatMap(askedCase => concernedIn(askedCase, targets))
   const assumptions = [
-    ...concerned.flatMap(one => one.assumptions),
+    ...concerned.flatMap(deployment => deployment.assumptions),
     ...cases.flatMap(askedCase => assumedIn(askedCase, targets, snapshot)),
   ]
   const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(storedClusterOf)) || {}
@@ -48,7 +48,7 @@ function concernedIn({ candidate, deciding }: AskedSelection, targets: readonly 
   const homes = targets
     .filter(target => isNamed(target) || target.type === 'pods')
     .flatMap(target => deploymentsContaining(target, deployments))
-  const concerned = deployments.filter(one => paths.has(one.path) || homes.includes(one))
+  const concerned = deployments.filter(deployment => paths.has(deployment.path) || homes.includes(deployment))
   if (concerned.length > 0) return concerned
   const built = deployments.filter(({ source }) => source !== 'files')
   return [built, deployments].find(({ length }) => length === 1)?.slice() ?? []
@@ -62,7 +62,7 @@ function assumedIn(
   const [namespace = FILES_NAMESPACE, ...others] = namespaces
   const members = targets.flatMap(target => candidate.deployments.flatMap(deployment => membersFor(target, deployment)))
   const isUsed =
-    members.some(one => one.namespace === '' && ['account', 'pods'].includes(one.type)) ||
+    members.some(member => member.namespace === '' && ['account', 'pods'].includes(member.type)) ||
     originsOf(deciding, candidate).some(dependsOnTargetNamespace)
   const isTold = namespace !== FILES_NAMESPACE && others.length === 0 && isUsed
   return [

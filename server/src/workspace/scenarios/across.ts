@@ -31,29 +31,29 @@ export function* across<T>(scenario: Scenario, question: Question<T>): Task<Answ
     return { value, assumptions: [], alternatives: [], cases: [], values: [value] }
   }
   const { cases, isRanked } = scenario
-  const answers = yield* mapTask(cases, one => across(one.scenario(), question))
+  const answers = yield* mapTask(cases, scenarioCase => across(scenarioCase.scenario(), question))
   const isSame = (a: Answer<T>, b: Answer<T>) =>
     a === b || (isDefinite(a) === isDefinite(b) && question.isSame(a.value, b.value))
   const assumed = (answer: Answer<T>): Answer<T> => {
-    const other = answers.findIndex(one => !isSame(one, answer))
+    const differingIndex = answers.findIndex(otherAnswer => !isSame(otherAnswer, answer))
     const added =
-      other < 0
+      differingIndex < 0
         ? undefined
-        : cases[answers.indexOf(answer)]?.assume(other, () => question.decidingObjects(answer.value))
+        : cases[answers.indexOf(answer)]?.assume(differingIndex, () => question.decidingObjects(answer.value))
     return { ...answer, assumptions: [added ?? [], answer.assumptions].flat() }
   }
   const [first, last] = [answers[0], answers.at(-1)] as [Answer<T>, Answer<T>]
   const weightOf = (answer: Answer<T>) => question.weightOf(answer.value) + (isDefinite(answer) ? 0.5 : 0)
   const shown = isRanked
-    ? answers.reduce((best, one) => (weightOf(one) > weightOf(best) ? one : best))
-    : (answers.find(one => !isSame(one, last)) ?? first)
+    ? answers.reduce((best, next) => (weightOf(next) > weightOf(best) ? next : best))
+    : (answers.find(answer => !isSame(answer, last)) ?? first)
   const distinct = [shown]
-  for (const one of isRanked ? answers : []) if (!distinct.some(known => isSame(known, one))) distinct.push(one)
+  for (const next of isRanked ? answers : []) if (!distinct.some(known => isSame(known, next))) distinct.push(next)
   return {
     ...assumed(shown),
     alternatives: distinct.slice(1).map(assumed),
     cases: answers,
-    values: answers.flatMap(one => one.values),
+    values: answers.flatMap(answer => answer.values),
   }
 }
 

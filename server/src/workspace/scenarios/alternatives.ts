@@ -18,8 +18,12 @@ const objectsByDocument = memoizeByObject(({ sources }: ClusterCandidate) =>
 export const originsOf = (objects: readonly KubernetesObject[], candidate: ClusterCandidate): KubernetesObject[] =>
   objects.flatMap(object =>
     (objectsByDocument(candidate).get(object.outer) ?? []).filter(built => {
-      const [own, other] = [nameOf(object), nameOf(built)]
-      return isSameObject(built, object) && own.name === other.name && ['', own.namespace].includes(other.namespace)
+      const [writtenName, builtName] = [nameOf(object), nameOf(built)]
+      return (
+        isSameObject(built, object) &&
+        writtenName.name === builtName.name &&
+        ['', writtenName.namespace].includes(builtName.namespace)
+      )
     }),
   )
 
@@ -30,16 +34,16 @@ export const sourcesOf = (objects: readonly KubernetesObject[], candidate: Clust
 /** Names what is applied in one candidate and not in the other, if possible the source of an object that decides. */
 export function describeDifference(
   snapshot: Snapshot,
-  own: ClusterCandidate,
-  other: ClusterCandidate,
+  candidate: ClusterCandidate,
+  otherCandidate: ClusterCandidate,
   deciding: readonly KubernetesObject[],
 ): Assumption {
   const onlyIn = (a: ClusterCandidate, b: ClusterCandidate) =>
     [...a.sources].filter(([object]) => !b.sources.has(object))
-  const [more, fewer] = [onlyIn(own, other), onlyIn(other, own)]
-  const decisive = originsOf(deciding, own).find(one => !other.sources.has(one))
+  const [more, fewer] = [onlyIn(candidate, otherCandidate), onlyIn(otherCandidate, candidate)]
+  const decisive = originsOf(deciding, candidate).find(object => !otherCandidate.sources.has(object))
   const title = titleOfDeployment(
-    snapshot.nameOf((decisive && own.sources.get(decisive)) ?? [...more, ...fewer][0]?.[1] ?? ''),
+    snapshot.nameOf((decisive && candidate.sources.get(decisive)) ?? [...more, ...fewer][0]?.[1] ?? ''),
   )
   return { reason: `whether ${title} is applied`, condition: `${title} is ${more.length > 0 ? '' : 'not '}applied` }
 }
@@ -64,7 +68,7 @@ export function valuesByName<T>(
   const values: NamedValue<T>[] = []
   const counts = groupBy(
     asked.flatMap(({ deployments }) => deployments),
-    one => one,
+    deployment => deployment,
   )
   for (const [i, { value, assumptions }] of cases.entries()) {
     const candidate = asked[i] as ClusterCandidate
@@ -76,14 +80,15 @@ export function valuesByName<T>(
         ? distinctive
         : distinctive.filter(deployment => deciding.includes(deployment.path) || homes.includes(deployment))
     const isDefinite = assumptions.length === 0
-    const same = values.find(one => one.isDefinite === isDefinite && isSame(one.value, value))
+    const same = values.find(known => known.isDefinite === isDefinite && isSame(known.value, value))
     const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
     if (same) same.names = names
     else values.push({ value, isDefinite, names })
   }
   // With independent choices, one deployment can be a part of different results.
-  const all = values.flatMap(({ names }) => names)
-  const isClear = new Set(all).size === all.length && values.filter(({ names }) => names.length === 0).length < 2
+  const allNames = values.flatMap(({ names }) => names)
+  const isClear =
+    new Set(allNames).size === allNames.length && values.filter(({ names }) => names.length === 0).length < 2
   return isClear ? values.sort(byFirstName) : []
 }
 

@@ -190,7 +190,8 @@ function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, opti
       isRanked: true,
       cases: asked.map(candidate => ({
         scenario: () => namespaceChoice(clusterOf(candidate), namespacesFor(candidate)),
-        assume: (other, deciding) => describeDifference(snapshot, candidate, asked[other] ?? candidate, deciding()),
+        assume: (otherIndex, deciding) =>
+          describeDifference(snapshot, candidate, asked[otherIndex] ?? candidate, deciding()),
       })),
     }
     return yield* across(scenario, question)
@@ -203,19 +204,22 @@ function* findRejected<T>(
   asked: readonly ClusterCandidate[],
   answer: Answer<T>,
 ) {
-  const rejected = asked.flatMap(one => storedFor(one).rejected)
+  const rejected = asked.flatMap(candidate => storedFor(candidate).rejected)
   const [first] = rejected
   if (!first) return undefined
-  const { value } = yield* ask(asked, one => storedFor(one).all)
+  const { value } = yield* ask(asked, candidate => storedFor(candidate).all)
   if (question.isSame(value, answer.value)) {
     // What makes it invalid can also be why it would not allow the connection.
     const { allowed, byPolicies = [] } = question.connectionOf?.(value) ?? {}
     const denying = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
-    const object = rejected.find(one => denying.some(({ policy }) => isNameOf(policy, one)))
+    const object = rejected.find(rejectedObject => denying.some(({ policy }) => isNameOf(policy, rejectedObject)))
     return object && { object, value, isSame: true }
   }
   const deciding = question.decidingObjects(value)
-  return { object: rejected.find(one => deciding.some(same => isSameObject(same, one))) ?? first, value }
+  return {
+    object: rejected.find(rejectedObject => deciding.some(same => isSameObject(same, rejectedObject))) ?? first,
+    value,
+  }
 }
 
 function isNameOf(policy: string, object: KubernetesObject): boolean {
@@ -231,10 +235,10 @@ function* conditionsOf<T>(
 ): Task<Assumption[]> {
   const { snapshot, question, storedFor, ask } = asking
   const restOf = (candidate: ClusterCandidate) => withoutConditions(storedFor(candidate).accepted, snapshot)
-  const rests = asked.flatMap(one => restOf(one) ?? [])
+  const rests = asked.flatMap(candidate => restOf(candidate) ?? [])
   // The answer about a mount has its own words for a template.
   if (rests.length === 0 || question.analyzer.id === 'csi-driver') return []
-  const { value } = yield* ask(asked, one => restOf(one)?.cluster ?? storedFor(one).accepted)
+  const { value } = yield* ask(asked, candidate => restOf(candidate)?.cluster ?? storedFor(candidate).accepted)
   // One condition can add a policy that isolates a pod, and another one the rule that allows the connection.
   const isMixed = ({ branches, changed }: (typeof rests)[number]) =>
     branches > 1 && question.decidingObjects(answer.value).some(({ outer }) => changed.has(outer))

@@ -39,17 +39,17 @@ const createRemover = ({ policies, manifests }: Cluster) =>
     for (const { object } of policies)
       partOf(object, branch => branch.length === 0 || Boolean(branches.add(branch.join())))
     if (branches.size === 0) return undefined
-    const all = policies.map(({ object, analyzer }) => ({
+    const reduced = policies.map(({ object, analyzer }) => ({
       object,
       analyzer,
       rest: partOf(object, ({ length }) => length === 0),
     }))
     return {
       cluster: createCluster(
-        all.flatMap(({ rest, analyzer }) => (rest ? { object: rest, analyzer } : [])),
+        reduced.flatMap(({ rest, analyzer }) => (rest ? { object: rest, analyzer } : [])),
         manifests,
       ),
-      changed: new Set(all.flatMap(({ object, rest }) => (object === rest ? [] : object.outer))),
+      changed: new Set(reduced.flatMap(({ object, rest }) => (object === rest ? [] : object.outer))),
       branches: branches.size,
     }
   })

@@ -30,15 +30,17 @@ export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly
   const places = targets.flatMap(target => namespacesOf(target, deployments))
   // A list of connections has the pods of all namespaces, and the policies of their side count too.
   const isList = analyzer === 'network-policy' && request === undefined
-  const peers = isList ? deployments.flatMap(membersOf).flatMap(one => (one.type === 'pods' ? one.namespace : [])) : []
-  const found =
+  const peers = isList
+    ? deployments.flatMap(membersOf).flatMap(member => (member.type === 'pods' ? member.namespace : []))
+    : []
+  const relevantGaps =
     analyzer === 'rbac'
       ? gaps.filter(gap => canGrant(gap, asked))
       : request && 'from' in request
         ? gapsOfConnection(gaps, request, asked.connection, deployments)
         : gaps.filter(gap => targets.length === 0 || isIn(gap, [...places, ...peers.filter(Boolean)]))
   const isLikely = ({ object }: Gap) => object && targets.some(({ name }) => name?.includes(nameOf(object).name || '/'))
-  return [...found.filter(isLikely), ...found.filter(gap => !isLikely(gap))]
+  return [...relevantGaps.filter(isLikely), ...relevantGaps.filter(gap => !isLikely(gap))]
 }
 
 /** Unknown values are a gap of their release. Beyond that, its objects only count where the question is, or if they name a target. */
@@ -70,7 +72,9 @@ function canHaveSubject(gap: Gap, targets: readonly QueryTarget[], deployments: 
     deployments.every(deployment => membersFor(target, deployment).length === 0)
   return (
     named.length === 0 ||
-    named.some(one => ['account', 'pods'].includes(one.type) && isIn(gap, [one.namespace ?? '']) && isUnknown(one))
+    named.some(
+      target => ['account', 'pods'].includes(target.type) && isIn(gap, [target.namespace ?? '']) && isUnknown(target),
+    )
   )
 }
 
@@ -79,14 +83,16 @@ function gapsAround(deployments: readonly Deployment[], targets: readonly QueryT
   const homes = targets
     .filter(target => target.namespace || isNamed(target))
     .map(target => deploymentsContaining(target, deployments))
-  const isKnown = homes.length > 0 && homes.every(some => some.length > 0)
+  const isKnown = homes.length > 0 && homes.every(deployments => deployments.length > 0)
   const places = targets.flatMap(target =>
     target.type === 'pods' ? namespacesOf(target, deployments) : (target.namespace ?? []),
   )
   return deployments.flatMap(deployment =>
     deployment.gaps.filter(({ namespace, isClusterWide, near }) => {
       if (!isKnown || namespace !== undefined || isClusterWide) return true
-      return near ? near.some(one => places.includes(one)) : homes.some(some => some.includes(deployment))
+      return near
+        ? near.some(namespace => places.includes(namespace))
+        : homes.some(targetHomes => targetHomes.includes(deployment))
     }),
   )
 }
@@ -126,12 +132,16 @@ function gapsOfConnection(
     if ('ip' in end || outcome?.hosts?.includes(targetAt(end).name ?? '')) return []
     const places = namespacesOf(targetAt(end), deployments)
     const hasType = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
-    const isFinal = outcome?.byPolicies.some(one => one.direction === direction && isFinalRule(one))
-    const own = gaps.filter(gap => !isFinal && canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places))
-    const isBaseline = outcome?.byPolicies.some(one => one.direction === direction && one.tier === 'Baseline')
+    const isFinal = outcome?.byPolicies.some(decision => decision.direction === direction && isFinalRule(decision))
+    const sideGaps = gaps.filter(
+      gap => !isFinal && canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places),
+    )
+    const isBaseline = outcome?.byPolicies.some(
+      decision => decision.direction === direction && decision.tier === 'Baseline',
+    )
     const denying = gaps.filter(gap => gap.kinds?.includes('CiliumNetworkPolicy') && isIn(gap, places))
     return {
-      own,
+      own: sideGaps,
       denying,
       result: outcome?.[direction],
       isOpen: isBaseline || (outcome?.defaultAllow.includes(direction) ?? true),
@@ -142,9 +152,9 @@ function gapsOfConnection(
     ...sides.flatMap(({ denying }) => denying),
   ]
   const denied = sides.filter(({ result }) => result === 'denied')
-  if (denied.some(({ own }) => own.length === 0)) return overriding
+  if (denied.some(({ own: sideGaps }) => sideGaps.length === 0)) return overriding
   const open = sides.filter(({ result, isOpen }) => isOpen || result !== 'allowed' || outcome?.ports !== undefined)
-  return [...(denied.length > 0 ? denied : open).flatMap(({ own }) => own), ...overriding]
+  return [...(denied.length > 0 ? denied : open).flatMap(({ own: sideGaps }) => sideGaps), ...overriding]
 }
 
 /** No NetworkPolicy overrides a rule of the Admin tier, or a rule of Cilium that denies. */

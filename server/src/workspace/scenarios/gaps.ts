@@ -31,14 +31,14 @@ function changedIn(candidate: ClusterCandidate, { analyzer, targets, request }: 
   const isSubject = (object: KubernetesObject) =>
     targets.length === 0 ||
     targets.some(({ name }) => name?.includes(nameOf(object).name)) ||
-    (object.kind !== 'Service' && services.some(one => nameOf(one).namespace === nameOf(object).namespace))
+    (object.kind !== 'Service' && services.some(service => nameOf(service).namespace === nameOf(object).namespace))
   const { always = [], named } = KINDS_READ[analyzer] ?? {}
   const isElsewhere = (object: KubernetesObject) =>
     object.kind === 'Namespace' &&
     request &&
     targets.every(({ namespace }) => namespace && namespace !== nameOf(object).name)
   return allChanged(candidate).filter(
-    one => (always.includes(one.kind ?? '') && !isElsewhere(one)) || (named?.(one) && isSubject(one)),
+    object => (always.includes(object.kind ?? '') && !isElsewhere(object)) || (named?.(object) && isSubject(object)),
   )
 }
 
@@ -70,13 +70,13 @@ export function gapsOf<T>(
     const unknown = new Set(
       candidate.deployments.flatMap(deployment => deployment.gaps.flatMap(gap => gap.values ?? [])),
     )
-    const own = changed.filter(
+    const relevantChanges = changed.filter(
       object =>
         !unknown.has(object.changedBy ?? '') ||
         (gaps.length === 0 && isAround(object, candidate.deployments, question)),
     )
     const needsDownload = gaps.some(({ remote }) => remote)
-    return describeGap(own, others.length > 0 ? `${first} and ${more}` : first).map(unknown => ({
+    return describeGap(relevantChanges, others.length > 0 ? `${first} and ${more}` : first).map(unknown => ({
       ...unknown,
       needsDownload,
     }))
@@ -88,10 +88,10 @@ const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): b
   !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
 
 /** An unknown change of one of the objects, or else the other reason. */
-function describeGap(objects: readonly KubernetesObject[], other: string | undefined): Assumption[] {
+function describeGap(objects: readonly KubernetesObject[], otherReason: string | undefined): Assumption[] {
   const changed = objects.find(({ changedBy }) => changedBy !== undefined)
   const reason = changed
     ? `the changes that ${titleOf(changed.changedBy ?? '')} makes to ${changed.kind} ${nameOf(changed).name}`
-    : other
+    : otherReason
   return reason === undefined ? [] : [{ reason }]
 }

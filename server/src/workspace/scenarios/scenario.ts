@@ -26,5 +26,5 @@ export interface Choice {
 export interface Case {
   scenario(): Scenario
   /** What leads to this case and not to the other one, which is given by its index. */
-  assume(other: number, deciding: () => readonly KubernetesObject[]): Assumption
+  assume(otherIndex: number, deciding: () => readonly KubernetesObject[]): Assumption
 }

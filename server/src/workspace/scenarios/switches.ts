@@ -55,8 +55,8 @@ export function* switchesOf(
     const changed = yield* chart.withTemplate(template)
     const title = changed?.set.join(' and ')
     if (!changed || title === undefined || changed.deployment.gaps.length > chart.gaps.length) continue
-    if (switches.some(one => one.title === title)) continue
-    const others = deployments.map(one => (one === chart ? changed.deployment : one))
+    if (switches.some(known => known.title === title)) continue
+    const others = deployments.map(deployment => (deployment === chart ? changed.deployment : deployment))
     const values = { deployment: chart.path, set: changed.set }
     switches.push({ title, candidate: clusterCandidate(snapshot, others, parts), values })
   }

@@ -39,11 +39,11 @@ export function targetNamespaces(
   // An end without a namespace can be in any that the policies name.
   const isOpen = targets.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
   const ofPolicies = isOpen ? cluster.policies.map(({ object }) => nameOf(object).namespace) : []
-  const all = [...new Set([...named, ...ofPolicies])].filter(name => name !== '')
-  if (isOpen) return all.includes('default') ? all : [...all, FILES_NAMESPACE]
+  const namespaces = [...new Set([...named, ...ofPolicies])].filter(name => name !== '')
+  if (isOpen) return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
   // Every cluster has kube-system, so a question that names it next to another one says nothing about these files.
-  const own = all.filter(name => name !== 'kube-system' || all.length === 1)
-  return own.length > 0 ? own : [FILES_NAMESPACE]
+  const likelyNamespaces = namespaces.filter(name => name !== 'kube-system' || namespaces.length === 1)
+  return likelyNamespaces.length > 0 ? likelyNamespaces : [FILES_NAMESPACE]
 }
 
 export const hasObjectWithoutNamespace = (cluster: Cluster): boolean => cluster.memo(isOpenCluster)

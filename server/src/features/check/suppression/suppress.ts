@@ -22,16 +22,16 @@ export function applySuppressions<P>(
   problems: readonly P[],
   describe: Suppressible<P>,
 ): { kept: P[]; remarks: SuppressionRemark[] } {
-  const found = comments.map(readSuppression).filter(item => item !== undefined)
-  if (found.length === 0) return { kept: [...problems], remarks: [] }
+  const suppressions = comments.map(readSuppression).filter(item => item !== undefined)
+  if (suppressions.length === 0) return { kept: [...problems], remarks: [] }
   const targetOf = nextContentLine(comments, lineOf, describe.text)
-  const entries = found.flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
+  const entries = suppressions.flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
   const table: EntryTable = new Map(entries.toReversed().map(entry => [suppressionKey(entry.id, entry.line), entry]))
   const kept = problems.filter(problem => !isSuppressed(problem, table, describe))
   // After a syntax error few problems are reported, so the effect of the comments is unknown.
   const broken = problems.some(problem => describe.rule(problem) === 'yaml/syntax')
   const remarks = [
-    ...found.flatMap(remarksOnComment),
+    ...suppressions.flatMap(remarksOnComment),
     ...entries.flatMap(entry => remarksOnRule(entry, describe, broken)),
   ]
   return { kept, remarks: remarks.sort((a, b) => a.span.start - b.span.start) }

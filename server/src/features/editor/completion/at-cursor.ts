@@ -38,22 +38,23 @@ export function completionsFor(cursor: Cursor, options: FeatureOptions): Complet
     options,
     schema: path => schemaAt(root, path.slice(object.path.length)),
   }
-  const found = spot.part === 'key' ? suggestKeysAt(place, spot.path.slice(0, -1)) : suggestValuesAt(place, spot.path)
-  return cursor.outdent === 0 ? found : outdented(found, place)
+  const completions =
+    spot.part === 'key' ? suggestKeysAt(place, spot.path.slice(0, -1)) : suggestValuesAt(place, spot.path)
+  return cursor.outdent === 0 ? completions : outdented(completions, place)
 }
 
 /** Where the indentation also changes, only the suggestions that begin with the typed word are likely. */
 function outdented(
-  all: Completion[],
+  completions: Completion[],
   { cursor: { object, offset, outdent, dash }, token }: CursorContext,
 ): Completion[] {
   const { text, lineStarts } = object.document
   const word = text.slice((lineStarts[lineAt(lineStarts, offset)] ?? 0) + token.column, offset).toLowerCase()
-  const likely = all.filter(({ label }) => wordOf(label).toLowerCase().startsWith(word))
-  for (const one of likely) {
-    const { start, end } = one.range
-    one.range = { start: { ...start, character: start.character - outdent }, end }
-    if (dash !== '') one.filterText = `${dash}${one.filterText ?? wordOf(one.label)}`
+  const likely = completions.filter(({ label }) => wordOf(label).toLowerCase().startsWith(word))
+  for (const completion of likely) {
+    const { start, end } = completion.range
+    completion.range = { start: { ...start, character: start.character - outdent }, end }
+    if (dash !== '') completion.filterText = `${dash}${completion.filterText ?? wordOf(completion.label)}`
   }
   return likely
 }
@@ -69,8 +70,8 @@ function suggestKeysAt(place: CursorContext, path: Path): Completion[] {
 /** In the column of the mapping's other keys. The first key can be in any column. */
 function isAligned({ cursor, token }: CursorContext, mapping: MappingNode): boolean {
   const { document } = cursor.object
-  const other = mapping.entries.find(({ key }) => key.start > cursor.offset || key.end < cursor.offset)
-  return other === undefined || columnOf(document, other.start) === token.column
+  const otherEntry = mapping.entries.find(({ key }) => key.start > cursor.offset || key.end < cursor.offset)
+  return otherEntry === undefined || columnOf(document, otherEntry.start) === token.column
 }
 
 function suggestValuesAt(place: CursorContext, path: Path): Completion[] {
@@ -107,8 +108,10 @@ function fields(place: CursorContext, path: Path, mapping?: MappingNode): Comple
   if (schema?.additionalProperties) {
     return keyCompletions(cursor, token, { path: [...path, MARK], mapping }, style, options)
   }
-  const own = path.slice(cursor.object.path.length)
-  return schema?.properties ? fieldCompletions(cursor, token, { schema, path: own, mapping }, style, options) : []
+  const pathInObject = path.slice(cursor.object.path.length)
+  return schema?.properties
+    ? fieldCompletions(cursor, token, { schema, path: pathInObject, mapping }, style, options)
+    : []
 }
 
 /** The kind's own first item, on the lines below the key. */

@@ -41,8 +41,8 @@ interface Here {
 /** Of the file itself, or of a policy in one of its strings. */
 function commentAt(place: StreamDocument, supported: readonly SupportedObject[], position: Position): Here | undefined {
   const at = offsetAt(place, position)
-  const own = holding(place.document.comments, at)
-  if (own) return { comment: own, offset: at, toRange: span => rangeOf(place, span) }
+  const commentAtCursor = holding(place.document.comments, at)
+  if (commentAtCursor) return { comment: commentAtCursor, offset: at, toRange: span => rangeOf(place, span) }
   const inner = innermostObjectAt(supported, place, at)
   const held = inner?.object.embedding && holding(inner.object.document.comments, inner.offset)
   return inner && held && { comment: held, offset: inner.offset, toRange: inner.object.toRange }

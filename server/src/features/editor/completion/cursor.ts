@@ -86,14 +86,21 @@ function cursorWith(
   const end = isLastLine ? text.length : at
   const newText = `${lead}${text.slice(before, at)}${MARK}${text.slice(at, end)}${isLastLine ? '\n' : ''}`
   const document = parseEdited(place.document, { start: before - outdent, end, newText })
-  const found = innermostObjectAt(objectsAround(uri, { ...place, document }), { ...place, document }, at + added)
-  const spot = found && spotAt(found.object.document.root, found.offset)
-  if (!found || !spot || spot.part === 'dash' || !isWritable(found.object, spot)) return undefined
+  const enclosing = innermostObjectAt(objectsAround(uri, { ...place, document }), { ...place, document }, at + added)
+  const spot = enclosing && spotAt(enclosing.object.document.root, enclosing.offset)
+  if (!enclosing || !spot || spot.part === 'dash' || !isWritable(enclosing.object, spot)) return undefined
   const inserted: Inserted[] = [
     { character: position.character - (at - before) - outdent, length: added },
     { character: position.character, length: MARK.length },
   ]
-  return { ...found, spot, lead, outdent, dash, toRange: span => withoutInserted(found.object.toRange(span), inserted) }
+  return {
+    ...enclosing,
+    spot,
+    lead,
+    outdent,
+    dash,
+    toRange: span => withoutInserted(enclosing.object.toRange(span), inserted),
+  }
 }
 
 /** The supported objects, including those whose header is still being typed. */
@@ -114,11 +121,11 @@ const lacksBlank = (line: string): boolean => /^[ -]*(?:\w+:|-)$/.test(line)
  * No completion in a quoted embedded policy, where text needs a second level of quotes, in template output, or in a word
  * that has become one with the value above it or the list after it.
  */
-function isWritable({ embedding, document, path }: KubernetesObject, { path: own, part }: Spot): boolean {
+function isWritable({ embedding, document, path }: KubernetesObject, { path: spotPath, part }: Spot): boolean {
   const style = embedding?.node.style
-  const node = nodeAt(document.root, own)
-  const text = part === 'key' ? String(own.at(-1)) : node?.type === 'scalar' ? node.text : ''
-  const isOwn = path.every((step, i) => own[i] === step)
+  const node = nodeAt(document.root, spotPath)
+  const text = part === 'key' ? String(spotPath.at(-1)) : node?.type === 'scalar' ? node.text : ''
+  const isOwn = path.every((step, i) => spotPath[i] === step)
   if (node?.type === 'scalar' && node.style === 'plain' && /[\n[{]/.test(document.text.slice(node.start, node.end)))
     return false
   return isOwn && (style === undefined || style === 'literal') && text.includes(MARK) && !hasPlaceholder(text)

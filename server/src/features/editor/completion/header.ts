@@ -27,19 +27,19 @@ const isWritten = (text: string | undefined): text is string => !!text && !text.
 
 /** For a version that is not served, the whole group counts. */
 function servedWith({ apiVersion, kind }: WrittenHeader) {
-  const found = SERVED.filter(
-    one =>
-      (!isWritten(apiVersion) || groupOf(apiVersion) === groupOf(one.apiVersion)) &&
-      (!isWritten(kind) || kind === one.kind),
+  const matchingHeaders = SERVED.filter(
+    served =>
+      (!isWritten(apiVersion) || groupOf(apiVersion) === groupOf(served.apiVersion)) &&
+      (!isWritten(kind) || kind === served.kind),
   )
-  const exact = found.filter(one => one.apiVersion === apiVersion)
-  return exact.length > 0 ? exact : found
+  const exact = matchingHeaders.filter(served => served.apiVersion === apiVersion)
+  return exact.length > 0 ? exact : matchingHeaders
 }
 
 /** The kinds of documents that an object with this header can become. */
 export const kindsWith = (header: WrittenHeader): Set<Analyzer> => new Set(servedWith(header).map(({ of }) => of))
 
-export const apiVersionsWith = (header: WrittenHeader): string[] => servedWith(header).map(one => one.apiVersion)
+export const apiVersionsWith = (header: WrittenHeader): string[] => servedWith(header).map(served => served.apiVersion)
 
 /** Whether an object without a kind is probably a supported one. The core group has too many others. */
 export const isInOurGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>
@@ -47,7 +47,7 @@ export const isInOurGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>
 
 /** The values of a header field that match the other one. */
 export const headerValues = (key: HeaderKey, header: WrittenHeader): string[] => [
-  ...new Set(servedWith({ ...header, [key]: undefined }).map(one => one[key])),
+  ...new Set(servedWith({ ...header, [key]: undefined }).map(served => served[key])),
 ]
 
 export const isHeaderKey = (key: unknown): key is HeaderKey => HEADER_KEYS.some(known => known === key)

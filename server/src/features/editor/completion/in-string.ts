@@ -18,14 +18,14 @@ export function stringCompletions(cursor: Cursor, options: FeatureOptions): Comp
   if (!language || node?.type !== 'scalar' || node.style === 'plain') return undefined
   const scalar = scalarText(object.document, node)
   if (!scalar) return []
-  return language.completions(scalar.text, MARK).map(found => ({
-    ...itemOf(found, node.style),
-    range: cursor.toRange(hostSpan(scalar, found.span)),
+  return language.completions(scalar.text, MARK).map(completion => ({
+    ...itemOf(completion, node.style),
+    range: cursor.toRange(hostSpan(scalar, completion.span)),
   }))
 }
 
-function itemOf(found: StringCompletion, style: ScalarStyle): Omit<Completion, 'range'> {
-  const { label, detail, documentation, newText, snippet } = found
+function itemOf(completion: StringCompletion, style: ScalarStyle): Omit<Completion, 'range'> {
+  const { label, detail, documentation, newText, snippet } = completion
   return {
     label,
     kind: 'value',

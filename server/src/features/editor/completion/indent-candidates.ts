@@ -80,13 +80,13 @@ function leadsBelowKey({ indent, dashes, isOpen }: ContentLine, column: number, 
 
 /** In the column of a dash: the item continues, or another one begins. */
 function besideItem(above: readonly ContentLine[], column: number): string[] {
-  const found = above.findIndex(({ indent }) => indent <= column)
-  const item = above[found]
+  const parentIndex = above.findIndex(({ indent }) => indent <= column)
+  const item = above[parentIndex]
   const dash = /^- +/.exec(item?.dashes ?? '')?.[0]
   if (item?.indent !== column || dash === undefined) return []
   const both = [blanks(dash.length), dash]
   // After an item of several lines, the cursor is only here if the author has moved it.
-  return found === 0 ? both : both.reverse()
+  return parentIndex === 0 ? both : both.reverse()
 }
 
 const blanks = (count: number): string => ' '.repeat(Math.max(0, count))
@@ -96,17 +96,17 @@ const MAX_LEVELS = 20
 
 /** From the nearest line to the first that begins in column 0: each has less indentation than the one before. */
 function linesAbove({ text, lineStarts }: YamlDocument, line: number): ContentLine[] {
-  const found: ContentLine[] = []
-  for (let i = line - 1; i >= 0 && found.at(-1)?.indent !== 0 && found.length < MAX_LEVELS; i--) {
-    const [last] = found.slice(-1)
+  const lines: ContentLine[] = []
+  for (let i = line - 1; i >= 0 && lines.at(-1)?.indent !== 0 && lines.length < MAX_LEVELS; i--) {
+    const [last] = lines.slice(-1)
     if (last && text.startsWith(' '.repeat(last.indent), lineStarts[i])) continue
     const written = text.slice(lineStarts[i], lineStarts[i + 1]).trimEnd()
     const [start = '', indent = '', dashes = ''] = /^( *)((?:- +)*)/.exec(written) ?? []
     const rest = written.slice(start.length)
     if (rest.startsWith('---')) break
     if (rest !== '' && !rest.startsWith('#')) {
-      found.push({ indent: indent.length, dashes, isOpen: /:(?:\s+#.*)?$/.test(rest) })
+      lines.push({ indent: indent.length, dashes, isOpen: /:(?:\s+#.*)?$/.test(rest) })
     }
   }
-  return found
+  return lines
 }

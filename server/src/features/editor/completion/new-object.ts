@@ -28,7 +28,7 @@ export function newObjectCompletions(place: StreamDocument, position: Position, 
   const keys = isKnown
     ? []
     : missing.map((key): Completion => ({ label: key, kind: 'field', range, newText: `${key}: `, hasNext: () => true }))
-  return [...keys, ...templates(headerOf(mapping), missing).map(found => ({ ...found, range }))]
+  return [...keys, ...templates(headerOf(mapping), missing).map(completion => ({ ...completion, range }))]
 }
 
 /** Without the lines that exist. After only "kind", they would be in the wrong order. */
@@ -37,7 +37,9 @@ function templates(header: WrittenHeader, missing: readonly string[]): Omit<Comp
   const written = ['apiVersion', 'kind'].filter(key => !missing.includes(key))
   return [...kindsWith(header)]
     .flatMap(analyzer => analyzer.editing.templates)
-    .filter(({ snippet }) => apiVersionsWith(header).some(one => snippet.includes(`apiVersion: ${one}\n`)))
+    .filter(({ snippet }) =>
+      apiVersionsWith(header).some(apiVersion => snippet.includes(`apiVersion: ${apiVersion}\n`)),
+    )
     .map(({ label, documentation, snippet }) => {
       const lines = snippet.split('\n').filter(line => !written.some(key => line.startsWith(`${key}:`)))
       const left = lines.join('\n')

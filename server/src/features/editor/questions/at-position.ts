@@ -38,9 +38,9 @@ export function questionsAt(
   const written = objectAt(uri, stream, position, options)
   // An audit policy can be in a string of the object.
   const policy = built && !written?.object.embedding ? deployed?.snapshot.reader.policyOf(built) : undefined
-  const found = policy ?? written
-  if (found && found.analyzer.editing.forms.length > 0) {
-    const { analyzer, object } = found
+  const subject = policy ?? written
+  if (subject && subject.analyzer.editing.forms.length > 0) {
+    const { analyzer, object } = subject
     return {
       kind: analyzer.id,
       document: at?.index,

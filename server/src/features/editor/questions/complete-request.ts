@@ -41,8 +41,8 @@ const isNamed = ({ namespace, name }: { namespace: string; name: string }): bool
 
 function mounts(text: string, { workloads }: ManifestCluster): string[] {
   const words = text.split(' ')
-  const all = workloads.filter(isNamed).flatMap(mountsOf)
-  return all.map(({ request }) => request).filter(line => words.every(word => line.includes(word)))
+  const volumeMounts = workloads.filter(isNamed).flatMap(mountsOf)
+  return volumeMounts.map(({ request }) => request).filter(line => words.every(word => line.includes(word)))
 }
 
 /** Completes the source until it is a known name, and then the destination together with its ports. */
@@ -52,17 +52,17 @@ function connections(text: string, { workloads, services }: ManifestCluster): st
   const pods = workloads.filter(isNamed)
   const sources = pods.map(endOf).filter(end => end.includes(from) && end !== to)
   if (rest === undefined) return sources.map(source => `${source} -> `)
-  const isKnown = pods.some(one => from === one.name || from === endOf(one))
+  const isKnown = pods.some(pod => from === pod.name || from === endOf(pod))
   if (from === '' || (!isKnown && sources.length > 0))
     return sources.map(source => `${source} -> ${to && `${to} `}${port.join(' ')}`)
   const taken = new Set(pods.map(endOf))
-  return [...pods, ...services.filter(one => isNamed(one) && !taken.has(endOf(one)))]
-    .filter(one => endOf(one).includes(to) && endOf(one) !== from)
-    .flatMap(one => {
-      const ports = portsOf(one.ports)
+  return [...pods, ...services.filter(service => isNamed(service) && !taken.has(endOf(service)))]
+    .filter(destination => endOf(destination).includes(to) && endOf(destination) !== from)
+    .flatMap(destination => {
+      const ports = portsOf(destination.ports)
       return (ports.length > 0 ? ports : [''])
         .filter(known => known.includes(port.join(' ').toUpperCase()))
-        .map(known => `${from} -> ${endOf(one)} ${known}`)
+        .map(known => `${from} -> ${endOf(destination)} ${known}`)
     })
 }
 
@@ -77,7 +77,7 @@ function verbsAndResources(text: string, { definitions }: ManifestCluster): stri
   const names =
     subresource === undefined
       ? [
-          ...builtInResources.filter(one => servedAt(one, NEWEST)).map(({ resource }) => resource),
+          ...builtInResources.filter(apiResource => servedAt(apiResource, NEWEST)).map(({ resource }) => resource),
           ...definitions.map(({ resource, group }) => `${resource}.${group}`),
         ]
       : Array.from(resourceNamed(type).known?.subresources.keys() ?? [], name => `${type}/${name}`)

@@ -27,7 +27,7 @@ export function createAnswers(
   options: CommentOptions,
 ): (request: string) => Task<CommentAnswer> {
   const { snapshot = createSnapshot([fileOfStream(uri, { documents: [document] })], options) } = options
-  const asked = analyzers.filter(one => objects.some(({ analyzer }) => analyzer === one))
+  const asked = analyzers.filter(candidateAnalyzer => objects.some(({ analyzer }) => analyzer === candidateAnalyzer))
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.partitionKey)
   // The comments of a template are about its chart, with the template switched on.
   const openFile = snapshot.project().charts.isOfChart(pathOf(uri)) ? uri : undefined
@@ -60,14 +60,14 @@ export interface AnswerSummary {
 /** One for each kind and policy that answers. For a command, that of the request which decides. */
 export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDraft>): AnswerSummary[] =>
   analyzers.flatMap(({ id }) => {
-    const own = answers.map(({ request, explanations }) => ({
+    const ofKind = answers.map(({ request, explanations }) => ({
       request,
       explanations: explanations.filter(({ kind }) => kind === id),
     }))
-    const { deciding, condition } = decideCommand(own, main)
-    const { request, explanations = [] } = own[deciding] ?? {}
-    return explanations.flatMap(one =>
-      request ? [{ kind: id, word: condition ? 'depends' : answerWord(one), explanation: one, request }] : [],
+    const { deciding, condition } = decideCommand(ofKind, main)
+    const { request, explanations = [] } = ofKind[deciding] ?? {}
+    return explanations.flatMap(explanation =>
+      request ? [{ kind: id, word: condition ? 'depends' : answerWord(explanation), explanation, request }] : [],
     )
   })
 

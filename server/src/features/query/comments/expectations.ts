@@ -36,10 +36,13 @@ export function* checkExpectations(
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
   let count = 0
-  for (const { host, comments, objects: own } of requestComments(uri, document, supported)) {
-    const objects = own.length > 0 ? own : policiesOfFile(uri, options.snapshot)
-    const expectations = comments.filter(one => one.keyword.text === 'expect' && (own.length > 0 || isWellFormed(one)))
-    const isKnown = options.snapshot || (own.length > 0 && own.every(({ analyzer }) => !analyzer.partitionKey))
+  for (const { host, comments, objects: policies } of requestComments(uri, document, supported)) {
+    const objects = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
+    const expectations = comments.filter(
+      comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)),
+    )
+    const isKnown =
+      options.snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.partitionKey))
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
     const ask = once(() => createAnswers(objects, { uri, document }, { ...options, isBrief: true }))
     const findings: Finding[] = []
@@ -72,13 +75,13 @@ function* checkExpectation(comment: RequestComment, ask: (request: string) => Ta
     const { offset, message } = answer.problem
     return [invalidExpectation({ start: Math.min(request.start + offset, request.end - 1), end: request.end }, message)]
   }
-  const all = summarizeAnswers(answer)
-  const [first] = all
+  const summaries = summarizeAnswers(answer)
+  const [first] = summaries
   if (!first) return [invalidExpectation(request, 'The policies in this document do not answer such requests.')]
-  const same = all.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
-  if (!expected || same.length === 0) return [invalidAnswer(comment, all, first)]
-  const other = same.find(({ word }) => word !== expected.text)
-  return other ? [unmetExpectation(request.text, expected, other, answer.answers.length > 1)] : []
+  const same = summaries.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
+  if (!expected || same.length === 0) return [invalidAnswer(comment, summaries, first)]
+  const otherSummary = same.find(({ word }) => word !== expected.text)
+  return otherSummary ? [unmetExpectation(request.text, expected, otherSummary, answer.answers.length > 1)] : []
 }
 
 const invalidExpectation = (span: Span, message: string): Finding => ({
@@ -88,8 +91,12 @@ const invalidExpectation = (span: Span, message: string): Finding => ({
   at: { path: [], part: 'value', span },
 })
 
-function invalidAnswer({ request, expected }: RequestComment, all: readonly AnswerSummary[], first: AnswerSummary) {
-  const words = [...new Set(all.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
+function invalidAnswer(
+  { request, expected }: RequestComment,
+  summaries: readonly AnswerSummary[],
+  first: AnswerSummary,
+) {
+  const words = [...new Set(summaries.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
   const choice = `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`
   if (!expected?.text) {
     const answer = `=> ${first.word}`

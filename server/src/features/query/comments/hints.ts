@@ -32,8 +32,8 @@ export function* answeredComments(
   if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
   const supported = supportedObjects(uri, document)
   const answered: AnsweredComment[] = []
-  for (const { comments, objects: own, host } of requestComments(uri, document, supported)) {
-    const objects = own.length > 0 ? own : policiesOfFile(uri, options.snapshot)
+  for (const { comments, objects: policies, host } of requestComments(uri, document, supported)) {
+    const objects = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
     if (objects.length === 0) continue
     const answer = once(() => createAnswers(objects, { uri, document }, options))
     for (const comment of comments) {
@@ -78,4 +78,4 @@ const shortTitle = (request: RequestAnswers['request']): string =>
     : requestTitle(request)
 
 const tooltipOf = ({ request, explanations }: RequestAnswers): string =>
-  [requestTitle(request), ...explanations.map(one => verdictOf(one).verdict)].join('\n')
+  [requestTitle(request), ...explanations.map(explanation => verdictOf(explanation).verdict)].join('\n')

@@ -46,7 +46,7 @@ export function requestComments(
   document: StreamDocument,
   supported: readonly SupportedObject[],
 ): CommentScope[] {
-  const own = supported.filter(({ object }) => !object.embedding)
+  const topLevel = supported.filter(({ object }) => !object.embedding)
   const embedded = groupBy(
     supported.filter(({ object }) => object.embedding),
     ({ object }) => object.document,
@@ -55,7 +55,7 @@ export function requestComments(
     {
       host: textObject(uri, document),
       comments: document.document.comments.flatMap(readComment),
-      objects: own.length > 0 ? own : supported,
+      objects: topLevel.length > 0 ? topLevel : supported,
     },
     ...[...embedded].flatMap(([{ comments }, objects]) => {
       const [first] = objects
