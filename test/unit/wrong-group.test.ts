@@ -15,7 +15,7 @@ const VERSIONS: Readonly<Record<string, string>> = {
 }
 
 describe('an object under an apiVersion of Kubernetes that does not have its kind', () => {
-  const served = analyzers.filter(({ applyDefaults }) => applyDefaults)
+  const served = analyzers.filter(({ storage }) => storage)
   for (const { group, kinds: names } of served) {
     for (const kind of names) {
       for (const wrong of ['v1', 'apps/v1', `${group.replace('.k8s', '.k8')}/v1`]) {

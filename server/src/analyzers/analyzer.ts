@@ -24,7 +24,7 @@ import type { Obstacle } from './remedy.ts'
 import type { Risk } from './risk.ts'
 import { memoFor, type Rule, type RuleInfo } from './rule.ts'
 
-/** A kind of document, without the type of its model. */
+/** All knowledge about one kind of policy. The type of its model is hidden in the functions. */
 export interface Analyzer {
   id: AnalyzerId
   /** The title of its answers: "Audit". */
@@ -32,58 +32,46 @@ export interface Analyzer {
   /** The API group and kinds that it supports. */
   group: string
   kinds: readonly string[]
-  /** Kinds in other groups that it also checks, if they are named exactly. */
-  also?: readonly { group: string; kinds: readonly string[] }[]
-  /** Custom resources that it also supports. Other projects have kinds with the same names. */
-  custom?: readonly CustomKinds[]
-  /** Another group of which it checks all kinds. */
-  groupBesides?(settings: Pick<CheckContext, 'bucketPermission'>): string
-  /** If its objects have different fields: which schema an object has. */
-  variantOf?(object: KubernetesObject): string
-  /** Every file with an object for `looksLike` contains one of these words or the group. Other files can be skipped. */
-  words: readonly string[]
-  /** For a kind that is recognized by its content, whatever its apiVersion and kind are. */
-  isOwn?(object: KubernetesObject): boolean
-  /** Whether a document without apiVersion or kind can only be of this kind. */
-  looksLike(root: MappingNode): boolean
+  detection: Detection
   rules: readonly RuleInfo[]
-  /** What kubectl and the API server say about the object. */
+  /** What kubectl and kube-apiserver say about the object. */
   validate(object: KubernetesObject, context: CheckContext): Finding[]
   /** The same, and the findings of the rules. */
   check(object: KubernetesObject, context: CheckContext): Finding[]
-  /** What is missing for a workload, if no object of the kind can have the problem. Its namespace is its key of `neighbours`. */
-  checkWorkload?(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[]
-  /** The problems of a workload that depend on no other object. */
-  checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
-  /** Whether kube-apiserver itself has created this object of a running cluster. No one can fix its problems. */
-  isDefault?(object: KubernetesObject, version: Minor): boolean
   /** The risks of replacing `before` with `after`, which the author has to decide; [] if the change is safe. */
   risks(before: KubernetesObject, after: KubernetesObject, context: CheckContext): Risk[]
-  /** What kube-apiserver checks against the permissions of a user who writes the object. */
-  bodyOf?(object: KubernetesObject): RequestBody | undefined
-  /** The object as the API server stores it; undefined if it is rejected. Omitted for kinds that no server stores. */
-  applyDefaults?(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined
-  /** The cluster-scoped kinds. */
-  clusterScoped?: readonly string[]
-  /**
-   * The problems of an object can depend on the cluster and on objects with the same key. If this is omitted, they
-   * depend only on the object.
-   */
-  partitionKey?(object: KubernetesObject): string
+  questions: QuestionSupport
+  editing: Editing
+  /** Absent if each object stands alone, as an audit policy does. */
+  relations?: Relations
+  /** Absent for kinds that kube-apiserver does not store. */
+  storage?: Storage
+  /** Only for the kind that configures kube-apiserver. */
+  auditSetup?: AuditSetup
+}
+
+/** How objects of a kind are recognized, also with a wrong or missing apiVersion or kind. */
+export interface Detection {
+  /** Every file with an object for `looksLike` contains one of these words or the group. Other files can be skipped. */
+  words: readonly string[]
+  /** Whether a document without apiVersion or kind can only be of this kind. */
+  looksLike(root: MappingNode): boolean
+  /** Replaces the detection by apiVersion and kind, for a kind that only its content tells. */
+  matchesContent?(object: KubernetesObject): boolean
+  /** Built-in kinds of other groups that it also checks, if they are named exactly. */
+  builtInKinds?: readonly { group: string; kinds: readonly string[] }[]
+  /** Custom resources that it also supports. Other projects have kinds with the same names. */
+  customKinds?: readonly CustomKinds[]
+  /** Another group of which it checks all kinds. */
+  furtherGroup?(settings: Pick<CheckContext, 'bucketPermission'>): string
+  /** If its objects have different fields: which schema an object has. */
+  schemaVariant?(object: KubernetesObject): string
+}
+
+/** What can be asked about the objects of a cluster. Not every kind answers every question. */
+export interface QuestionSupport {
   /** Reads the objects once, and returns a function that explains one request. There may be no objects. */
   explain(objects: readonly KubernetesObject[], context: ExplainContext): (request: Request) => Task<ExplanationDraft[]>
-  /** Whether one of its objects uses a file as its audit policy in mode blocking-strict. */
-  isStrictFor?(uri: string, objects: readonly KubernetesObject[]): boolean
-  /** Steps that its objects add to an answer of another kind. */
-  completes?(objects: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[]
-  /** The Kubernetes version of those of its objects that use a file. */
-  versionFor?(uri: string, objects: readonly KubernetesObject[]): Minor | undefined
-  /** Whether one of its objects reads a file as an audit policy, whatever the file contains. */
-  readsAsPolicy?(object: KubernetesObject, uri: string): boolean
-  /** Where an object of any kind names or selects others, as far as that concerns this kind. `own`: its objects. */
-  references?(object: KubernetesObject, own: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
-  /** The connections that its objects allow between workloads. Only for kinds that control connections. */
-  reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
   /** What differs between two versions of a cluster. Objects that no server stores are compared one at a time. */
   diff?(compared: Compared): Task<DiffDraft>
   /** What denies the first of these requests that is denied; undefined if none is. */
@@ -92,11 +80,47 @@ export interface Analyzer {
     context: ExplainContext,
     requests: readonly Request[],
   ): Obstacle | undefined
+  /** The connections that its objects allow between workloads. */
+  reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
   /** The permissions of a user. */
   permissions?(objects: readonly KubernetesObject[], context: ExplainContext, who: Required<Who>): PermissionsDraft
   /** Everyone who can send a request, regardless of its user. */
   holders?(objects: readonly KubernetesObject[], context: ExplainContext, request: ApiRequest): HoldersDraft
-  editing: Editing
+}
+
+/** How the objects of a kind depend on each other, and on the workloads of their cluster. */
+export interface Relations {
+  /** The problems of an object can depend on the cluster, and on the objects with the same key. */
+  partitionKey(object: KubernetesObject): string
+  /** Where an object of any kind names or selects others, as far as that concerns this kind. `policies` are of this kind. */
+  references(object: KubernetesObject, policies: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
+  /** What is missing for a workload, if no object of the kind can have the problem. Its namespace is its partition. */
+  checkWorkload?(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[]
+  /** The problems of a workload that depend on no other object. */
+  checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
+}
+
+/** What kube-apiserver does when it stores an object. */
+export interface Storage {
+  clusterScopedKinds: readonly string[]
+  /** The object as it is stored; undefined if it is rejected. */
+  applyDefaults(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined
+  /** Whether kube-apiserver itself has created this object of a running cluster. No one can fix its problems. */
+  isDefault?(object: KubernetesObject, version: Minor): boolean
+  /** What kube-apiserver checks against the permissions of a user who writes the object. */
+  readBody?(object: KubernetesObject): RequestBody | undefined
+}
+
+/** What the flags of kube-apiserver tell about the audit policy in the file `uri`. `servers` are objects of this kind. */
+export interface AuditSetup {
+  /** Whether it reads the file as an audit policy, whatever the file contains. */
+  readsAsPolicy(server: KubernetesObject, uri: string): boolean
+  /** Whether one of them uses the file in mode blocking-strict. */
+  isStrictFor(uri: string, servers: readonly KubernetesObject[]): boolean
+  /** The Kubernetes version of those that use the file. */
+  versionFor(uri: string, servers: readonly KubernetesObject[]): Minor | undefined
+  /** Further steps for the answer of an audit policy, which tell where its events end up. */
+  traceDestinations(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[]
 }
 
 export interface CustomKinds {
@@ -107,9 +131,9 @@ export interface CustomKinds {
 }
 
 /** The part of an analyzer that depends on the model of one object. */
-export type ObjectSupport = Pick<Analyzer, 'validate' | 'check' | 'risks' | 'rules' | 'editing' | 'applyDefaults'>
+export type ObjectSupport = Pick<Analyzer, 'validate' | 'check' | 'risks' | 'rules' | 'editing'>
 
-interface SupportDefinition<Model> extends Pick<Analyzer, 'applyDefaults'> {
+interface SupportDefinition<Model> {
   rules: readonly Rule<Model>[]
   /** Editor features that the schema does not provide. */
   editing?: Partial<Editing>

@@ -8,7 +8,7 @@ export interface DeployedObjects {
   cluster: ManifestCluster
   /** All objects of the same kind, including this one. */
   objects: readonly KubernetesObject[]
-  /** The objects for which Analyzer.partitionKey returns this key. */
+  /** The objects for which `Relations.partitionKey` returns this key. */
   partition(key: string): readonly KubernetesObject[]
   /** The keys that have objects. */
   keys(): readonly string[]

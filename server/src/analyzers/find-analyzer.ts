@@ -43,17 +43,21 @@ export function mayContainSupportedObject(
 ): boolean {
   return (
     patternsOf(analyzers).some(pattern => pattern.test(text)) ||
-    analyzers.some(({ groupBesides }) => groupBesides !== undefined && text.includes(groupBesides(settings)))
+    analyzers.some(
+      ({ detection: { furtherGroup } }) => furtherGroup !== undefined && text.includes(furtherGroup(settings)),
+    )
   )
 }
 
 /** One pattern for all words reads a text once, and not once for each word. */
 const patternsOf = memoizeByObject((analyzers: readonly Analyzer[]): RegExp[] => {
-  const kindsOfOtherGroups = analyzers.flatMap(({ also = [] }) => also.flatMap(({ kinds }) => kinds))
-  const words = analyzers.flatMap(({ group, kinds, applyDefaults, words }) => [
+  const kindsOfOtherGroups = analyzers.flatMap(({ detection: { builtInKinds = [] } }) =>
+    builtInKinds.flatMap(({ kinds }) => kinds),
+  )
+  const words = analyzers.flatMap(({ group, kinds, storage, detection }) => [
     group,
-    ...(applyDefaults ? kinds : []),
-    ...words,
+    ...(storage ? kinds : []),
+    ...detection.words,
   ])
   const anyWord = [...HOSTS, ...words, ...kindsOfOtherGroups].map(word => word.replace(/\W/g, '\\$&')).join('|')
   // Another case only counts after "kind", because most workloads have a serviceAccountName.
@@ -62,20 +66,21 @@ const patternsOf = memoizeByObject((analyzers: readonly Analyzer[]): RegExp[] =>
 })
 
 function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionSettings): boolean {
-  if (analyzer.isOwn) return analyzer.isOwn(object)
+  if (analyzer.detection.matchesContent) return analyzer.detection.matchesContent(object)
   const { apiVersion, root } = object
   const named = object.kind !== undefined && analyzer.kinds.includes(object.kind)
-  if (isOfOtherGroup(object, analyzer) || analyzer.custom?.some(one => isCustom(object, one))) return true
-  if (apiVersion === undefined) return (object.kind === undefined || named) && analyzer.looksLike(root)
+  if (isOfOtherGroup(object, analyzer) || analyzer.detection.customKinds?.some(one => isCustom(object, one)))
+    return true
+  if (apiVersion === undefined) return (object.kind === undefined || named) && analyzer.detection.looksLike(root)
   const group = groupOf(apiVersion)
-  if (analyzer.groupBesides?.(settings) === group) return object.kind !== undefined
+  if (analyzer.detection.furtherGroup?.(settings) === group) return object.kind !== undefined
   if (group === analyzer.group || apiVersion === analyzer.group) {
-    return named || isMisspelt(object.kind, analyzer.kinds) || analyzer.looksLike(root)
+    return named || isMisspelt(object.kind, analyzer.kinds) || analyzer.detection.looksLike(root)
   }
   return (
     named &&
     isWrongGroup(group, analyzer.group) &&
-    (isUnserved(apiVersion, group, analyzer) || analyzer.looksLike(root))
+    (isUnserved(apiVersion, group, analyzer) || analyzer.detection.looksLike(root))
   )
 }
 
@@ -87,12 +92,13 @@ function isCustom({ apiVersion, kind = '' }: KubernetesObject, { group, kinds, a
   return groupOf(apiVersion) === group || (apiVersions !== undefined && isWrongGroup(groupOf(apiVersion), group))
 }
 
-/** One of the kinds in `also`, in any case, unless its group can have a custom resource with that name. */
+/** One of the `builtInKinds`, in any case, unless its group can have a custom resource with that name. */
 function isOfOtherGroup(
   { apiVersion, kind: written, root }: KubernetesObject,
-  { also, group: own }: Analyzer,
+  { detection, group: own }: Analyzer,
 ): boolean {
-  if (!also?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase()))) return false
+  if (!detection.builtInKinds?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase())))
+    return false
   // Without metadata it can be a subject.
   if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
   const group = groupOf(apiVersion)
@@ -103,8 +109,8 @@ function isOfOtherGroup(
  * kubectl does not find this kind in this group, regardless of the rest of the object. Kinds that are only read from files
  * have common names ("Policy"), which other programs also use.
  */
-const isUnserved = (apiVersion: string, group: string, { applyDefaults, group: right }: Analyzer): boolean =>
-  applyDefaults !== undefined &&
+const isUnserved = (apiVersion: string, group: string, { storage, group: right }: Analyzer): boolean =>
+  storage !== undefined &&
   (group === '' ? apiVersion === 'v1' : isBuiltInGroup(group) || nearest(group, [right]) !== undefined)
 
 /** "policy" for Policy, or no kind. */

@@ -64,7 +64,7 @@ export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   }
   const found = objectAt(uri, stream, position, settings)
   const options = { ...features, operations: scope.settings.operations }
-  const deployed = found?.analyzer.partitionKey && !found.object.embedding ? yield* deploymentOfLens(text) : undefined
+  const deployed = found?.analyzer.relations && !found.object.embedding ? yield* deploymentOfLens(text) : undefined
   const at = documentAt(stream, position)
   const summary =
     deployed && at ? renderedSummaryAt(at, position, { ...options, deployed }) : found && summaryOf(found, options)

@@ -88,7 +88,7 @@ export const requestExamples = async (text: OpenText, params: unknown): Promise<
 function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, params: unknown): Task<string[]> {
   const documents = documentsAsked(stream, params)
   const written = objectsIn(uri, documents, params)
-  const alone = written.filter(({ analyzer }) => !analyzer.partitionKey)
+  const alone = written.filter(({ analyzer }) => !analyzer.relations)
   if (alone.length > 0 && alone.length === written.length)
     return yield* requestExamplesTask(alone, { ...options, snapshot })
   const deployed = yield* deploymentWithNames(snapshot, options)
@@ -98,7 +98,7 @@ function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, 
     written.length === 0 || written.some(one => one.analyzer === analyzer)
   const [built = []] = (isBuilt ? [own, deployed.objects()] : [])
     .map(some =>
-      policiesAmong(deployed, some).filter(one => one.analyzer.partitionKey && isAsked(params)(one) && isSameKind(one)),
+      policiesAmong(deployed, some).filter(one => one.analyzer.relations && isAsked(params)(one) && isSameKind(one)),
     )
     .filter(some => some.length > 0)
   const objects = built.length > 0 ? [...alone, ...built] : written
@@ -113,7 +113,7 @@ export const loneObjects = (uri: string, stream: YamlStream, params: unknown): S
     uri,
     documentsAsked(stream, params).map(at => ({ ...at, offset: 0, line: 0 })),
     params,
-  ).filter(({ analyzer }) => !analyzer.partitionKey)
+  ).filter(({ analyzer }) => !analyzer.relations)
 
 function documentsAsked({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
   const { document } = isObject(params) ? params : {}

@@ -86,7 +86,7 @@ function identityOf({ document, path, kind: written }: KubernetesObject, analyze
   const root = nodeAt(document.root, path)
   const name = stringValueAt(root, ['metadata', 'name'])
   if (name === undefined) return undefined
-  const stands = !analyzer.clusterScoped?.includes(written ?? '')
+  const stands = !analyzer.storage?.clusterScopedKinds.includes(written ?? '')
   const namespace = stands ? (stringValueAt(root, ['metadata', 'namespace']) ?? 'default') : ''
   return JSON.stringify([analyzer.group, written ?? analyzer.kinds[0], namespace, name])
 }

@@ -31,7 +31,7 @@ export interface Cluster {
 export function createCluster(
   policies: readonly SupportedObject[],
   manifests: ManifestCluster,
-  anyPolicy = policies.find(({ analyzer }) => analyzer.applyDefaults)?.object,
+  anyPolicy = policies.find(({ analyzer }) => analyzer.storage)?.object,
 ): Cluster {
   const size = policies.length + manifests.workloads.length + manifests.services.length + 1
   const cluster: Cluster = {
@@ -76,8 +76,8 @@ function viewOf({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedO
   })
 }
 
-export const partitionOf = ({ object, analyzer: { partitionKey } }: SupportedObject): string =>
-  partitionKey ? object.memo(partitionKey) : ''
+export const partitionOf = ({ object, analyzer: { relations } }: SupportedObject): string =>
+  relations ? object.memo(relations.partitionKey) : ''
 
 /** What an object contributes to the manifests of a cluster. */
 export const partOf = (object: KubernetesObject): ClusterPart => object.memo(readPart)

@@ -90,7 +90,7 @@ function networkIn(cluster: Cluster): FileNetwork {
   const explain = once(() => {
     const server = serverSettingsOf({})
     const { accepted } = admittedPolicies(cluster, analyzer, server)
-    return analyzer.explain(policyObjects(accepted), { ...server, cluster: manifests, isBrief: true })
+    return analyzer.questions.explain(policyObjects(accepted), { ...server, cluster: manifests, isBrief: true })
   })
   return {
     services: manifests.services.map(({ namespace, name, ports, addresses }) => ({
@@ -184,7 +184,7 @@ function fileObject(object: KubernetesObject): FileObject | undefined {
     blockOwnerDeletion,
   }))
   const body = {
-    ...analyzers.find(({ group }) => group === apiGroup)?.bodyOf?.(object),
+    ...analyzers.find(({ group }) => group === apiGroup)?.storage?.readBody?.(object),
     ...(signerName && !hasPlaceholder(signerName) && { signerName }),
     ...(owners.length > 0 && { ownerReferences }),
   }

@@ -114,7 +114,9 @@ export function createRevisionFinder(reader: ClusterReader) {
       .map(policy => ({ ...policy, key: partitionOf(policy) }))
     const ofWorkloads = objects
       .flatMap(object => partOf(object).workloads)
-      .flatMap(({ namespace: key }) => analyzers.flatMap(analyzer => (analyzer.checkWorkload ? { analyzer, key } : [])))
+      .flatMap(({ namespace: key }) =>
+        analyzers.flatMap(analyzer => (analyzer.relations?.checkWorkload ? { analyzer, key } : [])),
+      )
     // An object whose namespace is missing or a template value can be in any partition. Those with the key "" are about all.
     const names = [...keyedPolicies, ...ofWorkloads].flatMap(({ analyzer, key }) =>
       (key === '' ? [ANY] : [key, '', 'default', PLACEHOLDER]).map(partitionKey =>

@@ -9,7 +9,7 @@ export function withStrictMode(
   const { analyzer, object } = policy
   if (analyzer.id !== 'audit-policy') return policy
   const isStrict = objectsByAnalyzer(listPolicies()).some(({ analyzer, own: objects }) =>
-    analyzer.isStrictFor?.(object.uri, objects),
+    analyzer.auditSetup?.isStrictFor(object.uri, objects),
   )
   return isStrict ? { analyzer, object: createObject({ ...object, isStrictlyAudited: true }) } : policy
 }

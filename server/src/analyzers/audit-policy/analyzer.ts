@@ -26,10 +26,12 @@ export default defineAnalyzer<AuditPolicy>({
   title: 'Audit',
   group: 'audit.k8s.io',
   kinds: ['Policy'],
-  words: ['level'],
+  detection: {
+    words: ['level'],
+    looksLike,
+  },
   rules,
   editing,
-  looksLike,
   read(object, { version, isVersionAssumed = false }) {
     const analysis = validateFile(object, version)
     const findings = findingsOf(object, analysis)
@@ -38,18 +40,20 @@ export default defineAnalyzer<AuditPolicy>({
     return { model, findings: isVersionAssumed ? [...findings, ...rejectedBefore(policy, version)] : findings }
   },
   risks: (before, after, { version }) => policyRisks(before, after, version),
-  diff: compared => taskOf(auditChanges(compared)),
-  explain(objects, { version }) {
-    const policies = objects.map(object => {
-      const analysis = validateFile(object, version)
-      return { object, policy: analysis.policy, rejection: rejectionOf(object, analysis) }
-    })
-    return function* (request) {
-      if (!('verb' in request)) return []
-      return yield* flatMapTask(policies, ({ object, policy, rejection }) => [
-        withUnknownNamespace(policy, request, one => explainPolicy(policy, object, one, version, rejection)),
-      ])
-    }
+  questions: {
+    diff: compared => taskOf(auditChanges(compared)),
+    explain(objects, { version }) {
+      const policies = objects.map(object => {
+        const analysis = validateFile(object, version)
+        return { object, policy: analysis.policy, rejection: rejectionOf(object, analysis) }
+      })
+      return function* (request) {
+        if (!('verb' in request)) return []
+        return yield* flatMapTask(policies, ({ object, policy, rejection }) => [
+          withUnknownNamespace(policy, request, one => explainPolicy(policy, object, one, version, rejection)),
+        ])
+      }
+    },
   },
 })
 

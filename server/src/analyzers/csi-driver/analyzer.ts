@@ -19,27 +19,35 @@ export default defineAnalyzer<DriverRuleContext>({
   title: 'Mount',
   group: 'storage.k8s.io',
   kinds: ['CSIDriver'],
-  clusterScoped: ['CSIDriver'],
-  words: ['attachRequired', 'podInfoOnMount', 'volumeLifecycleModes', 'fsGroupPolicy'],
+  detection: {
+    words: ['attachRequired', 'podInfoOnMount', 'volumeLifecycleModes', 'fsGroupPolicy'],
+    looksLike,
+  },
   rules,
-  looksLike,
   read(object, context) {
     const analysis = analyze(object, context)
     return { model: driverRuleContextOf(object, analysis, context), findings: analysis.findings }
   },
   risks: driverRisks,
-  applyDefaults(object, context) {
-    const { model, serving, rejected } = analyze(object, context)
-    const schema = schemaOf('csi-driver', context.version)
-    return schema && !model.incomplete && !rejected ? applyDriverDefaults(object, model, schema, serving) : undefined
-  },
-  // There are few CSIDrivers, and each can determine which driver a nearby workload belongs to.
-  partitionKey: () => '',
   editing,
-  references: driverReferences,
-  explain: mountExplainer,
-  diff: driverChanges,
-  obstacle: mountObstacle,
+  questions: {
+    explain: mountExplainer,
+    diff: driverChanges,
+    obstacle: mountObstacle,
+  },
+  relations: {
+    // There are few CSIDrivers, and each can determine which driver a nearby workload belongs to.
+    partitionKey: () => '',
+    references: driverReferences,
+  },
+  storage: {
+    clusterScopedKinds: ['CSIDriver'],
+    applyDefaults(object, context) {
+      const { model, serving, rejected } = analyze(object, context)
+      const schema = schemaOf('csi-driver', context.version)
+      return schema && !model.incomplete && !rejected ? applyDriverDefaults(object, model, schema, serving) : undefined
+    },
+  },
 })
 
 const OWN_FIELDS = ['attachRequired', 'podInfoOnMount', 'volumeLifecycleModes', 'fsGroupPolicy', 'tokenRequests']

@@ -1,6 +1,6 @@
 /**
  * Checks how kube-apiserver is started. One model (`ApiServer`: arguments and mounts) has a reader for each place where
- * they are written, which can also add new ones. It answers no requests, but `completes` adds to the answers of audit
+ * they are written, which can also add new ones. It answers no requests, but `auditSetup` adds to the answers of audit
  * policies where the events end up. `named-files.ts` finds the servers that use a policy or kubeconfig.
  */
 import { flatMapTask } from '../../base/task.ts'
@@ -32,9 +32,11 @@ export default defineAnalyzer<ServerContext>({
   title: 'API server',
   group: 'kubeadm.k8s.io',
   kinds: ['ClusterConfiguration'],
-  words: ['kube-apiserver', 'ClusterConfiguration', 'clusters:', 'current-context', 'kubeAPIServer'],
-  isOwn: object => serverOf(object) !== undefined || isKubeconfig(object),
-  looksLike: () => false,
+  detection: {
+    words: ['kube-apiserver', 'ClusterConfiguration', 'clusters:', 'current-context', 'kubeAPIServer'],
+    matchesContent: object => serverOf(object) !== undefined || isKubeconfig(object),
+    looksLike: () => false,
+  },
   rules,
   read(object, context) {
     const model = object.memo(reviewOf) ?? readWebhook(object, context)
@@ -42,15 +44,21 @@ export default defineAnalyzer<ServerContext>({
     // kube-apiserver does not get to the content of a file that it cannot decode.
     return { model: findings.length > 0 ? NOTHING : model, findings }
   },
-  partitionKey: () => '',
   risks: () => [],
   editing,
-  versionFor: serverVersionOf,
-  readsAsPolicy,
-  references: fileReferences,
-  completes: destinationsOf,
-  isStrictFor,
-  explain: () => () => flatMapTask([], () => []),
+  questions: {
+    explain: () => () => flatMapTask([], () => []),
+  },
+  relations: {
+    partitionKey: () => '',
+    references: fileReferences,
+  },
+  auditSetup: {
+    versionFor: serverVersionOf,
+    readsAsPolicy,
+    traceDestinations: destinationsOf,
+    isStrictFor,
+  },
 })
 
 /** A kubeconfig is only checked if a server names it. */

@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
+import type { CheckContext } from '../context.ts'
 import type { Finding } from '../finding.ts'
 import { schemaOf } from '../schemas.ts'
 import { labelsWithoutValue } from '../validation/label-without-value.ts'
@@ -29,32 +30,39 @@ const analyzer = defineAnalyzer<PolicyContext>({
   title: 'Network',
   group: 'networking.k8s.io',
   kinds: ['NetworkPolicy'],
-  words: ['podSelector', 'policyTypes'],
+  detection: {
+    words: ['podSelector', 'policyTypes'],
+    looksLike,
+  },
   rules,
-  looksLike,
   read(object, context) {
     const { model, findings } = analyze(object, context)
     return { model: policyContextOf(object, model, context), findings: [...findings, ...nullLabels(object, model)] }
   },
-  checkWorkload: (workload, deployed, version) =>
-    withoutPolicies.run({ workload, ...deployed.memo(clusterContextOf) }, version),
   risks: (before, after) => networkRisks(before.policy, after.policy),
-  applyDefaults(object, context) {
-    const { model, findings } = analyze(object, context)
-    const schema = schemaOf('network-policy', context.version)
-    const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
-    return schema && !isRejected ? applyPolicyDefaults(object, model, schema) : undefined
-  },
   editing,
-  references: selectorReferences,
-  partitionKey,
-  explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
-  reach: (objects, context, scope) => reachIn(context.cluster, evaluatorFor(objects, context), scope),
-  obstacle: connectionObstacle,
-  diff: connectionChanges,
+  questions: {
+    explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
+    reach: (objects, context, scope) => reachIn(context.cluster, evaluatorFor(objects, context), scope),
+    obstacle: connectionObstacle,
+    diff: connectionChanges,
+  },
+  relations: {
+    checkWorkload: (workload, deployed, version) =>
+      withoutPolicies.run({ workload, ...deployed.memo(clusterContextOf) }, version),
+    references: selectorReferences,
+    partitionKey,
+  },
 })
 
-export default withOtherApis(analyzer)
+export default withOtherApis(analyzer, storePolicy)
+
+function storePolicy(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined {
+  const { model, findings } = analyze(object, context)
+  const schema = schemaOf('network-policy', context.version)
+  const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
+  return schema && !isRejected ? applyPolicyDefaults(object, model, schema) : undefined
+}
 
 const nullLabels = (object: KubernetesObject, policy: NetworkPolicy): Finding[] => [
   ...labelsWithoutValue(object, policy.podSelector, 'pods'),

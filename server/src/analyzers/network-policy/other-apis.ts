@@ -1,10 +1,10 @@
 import { ADMIN_KINDS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type Analyzer, defineSupport, type ObjectSupport } from '../analyzer.ts'
+import { type Analyzer, defineSupport, type ObjectSupport, type Storage } from '../analyzer.ts'
 import { anyChange } from '../corrections.ts'
 import { defineRule } from '../rule.ts'
 import { adminKindOf, USUAL_VERSIONS } from './admin/schema.ts'
-import { admin } from './admin/support.ts'
+import { admin, storeAdminPolicy } from './admin/support.ts'
 import ciliumDnsBlocked from './cilium/dns-blocked.ts'
 import { apiOf, type PolicyApi } from './kinds.ts'
 import { type PolicyContext, policyContextOf } from './policy-context.ts'
@@ -25,22 +25,28 @@ const cilium = defineSupport<PolicyContext>({
 })
 
 /** Adds the policies of other APIs. What `analyzer` does with a single object is then only done for NetworkPolicies. */
-export function withOtherApis(analyzer: Analyzer): Analyzer {
+export function withOtherApis(analyzer: Analyzer, storePolicy: Storage['applyDefaults']): Analyzer {
   const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium }
   const of = (object: KubernetesObject) => byApi[apiOf(object)]
+  const storeByApi = { kubernetes: storePolicy, admin: storeAdminPolicy, cilium: () => undefined }
   const all = Object.values(byApi)
   return {
     ...analyzer,
-    custom: [{ ...ADMIN_KINDS, apiVersions: USUAL_VERSIONS }, CILIUM_KINDS],
-    clusterScoped: CLUSTER_WIDE_KINDS,
-    variantOf: object =>
-      ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],
+    detection: {
+      ...analyzer.detection,
+      customKinds: [{ ...ADMIN_KINDS, apiVersions: USUAL_VERSIONS }, CILIUM_KINDS],
+      schemaVariant: object =>
+        ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],
+    },
     // A rule can have checks for several kinds.
     rules: [...new Map(all.flatMap(({ rules }) => rules.map(rule => [rule.id, rule] as const))).values()],
     validate: (object, context) => of(object).validate(object, context),
     check: (object, context) => of(object).check(object, context),
     risks: (before, after, context) => of(before).risks(before, after, context),
-    applyDefaults: (object, context) => of(object).applyDefaults?.(object, context),
+    storage: {
+      clusterScopedKinds: CLUSTER_WIDE_KINDS,
+      applyDefaults: (object, context) => storeByApi[apiOf(object)](object, context),
+    },
     editing: {
       ...analyzer.editing,
       templates: all.flatMap(({ editing }) => editing.templates),

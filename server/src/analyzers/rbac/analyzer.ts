@@ -28,14 +28,14 @@ export default defineAnalyzer<RbacContext>({
   title: 'RBAC',
   group: RBAC_GROUP,
   kinds: RBAC_KINDS,
-  also: [{ group: '', kinds: ['ServiceAccount'] }],
-  groupBesides: ({ bucketPermission }) => bucketNames(bucketPermission).group,
-  variantOf: object => (isGuarded(object) ? 'GuardedObject' : rbacKindOf(object)),
-  partitionKey: () => '',
-  clusterScoped: CLUSTER_SCOPED,
-  words: ['roleRef', 'apiGroups', 'aggregationRule'],
+  detection: {
+    builtInKinds: [{ group: '', kinds: ['ServiceAccount'] }],
+    furtherGroup: ({ bucketPermission }) => bucketNames(bucketPermission).group,
+    schemaVariant: object => (isGuarded(object) ? 'GuardedObject' : rbacKindOf(object)),
+    words: ['roleRef', 'apiGroups', 'aggregationRule'],
+    looksLike: looksLikeRbac,
+  },
   rules,
-  looksLike: looksLikeRbac,
   read(object, context) {
     if (isGuarded(object, context.bucketPermission))
       return { model: rbacContextOf(object, readGuarded(object), context), findings: [] }
@@ -43,23 +43,31 @@ export default defineAnalyzer<RbacContext>({
     const { findings, verdicts } = withoutSuperseded(said, object, context)
     return { model: rbacContextOf(object, model, context, verdicts), findings }
   },
-  checkWorkloadAlone: annotationsOnWorkload.run,
   risks: rbacRisks,
-  isDefault: isDefaultObject,
-  applyDefaults(object, context) {
-    if (isGuarded(object, context.bucketPermission)) return undefined
-    const { model, findings } = analyze(object, context)
-    const schema = schemaOf('rbac', context.version, model.kind)
-    const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
-    return schema && !isRejected ? applyRbacDefaults(object, model, schema) : undefined
-  },
-  bodyOf: readBody,
   editing,
-  references: rbacReferences,
-  explain: rbacExplainer,
-  permissions: (objects, context, { user, groups }) =>
-    permissionsOf(user, groups, indexUnguarded(objects, context), context),
-  diff: permissionChanges,
-  obstacle: permissionObstacle,
-  holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),
+  questions: {
+    explain: rbacExplainer,
+    permissions: (objects, context, { user, groups }) =>
+      permissionsOf(user, groups, indexUnguarded(objects, context), context),
+    diff: permissionChanges,
+    obstacle: permissionObstacle,
+    holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),
+  },
+  relations: {
+    partitionKey: () => '',
+    checkWorkloadAlone: annotationsOnWorkload.run,
+    references: rbacReferences,
+  },
+  storage: {
+    clusterScopedKinds: CLUSTER_SCOPED,
+    isDefault: isDefaultObject,
+    applyDefaults(object, context) {
+      if (isGuarded(object, context.bucketPermission)) return undefined
+      const { model, findings } = analyze(object, context)
+      const schema = schemaOf('rbac', context.version, model.kind)
+      const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
+      return schema && !isRejected ? applyRbacDefaults(object, model, schema) : undefined
+    },
+    readBody,
+  },
 })

@@ -115,7 +115,11 @@ export function obstacleIn(cluster: AskedCluster, question: Question, options: E
   const analyzer = analyzerOf(question)
   const server = serverSettingsOf(options)
   const stored = admittedPolicies(cluster.candidate.cluster(), analyzer, server).accepted.appliedTo(cluster.namespace)
-  return analyzer.obstacle?.(stored.memo(policyObjects), { ...server, cluster: stored.manifests }, question.requests)
+  return analyzer.questions.obstacle?.(
+    stored.memo(policyObjects),
+    { ...server, cluster: stored.manifests },
+    question.requests,
+  )
 }
 
 /** The policies that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */

@@ -73,7 +73,7 @@ function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
   const object = inNamespace(build.object, namespace)
   const ofWorkload = workloadFindings(object, settings, { cluster: lookUp && (() => lookUp(build.shared())) })
   const analyzer = snapshot.reader.policyOf(build.object)?.analyzer
-  if (!analyzer?.applyDefaults) return ofWorkload
+  if (!analyzer?.storage) return ofWorkload
   // The earlier version of an object is not built, so it is only compared with one that is not either.
   const findOld = build.overlay === undefined ? settings.findOld : undefined
   let hasLookedUp = false

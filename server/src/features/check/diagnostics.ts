@@ -220,7 +220,7 @@ function* objectFindings(
   const obsolete = new Set<string>()
   const asWritten = yield* flatMapTask(supported, policy => {
     const { object, analyzer } = policy
-    const isStored = analyzer.applyDefaults !== undefined && object.outerPath.length === 0
+    const isStored = analyzer.storage !== undefined && object.outerPath.length === 0
     const build = isStored ? builds.get(object.path.join()) : undefined
     const find = (given: FindOld | undefined) =>
       policyFindings(policy, settings, { cluster: isStored && !build ? undefined : written, findOld: given })

@@ -30,7 +30,9 @@ export function namedPolicyFindings(
   onLookUp?.()
   if (!snapshot.project().isPlain(file.path) || !snapshot.memo(mentionsPolicyFlag)) return []
   const { policies } = snapshot.written()
-  const servers = policies.flatMap(({ analyzer, object }) => (analyzer.readsAsPolicy?.(object, uri) ? object.uri : []))
+  const servers = policies.flatMap(({ analyzer, object }) =>
+    analyzer.auditSetup?.readsAsPolicy(object, uri) ? object.uri : [],
+  )
   const isOtherPolicy = (policy: SupportedObject) =>
     policy.object.uri !== uri &&
     (servers.includes(policy.object.uri)

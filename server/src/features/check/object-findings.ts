@@ -51,7 +51,7 @@ export function policyFindings(
   }: CheckOptions & { snapshot?: Snapshot | undefined },
   { cluster, findOld }: Surroundings,
 ): AnalyzerFinding[] {
-  if (object.isStored && analyzer.isDefault?.(object, versionsOf(kubernetesVersion).to)) return []
+  if (object.isStored && analyzer.storage?.isDefault?.(object, versionsOf(kubernetesVersion).to)) return []
   const context: Omit<CheckContext, 'version'> = {
     gates,
     isVersionAssumed: (kubernetesVersion ?? object.clusterVersion) === undefined,
@@ -98,8 +98,9 @@ export function workloadFindings(
     analyzers.flatMap(analyzer => {
       // After a syntax error the content is partly guessed.
       const standaloneFindings =
-        object.document.problems.length > 0 ? [] : analyzer.checkWorkloadAlone?.(workload, version)
-      const related = cluster && analyzer.checkWorkload?.(workload, admittedIn(cluster(), analyzer, options), version)
+        object.document.problems.length > 0 ? [] : analyzer.relations?.checkWorkloadAlone?.(workload, version)
+      const related =
+        cluster && analyzer.relations?.checkWorkload?.(workload, admittedIn(cluster(), analyzer, options), version)
       return [...(standaloneFindings ?? []), ...(related ?? [])].map(finding => ({ analyzer, finding }))
     }),
   )

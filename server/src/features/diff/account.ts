@@ -81,7 +81,7 @@ function hasChangedObject(file: SourceFile, version: Version, snapshots: Version
 
 /** An audit policy is not among them, because it is compared wherever it is. */
 export function isReadByAnswers(object: KubernetesObject, { reader }: Snapshot): boolean {
-  if (reader.policyOf(object)?.analyzer.applyDefaults || deployerKindOf(object)) return true
+  if (reader.policyOf(object)?.analyzer.storage || deployerKindOf(object)) return true
   return (
     object.kind === 'Service' ||
     object.kind === 'Namespace' ||

@@ -153,7 +153,7 @@ export function* notDeployed(snapshots: Versions<Snapshot>): Task<string[]> {
   if (deployed.length === 0) return []
   const paths = [...after.files.values()]
     .filter(({ path }) => !deployed.some(({ files }) => files.has(path)) && !isUnchanged(path, snapshots))
-    .filter(file => file.objects().some(object => after.reader.policyOf(object)?.analyzer.applyDefaults))
+    .filter(file => file.objects().some(object => after.reader.policyOf(object)?.analyzer.storage))
     .map(({ path }) => after.nameOf(path))
   return paths.length > 0 ? [`Changed, but not reached by Flux or Argo CD: ${formatShortList(paths, identity)}.`] : []
 }

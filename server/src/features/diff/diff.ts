@@ -195,7 +195,7 @@ function* compare(
   settings: DiffSettings & { namespace: string },
   common: Pick<Compared, 'changes' | 'except'>,
 ) {
-  if (!analyzer.diff || !analyzer.applyDefaults) return { draft: {}, rejected: [] }
+  if (!analyzer.questions.diff || !analyzer.storage) return { draft: {}, rejected: [] }
   const { namespace } = settings
   const server = serverSettingsOf(settings)
   for (const version of VERSIONS) yield* validatePolicies(selections[version].cluster(), analyzer, server)
@@ -205,7 +205,7 @@ function* compare(
     const cluster = stored[version].accepted.appliedTo(namespace)
     return { objects: cluster.memo(policyObjects), context: { ...server, cluster: cluster.manifests } }
   })
-  return { draft: yield* analyzer.diff({ ...versions, ...common }), rejected: stored.after.rejected }
+  return { draft: yield* analyzer.questions.diff({ ...versions, ...common }), rejected: stored.after.rejected }
 }
 
 /** With what the change opens once the values or the files that hide it are switched on. */
@@ -271,7 +271,9 @@ export function* diffStandalone(
     context: { version: versionsOf(settings.kubernetesVersion, pair[version]).to, gates: {}, cluster: EMPTY_CLUSTER },
   }))
   const changes = createObjectChanges(objects, () => '')
-  const { audit = [], notCompared = [] } = analyzer.diff ? yield* analyzer.diff({ ...versions, changes, except }) : {}
+  const { audit = [], notCompared = [] } = analyzer.questions.diff
+    ? yield* analyzer.questions.diff({ ...versions, changes, except })
+    : {}
   const { toEntry, locationOf } = createLocator(() => deployment, settings)
   return {
     audit: audit.map(toEntry),

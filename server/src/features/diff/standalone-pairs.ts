@@ -36,7 +36,7 @@ export function standalonePairs(
     const policies = (objects: readonly KubernetesObject[], path: string): Standalone[] =>
       objects.flatMap(object => {
         const policy = reader.policyOf(object)
-        return policy && !policy.analyzer.applyDefaults ? { ...policy, deployment: snapshots.after.nameOf(path) } : []
+        return policy && !policy.analyzer.storage ? { ...policy, deployment: snapshots.after.nameOf(path) } : []
       })
     // Values and patches can change a policy whose own file is unchanged.
     const built = deployments.flatMap(({ resources, path }) =>

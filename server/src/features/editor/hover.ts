@@ -77,7 +77,11 @@ function schemaHover(
   { path, part }: Spot,
   options: FeatureOptions,
 ): string | undefined {
-  const root = schemaOf(analyzer.id, contextOf(options, analyzer, object).version, analyzer.variantOf?.(object))
+  const root = schemaOf(
+    analyzer.id,
+    contextOf(options, analyzer, object).version,
+    analyzer.detection.schemaVariant?.(object),
+  )
   const pathInObject = path.slice(object.path.length)
   const schema = schemaAt(root, pathInObject)
   if (schema === undefined || pathInObject.length === 0) return undefined

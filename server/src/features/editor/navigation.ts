@@ -36,7 +36,7 @@ export function navigationAt(
   const allObjects = deployed?.objects() ?? snapshot.writtenObjects()
   const referencesOf = (object: KubernetesObject) =>
     objectsByAnalyzer(objects).flatMap(
-      ({ analyzer, own: policies }) => analyzer.references?.(object, policies, cluster) ?? [],
+      ({ analyzer, own: policies }) => analyzer.relations?.references(object, policies, cluster) ?? [],
     )
   const isAtCursor = ({ object, at }: ObjectPlace) => {
     const source = nodeAt(object.document.root, at.path) && sourceOf(object, at)

@@ -54,13 +54,13 @@ export function* answersTo(request: Request, snapshot: Snapshot, options: Answer
     ({ id }) => analyzersFor(request).includes(id) && !snapshot.memo(storedClusterOf)?.lacks.includes(id),
   )
   const answersByAnalyzer = yield* mapTask(asked, analyzer =>
-    (analyzer.partitionKey ? askDeployments : askAlone)(request, analyzer, snapshot, options),
+    (analyzer.relations ? askDeployments : askAlone)(request, analyzer, snapshot, options),
   )
   // Next to an audit policy, "denied" is only of interest if the files have anything about RBAC.
   const isAudited = answersByAnalyzer.some(([first]) => first?.kind === 'audit-policy')
   const hasObjects = (analyzer: Analyzer) => snapshot.written().deployed(analyzer).objects.length > 0
   return asked.flatMap((analyzer, i) =>
-    isAudited && analyzer.partitionKey && !hasObjects(analyzer) ? [] : (answersByAnalyzer[i] ?? []),
+    isAudited && analyzer.relations && !hasObjects(analyzer) ? [] : (answersByAnalyzer[i] ?? []),
   )
 }
 
@@ -167,8 +167,8 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
 }
 
 function completeAnswer(analyzer: Analyzer, answer: ExplanationDraft, snapshot: Snapshot): StepDraft[] {
-  const objects = analyzer.completes ? snapshot.written().deployed(analyzer).objects : []
-  return objects.length > 0 ? (analyzer.completes?.(objects, answer) ?? []) : []
+  const objects = analyzer.auditSetup ? snapshot.written().deployed(analyzer).objects : []
+  return objects.length > 0 ? (analyzer.auditSetup?.traceDestinations(objects, answer) ?? []) : []
 }
 
 /** An audit policy in another object can omit its apiVersion. */
@@ -218,7 +218,12 @@ const createExplainers = (cluster: Cluster) =>
       const versionOf = (object?: KubernetesObject) => versionsOf(kubernetesVersion, object).to
       const groups = groupBy(policyObjects(cluster), versionOf)
       const explainers = Array.from(groups.size > 0 ? groups : [[versionOf(), []] as const], ([version, objects]) =>
-        analyzer.explain(objects, { ...context, version, cluster: cluster.manifests, anyPolicy: cluster.anyPolicy }),
+        analyzer.questions.explain(objects, {
+          ...context,
+          version,
+          cluster: cluster.manifests,
+          anyPolicy: cluster.anyPolicy,
+        }),
       )
       return function* (request) {
         return (yield* mapTask(explainers, explain => explain(request))).flat()

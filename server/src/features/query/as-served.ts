@@ -108,11 +108,11 @@ const rejectionOf = (object: KubernetesObject, at: Place, message: string): Reje
   message,
 })
 
-const STORED = analyzers.filter(analyzer => analyzer.applyDefaults)
+const STORED = analyzers.filter(analyzer => analyzer.storage)
 
 /** Without them, it is unknown what the server stores. */
 const hasKnownFields = ({ object, analyzer }: SupportedObject): boolean =>
-  schemaOf(analyzer.id, NEWEST, analyzer.variantOf?.(object)).properties !== undefined
+  schemaOf(analyzer.id, NEWEST, analyzer.detection.schemaVariant?.(object)).properties !== undefined
 
 const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
   mayContainSupportedObject(at.document.text, STORED)
@@ -125,9 +125,9 @@ const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
 
 function serveObject(policy: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
   const { object, analyzer } = policy
-  if (!analyzer.applyDefaults || !hasKnownFields(policy)) return []
+  if (!analyzer.storage || !hasKnownFields(policy)) return []
   if (object.document.template) return [rejectionOf(object, atEntry(object.path), TEMPLATE)]
-  const stored = analyzer.applyDefaults(object, context) ?? serveLeniently(policy, context)
+  const stored = analyzer.storage.applyDefaults(object, context) ?? serveLeniently(policy, context)
   if (Array.isArray(stored)) return stored.map(({ at, message }) => rejectionOf(object, at, message))
   const { apiVersion, kind: name } = object
   return [
@@ -146,16 +146,16 @@ function serveLeniently(
   context: CheckContext,
 ): Record<string, unknown> | Finding[] {
   const fatal = analyzer.check(object, context).filter(({ apiServer }) => apiServer?.fatal)
-  const schema = schemaOf(analyzer.id, context.version, analyzer.variantOf?.(object))
+  const schema = schemaOf(analyzer.id, context.version, analyzer.detection.schemaVariant?.(object))
   if (!schema || fatal.length === 0 || fatal.some(({ apiServer }) => apiServer?.stage !== 'strict')) return fatal
   const text = JSON.stringify(toDecodedJson(object.root, schema))
   const known = parseStream(text).documents.flatMap(document => supportedObjects(object.uri, document))
-  return (known[0] && analyzer.applyDefaults?.(known[0].object, context)) ?? fatal
+  return (known[0] && analyzer.storage?.applyDefaults(known[0].object, context)) ?? fatal
 }
 
 /** What the API server adds to an object, changes and removes. */
 function differencesOf({ object, analyzer }: SupportedObject, stored: unknown, version: Minor): ServedDifference[] {
-  const variant = analyzer.variantOf?.(object)
+  const variant = analyzer.detection.schemaVariant?.(object)
   const fieldIn = (minor: Minor, path: Path) => schemaAt(schemaOf(analyzer.id, minor, variant), path)
   const whyRemoved = (path: Path, value: unknown): string => {
     const key = String(path.at(-1))

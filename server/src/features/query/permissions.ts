@@ -44,7 +44,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       notes: [doubt],
     }
   const { rows, ...rest } = yield* widestList(snapshot, settings, targetsOf({ verb: '', user }), (rbac, ...given) => {
-    const draft = rbac.permissions?.(...given, { user, groups })
+    const draft = rbac.questions.permissions?.(...given, { user, groups })
     return draft && { ...draft, rows: draft.permissions }
   })
   return { user, groups, permissions: rows, ...rest }
@@ -54,7 +54,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
   const targets = [{ type: 'namespace' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
   const { rows, ...rest } = yield* widestList(snapshot, settings, targets, (rbac, ...given) => {
-    const draft = rbac.holders?.(...given, request)
+    const draft = rbac.questions.holders?.(...given, request)
     return draft && { ...draft, rows: draft.holders }
   })
   const byOtherVerbs = rows.filter(({ verb }) => verb)

@@ -75,7 +75,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     settings,
   )
   const context = { version: versionsOf(kubernetesVersion).to, gates, cluster: answer.value.manifests }
-  const connections = analyzer.reach?.(policyObjects(answer.value), context, {
+  const connections = analyzer.questions.reach?.(policyObjects(answer.value), context, {
     ...scopeOf(settings.workload, context.cluster),
     mostConnections,
   })

@@ -1,4 +1,4 @@
-import { defineSupport } from '../../analyzer.ts'
+import { defineSupport, type Storage } from '../../analyzer.ts'
 import { anyChange } from '../../corrections.ts'
 import { defineRule } from '../../rule.ts'
 import { storedCustomResource } from '../../validation/custom-resource.ts'
@@ -25,8 +25,9 @@ export const admin = defineSupport<PolicyContext>({
     findings: analyze(object, context),
   }),
   risks: (before, after) => anyChange(before.object, after.object),
-  applyDefaults: (object, context) =>
-    analyze(object, context).some(({ apiServer }) => apiServer?.fatal)
-      ? undefined
-      : storedCustomResource(object, adminSchemas[adminKindOf(object)]),
 })
+
+export const storeAdminPolicy: Storage['applyDefaults'] = (object, context) =>
+  analyze(object, context).some(({ apiServer }) => apiServer?.fatal)
+    ? undefined
+    : storedCustomResource(object, adminSchemas[adminKindOf(object)])

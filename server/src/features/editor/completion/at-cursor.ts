@@ -30,7 +30,11 @@ export function completionsFor(cursor: Cursor, options: FeatureOptions): Complet
   const { object, analyzer, spot } = cursor
   const inString = stringCompletions(cursor, options)
   if (inString) return inString
-  const root = schemaOf(analyzer.id, contextOf(options, analyzer, object).version, analyzer.variantOf?.(object))
+  const root = schemaOf(
+    analyzer.id,
+    contextOf(options, analyzer, object).version,
+    analyzer.detection.schemaVariant?.(object),
+  )
   const place: CursorContext = {
     cursor,
     token: typedWordAt(cursor),

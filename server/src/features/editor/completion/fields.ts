@@ -68,7 +68,7 @@ function hasNext(cursor: Cursor, path: Path, field: Schema, options: FeatureOpti
 
 /** Cluster-scoped objects have no namespace. */
 const isForeign = ({ analyzer, object }: Cursor, path: Path): boolean =>
-  analyzer.clusterScoped?.includes(object.kind ?? '') === true && path.join('.') === 'metadata.namespace'
+  analyzer.storage?.clusterScopedKinds.includes(object.kind ?? '') === true && path.join('.') === 'metadata.namespace'
 
 function textsOf(
   name: string,

@@ -15,10 +15,10 @@ export type WrittenHeader = { readonly [K in HeaderKey]?: string | undefined }
 
 /** Combinations that the API serves. */
 const SERVED = analyzers.flatMap(analyzer => [
-  ...[analyzer, ...(analyzer.also ?? [])].flatMap(({ group, kinds: names }) =>
+  ...[analyzer, ...(analyzer.detection.builtInKinds ?? [])].flatMap(({ group, kinds: names }) =>
     names.map(name => ({ apiVersion: group === '' ? 'v1' : `${group}/v1`, kind: name, of: analyzer })),
   ),
-  ...(analyzer.custom ?? []).flatMap(({ apiVersions = {} }) =>
+  ...(analyzer.detection.customKinds ?? []).flatMap(({ apiVersions = {} }) =>
     Object.entries(apiVersions).map(([kind, apiVersion]) => ({ apiVersion, kind, of: analyzer })),
   ),
 ])

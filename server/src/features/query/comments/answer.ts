@@ -28,7 +28,7 @@ export function createAnswers(
 ): (request: string) => Task<CommentAnswer> {
   const { snapshot = createSnapshot([fileOfStream(uri, { documents: [document] })], options) } = options
   const asked = analyzers.filter(candidateAnalyzer => objects.some(({ analyzer }) => analyzer === candidateAnalyzer))
-  const auditPolicies = objects.filter(({ analyzer }) => !analyzer.partitionKey)
+  const auditPolicies = objects.filter(({ analyzer }) => !analyzer.relations)
   // The comments of a template are about its chart, with the template switched on.
   const openFile = snapshot.project().charts.isOfChart(pathOf(uri)) ? uri : undefined
   return function* (text) {

@@ -41,8 +41,7 @@ export function* checkExpectations(
     const expectations = comments.filter(
       comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)),
     )
-    const isKnown =
-      options.snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.partitionKey))
+    const isKnown = options.snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
     const ask = once(() => createAnswers(objects, { uri, document }, { ...options, isBrief: true }))
     const findings: Finding[] = []
