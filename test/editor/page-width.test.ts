@@ -7,6 +7,7 @@ import { holdersPage, permissionsPage } from '../../client/src/permissions/page.
 import { pageOf } from '../../client/src/reach/page.ts'
 import { findPrograms } from '../install/programs.ts'
 import { startClient, URI } from '../lsp/client.ts'
+import { writeMall } from '../lsp/mall.ts'
 import { launchBrowser } from './vscode/browser.ts'
 import { screenshots } from './vscode/paths.ts'
 
@@ -51,6 +52,7 @@ test('pages fit an editor of half the width', async () => {
     coverage: coveragePage('Coverage', await ask('coverage', example('audit-policies/documentation-policy')), nonce),
     diff: diffPage('Diff', await ask('diff', ROLES), nonce, place => ({ text: place.uri, place })),
     reach: pageOf(await ask('reach', example('network-policies/mistakes'), { nonce }), focus, nonce),
+    matrix: pageOf(await ask('reach', writeMall('mall', 'a-release-with-a-long-name-')), focus, nonce),
   }
   const browser = await launchBrowser(await findPrograms(['chromium']))
   onTestFinished(() => browser.close())

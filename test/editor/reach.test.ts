@@ -1,15 +1,23 @@
 import assert from 'node:assert/strict'
-import { fileURLToPath } from 'node:url'
-import { test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { onTestFinished, test } from 'vitest'
+import { writeMall } from '../lsp/mall.ts'
 import { inWindow } from './in-window.ts'
 import { eventually, type VsCode } from './vscode/index.ts'
 
-const folder = fileURLToPath(new URL('connections', import.meta.url))
+const MALL = writeMall()
 
-test('a user looks at the allowed connections, and goes from a line of the picture to its rule', async () => {
-  await inWindow({ folder, file: 'policies/default-deny.yaml' }, async code => {
+test('a user reads the connections of twelve workloads, asks about two of them, and looks at one workload', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mall-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, 'mall.yaml'), MALL)
+  await inWindow({ folder, file: 'mall.yaml' }, async code => {
     await chooseEverything(code)
-    await seePicture(code)
+    await explainWithKeyboard(code)
+    await explainDeniedCell(code)
+    await focusOnWorkload(code)
     await followLine(code)
   })
 })
@@ -17,44 +25,55 @@ test('a user looks at the allowed connections, and goes from a line of the pictu
 /** The page that the extension shows, in the frames around it. */
 const page = (code: VsCode) => code.page.frameLocator('iframe.webview.ready').frameLocator('#active-frame')
 
+const expectAnswer = (code: VsCode, answer: RegExp) =>
+  eventually(async () => {
+    const [verdict] = await code.tree('Whichrule')
+    assert.match(`${verdict?.label} ${verdict?.description}`, answer)
+  })
+
 async function chooseEverything(code: VsCode): Promise<void> {
+  await code.goTo(3, 1)
   await code.run('Whichrule: Show Allowed Connections')
-  await code.page.locator('.tab', { hasText: 'Allowed connections: db' }).waitFor()
-  await page(code).getByText('Focus on: db').press('Enter')
-  assert.deepEqual(await page(code).locator('.focus a').allTextContents(), [
-    'All workloads',
-    'Namespace db',
-    'Namespace shop',
-    'db/postgres',
-    'shop/gateway',
-    'shop/web',
-  ])
+  await page(code).getByText('Focus on: mall').press('Enter')
   await page(code).getByRole('link', { name: 'All workloads' }).press('Enter')
   await page(code).getByText('Focus on: all workloads').waitFor()
+  await code.screenshot('reach-matrix')
 }
 
-async function seePicture(code: VsCode): Promise<void> {
-  await page(code).locator('svg.whichrule-reach').waitFor()
-  assert.deepEqual((await page(code).locator('.edge > title').allTextContents()).sort(), [
-    '172.17.0.0/16 but 172.17.1.0/24 to shop/web: every port, ingress rule 2 of shop/gateway',
-    'any pod to shop/web: every port, ingress rule 1 of shop/gateway',
-    'every pod in namespace analytics to db/postgres: TCP 5432, ingress rule 1 of db/from-shop',
-    'shop/web to cluster DNS: TCP 53, UDP 53, egress rule 1 of shop/web-egress',
+/** The rows and columns begin with banners, basket and basket-cache. */
+async function explainWithKeyboard(code: VsCode): Promise<void> {
+  await page(code).locator('[role=grid] [tabindex="0"]').waitFor()
+  await page(code).getByText('Focus on: all workloads').press('Tab')
+  for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight']) await page(code).locator(':focus').press(key)
+  assert.equal(await page(code).locator(':focus').textContent(), '8005')
+  assert.match((await page(code).locator('.current').textContent()) ?? '', /ingress rule 1 of mall\/basket-cache/)
+  assert.equal(await page(code).locator('[role=grid] :is(a, [tabindex]):not([tabindex="-1"])').count(), 1)
+  await page(code).locator(':focus').press('Enter')
+  await expectAnswer(code, /^Allowed.*mall\/basket → mall\/basket-cache/)
+}
+
+async function explainDeniedCell(code: VsCode): Promise<void> {
+  await page(code).getByRole('link', { name: 'mall/banners → mall/basket: denied' }).click()
+  await expectAnswer(code, /^Denied.*mall\/banners → mall\/basket/)
+  await code.screenshot('reach-denied')
+}
+
+async function focusOnWorkload(code: VsCode): Promise<void> {
+  await page(code).getByRole('link', { name: 'basket-cache', exact: true }).click()
+  await page(code).getByText('Focus on: mall/basket-cache').waitFor()
+  assert.deepEqual(await page(code).locator('.edge > title', { hasText: '8005' }).allTextContents(), [
+    'mall/basket to mall/basket-cache: TCP 8005, ingress rule 1 of mall/basket-cache',
   ])
-  await code.screenshot('reach')
+  await code.screenshot('reach-picture')
 }
 
 /** The rule opens next to the picture, which stays open. */
 async function followLine(code: VsCode): Promise<void> {
-  await page(code).locator('a:has(.edge)', { hasText: '172.17.0.0/16' }).locator('.ports').click()
+  await page(code).locator('.ports', { hasText: '8005' }).click()
+  const ruleStart = MALL.lastIndexOf('"from"', MALL.indexOf('8005'))
+  const ruleLine = MALL.slice(0, ruleStart).split('\n').length - 1
   await eventually(async () => {
-    assert.ok((await code.page.locator('.line-numbers.active-line-number').allTextContents()).includes('18'))
-    // Newer versions draw the ending of a name apart from it.
-    const tabs = (await code.page.locator('.tab .label-name').allTextContents()).map(text =>
-      text.trim().replace(/\.yaml$/, ''),
-    )
-    for (const tab of ['default-deny', 'gateway', 'Allowed connections']) assert.ok(tabs.includes(tab), tabs.join())
+    assert.deepEqual(await code.page.locator('.line-numbers.active-line-number').allTextContents(), [`${ruleLine}`])
   })
   await page(code).locator('svg.whichrule-reach').waitFor()
-  await code.screenshot('reach-rule')
 }

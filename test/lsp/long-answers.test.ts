@@ -11,7 +11,7 @@ import type { Permissions } from '../../server/src/api/permissions.ts'
 import { flatMapTask } from '../../server/src/base/task.ts'
 import type { Converter } from '../../server/src/lsp/convert.ts'
 import { perDocument } from '../../server/src/lsp/per-document.ts'
-import type { ExplainResult, Limited, ReachResult } from '../../server/src/lsp/protocol.ts'
+import type { ExplainResult, Limited, ReachMatrix, ReachPicture } from '../../server/src/lsp/protocol.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
 import { isThorough, sampleOf } from '../amount.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'
@@ -127,8 +127,8 @@ for (const [method, paramsFor, policies = numbers(2000).map(policy)] of sampleOf
   })
 }
 
-const reach = ({ connection }: TestClient, scope = {}) =>
-  connection.sendRequest<ReachResult>('whichrule/reach', { textDocument: { uri: URI }, ...scope })
+const reach = <R = ReachMatrix>({ connection }: TestClient, scope = {}) =>
+  connection.sendRequest<R>('whichrule/reach', { textDocument: { uri: URI }, ...scope })
 
 test.runIf(isThorough)(
   'The connections of over a thousand different workloads are shown in part, and the answer explains how to see the rest',
@@ -139,15 +139,13 @@ test.runIf(isThorough)(
         .join('---\n'),
     )
     const answer = await reach(client)
-    assert.ok(JSON.stringify(answer).length < 500_000)
-    assert.equal(answer.lists.length, 40)
+    assert.ok(JSON.stringify(answer).length < 2_000_000)
+    assert.equal(answer.sources.length, 102)
     assert.match(
       answer.notes.join('\n'),
-      /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n\d+ workloads are/,
+      /which policies deny.*\n1400 workloads are not shown.*\nChoose a namespace or/,
     )
-    assert.match(answer.markdown, /which policies deny/)
-    assert.match(answer.markdown, /- Choose a namespace or a workload to see the rest\.\n/)
-    const { lists, notes } = await reach(client, { workload: 'shop/pod-399' })
+    const { lists, notes } = await reach<ReachPicture>(client, { workload: 'shop/pod-399' })
     assert.deepEqual([lists.length, notes], [1, []])
   },
 )
@@ -155,10 +153,10 @@ test.runIf(isThorough)(
 test('Workloads that all policies treat alike are listed together, however many there are', async () => {
   const pods = numbers(600).map(i => pod(i, `app: a${i}, tier: ${i < 300 ? 'front' : 'back'}`))
   const isolated = policy(0).replace('app: a0', 'tier: back').replace('app: a1', 'tier: front')
-  const { lists, notes } = await reach(await opened([isolated, ...pods].join('---\n')))
+  const { sources, notes } = await reach(await opened([isolated, ...pods].join('---\n')))
   assert.deepEqual(
-    lists.map(({ workloads }) => workloads.length),
-    [300, 300],
+    sources.map(({ members }) => members.length),
+    [300, 300, 1, 1],
   )
   assert.deepEqual(notes, [
     '300 of 600 workloads accept connections from everywhere (no ingress policy).',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import type { ReachParams, ReachResult, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
+import type { ReachParams, ReachPicture, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
 import { cursor, startClient, type TestClient, URI, VSCODE } from './client.ts'
 
 const POLICY = `# ä😀
@@ -25,7 +25,7 @@ spec: { template: { metadata: { labels: { app: web } } } }
 const OTHER = 'file:///work/workloads.yaml'
 
 const ask = (client: TestClient, params: Partial<ReachParams> = {}) =>
-  client.connection.sendRequest<ReachResult>('whichrule/reach', { textDocument: { uri: URI }, ...params })
+  client.connection.sendRequest<ReachPicture>('whichrule/reach', { textDocument: { uri: URI }, ...params })
 
 const workloads = (client: TestClient, uri: string, position?: object) =>
   client.connection.sendRequest<WorkloadsResult>('whichrule/workloads', {
@@ -108,12 +108,11 @@ test("Places are in the client's characters", async () => {
   }
 })
 
-test('A diagram, a table and lists show a namespace or everything', async () => {
+test('A diagram and lists show a namespace or everything', async () => {
   const client = await opened()
   const all = await ask(client)
   assert.equal(all.title, 'Allowed connections')
   assert.match(all.svg, /^<svg /)
-  assert.match(all.markdown, /\| \*\*shop\/web\*\* \|/)
   assert.equal(all.lists.length, 2)
   const one = await ask(client, { namespace: 'shop' })
   assert.equal(one.title, 'Allowed connections: shop')

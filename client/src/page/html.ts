@@ -10,12 +10,20 @@ export interface SentencePart {
   place?: { uri: string; range: Range }
 }
 
+interface PageParts {
+  title: string
+  nonce: string
+  body: string
+  /** A constant text, which must not contain anything from a file. */
+  script?: string
+}
+
 /**
- * A page without scripts or external resources. Its styles have the nonce, links are commands, and the colors are those
- * of the editor's theme.
+ * A page without external resources. Only styles and a script with the nonce apply, links are commands, and the colors
+ * are those of the editor's theme.
  */
-export function pageHtml({ title, nonce, body }: { title: string; nonce: string; body: string }): string {
-  const policy = `default-src 'none'; style-src 'nonce-${nonce}'`
+export function pageHtml({ title, nonce, body, script }: PageParts): string {
+  const policy = `default-src 'none'; style-src 'nonce-${nonce}'${script ? `; script-src 'nonce-${nonce}'` : ''}`
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -27,7 +35,7 @@ export function pageHtml({ title, nonce, body }: { title: string; nonce: string;
 <body>
 <main>
 ${body}
-</main>
+</main>${script ? `\n<script nonce="${nonce}">${script}</script>` : ''}
 </body>
 </html>`
 }
@@ -62,8 +70,11 @@ export const partHtml = ({ text, place }: SentencePart): string =>
 export const linkHtml = (html: string, place: NonNullable<SentencePart['place']>, label: string): string =>
   `<a href="${escapeHtml(linkTo(place))}" title="${escapeHtml(label)}" aria-label="${escapeHtml(label)}">${html}</a>`
 
-const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string =>
-  `command:${REVEAL}?${encodeURIComponent(JSON.stringify([uri, range]))}`
+const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => linkToCommand(REVEAL, uri, range)
+
+/** The address of a link that runs a command. The panel must list the command. */
+export const linkToCommand = (command: string, ...parameters: unknown[]): string =>
+  `command:${command}?${encodeURIComponent(JSON.stringify(parameters))}`
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -128,4 +139,5 @@ a.button { display: inline-block; padding: 0.3em 0.8em; border: 1px solid var(--
 .none { color: var(--vscode-descriptionForeground); }
 .notes { color: var(--vscode-descriptionForeground); }
 ul.notes { padding-left: 1.2em; }
+summary { cursor: pointer; }
 `

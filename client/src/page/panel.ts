@@ -12,7 +12,7 @@ import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
 import { REVEAL } from './html.ts'
 
-/** A page next to the files that is updated with them. It works without scripts, and in a browser. */
+/** A page next to the files that is updated with them. It also works in a browser. */
 export interface Panel<Q> {
   show(title: string, question: Q): Promise<void>
 }
@@ -23,6 +23,7 @@ export interface PanelSource<Q> {
   viewType: string
   /** Further commands that links in the page can run. */
   commands?: readonly string[]
+  hasScript?: boolean
   /** The page for a question and the current files; undefined keeps the old page. */
   html(question: Q, nonce: string, token: CancellationToken): Promise<string | undefined>
 }
@@ -30,7 +31,8 @@ export interface PanelSource<Q> {
 /** The page is updated when no one has typed for this many milliseconds. */
 const TYPING_PAUSE = 400
 
-export function openPanel<Q>({ context, server, viewType, commands = [], html }: PanelSource<Q>): Panel<Q> {
+export function openPanel<Q>(source: PanelSource<Q>): Panel<Q> {
+  const { context, server, viewType, commands = [], hasScript = false, html } = source
   let panel: WebviewPanel | undefined
   let question: { asked: Q } | undefined
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -56,7 +58,13 @@ export function openPanel<Q>({ context, server, viewType, commands = [], html }:
   }
   const open = (title: string): WebviewPanel => {
     const column = { viewColumn: ViewColumn.Beside, preserveFocus: true }
-    const options = { enableCommandUris: [REVEAL, ...commands], enableFindWidget: true, localResourceRoots: [] }
+    const options = {
+      enableCommandUris: [REVEAL, ...commands],
+      enableFindWidget: true,
+      enableScripts: hasScript,
+      enableForms: false,
+      localResourceRoots: [],
+    }
     const opened = window.createWebviewPanel(viewType, title, column, options)
     opened.onDidDispose(() => {
       panel = undefined
@@ -85,6 +93,6 @@ export function openPanel<Q>({ context, server, viewType, commands = [], html }:
   }
 }
 
-/** Unpredictable, so that only our styles can have it. */
+/** Unpredictable, so that only our styles and scripts can have it. */
 const newNonce = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('')

@@ -10,7 +10,7 @@ import type { Holder, Holders, Permissions } from '../../../server/src/api/permi
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
-import { answerNotesHtml, escapeHtml, linkHtml, pageHtml, tableHtml } from '../page/html.ts'
+import { answerNotesHtml, escapeHtml, linkHtml, notesHtml, pageHtml, tableHtml } from '../page/html.ts'
 import { DANGER, matrixHtml } from './matrix.ts'
 
 /** What a user can do: a table of resources and verbs, and what its dangerous cells allow. */
@@ -33,6 +33,7 @@ export function permissionsPage(
       [...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []), ...notesOf(notes)],
       canDownload,
     ),
+    foldDefaults(notes.byDefault),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })
 }
@@ -45,6 +46,7 @@ export function holdersPage(title: string, found: Limited<Holders>, nonce: strin
     holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
     byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
     answerNotesHtml(notesOf(notes), canDownload),
+    foldDefaults(notes.byDefault),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })
 }
@@ -64,9 +66,15 @@ function grantHtml(one: Holder): string {
   return `${link} <span class="notes wide">${escapeHtml(rule)}</span>`
 }
 
-const notesOf = ({ leftOut, dependsOn, byDefault, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
+const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
   ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),
   ...dependsOnLines(dependsOn),
-  ...byDefault.map(grant => `In every cluster, ${grant}.`),
   ...deploymentLines(about),
 ]
+
+/** What Kubernetes itself grants is the same for all files, so it is one closed row. */
+function foldDefaults(grants: readonly string[]): string {
+  if (grants.length === 0) return ''
+  const list = notesHtml(grants.map(grant => `${escapeHtml(grant)}.`))
+  return `<details class="notes"><summary>Granted in every cluster (${grants.length})</summary>${list}</details>`
+}

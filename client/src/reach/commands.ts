@@ -5,8 +5,9 @@ import { LANGUAGES } from '../languages.ts'
 import { REVEAL } from '../page/html.ts'
 import { openPanel as openPage } from '../page/panel.ts'
 import type { Server } from '../server.ts'
-import { FOCUS, pageOf } from './page.ts'
-import { type DiagramScope, scopeTitle } from './scopes.ts'
+import { EXPLAIN } from './matrix.ts'
+import { pageOf } from './page.ts'
+import { type DiagramScope, FOCUS, scopeTitle } from './scopes.ts'
 
 /** "Show Allowed Connections" of the workload or namespace at the cursor, or else of all workloads. */
 export function createReaching(context: ExtensionContext, server: Server): void {
@@ -48,7 +49,8 @@ function openPanel(context: ExtensionContext, server: Server): (uri: string, sco
     context,
     server,
     viewType: 'whichrule.reach',
-    commands: [FOCUS, DOWNLOAD.command],
+    commands: [FOCUS, EXPLAIN, DOWNLOAD.command],
+    hasScript: true,
     async html({ uri, scope }, nonce, token) {
       const textDocument = { uri }
       const params: ReachParams = { textDocument, ...scope, nonce, revealCommand: REVEAL }

@@ -1,9 +1,8 @@
 import type { ReachList, ReachResult, ReachRow, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
-import { answerNotesHtml, escapeHtml, pageHtml, partHtml, tableHtml } from '../page/html.ts'
-import { type DiagramScope, scopeChoices, scopeTitle } from './scopes.ts'
-
-/** The command that shows another scope, with the URI of the file and the scope. */
-export const FOCUS = 'whichrule.focusReach'
+import { answerNotesHtml, escapeHtml, linkToCommand, pageHtml, partHtml, tableHtml } from '../page/html.ts'
+import { MATRIX_STYLE, renderMatrix } from './matrix.ts'
+import { MATRIX_SCRIPT } from './matrix-script.ts'
+import { type DiagramScope, FOCUS, scopeChoices, scopeTitle } from './scopes.ts'
 
 interface Focus {
   uri: string
@@ -11,38 +10,27 @@ interface Focus {
   found: WorkloadsResult
 }
 
-/** The page with allowed connections: the diagram, with lists below it. */
-export const pageOf = (
-  { title, svg, lists, notes }: ReachResult,
-  focus: Focus,
-  nonce: string,
-  canDownload = false,
-): string =>
-  pageHtml({
-    title,
-    nonce,
-    body: `<style nonce="${nonce}">${STYLE}</style>
-${focusHtml(focus)}
-<div class="zoom" role="radiogroup" aria-label="Zoom">Zoom ${ZOOMS.map(zoomHtml).join('')}</div>
-<div class="picture" tabindex="0">${svg}</div>
-${answerNotesHtml(notes, canDownload)}
-${lists.map(listHtml).join('\n')}`,
-  })
+/** The page with allowed connections: a matrix, or a picture with lists below it. */
+export function pageOf(result: ReachResult, focus: Focus, nonce: string, canDownload = false): string {
+  const { title } = result
+  const notes = answerNotesHtml(result.notes, canDownload)
+  const top = (style: string) => `<style nonce="${nonce}">${STYLE}${style}</style>\n${focusHtml(focus)}`
+  if ('cells' in result) {
+    const body = [top(MATRIX_STYLE), renderMatrix(result, focus.uri), notes].join('\n')
+    return pageHtml({ title, nonce, body, script: MATRIX_SCRIPT })
+  }
+  const picture = `<div class="picture" tabindex="0">${result.svg}</div>`
+  return pageHtml({ title, nonce, body: [top(''), picture, notes, ...result.lists.map(listHtml)].join('\n') })
+}
 
 function focusHtml({ uri, scope: shown, found }: Focus): string {
   const links = scopeChoices(found).map(({ label, scope }) => {
-    const href = `command:${FOCUS}?${encodeURIComponent(JSON.stringify([uri, scope]))}`
+    const href = linkToCommand(FOCUS, uri, scope)
     return `<li><a href="${escapeHtml(href)}">${escapeHtml(label)}</a></li>`
   })
   const name = escapeHtml(scopeTitle(shown) ?? 'all workloads')
   return `<details class="focus"><summary>Focus on: <b>${name}</b></summary><ul>${links.join('')}</ul></details>`
 }
-
-/** Radio buttons need no script, and arrow keys move between them. */
-const ZOOMS = ['50%', '75%', '100%', '150%', '200%']
-
-const zoomHtml = (zoom: string): string =>
-  `<label><input type="radio" name="zoom" value="${zoom}"${zoom === '100%' ? ' checked' : ''}>${zoom}</label>`
 
 const listHtml = ({ workloads, reaches, isReachedBy }: ReachList): string =>
   `<section class="reach"><h2>${workloads.map(partHtml).join(', ')}</h2>
@@ -58,14 +46,8 @@ const rowOf = ({ ports, with: others, because }: ReachRow) => ({
 const STYLE = `
 body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: var(--vscode-editor-foreground); --wr-dim: var(--vscode-descriptionForeground); --wr-line: var(--vscode-descriptionForeground); --wr-node: var(--vscode-editorWidget-background); --wr-edge: var(--vscode-contrastBorder, var(--vscode-descriptionForeground)); --wr-mark: var(--vscode-textLink-activeForeground); }
 .picture { overflow-x: auto; }
-.focus, .zoom { margin: 0.8em 0; }
-.focus summary, .zoom label { cursor: pointer; }
+.focus { margin: 0.8em 0; }
 .focus ul { columns: 12em; list-style: none; margin: 0.4em 0; padding: 0 1em; line-height: 1.6; }
-.zoom label { display: inline-block; margin: 0.15em; padding: 0.2em 0.5em; border: 1px solid var(--vscode-descriptionForeground); border-radius: 3px; }
-.zoom input { position: absolute; opacity: 0; }
-.zoom label:has(:checked) { background: var(--vscode-button-background); color: var(--vscode-button-foreground); font-weight: bold; outline: 1px solid var(--vscode-contrastActiveBorder, transparent); }
-.zoom label:has(:focus-visible) { outline: 2px solid var(--vscode-focusBorder); outline-offset: 1px; }
-${ZOOMS.map(zoom => `.zoom:has([value="${zoom}"]:checked) + .picture svg { zoom: ${zoom}; }`).join('\n')}
 @media (max-width: 500px) {
   .reach tr { display: grid; grid-template-columns: 6em 1fr; }
   .reach tr > :not(:last-child) { border: 0; }

@@ -1,6 +1,9 @@
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
 
+/** The command that shows another scope, with the URI of the file and the scope. */
+export const FOCUS = 'whichrule.focusReach'
+
 /** The scope of the diagram: everything, a namespace, or one workload, which wins if both are given. */
 export interface DiagramScope {
   namespace?: string

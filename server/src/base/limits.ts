@@ -109,8 +109,10 @@ export const DISPLAY_LIMITS = {
   entries: 1_000,
   /** The columns of a table. A wider one becomes a list. */
   columns: 16,
-  /** What an editor's page of connections shows. */
-  connectionsPage: { lists: 40, rows: 2_000 },
+  /** The workloads whose lines can be followed in a picture. An editor's page shows more of them as a matrix. */
+  picturedWorkloads: 6,
+  /** The sources, and the destinations, of that matrix. */
+  matrixHeadings: 100,
   /** What a picture of connections shows. */
   picture: { nodes: 32, edges: 64 },
   /** The characters of a quoted value or a name. */

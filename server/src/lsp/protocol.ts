@@ -130,14 +130,45 @@ export interface ReachParams {
 }
 
 /** The allowed connections between workloads, according to the policies of the file and its related files. */
-export interface ReachResult {
+export type ReachResult = ReachPicture | ReachMatrix
+
+/** For one workload, or a few. */
+export interface ReachPicture {
   title: string
-  /** A diagram, a table or lists. */
   svg: string
-  markdown: string
-  /** The connections of each workload, up to a limit. */
+  /** The connections of each workload. */
   lists: ReachList[]
   notes: string[]
+}
+
+/** For more workloads than a picture can show. */
+export interface ReachMatrix {
+  title: string
+  sources: ReachHeading[]
+  destinations: ReachHeading[]
+  /** [source][destination]; null for a Pod and itself, and if neither end is in the scope. */
+  cells: (ReachCell | null)[][]
+  notes: string[]
+}
+
+export interface ReachHeading {
+  /** "" if the files do not name it; absent for pods that no file shows, and for addresses. */
+  namespace?: string
+  /** Several if all policies treat them alike. `workload` is the scope for whichrule/reach. */
+  members: { name: string; workload?: string }[]
+}
+
+export interface ReachCell {
+  allowed: 'all' | 'some' | 'none' | 'depends'
+  /** A few short lines: "5432", "UDP 53", "+2". */
+  ports: string[]
+  /** Only some of the addresses have these ports. */
+  isPartial?: boolean
+  /** Both ends, the verdict and its reason. */
+  description: string
+  /** For whichrule/explain. If no request can name an end, the cell has the place of what decides instead. */
+  request?: string
+  place?: { uri: string; range: Range }
 }
 
 export interface ReachList {

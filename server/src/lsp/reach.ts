@@ -1,18 +1,18 @@
 import type { Reach } from '../api/reach.ts'
 import type { Range } from '../api/text.ts'
-import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
 import { listConnections, READABLE } from '../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../output/connections/lists.ts'
-import { markdownOf } from '../output/connections/markdown.ts'
-import { listNotesOf, reachTitle, UNNAMED_DENIALS } from '../output/connections/picture/notes.ts'
-import { shortListsOf } from '../output/connections/short-lists.ts'
+import { needsMatrix } from '../output/connections/matrix/headings.ts'
+import { notesOf, reachTitle } from '../output/connections/picture/notes.ts'
+import { shortenLists } from '../output/connections/short-lists.ts'
 import { svgOf } from '../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../output/connections/words.ts'
 import { type Asked, askedIn } from './asked.ts'
 import { locatedObject } from './located-object.ts'
 import { isObject, optionalTextIn } from './params.ts'
-import type { ReachList, ReachPart, ReachResult, ReachRow } from './protocol.ts'
+import type { ReachList, ReachPart, ReachPicture, ReachResult, ReachRow } from './protocol.ts'
+import { toMatrix } from './reach-matrix.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
@@ -28,12 +28,15 @@ function* reachFrom({ snapshot, options }: Asked, { session }: OpenText, params:
     locate: object => locatedObject(object, snapshot, session.converter),
     mostConnections: READABLE,
   })
-  const short = yield* shortListsOf(reach, DISPLAY_LIMITS.connectionsPage)
-  const notes = [...short.notes, ...listNotesOf(reach).filter(note => note !== UNNAMED_DENIALS)]
+  return needsMatrix(reach) ? yield* toMatrix(reach) : toPicture(reach, params)
+}
+
+function toPicture(reach: Reach, params: unknown): ReachPicture {
+  const short = shortenLists(reach)
+  const notes = [...short.notes, ...notesOf(reach, { edges: 0, workloads: reach.leftOut })]
   return {
     title: reachTitle(reach),
     svg: pictureOf(reach, params, notes),
-    markdown: markdownOf(reach, short),
     lists: short.lists.map(list => toList(reach, list)),
     notes,
   }

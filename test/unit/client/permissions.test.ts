@@ -150,3 +150,18 @@ test('pages say which namespace they assume', () => {
   }
   assert.match(permissionsPage('', permissions([account], { user: 'system:serviceaccount:shop:web' }), 'n'), condition)
 })
+
+test('what every cluster grants is one closed row', () => {
+  const pages = [
+    permissionsPage('', permissions([], { user: 'eve' }), 'n'),
+    holdersPage('', whoMay([], 'get pods'), 'n'),
+  ]
+  for (const page of pages) {
+    assert.match(
+      page,
+      /<details class="notes"><summary>Granted in every cluster \(\d+\)<\/summary><ul[^>]*><li>Group system:/,
+    )
+    assert.equal(page.split('every cluster').length, 2)
+  }
+  assert.doesNotMatch(holdersPage('', { ...whoMay([], 'get pods'), byDefault: [] }, 'n'), /<details/)
+})

@@ -31,7 +31,6 @@ const range = { start: { line: 1, character: 2 }, end: { line: 3, character: 4 }
 const RESULT = {
   title: 'Title <1>',
   svg: '<svg/>',
-  markdown: '',
   lists: [
     {
       workloads: [{ text: 'shop/<b>', place: { uri: 'file:///a"b.yaml', range } }],
@@ -56,7 +55,7 @@ const RESULT = {
   notes: ['<note>'],
 }
 
-test('a page runs no script, loads nothing, and has no style but its own', () => {
+test('a page with a picture runs no script, loads nothing, and has no style but its own', () => {
   const page = pageOf(RESULT, FOCUS, 'once')
   assert.match(page, /Content-Security-Policy" content="default-src 'none'; style-src 'nonce-once'"/)
   assert.doesNotMatch(page, /<script|<link|<img|style="|\son[a-z]+=/)

@@ -17,7 +17,7 @@ type NameObject = (uri: string) => string | undefined
 
 const FORMATS = {
   text: reachText,
-  markdown: (reach: Reach) => markdownOf(reach),
+  markdown: markdownOf,
   mermaid: mermaidOf,
   svg: (reach: Reach) => svgOf(reach),
   json: (reach: Reach) => `${JSON.stringify(reach)}\n`,

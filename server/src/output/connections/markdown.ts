@@ -1,20 +1,19 @@
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { escapeMarkdown } from '../../base/markdown.ts'
-import { runSync } from '../../base/task.ts'
 import type { EndpointGroup, WorkloadConnections } from './lists.ts'
 import { actorsOf, type DiagramNode, verdictAmong, verdictBetween } from './picture/actors.ts'
 import { listNotesOf, reachTitle } from './picture/notes.ts'
-import { ALL_LISTS, type ShortLists, shortListsOf } from './short-lists.ts'
+import { type ShortLists, shortenLists } from './short-lists.ts'
 import { allowedPortsInWords, reasonInWords } from './words.ts'
 
 const NO_LISTS: ShortLists = { lists: [], notes: [] }
 
 /** A table of allowed connections, or lists if it would be too wide or the scope is one workload. */
-export function markdownOf(reach: Reach, short?: ShortLists): string {
+export function markdownOf(reach: Reach): string {
   const lines = tableHeadings(reach)
   const isTable = reach.inScope > 1 && lines.length <= DISPLAY_LIMITS.columns
-  const { lists, notes: missing } = isTable ? NO_LISTS : (short ?? runSync(shortListsOf(reach, ALL_LISTS)))
+  const { lists, notes: missing } = isTable ? NO_LISTS : shortenLists(reach)
   const facts = listNotesOf(reach)
   const notes = [...missing, ...facts].map(note => `- ${escapeMarkdown(note)}`)
   const body = isTable ? [matrixTable(reach, lines)] : lists.map(listTables)

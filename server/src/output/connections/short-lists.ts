@@ -1,6 +1,5 @@
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import type { Task } from '../../base/task.ts'
 import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
 
 /** Lists that are short enough to read, and notes about what is left out. */
@@ -9,37 +8,16 @@ export interface ShortLists {
   notes: string[]
 }
 
-export interface ListLimits {
-  lists: number
-  /** For all lists together. */
-  rows: number
-}
-
-export const ALL_LISTS: ListLimits = { lists: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY }
-
-/** Does not build lists beyond the limits. */
-export function* shortListsOf(reach: Reach, limits: ListLimits): Task<ShortLists> {
+export function shortenLists(reach: Reach): ShortLists {
   const { groups, listsFor } = reachingOf(reach)
-  const lists: WorkloadConnections[] = []
-  let [rows, missing] = [0, 0]
-  for (const members of groups) {
-    if (lists.length === limits.lists || rows >= limits.rows) break
-    const { reaches, isReachedBy, ...own } = listsFor(members)
-    const short = { ...own, reaches: shortened(reaches), isReachedBy: shortened(isReachedBy) }
-    const shown = short.reaches.length + short.isReachedBy.length
-    rows += shown
+  let missing = 0
+  const lists = groups.map(group => {
+    const { members, reaches, isReachedBy } = listsFor(group)
     missing += missingIn(reaches) + missingIn(isReachedBy)
-    lists.push(short)
-    yield
-  }
-  const more = groups.length - lists.length
-  return {
-    lists,
-    notes: [
-      ...(more > 0 ? [`${more} more lists are not shown: choose a namespace or a workload.`] : []),
-      ...(missing > 0 ? [`${missing} more rows are not shown: whichrule reach --format json has all of them.`] : []),
-    ],
-  }
+    return { members, reaches: shortened(reaches), isReachedBy: shortened(isReachedBy) }
+  })
+  const note = `${missing} more rows are not shown: whichrule reach --format json has all of them.`
+  return { lists, notes: missing > 0 ? [note] : [] }
 }
 
 const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>

@@ -24,7 +24,7 @@ export function notesOf(reach: Reach, missing: Missing): string[] {
   ]
 }
 
-export const UNNAMED_DENIALS = 'Choose a workload to see which policies deny its connections.'
+const UNNAMED_DENIALS = 'Choose a workload to see which policies deny its connections.'
 
 /** Sentences below lists and tables. A picture marks its open workloads instead. */
 export const listNotesOf = (reach: Reach): string[] => [

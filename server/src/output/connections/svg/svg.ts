@@ -1,4 +1,5 @@
 import type { Reach } from '../../../api/reach.ts'
+import { moveCommonMarksToNotes } from '../picture/common-marks.ts'
 import { type Picture, type PictureEdge, type PictureNode, pictureOf } from '../picture/picture.ts'
 import { allowedPortsInWords, numbersOfAllowingRules, reasonInWords } from '../words.ts'
 import { drawArrow, drawNode, round, textLine } from './draw.ts'
@@ -9,7 +10,7 @@ import { element, escapeXml } from './xml.ts'
 interface SvgOptions {
   /** The nonce of a page whose content security policy allows no other styles. */
   nonce?: string
-  /** The notes that the page shows itself. */
+  /** The notes that the page shows itself. A page also has the title. */
   pageNotes?: readonly string[]
   /** The link of a connection, by the number of its rule. */
   ruleLink?(rule: number): string | undefined
@@ -24,10 +25,10 @@ const MIN_WIDTH = 320
 
 /** A picture of allowed connections with ports on the arrows, for light and dark themes. */
 export function svgOf(reach: Reach, options: SvgOptions = {}): string {
-  const picture = aroundFocus(reach, pictureOf(reach))
+  const picture = aroundFocus(reach, moveCommonMarksToNotes(reach, pictureOf(reach)))
   const drawing = drawPicture(reach, picture, options)
   const width = Math.max(drawing.width, MIN_WIDTH)
-  const title = wrapText(picture.title, MIN_WIDTH - 2 * LINE)
+  const title = options.pageNotes ? [] : wrapText(picture.title, MIN_WIDTH - 2 * LINE)
   const top = MARGIN + title.length * LINE
   const notes = picture.notes.flatMap(note => (options.pageNotes?.includes(note) ? [] : wrapText(note, width)))
   const content = [
