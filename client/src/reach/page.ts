@@ -19,7 +19,10 @@ export function pageOf(result: ReachResult, focus: Focus, nonce: string, canDown
     const body = [top(MATRIX_STYLE), renderMatrix(result, focus.uri), notes].join('\n')
     return pageHtml({ title, nonce, body, script: MATRIX_SCRIPT })
   }
-  const picture = `<div class="picture" tabindex="0">${result.svg}</div>`
+  const picture =
+    result.lists.length > 0
+      ? `<div class="picture" tabindex="0">${result.svg}</div>`
+      : '<p>No workloads in these files.</p>'
   return pageHtml({ title, nonce, body: [top(''), picture, notes, ...result.lists.map(listHtml)].join('\n') })
 }
 

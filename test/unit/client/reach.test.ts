@@ -62,6 +62,10 @@ test('a page with a picture runs no script, loads nothing, and has no style but 
   assert.match(page, /<style nonce="once">/)
 })
 
+test('a page without workloads says so', () => {
+  assert.match(pageOf({ ...RESULT, lists: [] }, FOCUS, 'once'), /No workloads in these files/)
+})
+
 test('a page takes names for text', () => {
   const page = pageOf(RESULT, FOCUS, 'once')
   for (const text of [
