@@ -10,7 +10,8 @@ import { eventually, type VsCode } from './vscode/index.ts'
 const MALL = writeMall()
 
 test('a user reads the connections of twelve workloads, asks about two of them, and looks at one workload', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'mall-'))
+  // The plus sign is escaped in the URI of the file, which the links of the page must keep.
+  const folder = mkdtempSync(join(tmpdir(), 'mall+'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   writeFileSync(join(folder, 'mall.yaml'), MALL)
   await inWindow({ folder, file: 'mall.yaml' }, async code => {

@@ -72,9 +72,12 @@ export const linkHtml = (html: string, place: NonNullable<SentencePart['place']>
 
 const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string => linkToCommand(REVEAL, uri, range)
 
-/** The address of a link that runs a command. The panel must list the command. */
+/**
+ * The address of a link that runs a command, which the panel must list. VS Code decodes it twice, so a percent sign in a
+ * parameter, as in "file:///c%3A/", is written as an escape of JSON.
+ */
 export const linkToCommand = (command: string, ...parameters: unknown[]): string =>
-  `command:${command}?${encodeURIComponent(JSON.stringify(parameters))}`
+  `command:${command}?${encodeURIComponent(JSON.stringify(parameters).replaceAll('%', '\\u0025'))}`
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',

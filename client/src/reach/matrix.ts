@@ -45,14 +45,17 @@ function groupByNamespace<T extends { namespace?: string | undefined }>(headings
   return groups
 }
 
-const renderColumnGroup = ({ label, members }: Group<ReachHeading>): string =>
-  `<th scope="colgroup" colspan="${members.length}" title="${label}"><div><span>${label}</span></div></th>`
+/** A namespace has no room above a single column, so it is in front of the name instead. */
+function renderColumnGroup({ label, members: { length } }: Group<ReachHeading>): string {
+  return `<th scope="colgroup" colspan="${length}" title="${label}"><div><span>${length > 1 ? label : ''}</span></div></th>`
+}
 
 /** A column only has room for one name, without the start that all share. The row of the same workloads has the rest. */
 function renderDestinations({ members: headings }: Group<ReachHeading>): string {
   const start = findSharedStart(headings.map(({ members }) => members[0]?.name ?? ''))
-  const columns = headings.map(({ members }) => {
-    const name = members[0]?.name ?? ''
+  const columns = headings.map(({ namespace, members }) => {
+    const place = namespace && headings.length === 1 ? `${namespace}/` : ''
+    const name = place + (members[0]?.name ?? '')
     const shortName = start === '' ? name : `…${name.slice(start.length)}`
     const text = members.length > 1 ? `${shortName} +${members.length - 1}` : shortName
     return `<th scope="col" title="${escapeHtml(listNames(members))}"><span>${escapeHtml(text)}</span></th>`

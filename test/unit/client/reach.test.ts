@@ -66,6 +66,12 @@ test('a page without workloads says so', () => {
   assert.match(pageOf({ ...RESULT, lists: [] }, FOCUS, 'once'), /No workloads in these files/)
 })
 
+test('a link keeps the URI of the file, although VS Code decodes it twice', () => {
+  const uri = 'file:///c%3A/my%20files/a.yaml'
+  const [, query = ''] = /focusReach\?([^"]*)"/.exec(pageOf(RESULT, { ...FOCUS, uri }, 'once')) ?? []
+  assert.deepEqual(JSON.parse(decodeURIComponent(decodeURIComponent(query))), [uri, {}])
+})
+
 test('a page takes names for text', () => {
   const page = pageOf(RESULT, FOCUS, 'once')
   for (const text of [
