@@ -27,7 +27,7 @@ export function* toMatrix(reach: Reach): Task<ReachMatrix> {
     sources: sources.map(source => toHeading(reach, source)),
     destinations: destinations.map(destination => toHeading(reach, destination)),
     cells,
-    notes: listNotesOf({ ...reach, leftOut: reach.leftOut + leftOut }),
+    notes: listNotesOf({ ...reach, leftOut }),
   }
 }
 

@@ -54,6 +54,13 @@ export function chooseHeadings(reach: Reach): Headings {
   return {
     sources: complete(sources),
     destinations: complete(destinations),
-    leftOut: [...cutOff].flatMap(({ ends }) => ends).length,
+    leftOut: countLeftOut(reach, [...cutOff]),
   }
+}
+
+/** The workloads that the list of connections already omits are among the ends outside of its scope. */
+function countLeftOut(reach: Reach, cutOff: readonly DiagramNode[]): number {
+  const ends = cutOff.flatMap(actor => actor.ends)
+  const inScope = ends.filter(end => end < reach.inScope).length
+  return inScope + Math.max(reach.leftOut, ends.length - inScope)
 }
