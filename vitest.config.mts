@@ -22,7 +22,7 @@ const SAMPLED = readdirSync(join(root, 'test'), { recursive: true, encoding: 'ut
 
 /** One window for each kind of policy and each page. What they show is also tested over the protocol, and a window takes long. */
 const TOURS =
-  'test/editor/{allow,audit-log,connection,deployment,diff,download,explain-match,label-permission,last-commit,mount,operator,overlay,page-width,permission,reach,reach-picture,status,walkthrough}.test.ts'
+  'test/editor/{allow,audit-log,check-workspace,connection,deployment,diff,download,explain-match,label-permission,last-commit,mount,operator,overlay,page-width,permission,reach,reach-picture,status,walkthrough}.test.ts'
 
 /** They run the built command line, language server or package. */
 const BUILT = [

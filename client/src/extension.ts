@@ -1,6 +1,7 @@
 import { commands, type ExtensionContext } from 'vscode'
 import { sendBaselines } from './baseline/last-commit.ts'
 import { changeVersion } from './change-version.ts'
+import { offerWorkspaceCheck } from './check/commands.ts'
 import { codeLenses } from './code-lenses.ts'
 import { coexistence } from './coexist/coexist.ts'
 import { correctTyping } from './correct-typing.ts'
@@ -40,6 +41,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   createExplaining(context, server, policies)
   reportSavedGoFiles(context, server)
   offerMarkerFixes(context, server)
+  offerWorkspaceCheck(context, server)
   openPermissions(context, server, policies)
   openCoverage(context, server, policies, door.runsPrograms)
   if (door.runsPrograms) openAuditLogs(context, server, policies)

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
+import { WatchKind } from 'vscode-languageserver'
 import { nodeHost } from '../../server/src/lsp/node-host.ts'
 import { combineSettings, readSettings } from '../../server/src/lsp/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
@@ -93,7 +94,12 @@ test('A client that provides settings is asked for notifications of changes', as
       ['workspace/didChangeConfiguration', { section: 'whichrule' }],
       [
         'workspace/didChangeWatchedFiles',
-        { watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' }] },
+        {
+          watchers: [
+            { globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' },
+            { globPattern: '**/*', kind: WatchKind.Delete },
+          ],
+        },
       ],
     ],
   )

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import type { Diagnostic } from 'vscode-languageserver'
+import { WatchKind } from 'vscode-languageserver'
 import type { FileSource } from '../../server/src/lsp/file-source.ts'
 import { nodeHost } from '../../server/src/lsp/node-host.ts'
 import { ExplainRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
@@ -302,7 +303,10 @@ test('Manifests and configurations are watched', async () => {
   await client.pull(undefined, POLICY)
   const watch = client.registered.find(({ method }) => method === 'workspace/didChangeWatchedFiles')
   assert.deepEqual(watch?.registerOptions, {
-    watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' }],
+    watchers: [
+      { globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' },
+      { globPattern: '**/*', kind: WatchKind.Delete },
+    ],
   })
 })
 

@@ -1,49 +1,68 @@
-import { type Diagnostic, type ExtensionContext, extensions, languages, Uri, workspace } from 'vscode'
-import type { DiagnosticCollectionProvider } from 'vscode-languageclient'
+import {
+  type Diagnostic,
+  type DiagnosticCollection,
+  type ExtensionContext,
+  extensions,
+  languages,
+  Uri,
+  workspace,
+} from 'vscode'
+import type { DiagnosticCollectionProvider, DiagnosticCollectionSource } from 'vscode-languageclient'
 import { type FilteredCollection, openCollection } from './collection.ts'
 import { holdsOnlyPolicies } from './only-policies.ts'
 import { type DiagnosticKey, withoutRepeats } from './repeats.ts'
 
 const OTHER = 'redhat.vscode-yaml'
 
+/** The values of the enumeration would load the language client before it is needed. */
+type Source = `${DiagnosticCollectionSource}`
+
 /**
  * Works with Red Hat's YAML extension, which most people who write YAML have: problems that both report are shown once,
  * as that extension reports them. With the setting "always" the server omits syntax errors, for any other YAML
  * extension.
+ *
+ * A file that is shown can also have the problems that the server has sent for Check Workspace. These are hidden meanwhile.
  */
 export function coexistence(
   context: ExtensionContext,
   pageAddress: (rule: string) => Uri,
 ): { diagnosticCollectionProvider: DiagnosticCollectionProvider } {
-  const collections = new Set<FilteredCollection>()
+  const collections = new Map<Source, FilteredCollection>()
   const shown = (uri: Uri, supported: readonly Diagnostic[]): Diagnostic[] => {
     const others = sharesWithOther(uri) ? languages.getDiagnostics(uri) : []
     return withoutRepeats(supported, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
   }
+  const shownIfNotPulled = (uri: Uri, pushed: readonly Diagnostic[]): Diagnostic[] =>
+    collections.get('pull')?.has(uri) ? [] : shown(uri, pushed)
+  const open = (target: DiagnosticCollection, source: Source): FilteredCollection =>
+    source === 'pull'
+      ? openCollection(target, shown, uri => collections.get('push')?.filterAgain([uri]))
+      : openCollection(target, shownIfNotPulled, () => {})
   // VS Code has no event for an extension that becomes active, but one for its diagnostics.
   const lent = lendSchema(OTHER)
   context.subscriptions.push(
     languages.onDidChangeDiagnostics(({ uris }) => {
       if (!isInstalled()) return
-      for (const collection of collections) collection.filterAgain(uris)
+      for (const collection of collections.values()) collection.filterAgain(uris)
       lent()
     }),
     extensions.onDidChange(lent),
     workspace.onDidChangeConfiguration(event => {
       if (event.affectsConfiguration('whichrule.otherYamlServer'))
-        for (const collection of collections) collection.filterAgain()
+        for (const collection of collections.values()) collection.filterAgain()
     }),
   )
   lent()
   return {
     diagnosticCollectionProvider: {
-      create(name) {
-        const collection = openCollection(languages.createDiagnosticCollection(name ?? 'whichrule'), shown)
-        collections.add(collection)
+      create(name, source) {
+        const collection = open(languages.createDiagnosticCollection(name ?? 'whichrule'), source)
+        collections.set(source, collection)
         return collection
       },
-      dispose(collection) {
-        collections.delete(collection as FilteredCollection)
+      dispose(collection, source) {
+        if (collections.get(source) === collection) collections.delete(source)
         collection.dispose()
       },
     },

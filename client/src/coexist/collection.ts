@@ -8,12 +8,18 @@ export interface FilteredCollection extends DiagnosticCollection {
 
 type Shown = (uri: Uri, all: readonly Diagnostic[]) => Diagnostic[]
 
-export function openCollection(target: DiagnosticCollection, shown: Shown): FilteredCollection {
+/** `onChanged` is called after the diagnostics of a file were set or deleted. */
+export function openCollection(
+  target: DiagnosticCollection,
+  shown: Shown,
+  onChanged: (uri: Uri) => void,
+): FilteredCollection {
   const all = new Map<string, { uri: Uri; diagnostics: readonly Diagnostic[] }>()
   const setOne = (uri: Uri, diagnostics: readonly Diagnostic[] | undefined): void => {
     if (diagnostics) all.set(String(uri), { uri, diagnostics })
     else all.delete(String(uri))
     target.set(uri, diagnostics && shown(uri, diagnostics))
+    onChanged(uri)
   }
   return {
     name: target.name,
@@ -24,10 +30,7 @@ export function openCollection(target: DiagnosticCollection, shown: Shown): Filt
       if (isList(first)) for (const [uri, diagnostics] of first) setOne(uri, diagnostics)
       else setOne(first, second)
     },
-    delete(uri) {
-      all.delete(String(uri))
-      target.delete(uri)
-    },
+    delete: uri => setOne(uri, undefined),
     clear() {
       all.clear()
       target.clear()
@@ -38,7 +41,7 @@ export function openCollection(target: DiagnosticCollection, shown: Shown): Filt
     },
     forEach: (callback, thisArg) => target.forEach(callback, thisArg),
     get: uri => target.get(uri),
-    has: uri => target.has(uri),
+    has: uri => all.has(String(uri)),
     [Symbol.iterator]: () => target[Symbol.iterator](),
     filterAgain(uris = Array.from(all.values(), ({ uri }) => uri)) {
       for (const uri of uris) {

@@ -20,6 +20,7 @@ import {
 import { allowRequest } from './allow.ts'
 import { auditLogRequest } from './audit-log.ts'
 import { resolveChangeLens } from './change-lens.ts'
+import { checkWorkspaceRequest } from './check-workspace.ts'
 import { actionUri, codeActions, resolveAction } from './code-actions.ts'
 import { codeLenses, lensUri, resolveLens } from './code-lens.ts'
 import { completion, completionUri, resolveCompletion } from './completion.ts'
@@ -38,6 +39,7 @@ import { holders, permissions, subjects } from './permissions.ts'
 import {
   AllowRequest,
   AuditLogRequest,
+  CheckWorkspaceRequest,
   CoverageRequest,
   DiffRequest,
   DocumentInfoRequest,
@@ -95,6 +97,7 @@ export function answerRequests({ answer, answerText, answerItem }: Requests, ses
   answerText(CoverageRequest, null, coverageRequest)
   answer(DiffRequest, (_, token) => diffRequest(session, token))
   answer(DownloadRequest, (params, token) => downloadRequest(session, params, token))
+  answer(CheckWorkspaceRequest, (params, token) => checkWorkspaceRequest(session, params, token))
   answerText(AuditLogRequest, null, auditLogRequest)
   answerText(RequestExamplesRequest, [], requestExamples)
   answerText(QuestionsRequest, null, questions)

@@ -14,6 +14,7 @@ export interface FileGroup {
   /** The URIs of the values files that definitions name. They belong to the group wherever they are. */
   values: Set<string>
   fileAt(uri: string): SourceFile | undefined
+  uris(): string[]
   put(uri: string, file: SourceFile | undefined): void
   /** `isIncluded` holds back the changes of other files. */
   snapshot(
@@ -42,6 +43,7 @@ export function createGroup(configurationUri: string, configuration: Configurati
   return {
     values: new Set(valuesFiles.filter(uri => !outside.has(uri))),
     fileAt,
+    uris: () => [...new Set([...snapshot.files.keys(), ...changed.keys()])].filter(fileAt),
     put(uri, file) {
       if (file !== fileAt(uri) && !outside.has(uri)) changed.set(uri, file)
     },

@@ -41,6 +41,8 @@ export interface ListedFiles {
   uris: readonly string[]
   /** They are not among `uris`, because they do not count for the limit, and few of them are kept. */
   goUris: ReadonlySet<string>
+  /** The folders have more files than the limit. */
+  isCut?: boolean
   charts: ChartFolders
   /** Absent if the server reads configurations from its own file system. */
   configurationFor?: FindConfiguration | undefined
@@ -69,7 +71,8 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
     const listedCharts = chartFoldersIn(listed)
     const goUris = new Set(listed.filter(uri => isOnlyForMarkers(uri, listedCharts)))
     const counted = listed.filter(uri => !goUris.has(uri))
-    if (counted.length > INPUT_LIMITS.workspaceFiles) warn(TOO_MANY)
+    const isCut = counted.length > INPUT_LIMITS.workspaceFiles
+    if (isCut) warn(TOO_MANY)
     const uris = counted.slice(0, INPUT_LIMITS.workspaceFiles)
     const charts = chartFoldersIn(uris)
     const [hasRoom, hasRoomForData] = [createManifestRoom(), createDataRoom()]
@@ -87,6 +90,7 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
     return {
       uris,
       goUris,
+      isCut,
       charts,
       read,
       configurationFor: isOfClient ? await readConfigurations(folders, uris, source.read) : undefined,

@@ -20,6 +20,10 @@ export interface FileStore {
   groupOf(uri: string): FileGroup
   /** The groups of the user's current files. */
   groupNames(): string[]
+  /** The files that the groups have now. */
+  uris(): string[]
+  /** Whether a check of the workspace includes this file: a manifest or a template in one of the folders. */
+  isChecked(uri: string): boolean
   /** The values files that definitions name. */
   valuesFiles(): string[]
   /** The Go files that are due to be read, each only once. There are none before a role was read. */
@@ -157,6 +161,9 @@ export function createStore(
       .filter(path => !path.split('/').slice(0, -1).some(isSkippedFolder))
   const isInFolders = (uri: string): boolean => listedPaths(uri).length > 0
 
+  /** A template of a chart can have any extension. */
+  const isTemplate = (uri: string): boolean => files.charts.isForHelm(uri) && uri.includes('/templates/')
+
   function versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[] {
     // A whole chart can be deleted.
     const charts = chartFoldersIn([...files.charts.all, ...contents.keys()])
@@ -182,6 +189,8 @@ export function createStore(
       if (listed.configurationFor) for (const known of [groups, revisions]) known.clear()
     },
     groupNames: () => [...groups.keys()].filter(name => !standsAlone(name)),
+    uris: () => [...groups.values()].flatMap(group => group.uris()),
+    isChecked: uri => isInFolders(uri) && (isManifest(uri) || isTemplate(uri)),
     valuesFiles: () => [...groups.values()].flatMap(({ values }) => [...values]),
   }
 }

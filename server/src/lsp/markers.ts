@@ -37,7 +37,7 @@ export function createMarkerPublisher(connection: Connection, session: Session):
   }
 }
 
-async function diagnosticsOfGoFiles(session: Session): Promise<Map<string, Diagnostic[]>> {
+export async function diagnosticsOfGoFiles(session: Session): Promise<Map<string, Diagnostic[]>> {
   const { workspace, writer } = session
   const groups = new Set((await workspace.markerFilesWhenRead()).map(workspace.groupOf))
   const problems: Problem[] = []

@@ -9,10 +9,13 @@ import {
   DidCloseTextDocumentNotification,
   DidOpenTextDocumentNotification,
   DidSaveTextDocumentNotification,
+  FileChangeType,
+  type FileSystemWatcher,
   InitializedNotification,
   InlayHintRefreshRequest,
   type Registration,
   RegistrationRequest,
+  WatchKind,
 } from 'vscode-languageserver'
 import { isGoFile } from '../base/file-names.ts'
 import { once } from '../base/memoize.ts'
@@ -25,7 +28,7 @@ import { SECTION, type Session } from './session.ts'
 
 /** Handles the client's notifications about its files, its settings and the files related to them. */
 export function handleNotifications(connection: Connection, session: Session): { lookAgain(): void } {
-  const { client, host, documents, scopes, reports, workspace, baselines } = session
+  const { client, host, documents, scopes, reports, workspace, baselines, workspaceProblems } = session
   const published = client.pullsDiagnostics ? undefined : publisher(connection, session)
   const checkMarkers = createMarkerPublisher(connection, session)
 
@@ -49,6 +52,7 @@ export function handleNotifications(connection: Connection, session: Session): {
     if (!documents.change(uri, numberOf(version), changes)) return
     published?.changed(uri)
     checkMarkers()
+    if (documents.get(uri)?.writing === undefined) workspaceProblems.update()
     // Editors do not ask about the other files of a chart again, at least not for their lenses.
     const chart = workspace.charts().chartFileOf(uri)
     const isNeighbor = (other: { uri: string }) =>
@@ -58,6 +62,7 @@ export function handleNotifications(connection: Connection, session: Session): {
   connection.onNotification(DidCloseTextDocumentNotification.type, params => {
     const { uri } = textDocument(params)
     if (typeof uri !== 'string' || !documents.get(uri)) return
+    workspaceProblems.update()
     documents.close(uri)
     scopes.forget(uri)
     reports.forget(uri)
@@ -69,13 +74,16 @@ export function handleNotifications(connection: Connection, session: Session): {
   const lookAgain = () => {
     for (const { uri } of documents.all()) published?.changed(uri)
     checkMarkers()
+    workspaceProblems.update()
     refresh(connection, session)
     if (session.hasCommands) quietly(connection.sendNotification(AnswersChangedNotification, {}))
   }
   workspace.onRead(lookAgain)
   session.downloadCache.onChanged(lookAgain)
   // A template can read a file with any name. Without charts, most of these events would be useless.
-  const watchAll = once(() => client.registers.watchedFiles && watchFiles(connection, 'charts', '**/*'))
+  const watchAll = once(
+    () => client.registers.watchedFiles && watchFiles(connection, 'charts', [{ globPattern: '**/*' }]),
+  )
   workspace.onListed(({ charts, configurationFor }) => {
     if (charts.all.size > 0) watchAll()
     if (configurationFor) scopes.forget()
@@ -88,6 +96,7 @@ export function handleNotifications(connection: Connection, session: Session): {
   reports.onCaughtUp(tellMore)
   documents.onFinished(uri => {
     tellMore(uri)
+    workspaceProblems.update()
     refreshHints(connection, session)
   })
 
@@ -116,10 +125,13 @@ export function handleNotifications(connection: Connection, session: Session): {
     const changed = changedFiles(params)
     if (changed.some(isConfiguration)) configurationChanged()
     else void workspace.changed(changed)
+    // For a folder that is deleted or renamed, there is no event about its files.
+    if (deletedFiles(params).some(workspace.hasFilesIn)) void workspace.listAgain()
   })
   connection.onNotification(DidChangeWorkspaceFoldersNotification.type, params => {
     const { added, removed } = folderChanges(params)
     workspace.restart([...workspace.folders().filter(folder => !removed.includes(folder)), ...added])
+    workspaceProblems.update()
   })
   connection.onNotification(DidSaveTextDocumentNotification.type, params => {
     const { uri } = textDocument(params)
@@ -130,12 +142,20 @@ export function handleNotifications(connection: Connection, session: Session): {
   return { lookAgain }
 }
 
-/** Manifests, the configuration, and Go files for their markers. */
-const WATCHED_FILES = '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}'
+/** Manifests, the configuration, Go files for their markers, and deleted folders. */
+const WATCHED_FILES: FileSystemWatcher[] = [
+  { globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' },
+  { globPattern: '**/*', kind: WatchKind.Delete },
+]
 
 const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`)
 
 const changedFiles = (params: unknown): string[] => urisIn(isObject(params) ? params.changes : undefined)
+
+function deletedFiles(params: unknown): string[] {
+  const changes = isObject(params) && Array.isArray(params.changes) ? params.changes : []
+  return urisIn(changes.filter(change => isObject(change) && change.type === FileChangeType.Deleted))
+}
 
 function folderChanges(params: unknown): { added: string[]; removed: string[] } {
   const event: unknown = isObject(params) ? params.event : undefined
@@ -156,11 +176,11 @@ function register(connection: Connection, { client: { registers } }: Session): v
   if (registers.watchedFiles) watchFiles(connection, 'files', WATCHED_FILES)
 }
 
-const watchFiles = (connection: Connection, id: string, globPattern: string): void =>
+const watchFiles = (connection: Connection, id: string, watchers: FileSystemWatcher[]): void =>
   add(connection, {
     id,
     method: DidChangeWatchedFilesNotification.method,
-    registerOptions: { watchers: [{ globPattern }] },
+    registerOptions: { watchers },
   })
 
 const add = (connection: Connection, registration: Registration): void =>

@@ -300,6 +300,28 @@ export const RENDERED_SCHEME = 'whichrule'
 
 export const RenderedTextRequest = new RequestType<InFile, { text: string }, void>('whichrule/renderedText')
 
+export interface CheckWorkspaceResult {
+  /** The number of files that were checked. */
+  files: number
+  errors: number
+  warnings: number
+  informational: number
+  /** `reason`: "it is larger than 100 MB" */
+  unread: { uri: string; reason: string }[]
+  /** The deployments with objects that could not be built. */
+  incomplete: { name: string; gaps: string[] }[]
+  /** Further files were not even listed. */
+  hasTooManyFiles: boolean
+}
+
+/**
+ * Checks all files, and sends their problems with textDocument/publishDiagnostics, also after later changes. An open file need not
+ * be shown, so it is included. The client has to hide these problems while it requests those of the same file.
+ */
+export const CheckWorkspaceRequest = new RequestType<WorkDoneProgressParams, CheckWorkspaceResult, void>(
+  'whichrule/checkWorkspace',
+)
+
 /** Each source is named by its address. `reason` is one line for the user. */
 export interface DownloadResult {
   downloaded: string[]

@@ -18,6 +18,7 @@ import { createScopes, type FileSettings, type Scopes } from './scopes.ts'
 import { createSelections, type Selections } from './selection.ts'
 import type { DiagnosticWriter } from './to-diagnostic.ts'
 import { type Workspace, watchWorkspace } from './workspace.ts'
+import { createWorkspaceProblems, type WorkspaceProblems } from './workspace-problems.ts'
 
 /** The state of the connection. */
 export interface ConnectionState {
@@ -45,6 +46,7 @@ export interface Session {
   baselines: Baselines
   selections: Selections
   progress: Progress
+  workspaceProblems: WorkspaceProblems
 }
 
 /** An open file as a request finds it. */
@@ -81,6 +83,8 @@ export function createSession(connection: Connection, host: Environment, params:
   const workspace = watchWorkspace({ host, list, documents, progress, downloadCache })
   const selections = createSelections(host, workspace)
   const baselines = createBaselines()
+  const scopes = createScopes({ workspace, downloadCache, initial, ask: client.answersConfiguration ? ask : undefined })
+  const lookupSources = { workspace, selections, baselines, converter }
   return {
     client,
     hasCommands: isObject(initial) && initial.commands === true,
@@ -92,10 +96,11 @@ export function createSession(connection: Connection, host: Environment, params:
     baselines,
     selections,
     progress,
-    scopes: createScopes({ workspace, downloadCache, initial, ask: client.answersConfiguration ? ask : undefined }),
+    scopes,
     checker,
     writer,
-    reports: createReports(client, checker, { workspace, selections, baselines, converter }),
+    reports: createReports(client, checker, lookupSources),
+    workspaceProblems: createWorkspaceProblems(connection, { ...lookupSources, documents, scopes, checker }),
     memo: createMemo(converter),
     folders: foldersIn(params),
   }

@@ -26,6 +26,16 @@ export function waitInLine(): Promise<void> {
   return lastInLine
 }
 
+/** For a loop of short steps. The returned function lets other messages be handled if the loop has run for a while. */
+export function createPause(): () => Promise<void> {
+  let begun = performance.now()
+  return async () => {
+    if (performance.now() - begun < BREATH_MS) return
+    await waitInLine()
+    begun = performance.now()
+  }
+}
+
 /**
  * Does work that may take long, and handles messages meanwhile. Returns undefined as soon as the answer is no longer
  * needed.

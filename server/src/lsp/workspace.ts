@@ -9,7 +9,7 @@ import { isChartYaml } from './file-kinds.ts'
 import type { ListedFiles, ListFiles } from './file-source.ts'
 import { createStore, type FileStore } from './file-store.ts'
 import type { Progress } from './progress.ts'
-import { runCancellable, waitInLine } from './turn.ts'
+import { createPause, runCancellable } from './turn.ts'
 
 /** The contents of the files related to the open ones. For open files, the editor's content is used. */
 export interface Workspace {
@@ -27,6 +27,13 @@ export interface Workspace {
   lastBuilt(uri: string): Snapshot | undefined
   /** Files were created, changed or deleted. */
   changed(uris: readonly string[]): Promise<void>
+  /** Lists the folders again, and reads all files again. What was built from unchanged files is kept. */
+  listAgain(): Promise<void>
+  /** Whether a file in this folder was read. */
+  hasFilesIn(folder: string): boolean
+  /** Some files were not listed, because of the limit on their number. */
+  hasTooManyFiles(): boolean
+  isChecked: FileStore['isChecked']
   /** Calls back after files were read, because earlier results may be wrong. */
   onRead(listener: () => void): void
   /** Calls back when the charts and the configurations of the folders are known. */
@@ -55,9 +62,6 @@ export interface WorkspaceSource {
   progress: Progress
   downloadCache: DownloadCache
 }
-
-/** Reading this long without checking for messages is not noticeable. */
-const BREATH_MS = 10
 
 /** A hover only waits for the build of a workspace with few files. That takes a few milliseconds, unless they are hostile. */
 const QUICK_BUILD = { files: 100, ms: 1_000 }
@@ -125,16 +129,22 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     if (at === now && (isChanged || hasNewMarkers)) tell()
   }
 
+  async function listAgain(): Promise<void> {
+    const at = now
+    // The reading that is under way has just listed the folders.
+    if (!at.isRead) return
+    const files = await list?.(at.store.folders)
+    if (files && at === now) await readAgain([...new Set([...at.store.uris(), ...files.uris, ...files.goUris])])
+  }
+
   /** Returns whether a file has changed. It stops if another reading begins. */
   async function readFiles(at: Reading, uris: readonly string[]): Promise<boolean> {
     let isChanged = false
-    let begun = performance.now()
+    const pause = createPause()
     for (const uri of uris) {
       if (at !== now) break
       isChanged = (await at.store.read(uri)) || isChanged
-      if (performance.now() - begun < BREATH_MS) continue
-      await waitInLine()
-      begun = performance.now()
+      await pause()
     }
     return isChanged
   }
@@ -190,6 +200,10 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     },
     lastBuilt: uri => now.store.groupOf(uri).lastBuilt,
     changed: readAgain,
+    listAgain,
+    hasFilesIn: folder => now.store.uris().some(uri => uri.startsWith(`${folder}/`)),
+    hasTooManyFiles: () => now.store.files().isCut === true,
+    isChecked: uri => now.store.isChecked(uri),
     onRead: listener => void listeners.push(listener),
     onListed: listener => void listListeners.push(listener),
     configurationFor: uri => now.store.configurationFor(uri),

@@ -3,7 +3,19 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'mocha'
 import { commands, type Location, WorkspaceEdit, workspace } from 'vscode'
 import { eventually } from '../vscode/gestures/eventually.ts'
-import { inFolder, open, problems, rangeOf } from './editor.ts'
+import { inFolder, open, problems, rangeOf, ruleOf, supported } from './editor.ts'
+
+describe('Check Workspace', () => {
+  it('finds the problem of a new file that is not open, and removes it with the file', async () => {
+    const uri = inFolder('new/policy.yaml')
+    const text = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: metadata\n'
+    await workspace.fs.writeFile(uri, new TextEncoder().encode(text))
+    await commands.executeCommand('whichrule.checkWorkspace')
+    await eventually(() => assert.deepEqual(supported(uri).map(ruleOf), ['apiserver/not-supported']))
+    await workspace.fs.delete(inFolder('new'), { recursive: true })
+    await eventually(() => assert.deepEqual(supported(uri), []))
+  })
+})
 
 describe('a template that is opened', () => {
   it('leads to its values, and gets the problems of their unsaved text', async () => {

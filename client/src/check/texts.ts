@@ -1,0 +1,34 @@
+import { counted, listAnd } from '../../../server/src/base/wording.ts'
+import type { CheckWorkspaceResult } from '../../../server/src/lsp/protocol.ts'
+
+export const hasProblems = ({ errors, warnings, informational }: CheckWorkspaceResult): boolean =>
+  errors + warnings + informational > 0
+
+/** "Checked 12 files: 1 error and 2 warnings. 1 file was not read." */
+export const summarizeCheck = (result: CheckWorkspaceResult): string =>
+  [describeProblems(result), ...describeOmissions(result)].join(' ')
+
+function describeProblems({ files, errors, warnings, informational }: CheckWorkspaceResult): string {
+  if (files === 0) return 'There are no files to check.'
+  const counts = [
+    ...(errors > 0 ? [counted(errors, 'error')] : []),
+    ...(warnings > 0 ? [counted(warnings, 'warning')] : []),
+    ...(informational > 0 ? [counted(informational, 'informational problem')] : []),
+  ]
+  return `Checked ${counted(files, 'file')}: ${counts.length > 0 ? listAnd(counts) : 'no problems'}.`
+}
+
+function describeOmissions({ unread, incomplete, hasTooManyFiles }: CheckWorkspaceResult): string[] {
+  const sentences: string[] = []
+  if (unread.length > 0) sentences.push(`${counted(unread.length, 'file')} could not be read.`)
+  if (incomplete.length > 0) sentences.push(`${counted(incomplete.length, 'deployment')} could only be built in part.`)
+  if (hasTooManyFiles) sentences.push('The workspace has too many files to check the others. Use "whichrule check".')
+  return sentences
+}
+
+/** One line for each file and each gap that was not checked; '' if there are none. */
+export const listOmissions = ({ unread, incomplete }: CheckWorkspaceResult, toPath: (uri: string) => string): string =>
+  [
+    ...unread.map(({ uri, reason }) => `${toPath(uri)} was not read: ${reason}.\n`),
+    ...incomplete.flatMap(({ name, gaps }) => gaps.map(gap => `${name} is incomplete without ${gap}.\n`)),
+  ].join('')
