@@ -10,9 +10,9 @@ export const lastStep = (uri: string): string => {
   }
 }
 
-/** "overlays/prod", "charts/shop + values-prod.yaml", "3 deployments", or "files" for plain ones. */
+/** "overlays/prod", "charts/shop + values-prod.yaml", "3 deployments", or "plain files". */
 export function titleOf({ names, choice }: CurrentDeployment): string {
-  const [name = 'files', ...others] = names
+  const [name = 'plain files', ...others] = names
   if (others.length > 0) return `${names.length} deployments`
   return [name, ...(choice?.name === undefined ? (choice?.values ?? []).map(lastStep) : [])].join(' + ')
 }
@@ -23,7 +23,8 @@ const shortList = (all: readonly string[], most = DISPLAY_LIMITS.names): readonl
 /** A pin shows that the user has selected it, and a warning that a part of it is not known. */
 export function statusOf(current: CurrentDeployment): { text: string; tooltip: string } {
   const { names, isSelected, assumptions, gaps } = current
-  const about = names.length > 0 ? shortList(names).join(', ') : 'the files as they are written'
+  const about =
+    names.length > 0 ? shortList(names).join(', ') : 'the files as they are written, without a chart or overlay'
   return {
     text: `$(${isSelected ? 'pinned' : 'layers'}) ${titleOf(current)}${gaps.length > 0 ? ' $(warning)' : ''}`,
     tooltip: [
