@@ -22,7 +22,11 @@ const supported: [what: string, text: string][] = [
     `data:\n  policy: ${Buffer.from(before + POLICY).toString('base64')}\n`,
   ]),
 ]
-for (const { group, kinds: names, also = [] } of analyzers) {
+for (const {
+  group,
+  kinds: names,
+  detection: { builtInKinds: also = [] },
+} of analyzers) {
   for (const { group: other, kinds: more } of also)
     for (const name of more ?? [])
       supported.push([`${name} of ${other || 'the core group'}`, `apiVersion: ${other}/v1\nkind: ${name}\n`])

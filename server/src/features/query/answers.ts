@@ -200,7 +200,7 @@ function askWritten(request: Request, analyzer: Analyzer, cluster: Cluster, opti
   return explainIn(cluster.appliedTo(options.namespace ?? likely), analyzer, options)(request)
 }
 
-type Explainer = ReturnType<Analyzer['explain']>
+type Explainer = ReturnType<Analyzer['questions']['explain']>
 
 /** The evaluator is kept with the cluster, so a second request does not read the objects again. */
 function explainIn(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
