@@ -39,7 +39,7 @@ export function analyze(object: KubernetesObject, { version }: CheckContext): Fi
     ...headerFindings(object, { apiVersion: meantVersion(object), kinds: [kind], former: {} }),
     ...structure
       .flatMap(problem => structureFindings(object, problem, schema, misplaced))
-      .map(one => withPortFix(object, one)),
+      .map(finding => withPortFix(object, finding)),
     ...(isReadable ? invalid.filter(outsideOf(structure, object)) : []),
   ]
 }
@@ -119,7 +119,7 @@ const RULES: CustomRules = {
         .map(step => (typeof step === 'number' ? '[]' : step))
         .join('.'),
     )
-    const found = !isNothing(node) && check?.(part, node.type === 'scalar' ? node.text : '')
-    return found ? [found] : []
+    const finding = !isNothing(node) && check?.(part, node.type === 'scalar' ? node.text : '')
+    return finding ? [finding] : []
   },
 }

@@ -39,7 +39,9 @@ spec:
 }
 
 const SELECTORS = ['subject', 'ingress.from', 'egress.to'].flatMap(peer =>
-  ['namespaces', 'nodes', 'pods.namespaceSelector', 'pods.podSelector'].map(one => `spec.${peer}.${one}`),
+  ['namespaces', 'nodes', 'pods.namespaceSelector', 'pods.podSelector'].map(
+    selectorField => `spec.${peer}.${selectorField}`,
+  ),
 )
 
 const SNIPPETS = Object.fromEntries(SELECTORS.map(selector => [`${selector}.matchExpressions`, CONDITION]))
@@ -54,8 +56,10 @@ export const editing: Partial<Editing> = {
       : labelSuggestions(object, path, selectorPlace(object, path), deployed?.().memo(clusterContextOf)),
 }
 
-function selectorPlace({ document, path: own }: KubernetesObject, path: Path): SelectorPlace | undefined {
-  const i = path.findIndex((step, i) => i > own.length && (step === 'matchLabels' || step === 'matchExpressions'))
+function selectorPlace({ document, path: objectPath }: KubernetesObject, path: Path): SelectorPlace | undefined {
+  const i = path.findIndex(
+    (step, i) => i > objectPath.length && (step === 'matchLabels' || step === 'matchExpressions'),
+  )
   if (i < 0 || path[i - 1] === 'nodes') return undefined
   const sibling = [...path.slice(0, i - 1), 'namespaceSelector']
   const within = readSelector(readerOf(nodeAt(document.root, sibling), sibling))

@@ -23,8 +23,8 @@ export const misplaced: FindMisplaced = (object, path) => {
 
 function inLabelSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
   const isRemoved = key === 'sameLabels' || key === 'notSameLabels'
-  const found = isRemoved ? { advice: 'It was removed from the API.', fixes: [] } : inSelector(object, path, key)
-  return found && { ...found, advice: `Other clients drop it, so this selects more. ${found.advice}` }
+  const misplaced = isRemoved ? { advice: 'It was removed from the API.', fixes: [] } : inSelector(object, path, key)
+  return misplaced && { ...misplaced, advice: `Other clients drop it, so this selects more. ${misplaced.advice}` }
 }
 
 function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
@@ -44,13 +44,13 @@ function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | 
   const written = ['namespaceSelector', 'podSelector'].filter(has)
   const value = {
     namespaceSelector: {},
-    ...Object.fromEntries(written.map(one => [one, valueAt(object, [...parent, one])])),
+    ...Object.fromEntries(written.map(field => [field, valueAt(object, [...parent, field])])),
   }
   const fix: FixPlan = {
     title: `Move into "pods"${has('namespaceSelector') ? '' : ' (in all namespaces)'}`,
     preferred: key === 'namespaceSelector',
     changes: [
-      ...written.map((one): Change => ({ op: 'remove', path: [...at, one] })),
+      ...written.map((field): Change => ({ op: 'remove', path: [...at, field] })),
       { op: 'insert', path: at, key: 'pods', value },
     ],
   }

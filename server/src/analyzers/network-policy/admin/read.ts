@@ -98,22 +98,22 @@ function readPeers(reader: StructReader, index: number, action: Action | undefin
       when: action === 'Accept' || onlyIf('the network plugin', `the plugin supports domainNames with ${action}`),
     }),
   )
-  const own = { index, path: reader.path, incomplete: reader.incomplete() }
-  if (pods) return [peerOf({ ...own, ...pods })]
-  if (ofNodes) return [peerOf({ ...own, target: nodesTarget(readSelector(ofNodes), nodes) })]
+  const peerBase = { index, path: reader.path, incomplete: reader.incomplete() }
+  if (pods) return [peerOf({ ...peerBase, ...pods })]
+  if (ofNodes) return [peerOf({ ...peerBase, target: nodesTarget(readSelector(ofNodes), nodes) })]
   const listed = [...networks, ...domains]
-  return listed.length === 0 || own.incomplete ? [...listed, peerOf(own)] : listed
+  return listed.length === 0 || peerBase.incomplete ? [...listed, peerOf(peerBase)] : listed
 }
 
 function nodesTarget(selector: LabelSelector, nodes: Nodes): NonNullable<Peer['target']> {
   const isKnown = !selector.incomplete && nodes.some(({ addresses }) => addresses.length > 0)
   const selected = nodes.filter(({ labels }) => selects(selector, labels))
-  return { type: 'nodes', selector, addresses: isKnown ? selected.flatMap(one => one.addresses) : undefined }
+  return { type: 'nodes', selector, addresses: isKnown ? selected.flatMap(node => node.addresses) : undefined }
 }
 
 /** An item of `protocols`. */
 function readProtocol(item: StructReader, index: number): PolicyPort {
-  const key = ['tcp', 'udp', 'sctp'].find(one => item.given(one))
+  const key = ['tcp', 'udp', 'sctp'].find(protocol => item.given(protocol))
   if (key === undefined) return namedPort(item, 'destinationNamedPort', index)
   const protocol = item.struct(key)
   const destination = protocol?.struct('destinationPort')

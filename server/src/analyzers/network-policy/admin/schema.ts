@@ -146,12 +146,13 @@ const ADDRESS_FIELDS: Fields = {
 
 function rulesOf(variant: Variant, side: 'from' | 'to', peer: Schema): Schema {
   const { maxItems, portsKey, port, actions } = variant
-  const some = (description: string, item: Schema) => constrained({ bounds: [1, maxItems] }, list(description, item))
+  const nonEmptyList = (description: string, item: Schema) =>
+    constrained({ bounds: [1, maxItems] }, list(description, item))
   const rule = requiring(['action', side], 'Matches traffic if one of its peers and one of its ports match.', {
     name: constrained({ bounds: [0, 100] }, text('A name for logs and messages. It does not have to be unique.')),
     action: oneOf('What happens to the traffic that the rule matches.', actions),
-    [side]: some(`The ${side === 'from' ? 'sources' : 'destinations'}. Any matching peer is enough.`, peer),
-    [portsKey]: some('Missing: all ports and protocols. Any match is enough.', port),
+    [side]: nonEmptyList(`The ${side === 'from' ? 'sources' : 'destinations'}. Any matching peer is enough.`, peer),
+    [portsKey]: nonEmptyList('Missing: all ports and protocols. Any match is enough.', port),
   })
   const traffic = `Rules for traffic ${side === 'from' ? 'to' : 'from'} the subject.`
   return constrained(

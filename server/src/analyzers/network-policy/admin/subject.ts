@@ -7,7 +7,7 @@ import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 export const ownPolicy = (target: PolicyContext): IndexedPolicy | undefined =>
   target.policy.incomplete || !isFinal(target.object)
     ? undefined
-    : target.index.ofOtherKinds.find(one => !isOtherPolicy(target, one))
+    : target.index.ofOtherKinds.find(indexed => !isOtherPolicy(target, indexed))
 
 export const subjectOf = ({ path, podSelector, extension }: NetworkPolicy): Peer =>
   peerOf({ index: 0, path, podSelector, namespaceSelector: extension?.namespaceSelector })

@@ -16,11 +16,14 @@ export default defineCheck<PolicyContext>()({
   },
   check(target, { report }) {
     if (!isFinal(target.object)) return
-    for (const own of target.index.ofOtherKinds.filter(one => !isOtherPolicy(target, one))) {
+    for (const checkedPolicy of target.index.ofOtherKinds.filter(indexed => !isOtherPolicy(target, indexed))) {
       const rule =
-        own.policy.egress.find(needsNames) ??
-        own.policy.egress.find(one => one.action && !one.noMatch && one.when === true)
-      const pod = rule && own.policy.extension?.isolates.includes('Egress') && findBlocked(own, target)
+        checkedPolicy.policy.egress.find(needsNames) ??
+        checkedPolicy.policy.egress.find(
+          egressRule => egressRule.action && !egressRule.noMatch && egressRule.when === true,
+        )
+      const pod =
+        rule && checkedPolicy.policy.extension?.isolates.includes('Egress') && findBlocked(checkedPolicy, target)
       if (pod) report(rule.action ? 'deny' : 'allow', atKey(rule.path.slice(0, -1)), { pod: pod.name })
     }
   },
@@ -30,16 +33,17 @@ export default defineCheck<PolicyContext>()({
 const needsNames = ({ action, peers }: NetworkPolicyRule): boolean =>
   !action && peers.some(({ podSelector, target }) => podSelector || target?.type === 'domain')
 
-function findBlocked(own: IndexedPolicy, target: PolicyContext) {
+function findBlocked(checkedPolicy: IndexedPolicy, target: PolicyContext) {
   const { cluster, evaluator } = target
-  const workloads = own.namespace === CLUSTER_WIDE ? cluster.workloads : cluster.workloadsIn(own.namespace)
+  const workloads =
+    checkedPolicy.namespace === CLUSTER_WIDE ? cluster.workloads : cluster.workloadsIn(checkedPolicy.namespace)
   return workloads.find(workload => {
     if (workload.hostNetwork || workload.incomplete) return false
     const pod = cluster.memo(createEndpoints)(workload)
     const policies = evaluator.policies('egress', pod)
     // A NetworkPolicy with egress rules reports it, and has a fix.
     if (policies.some(({ indexed: { policy } }) => !policy.extension && policy.egress.length > 0)) return false
-    const isSelected = policies.some(one => one.indexed === own && one.selects === true)
+    const isSelected = policies.some(selected => selected.indexed === checkedPolicy && selected.selects === true)
     return isSelected && !mayReachDns(pod, 'UDP', target) && !isElsewhereDecided(pod, 'Egress', target)
   })
 }

@@ -83,9 +83,9 @@ const withoutSource = (key: string): string => (key.startsWith('k8s:') || key.st
 /** The conditions for which `rename` has a key. */
 function conditionsOn(selector: LabelSelector, rename: (key: string) => string | undefined): LabelSelector {
   const matchLabels = new Map<string, string>()
-  const matchExpressions = selector.matchExpressions.flatMap(one => {
-    const key = rename(withoutSource(one.key))
-    return key === undefined ? [] : { ...one, key }
+  const matchExpressions = selector.matchExpressions.flatMap(requirement => {
+    const key = rename(withoutSource(requirement.key))
+    return key === undefined ? [] : { ...requirement, key }
   })
   for (const [written, value] of selector.matchLabels) {
     const key = rename(withoutSource(written))

@@ -94,7 +94,9 @@ function readCidrSet(item: StructReader, place: Place, { cluster }: RuleContext)
   const [name, ofGroups, except] = [item.text('cidrGroupRef'), item.struct('cidrGroupSelector'), item.texts('except')]
   if (name === '' && !ofGroups) return [block(place, item.text('cidr'), except, item.incomplete())]
   const selector = ofGroups && readSelector(ofGroups)
-  const groups = cluster.cidrGroups.filter(one => (selector ? selects(selector, one.labels) : one.name === name))
+  const groups = cluster.cidrGroups.filter(cidrGroup =>
+    selector ? selects(selector, cidrGroup.labels) : cidrGroup.name === name,
+  )
   const known = groups.flatMap(({ cidrs, incomplete }) => cidrs.map(cidr => block(place, cidr, except, incomplete)))
   if (groups.length > 0) return known.length > 0 ? known : [entity(place, 'none')]
   const title = selector ? 'a selected CiliumCIDRGroup' : `CiliumCIDRGroup ${displayText(name)}`
@@ -107,14 +109,14 @@ function readServices(item: StructReader, place: Place, { cluster, isDeny }: Rul
   const [name = '', namespace = ''] = ['serviceName', 'namespace'].map(key => reference?.text(key))
   const labels = reference?.struct('selector')
   const selector = labels && readSelector(labels)
-  const isMeant = (one: Service) =>
-    (namespace === '' || one.namespace === namespace) &&
-    (selector ? selects(selector, one.metadata.labels) : one.name === name)
-  const found = cluster.services.filter(isMeant)
+  const isMeant = (service: Service) =>
+    (namespace === '' || service.namespace === namespace) &&
+    (selector ? selects(selector, service.metadata.labels) : service.name === name)
+  const matchingServices = cluster.services.filter(isMeant)
   const title = selector ? 'a selected Service' : `Service ${displayText(namespace ? `${namespace}/${name}` : name)}`
   const unknown = entity(place, 'all', onlyIf(`the addresses of ${title}`, `${title} leads to it`))
   const when = !isDeny || onlyIf('the version of Cilium', 'Cilium applies toServices in egressDeny', true)
-  const peers = found.map(one => (one.selector.size > 0 ? podsOf(one, place, when) : unknown))
+  const peers = matchingServices.map(service => (service.selector.size > 0 ? podsOf(service, place, when) : unknown))
   return peers.length > 0 ? peers : [unknown]
 }
 

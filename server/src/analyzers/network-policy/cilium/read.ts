@@ -22,17 +22,22 @@ type Context = Omit<RuleContext, 'isDeny'>
 
 /** One policy for `spec`, and one for each item of `specs`. */
 export function readCiliumPolicies(object: KubernetesObject, cluster: Context['cluster']): NetworkPolicy[] {
-  const own = readerOf(object.root, object.path)
-  const written = [...[own.struct('spec') ?? []].flat(), ...own.structs('specs')]
+  const objectReader = readerOf(object.root, object.path)
+  const written = [...[objectReader.struct('spec') ?? []].flat(), ...objectReader.structs('specs')]
   const isClusterWide = object.kind === 'CiliumClusterwideNetworkPolicy'
-  const metadata = readObjectMeta(own)
-  const isOpen = object.document.problems.length > 0 || own.incomplete()
+  const metadata = readObjectMeta(objectReader)
+  const isOpen = object.document.problems.length > 0 || objectReader.incomplete()
   const specs = written.length === 0 && isOpen ? [readerOf(undefined, [...object.path, 'spec'])] : written
   const policies = specs.map(spec => readSpec(spec, { cluster, isClusterWide }, isOpen))
   const isComplete = policies.every(({ incomplete }) => !incomplete)
   const unreadable = canDiffer(object) ? undefined : 'a field has the wrong type'
   const rejection = isComplete ? specs.map(spec => findRejection(spec, isClusterWide)).find(Boolean) : unreadable
-  return policies.map(one => ({ ...one, path: object.path, metadata, extension: { ...one.extension, rejection } }))
+  return policies.map(policy => ({
+    ...policy,
+    path: object.path,
+    metadata,
+    extension: { ...policy.extension, rejection },
+  }))
 }
 
 function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
@@ -80,7 +85,7 @@ function readRules(
     const peers = read(reader, prefix + name, { ...context, isDeny })
     return { peers, isNone: isNoneIfEmpty && peers.length === 0 && reader.given(prefix + name) }
   })
-  const [peers, groups] = [lists.flatMap(one => one.peers), reader.structs('toPorts')]
+  const [peers, groups] = [lists.flatMap(peerList => peerList.peers), reader.structs('toPorts')]
   const ports = groups.flatMap(group => group.structs('ports')).map(readPort)
   const lookups = groups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(patternOf)
   const failures = [
@@ -93,7 +98,7 @@ function readRules(
   const unknown = reader.keys().find(key => !known.includes(key))
   const hasRequires = reader.items(`${prefix}Requires`).length > 0
   const hasNamedRange = ports.some(({ port, endPort }) => typeof port === 'string' && endPort !== undefined)
-  const open = [reader, ...groups].some(one => one.incomplete())
+  const open = [reader, ...groups].some(partReader => partReader.incomplete())
   const rule: NetworkPolicyRule = {
     ...{ direction, index, path: reader.path, peers, peersGiven: true, ports, portsGiven: groups.length > 0, open },
     incomplete: open || [...peers, ...ports].some(part => part.incomplete),
@@ -124,7 +129,7 @@ const narrowing = (rule: NetworkPolicyRule, prefix: string): NetworkPolicyRule =
 /** The documentation says that a named port ignores endPort, but the code makes a range. */
 const namedRanges = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
   ...rule,
-  ports: rule.ports.flatMap(one => (typeof one.port === 'string' && one.endPort ? { ...one, port: 1 } : [])),
+  ports: rule.ports.flatMap(port => (typeof port.port === 'string' && port.endPort ? { ...port, port: 1 } : [])),
   when: onlyIf('whether Cilium makes a range from a named port and endPort', 'the named port starts the range'),
 })
 

@@ -42,7 +42,10 @@ function hasStrayExcept(item: StructReader): boolean {
   const outer = parseCidr(item.text('cidr'))
   const excepted = item.texts('except').flatMap(text => parseCidr(text) ?? [])
   return (
-    !!outer && excepted.some(one => one.family !== outer.family || one.first < outer.first || one.last > outer.last)
+    !!outer &&
+    excepted.some(
+      exception => exception.family !== outer.family || exception.first < outer.first || exception.last > outer.last,
+    )
   )
 }
 
@@ -51,10 +54,10 @@ function rejectionOfProxy(group: StructReader, isIngress: boolean): string | und
   const ports = group.structs('ports')
   if (hasDns && isIngress) return 'an ingress rule has dns rules'
   if (hasDns && ports.length === 0) return 'dns rules have no port'
-  if (hasDns && ports.some(one => (one.int32('endPort') ?? 0) > (portNumber(one.text('port')) ?? Infinity)))
+  if (hasDns && ports.some(port => (port.int32('endPort') ?? 0) > (portNumber(port.text('port')) ?? Infinity)))
     return 'dns rules have a range of ports'
-  if (hasHttp && ports.some(one => one.text('protocol').toUpperCase() !== 'TCP'))
+  if (hasHttp && ports.some(port => port.text('protocol').toUpperCase() !== 'TCP'))
     return 'http rules have a port without "protocol: TCP"'
-  if ((hasHttp || hasDns) && ports.some(one => portNumber(one.text('port')) === 0)) return 'layer 7 rules have port 0'
+  if ((hasHttp || hasDns) && ports.some(port => portNumber(port.text('port')) === 0)) return 'layer 7 rules have port 0'
   return undefined
 }

@@ -11,7 +11,7 @@ export function blockHover(block: IPBlock): string | undefined {
   const { cidr: text, except } = block
   const cidr = parseCidr(text)
   if (!cidr) return undefined
-  const placeholders = except.flatMap(one => parseCidr(one) ?? [])
+  const placeholders = except.flatMap(cidrText => parseCidr(cidrText) ?? [])
   const title = `**${networkText(cidr)}**${placeholders.length > 0 ? ` except ${formatShortList(placeholders.map(networkText), identity)}` : ''}`
   const ranges = rangesOfCidr(cidr, placeholders)
   const limits =
@@ -39,7 +39,7 @@ function rangesInWords(ranges: readonly IpRange[]): string | undefined {
     : listed
 }
 
-const sentences = (...all: readonly (string | undefined)[]): string => all.filter(Boolean).join(' ')
+const sentences = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' ')
 
 const otherFamily = ({ family, prefix }: Cidr): string | undefined => {
   if (prefix > 0) return undefined

@@ -15,31 +15,31 @@ type MatchesInWords = string | undefined
 export function podsFound(selector: LabelSelector, target: PolicyContext): MatchesInWords {
   const namespace = namespaceOf(target.policy)
   if (selector.incomplete || hasPlaceholder(namespace)) return undefined
-  const found = target.lookup.workloads(namespace, selector)
-  return workloadsInWords(found, [namespace], target, ownTitle)
+  const workloads = target.lookup.workloads(namespace, selector)
+  return workloadsInWords(workloads, [namespace], target, ownTitle)
 }
 
 /** Workloads that at least one of the peers selects. */
-export function peersFound(all: readonly Peer[], target: PolicyContext): MatchesInWords {
-  const peers = all.filter(
+export function peersFound(allPeers: readonly Peer[], target: PolicyContext): MatchesInWords {
+  const peers = allPeers.filter(
     ({ podSelector, namespaceSelector, ipBlock }) => !ipBlock && (podSelector || namespaceSelector),
   )
   if (peers.length === 0 || peers.some(({ incomplete }) => incomplete) || hasPlaceholder(namespaceOf(target.policy)))
     return undefined
-  const found = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
+  const workloads = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
   const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, target))
   const isHere = peers.every(({ namespaceSelector }) => !namespaceSelector)
-  return workloadsInWords(found, namespaces, target, isHere ? ownTitle : workloadTitle)
+  return workloadsInWords(workloads, namespaces, target, isHere ? ownTitle : workloadTitle)
 }
 
 function workloadsInWords(
-  found: readonly Workload[],
+  workloads: readonly Workload[],
   namespaces: readonly string[],
   { cluster, lookup }: PolicyContext,
   title: (workload: Workload) => string,
 ): MatchesInWords {
   if (cluster.workloads.length === 0) return undefined
-  if (found.length > 0) return inTheseFiles(found.map(title))
+  if (workloads.length > 0) return inTheseFiles(workloads.map(title))
   return namespaces.some(lookup.hasIncomplete) ? undefined : inTheseFiles(['no workload'])
 }
 
@@ -48,8 +48,8 @@ export function namespacesFound(selector: LabelSelector, { cluster, lookup }: Po
   if (selector.incomplete) return undefined
   const names = [...new Set([...cluster.namespaces.keys(), ...lookup.namespaces])]
   if (names.length === 0) return undefined
-  const found = names.filter(name => !hasPlaceholder(name) && selects(selector, cluster.namespaceLabels(name)))
-  if (found.length > 0) return inTheseFiles(found.map(name => `namespace ${quoteIfNeeded(name)}`))
+  const matchingNames = names.filter(name => !hasPlaceholder(name) && selects(selector, cluster.namespaceLabels(name)))
+  if (matchingNames.length > 0) return inTheseFiles(matchingNames.map(name => `namespace ${quoteIfNeeded(name)}`))
   return [...cluster.namespaces.values()].some(({ incomplete }) => incomplete)
     ? undefined
     : inTheseFiles(['no namespace'])

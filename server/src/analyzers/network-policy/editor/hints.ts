@@ -109,21 +109,21 @@ function listHints(rule: NetworkPolicyRule): Hint[] {
 const portsPath = ({ path }: NetworkPolicyRule) => [...path, 'ports']
 
 /** Shown after the list if it is there but empty, or else after the key of the other list. */
-const atList = (path: Place['path'], given: boolean, other: Place['path']): Place =>
-  given ? atValue(path) : atKey(other)
+const atList = (path: Place['path'], given: boolean, otherListPath: Place['path']): Place =>
+  given ? atValue(path) : atKey(otherListPath)
 
 function peerHints({ podSelector, namespaceSelector }: Peer): Hint[] {
-  const found: Hint[] = []
+  const hints: Hint[] = []
   if (namespaceSelector && selectsAll(namespaceSelector)) {
     const tooltip = 'An empty namespaceSelector selects all namespaces.'
-    found.push({ at: atValue(namespaceSelector.path), label: 'all namespaces', tooltip })
+    hints.push({ at: atValue(namespaceSelector.path), label: 'all namespaces', tooltip })
   }
   if (podSelector && selectsAll(podSelector)) {
     const label = namespaceSelector ? 'all pods' : 'all pods in the namespace'
     const tooltip = `An empty podSelector selects all pods in ${namespaceSelector ? 'the selected namespaces' : "the policy's namespace"}.`
-    found.push({ at: atValue(podSelector.path), label, tooltip })
+    hints.push({ at: atValue(podSelector.path), label, tooltip })
   }
-  return found
+  return hints
 }
 
 function portHints(port: PolicyPort): Hint[] {

@@ -23,10 +23,10 @@ type HoverText = string | undefined
 
 /** The effect of the part of the policy at `path`, in addition to the description in the schema. */
 export function hover(object: KubernetesObject, { path }: Omit<Spot, 'span'>, context: CheckContext): HoverText {
-  const own = path.slice(object.path.length)
+  const relativePath = path.slice(object.path.length)
   const target = () => policyContextOf(object, policyOf(object, context), context)
-  if (WHOLE.has(own.join('.'))) return policyHover(target())
-  return own[0] === 'spec' ? specHover(own.slice(1), target()) : undefined
+  if (WHOLE.has(relativePath.join('.'))) return policyHover(target())
+  return relativePath[0] === 'spec' ? specHover(relativePath.slice(1), target()) : undefined
 }
 
 const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name', 'spec'])
@@ -34,13 +34,13 @@ const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'm
 function specHover([field, ...rest]: Path, target: PolicyContext): HoverText {
   if (field === 'podSelector') return podSelectorHover(rest, target)
   if (field === 'policyTypes') return typesHover(rest, target)
-  const direction = DIRECTIONS.find(one => SECTIONS[one] === field)
+  const direction = DIRECTIONS.find(candidate => SECTIONS[candidate] === field)
   return direction && sectionHover(direction, rest, target)
 }
 
 function typesHover([index]: Path, target: PolicyContext): HoverText {
   if (index === undefined) return paragraphs(impliedTypes(target), directionHover(target, DIRECTIONS))
-  const direction = DIRECTIONS.find(one => one === target.policy.policyTypes[Number(index)])
+  const direction = DIRECTIONS.find(candidate => candidate === target.policy.policyTypes[Number(index)])
   return direction && directionHover(target, [direction])
 }
 

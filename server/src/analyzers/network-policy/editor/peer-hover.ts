@@ -15,15 +15,15 @@ export function peersHover(rule: NetworkPolicyRule, target: PolicyContext): stri
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
   if (peers.length === 0) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
   const shown = peers.slice(0, DISPLAY_LIMITS.items).map(peer => escapeMarkdown(peerInWords(peer, target.policy)))
-  const found = escapeIfGiven(peersFound(peers, target))
-  if (peers.length === 1) return paragraphs(`${title} · ${shown[0]}`, found, partlyRead(rule))
+  const matchesText = escapeIfGiven(peersFound(peers, target))
+  if (peers.length === 1) return paragraphs(`${title} · ${shown[0]}`, matchesText, partlyRead(rule))
   const rest = peers.length > DISPLAY_LIMITS.items ? `And ${peers.length - DISPLAY_LIMITS.items} more.` : undefined
   const lines = shown.map((words, i) => `${i + 1}. ${words}`).join('\n')
   return paragraphs(
     `${title} · any one of these ${peers.length} peers is enough (OR):`,
     lines,
     rest,
-    found,
+    matchesText,
     partlyRead(rule),
   )
 }

@@ -58,9 +58,9 @@ function othersOf(target: PolicyContext): string[] {
   const { name } = policy.metadata
   const titles = selectedPods(target).flatMap(pod =>
     policiesAsWritten(pod, target)
-      .filter(other => isOtherPolicy(target, other))
+      .filter(otherPolicy => isOtherPolicy(target, otherPolicy))
       // Another file can contain the same policy, for example another version of it.
-      .filter(other => name === '' || other.policy.metadata.name !== name)
+      .filter(otherPolicy => name === '' || otherPolicy.policy.metadata.name !== name)
       .map(({ title }) => title),
   )
   return [...new Set(titles)]

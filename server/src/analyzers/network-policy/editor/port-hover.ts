@@ -28,8 +28,8 @@ export function portHover(port: PolicyPort, rule: NetworkPolicyRule, target: Pol
   if (!isPort(port)) return undefined
   const title = `**${escapeMarkdown(portInWords(port))}** ${WHOSE[rule.direction]}`
   const protocol = port.protocol === undefined ? 'The protocol defaults to TCP.' : undefined
-  const found = portFound(port, rule, target)
-  return paragraphs(title, rangeInWords(port), protocol, found && escapeMarkdown(found))
+  const matchesText = portFound(port, rule, target)
+  return paragraphs(title, rangeInWords(port), protocol, matchesText && escapeMarkdown(matchesText))
 }
 
 function isPort({ port, endPort }: PolicyPort): boolean {
@@ -59,7 +59,9 @@ type Title = (pod: Workload) => string
 function numbersFound(port: PolicyPort, pods: readonly Workload[], title: Title): string | undefined {
   if (pods.length === 0) return undefined
   const known = pods.flatMap(pod => {
-    const numbers = portsOf(pod, port).flatMap(one => (one.name === port.port ? [String(one.port)] : []))
+    const numbers = portsOf(pod, port).flatMap(containerPort =>
+      containerPort.name === port.port ? [String(containerPort.port)] : [],
+    )
     return numbers.length > 0 ? [`port ${formatShortList([...new Set(numbers)])} in ${title(pod)}`] : []
   })
   if (known.length > 0) return inTheseFiles(known)
@@ -70,7 +72,9 @@ function numbersFound(port: PolicyPort, pods: readonly Workload[], title: Title)
 /** "In these files: port http in Deployment web." */
 function namesFound(port: PolicyPort, pods: readonly Workload[], title: Title): string | undefined {
   const known = pods.flatMap(pod => {
-    const named = portsOf(pod, port).find(one => one.port === port.port && one.name !== '')
+    const named = portsOf(pod, port).find(
+      containerPort => containerPort.port === port.port && containerPort.name !== '',
+    )
     return named ? [`port ${quoteIfNeeded(named.name)} in ${title(pod)}`] : []
   })
   return known.length > 0 ? inTheseFiles(known) : undefined

@@ -28,7 +28,8 @@ export const refactorings: Editing['refactorings'] = (object, path, context) => 
   ]
 }
 
-const isSection = (own: Path): boolean => own.length === 2 && (own[1] === 'ingress' || own[1] === 'egress')
+const isSection = (relativePath: Path): boolean =>
+  relativePath.length === 2 && (relativePath[1] === 'ingress' || relativePath[1] === 'egress')
 
 function dnsRefactoring(target: PolicyContext): Refactoring[] {
   const { policy } = target
@@ -76,7 +77,7 @@ function defaultDenyRefactoring(target: PolicyContext, context: CheckContext): R
 const isDenied = ({ policy, lookup }: PolicyContext, direction: Direction): boolean =>
   lookup
     .policies(namespaceOf(policy), new Map())
-    .some(({ policy: other }) => selectsAll(other.podSelector) && isolates(other, direction))
+    .some(({ policy: otherPolicy }) => selectsAll(otherPolicy.podSelector) && isolates(otherPolicy, direction))
 
 const isTaken = (name: string, { policy }: PolicyContext, { deployed }: CheckContext): boolean =>
   (deployed?.().partition(neighborKey(namespaceOf(policy))) ?? []).some(
@@ -85,31 +86,31 @@ const isTaken = (name: string, { policy }: PolicyContext, { deployed }: CheckCon
 
 /** Joins two peers into one, and splits a peer with both selectors into two. */
 function peerRefactorings(policy: NetworkPolicy, path: Path): Refactoring[] {
-  const found = peerAt(policy, path)
-  if (!found) return []
-  const { rule, peer } = found
+  const ruleAndPeer = peerAt(policy, path)
+  if (!ruleAndPeer) return []
+  const { rule, peer } = ruleAndPeer
   const pairs = pairsIn(rule).filter(({ namespaces, pods }) => namespaces === peer || pods === peer)
   return [...pairs.map(joinPair), ...splitting(peer, path)]
 }
 
 function peerAt(policy: NetworkPolicy, path: Path): { rule: NetworkPolicyRule; peer: Peer } | undefined {
   const isIn = (outer: Path) => outer.every((step, i) => path[i] === step)
-  const rule = allRules(policy).find(one => isIn(one.path))
+  const rule = allRules(policy).find(candidateRule => isIn(candidateRule.path))
   const index = rule && isIn(peersPath(rule)) ? path[peersPath(rule).length] : undefined
-  const peer = rule?.peers.find(one => one.index === index)
+  const peer = rule?.peers.find(candidatePeer => candidatePeer.index === index)
   return rule && peer && { rule, peer }
 }
 
 /** The last selector becomes the new item, so that the first one keeps its place. */
 function splitting(
-  { podSelector, namespaceSelector, ipBlock, incomplete, path: own }: Peer,
+  { podSelector, namespaceSelector, ipBlock, incomplete, path: peerPath }: Peer,
   path: Path,
 ): Refactoring[] {
-  if (!podSelector || !namespaceSelector || ipBlock || incomplete || path.length < own.length) return []
+  if (!podSelector || !namespaceSelector || ipBlock || incomplete || path.length < peerPath.length) return []
   return [
     {
       title: 'Split into two items (all pods in these namespaces, or these pods in this namespace)',
-      changes: [{ op: 'split', path: [...own, 'podSelector'] }],
+      changes: [{ op: 'split', path: [...peerPath, 'podSelector'] }],
     },
   ]
 }

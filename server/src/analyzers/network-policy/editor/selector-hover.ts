@@ -13,8 +13,10 @@ import { conditionSentence, namespacesInWords, podsInWords } from './selector-wo
 
 /** spec.podSelector; `rest` is the path inside it. */
 export function podSelectorHover(rest: Path, target: PolicyContext): string {
-  const one = conditionAt(target.policy.podSelector, rest)
-  return one ? told(conditionSentence(one), podsFound(only(one), target)) : escapeMarkdown(selectedPodsInWords(target))
+  const requirement = conditionAt(target.policy.podSelector, rest)
+  return requirement
+    ? told(conditionSentence(requirement), podsFound(only(requirement), target))
+    : escapeMarkdown(selectedPodsInWords(target))
 }
 
 /** The podSelector of a peer. */
@@ -24,9 +26,9 @@ export function peerPodsHover(
   rule: NetworkPolicyRule,
   target: PolicyContext,
 ): string | undefined {
-  const one = peer.podSelector && conditionAt(peer.podSelector, rest)
-  if (!one) return peerHover(peer, rule, target)
-  return told(conditionSentence(one), peersFound([{ ...peer, podSelector: only(one) }], target))
+  const requirement = peer.podSelector && conditionAt(peer.podSelector, rest)
+  if (!requirement) return peerHover(peer, rule, target)
+  return told(conditionSentence(requirement), peersFound([{ ...peer, podSelector: only(requirement) }], target))
 }
 
 /** The namespaceSelector of a peer. */
@@ -38,11 +40,11 @@ export function peerNamespacesHover(
 ): string | undefined {
   const { namespaceSelector, podSelector } = peer
   if (!namespaceSelector) return undefined
-  const one = conditionAt(namespaceSelector, rest)
-  if (one) {
-    const isName = one.key === NAMESPACE_NAME_LABEL
+  const requirement = conditionAt(namespaceSelector, rest)
+  if (requirement) {
+    const isName = requirement.key === NAMESPACE_NAME_LABEL
     const name = isName ? 'Every namespace has this label; its value is the name of the namespace.' : undefined
-    return paragraphs(told(conditionSentence(one), namespacesFound(only(one), target)), name)
+    return paragraphs(told(conditionSentence(requirement), namespacesFound(only(requirement), target)), name)
   }
   const pods = podSelector
     ? `Together with the podSelector: ${podsInWords(podSelector)} in these namespaces (AND).`
@@ -54,8 +56,8 @@ export function peerNamespacesHover(
   )
 }
 
-const told = (words: string, found: string | undefined): string =>
-  escapeMarkdown(found === undefined ? words : `${words} ${found}`)
+const told = (words: string, matchesText: string | undefined): string =>
+  escapeMarkdown(matchesText === undefined ? words : `${words} ${matchesText}`)
 
 /** The condition at a path inside a selector. */
 function conditionAt({ path, matchLabels, matchExpressions }: LabelSelector, [list, at]: Path) {

@@ -60,10 +60,10 @@ policyTypes: [Ingress]`),
       const by = allowingAll(lookup)(
         JSON.stringify([type, namespaceOf(policy), [...policy.podSelector.matchLabels]]),
       ).find(
-        other =>
-          isOtherPolicy(target, other) &&
-          isolates(other.policy, type) &&
-          coversSelector(other.policy.podSelector, policy.podSelector),
+        otherPolicy =>
+          isOtherPolicy(target, otherPolicy) &&
+          isolates(otherPolicy.policy, type) &&
+          coversSelector(otherPolicy.policy.podSelector, policy.podSelector),
       )
       if (!by) continue
       const related = [{ at: directionPlace(by.policy, type), message: 'This policy allows it.', object: by.object }]

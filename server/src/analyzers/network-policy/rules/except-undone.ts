@@ -64,20 +64,20 @@ ingress:
         .flatMap(peer => exclusionsOf(peer, target))
         .flatMap(exclusion => {
           const by = rivalsIn(rule.direction).find(
-            one => exclusion.isAllowedBy(one) && (one.rule === rule || coversPorts(one.rule.ports, rule.ports)),
+            rival => exclusion.isAllowedBy(rival) && (rival.rule === rule || coversPorts(rival.rule.ports, rule.ports)),
           )
           const isDeliberate = !by?.policy && by?.peer?.ipBlock?.cidr === exclusion.what
           return by && !isDeliberate ? [{ ...exclusion, by }] : []
         })
-      for (const [by, same] of groupBy(undone, one => one.by)) {
+      for (const [by, same] of groupBy(undone, undoneExclusion => undoneExclusion.by)) {
         if (!same[0]) continue
         const { at, word, range } = same[0]
         const what = joined(
-          same.map(one => one.what),
+          same.map(undoneExclusion => undoneExclusion.what),
           'or',
           range ? undefined : quoteValue,
         )
-        const ranges = same.flatMap(one => one.range ?? [])
+        const ranges = same.flatMap(undoneExclusion => undoneExclusion.range ?? [])
         const { policy, peer } = by
         const related = [
           { at: atEntry(by.rule.path), message: 'This rule allows it.', ...(policy && { object: policy.object }) },

@@ -82,15 +82,15 @@ spec:
   },
   check(target, { report }) {
     const { policy } = target
-    const own = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(target))
-    if (own) report('selected', atKey(policy.podSelector.path), nameOf(own))
+    const selectedHostPod = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(target))
+    if (selectedHostPod) report('selected', atKey(policy.podSelector.path), nameOf(selectedHostPod))
     const advice = target.index.isCilium
       ? allowEntity('host and remote-node')
       : 'Try an ipBlock with the node addresses'
     for (const peer of allRules(policy).flatMap(({ peers }) => peers)) {
       const { podSelector } = peer
-      const other = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, target)) : undefined
-      if (other && podSelector) report('peer', atKey(podSelector.path), { ...nameOf(other), advice })
+      const peerHostPod = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, target)) : undefined
+      if (peerHostPod && podSelector) report('peer', atKey(podSelector.path), { ...nameOf(peerHostPod), advice })
     }
   },
 })

@@ -59,10 +59,10 @@ const isIsolatedAnyway = (target: PolicyContext): boolean =>
   target.lookup
     .policies(namespaceOf(target.policy), target.policy.podSelector.matchLabels)
     .some(
-      other =>
-        isOtherPolicy(target, other) &&
-        other.policy.policyTypes.includes('Ingress') &&
-        coversSelector(other.policy.podSelector, target.policy.podSelector),
+      otherPolicy =>
+        isOtherPolicy(target, otherPolicy) &&
+        otherPolicy.policy.policyTypes.includes('Ingress') &&
+        coversSelector(otherPolicy.policy.podSelector, target.policy.podSelector),
     )
 
 const withTypes = (path: Path, value: string[]): FixPlan => ({

@@ -47,7 +47,7 @@ ingress:
   },
   check(target, { report }) {
     const { policy } = target
-    const peers = allRules(policy).flatMap(one => one.peers)
+    const peers = allRules(policy).flatMap(rule => rule.peers)
     const asked = [
       { selector: policy.podSelector, namespaces: [namespaceOf(policy)] },
       ...peers.map(peer => ({ selector: peer.podSelector, namespaces: namespacesOfPeer(peer, target) })),
@@ -70,9 +70,9 @@ const shown = ({ labels }: Workload): string =>
       )
 
 function fixes({ path, matchExpressions }: LabelSelector, { object, labels }: Workload): FixPlan[] {
-  const own = readerOf(object.root, object.path).struct('spec')?.struct('selector')?.textMap('matchLabels')
+  const selectorLabels = readerOf(object.root, object.path).struct('spec')?.struct('selector')?.textMap('matchLabels')
   // Jobs have no selector.
-  const chosen = [...labels].filter(([key]) => !own?.size || own.has(key))
+  const chosen = [...labels].filter(([key]) => !selectorLabels?.size || selectorLabels.has(key))
   if (chosen.length === 0 || matchExpressions.length > 0) return []
   const changes = [{ op: 'set' as const, path: [...path, 'matchLabels'], value: Object.fromEntries(chosen) }]
   return [{ title: `Select ${chosen.map(label => label.join(': ')).join(', ')}`, changes }]

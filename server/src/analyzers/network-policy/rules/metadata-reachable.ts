@@ -58,7 +58,7 @@ egress:
     const { policy } = target
     const address = parseCidr(ADDRESS)
     if (policy.incomplete || !address || !isolates(policy, 'Egress')) return
-    const rules = policy.egress.filter(one => opensPort(one, 'TCP', 80))
+    const rules = policy.egress.filter(rule => opensPort(rule, 'TCP', 80))
     if (rules.some(({ peers }) => peers.length === 0)) return
     const isDenied = () =>
       selectedPods(target).every(pod => mayDeny(pod, 'Egress', sampleAddress(address.address), 80, target))

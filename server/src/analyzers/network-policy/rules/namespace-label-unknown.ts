@@ -72,7 +72,7 @@ interface UnknownLabelValue {
 function nameConditions({ path, matchLabels, matchExpressions, incomplete }: LabelSelector): UnknownLabelValue[] {
   if (incomplete) return []
   const label = matchLabels.get('name')
-  const own = [...path, 'matchLabels', 'name']
+  const labelPath = [...path, 'matchLabels', 'name']
   const labels: UnknownLabelValue[] =
     label === undefined
       ? []
@@ -80,14 +80,14 @@ function nameConditions({ path, matchLabels, matchExpressions, incomplete }: Lab
           {
             value: label,
             hasOthers: matchLabels.size > 1,
-            at: atKey(own),
-            change: { op: 'rename', path: own, to: NAMESPACE_NAME_LABEL },
+            at: atKey(labelPath),
+            change: { op: 'rename', path: labelPath, to: NAMESPACE_NAME_LABEL },
           },
         ]
-  const expressions = matchExpressions.flatMap((one): UnknownLabelValue[] => {
-    const [value] = one.values
-    if (one.key !== 'name' || one.operator !== 'In' || value === undefined) return []
-    const key = [...one.path, 'key']
+  const expressions = matchExpressions.flatMap((requirement): UnknownLabelValue[] => {
+    const [value] = requirement.values
+    if (requirement.key !== 'name' || requirement.operator !== 'In' || value === undefined) return []
+    const key = [...requirement.path, 'key']
     return [{ value, at: atValue(key), change: { op: 'set', path: key, value: NAMESPACE_NAME_LABEL } }]
   })
   return [...labels, ...expressions]

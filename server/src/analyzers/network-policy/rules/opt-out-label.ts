@@ -36,11 +36,12 @@ policyTypes: [Ingress]`,
     const { policy, object, cluster } = target
     if (policy.incomplete || !isFinal(object)) return
     const namespace = namespaceOf(policy)
-    const directions = DIRECTIONS.filter(one => isolates(policy, one))
+    const directions = DIRECTIONS.filter(direction => isolates(policy, direction))
     const condition = optOutsOf(policy).find(({ key, values: [value = 'true'] }) => {
       const pod = toEndpoint({ namespace, labels: new Map([[key, value]]) }, cluster)
       return directions.some(
-        one => isolatingPolicies(pod, one, target)?.length === 0 && !isRestrictedByOtherKind(pod, one, target),
+        direction =>
+          isolatingPolicies(pod, direction, target)?.length === 0 && !isRestrictedByOtherKind(pod, direction, target),
       )
     })
     if (!condition) return
@@ -48,7 +49,7 @@ policyTypes: [Ingress]`,
       .workloadsIn(namespace)
       .slice(0)
       .filter(({ labels }) => !meets(labels, condition))
-    const user = users.find(pod => directions.some(one => isUnprotected(pod, one, target)))
+    const user = users.find(pod => directions.some(direction => isUnprotected(pod, direction, target)))
     const data = { key: condition.key, ...(user && { kind: user.kind, name: user.name }) }
     report(user ? 'used' : 'open', atValue([...condition.path, 'key']), data, {
       fixes: [{ title: 'Select all pods', changes: [{ op: 'set', path: policy.podSelector.path, value: {} }] }],

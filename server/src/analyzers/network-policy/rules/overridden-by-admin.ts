@@ -44,7 +44,7 @@ export default defineRule<PolicyContext>()({
     const pod = anyPodOf(policy, cluster, namespaceOf(policy))
     const context = { ...target, evaluator: adminTierOf(index) }
     for (const rule of allRules(policy).filter(({ direction }) => isolates(policy, direction))) {
-      const denials = endsOf(rule, pod, context).map(other => findDenial(rule, pod, other, context))
+      const denials = endsOf(rule, pod, context).map(peerEndpoint => findDenial(rule, pod, peerEndpoint, context))
       const [first] = denials
       if (!first?.rule || denials.includes(undefined)) continue
       const { title, object } = first.indexed
@@ -75,9 +75,9 @@ function endsOf({ peers, direction }: NetworkPolicyRule, pod: PodEndpoint, targe
 }
 
 /** A rule of the Admin tier, if this tier certainly denies all ports of `rule`. */
-function findDenial(rule: NetworkPolicyRule, pod: PodEndpoint, other: Endpoint, target: PolicyContext) {
-  const { mayAllow, mayDeny } = decideFor(pod, rule.direction, other, target)
-  const written = portsOfRule(rule, rule.direction === 'Egress' ? other : pod)
+function findDenial(rule: NetworkPolicyRule, pod: PodEndpoint, peerEndpoint: Endpoint, target: PolicyContext) {
+  const { mayAllow, mayDeny } = decideFor(pod, rule.direction, peerEndpoint, target)
+  const written = portsOfRule(rule, rule.direction === 'Egress' ? peerEndpoint : pod)
   const ports = unionOf<never>(written.map(range => ({ ...range, reasons: [] })))
   if (intersectionOf(ports, mayAllow).length > 0) return undefined
   const reasons = intersectionOf(ports, mayDeny).flatMap(range => range.reasons)

@@ -17,11 +17,13 @@ const unknownName = defineCheck<PolicyContext>()({
   },
   check(target, { report }) {
     for (const { port, name, listed, ports, wide } of namedPorts(target)) {
-      if (ports.some(one => one.name === name)) continue
-      const known = [...new Set(ports.flatMap(one => (one.name === '' ? [] : [one.name])))]
+      if (ports.some(containerPort => containerPort.name === name)) continue
+      const known = [
+        ...new Set(ports.flatMap(containerPort => (containerPort.name === '' ? [] : [containerPort.name]))),
+      ]
       const suggestion = nearest(
         name,
-        known.filter(one => portNameProblem(one) === undefined),
+        known.filter(portName => portNameProblem(portName) === undefined),
       )
       const path = [...port.path, 'port']
       // "https" next to "http" is not a typo, but a port that is switched off.
@@ -53,7 +55,11 @@ const otherProtocol = defineCheck<PolicyContext>()({
   check(target, { report }) {
     for (const { port, name, ports } of namedPorts(target)) {
       const protocol = protocolOf(port)
-      const [first, ...more] = [...new Set(ports.filter(one => one.name === name).map(one => one.protocol))]
+      const [first, ...more] = [
+        ...new Set(
+          ports.filter(containerPort => containerPort.name === name).map(containerPort => containerPort.protocol),
+        ),
+      ]
       if (first === undefined || first === protocol || more.includes(protocol)) continue
       const path = [...port.path, 'protocol']
       const change =

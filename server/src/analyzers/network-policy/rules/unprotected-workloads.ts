@@ -52,9 +52,9 @@ export default defineRule<PolicyContext>()({
     const coverage = namespaceCoverage(
       namespace,
       target,
-      one => namespace !== 'default' || target.areTogether(object, one.object),
+      workload => namespace !== 'default' || target.areTogether(object, workload.object),
     )
-    if (DIRECTIONS.every(one => coverage[one].length === 0) || hasOtherCause(target)) return
+    if (DIRECTIONS.every(direction => coverage[direction].length === 0) || hasOtherCause(target)) return
     reportGaps({ namespace, object, metadata: policy.metadata }, atKey(specPath(policy)), coverage, target, report)
   },
 })
@@ -64,34 +64,38 @@ export const withoutPolicies = defineRule<ClusterContext & { workload: Workload 
   ...DEFINITION,
   check(target, { report }) {
     const { workload } = target
-    const found = target.withoutPolicies(workload.namespace)
-    if (!found || !isSameObject(found.leading.object, workload.object)) return
-    reportGaps(workload, atValue([...workload.metadata.path, 'name']), found.coverage, target, report)
+    const unprotectedNamespace = target.withoutPolicies(workload.namespace)
+    if (!unprotectedNamespace || !isSameObject(unprotectedNamespace.leading.object, workload.object)) return
+    reportGaps(workload, atValue([...workload.metadata.path, 'name']), unprotectedNamespace.coverage, target, report)
   },
 })
 
 function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: ClusterContext, report: Report): void {
   const { namespace } = host
-  const local = target.index.around(namespace).filter(one => one.namespace !== CLUSTER_WIDE)
-  const isIsolated = (one: Direction) => local.some(({ policy }) => isolates(policy, one))
+  const local = target.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
+  const isIsolated = (direction: Direction) => local.some(({ policy }) => isolates(policy, direction))
   const hasPolicies = DIRECTIONS.some(isIsolated)
   const [exposed] = coverage.Ingress.flatMap(serversIn)
-  const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(one)
-  const gaps = DIRECTIONS.filter(one => coverage[one].some(pod => needsPolicy(pod, one)) && isExpected(one))
+  const isExpected = (direction: Direction) =>
+    (direction === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(direction)
+  const gaps = DIRECTIONS.filter(
+    direction => coverage[direction].some(pod => needsPolicy(pod, direction)) && isExpected(direction),
+  )
   if (gaps.length === 0) return
   const byWorkloads = groupBy(
     gaps,
-    one => `${coverage[one].length} of ${coverage.total} workloads in these files (${namesOf(coverage[one])})`,
+    direction =>
+      `${coverage[direction].length} of ${coverage.total} workloads in these files (${namesOf(coverage[direction])})`,
   )
   const words = Array.from(
     byWorkloads,
-    ([which, same]) => `${same.map(one => SECTIONS[one]).join(' or ')} for ${which}`,
+    ([which, same]) => `${same.map(direction => SECTIONS[direction]).join(' or ')} for ${which}`,
   )
-  const related = gaps.flatMap(one =>
-    coverage[one].slice(0, DISPLAY_LIMITS.items).map(({ object, metadata }) => ({
+  const related = gaps.flatMap(direction =>
+    coverage[direction].slice(0, DISPLAY_LIMITS.items).map(({ object, metadata }) => ({
       object,
       at: atKey(metadata.path),
-      message: `No policy restricts its ${SECTIONS[one]}.`,
+      message: `No policy restricts its ${SECTIONS[direction]}.`,
     })),
   )
   const data = {
@@ -106,8 +110,8 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: 
   })
 }
 
-const namesOf = (all: readonly { name: string }[]): string =>
-  [...all.slice(0, 2).map(({ name }) => name), ...(all.length > 2 ? ['…'] : [])].join(', ')
+const namesOf = (workloads: readonly { name: string }[]): string =>
+  [...workloads.slice(0, 2).map(({ name }) => name), ...(workloads.length > 2 ? ['…'] : [])].join(', ')
 
 const serversIn = (pod: Workload) => serversOf(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
 

@@ -12,13 +12,15 @@ export default defineCheck<PolicyContext>()({
       'This rule also denies the cluster DNS, so {pods} cannot resolve names. Allow port 53 (UDP and TCP) in an earlier rule.',
   },
   check(target, { report }) {
-    const own = ownPolicy(target)
-    if (!own?.policy.egress.some(({ action }) => action === 'Deny')) return
+    const checkedPolicy = ownPolicy(target)
+    if (!checkedPolicy?.policy.egress.some(({ action }) => action === 'Deny')) return
     // The Baseline tier is a default, which NetworkPolicies replace for the real pods.
-    const pods = samplePods(subjectOf(own.policy), target).filter(({ workload }) => workload || own.tier === 'Admin')
+    const pods = samplePods(subjectOf(checkedPolicy.policy), target).filter(
+      ({ workload }) => workload || checkedPolicy.tier === 'Admin',
+    )
     for (const pod of pods) {
       const { indexed, rule } = findDnsDenial(pod, target) ?? {}
-      if (indexed !== own || !rule || isElsewhereDecided(pod, 'Egress', target)) continue
+      if (indexed !== checkedPolicy || !rule || isElsewhereDecided(pod, 'Egress', target)) continue
       const which = pod.workload ? `pods such as "${pod.workload.name}"` : 'the selected pods'
       return report('denied', atEntry(rule.path), { pods: which })
     }

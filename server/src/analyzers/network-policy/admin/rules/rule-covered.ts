@@ -28,26 +28,33 @@ export default defineRule<PolicyContext>()({
   },
   messages: { covered: 'This rule is never reached: {by} matches all of its traffic first.' },
   check(target, { report }) {
-    const own = ownPolicy(target)
-    if (!own) return
-    const policies = [...target.index.ofOtherKinds.filter(other => precedes(other, own)), own]
-    for (const rule of allRules(own.policy)) {
+    const checkedPolicy = ownPolicy(target)
+    if (!checkedPolicy) return
+    const policies = [
+      ...target.index.ofOtherKinds.filter(otherPolicy => precedes(otherPolicy, checkedPolicy)),
+      checkedPolicy,
+    ]
+    for (const rule of allRules(checkedPolicy.policy)) {
       const { direction, index, path } = rule
-      const [first] = policies.flatMap(other => {
-        const earlier = rulesForDirection(other.policy, direction).slice(0, other === own ? index : undefined)
+      const [first] = policies.flatMap(candidatePolicy => {
+        const earlier = rulesForDirection(candidatePolicy.policy, direction).slice(
+          0,
+          candidatePolicy === checkedPolicy ? index : undefined,
+        )
         const by = earlier.find(wide => covers(wide, rule))
-        return by ? { other, by } : []
+        return by ? { other: candidatePolicy, by } : []
       })
       if (!first) continue
-      const { other, by } = first
-      const where = other === own ? '' : ` of ${other.title} (priority ${priorityOf(other)})`
+      const { other: coveringPolicy, by } = first
+      const where =
+        coveringPolicy === checkedPolicy ? '' : ` of ${coveringPolicy.title} (priority ${priorityOf(coveringPolicy)})`
       report(
         'covered',
         atEntry(path),
         { by: ruleLabel(by) + where },
         {
           ...(by.action === rule.action && { severity: 'hint', preset: 'tidy', tags: ['unnecessary'] }),
-          related: [{ object: other.object, at: atEntry(by.path), message: 'This rule matches first.' }],
+          related: [{ object: coveringPolicy.object, at: atEntry(by.path), message: 'This rule matches first.' }],
           fixes: [
             {
               title: `Remove ${SECTIONS[direction]} rule ${index + 1} (never reached)`,
@@ -61,14 +68,14 @@ export default defineRule<PolicyContext>()({
 })
 
 /** Whether a policy decides before `own` for all of its pods. One with the same name is another version of it. */
-const precedes = (other: IndexedPolicy, own: IndexedPolicy): boolean =>
-  other.tier === own.tier &&
-  other.object.apiVersion === own.object.apiVersion &&
-  priorityOf(other) < priorityOf(own) &&
-  other.title !== own.title &&
-  !other.policy.incomplete &&
-  isFinal(other.object) &&
-  coversPeer(subjectOf(other.policy), subjectOf(own.policy), '')
+const precedes = (otherPolicy: IndexedPolicy, checkedPolicy: IndexedPolicy): boolean =>
+  otherPolicy.tier === checkedPolicy.tier &&
+  otherPolicy.object.apiVersion === checkedPolicy.object.apiVersion &&
+  priorityOf(otherPolicy) < priorityOf(checkedPolicy) &&
+  otherPolicy.title !== checkedPolicy.title &&
+  !otherPolicy.policy.incomplete &&
+  isFinal(otherPolicy.object) &&
+  coversPeer(subjectOf(otherPolicy.policy), subjectOf(checkedPolicy.policy), '')
 
 function covers(wide: NetworkPolicyRule, narrow: NetworkPolicyRule): boolean {
   if ([wide, narrow].some(({ noMatch, when }) => noMatch !== undefined || when !== undefined)) return false

@@ -37,14 +37,17 @@ export default defineRule<PolicyContext>()({
     tie: 'The network plugin can apply this rule or {rule} of {by} first, with different results. Change the priority {priority} of one policy.',
   },
   check(target, { report }) {
-    const own = ownPolicy(target)
-    if (!own) return
+    const checkedPolicy = ownPolicy(target)
+    if (!checkedPolicy) return
     // Of two policies, the later one by name is reported.
-    const rivals = target.index.ofOtherKinds.filter(one => orderOf(one) === orderOf(own) && one.title < own.title)
-    const ties = rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(own, rivals, direction, target))
+    const rivals = target.index.ofOtherKinds.filter(
+      otherPolicy => orderOf(otherPolicy) === orderOf(checkedPolicy) && otherPolicy.title < checkedPolicy.title,
+    )
+    const ties =
+      rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(checkedPolicy, rivals, direction, target))
     for (const [rule, rival] of new Map(ties)) {
       if (!rule || !rival.rule) continue
-      const data = { rule: ruleLabel(rival.rule), by: rival.indexed.title, priority: priorityOf(own) }
+      const data = { rule: ruleLabel(rival.rule), by: rival.indexed.title, priority: priorityOf(checkedPolicy) }
       const related = [
         { object: rival.indexed.object, at: atEntry(rival.rule.path), message: 'This rule also matches.' },
       ]
@@ -54,25 +57,27 @@ export default defineRule<PolicyContext>()({
 })
 
 /** The rules of `own` with a rival's, for the connections that depend on nothing but their order. */
-function findTies(own: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, target: PolicyContext) {
+function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, target: PolicyContext) {
   const isOnlyTied = (reason: Reason, truth = truthOf(reason)) =>
-    !hasConditions(truth) || truth.every(({ on }) => on === orderOf(own))
-  const pods = new Set([own, ...rivals].flatMap(({ policy }) => samplePods(subjectOf(policy), target)))
+    !hasConditions(truth) || truth.every(({ on }) => on === orderOf(checkedPolicy))
+  const pods = new Set([checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(subjectOf(policy), target)))
   const policiesOf = (pod: PodEndpoint) => otherKindsFor(pod, direction, target).map(({ indexed }) => indexed)
   // One pod represents those with the same policies of other kinds, because all pairs of 1,000 workloads take minutes.
   const samples = new Map(Array.from(pods, pod => [`${policiesOf(pod).map(({ title }) => title)}`, pod]))
   return [...samples.values()].flatMap(pod => {
-    const tied = policiesOf(pod).filter(one => one === own || rivals.includes(one))
-    if (tied.length < 2 || !tied.includes(own) || isElsewhereDecided(pod, direction, target)) return []
+    const tied = policiesOf(pod).filter(policy => policy === checkedPolicy || rivals.includes(policy))
+    if (tied.length < 2 || !tied.includes(checkedPolicy) || isElsewhereDecided(pod, direction, target)) return []
     const peers = tied.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
     const ends = peers.flatMap(peer =>
       peer.ipBlock ? boundsOf(peer.ipBlock).map(sampleAddress) : samplePods(peer, target),
     )
-    const decisions = new Set(Array.from(new Set(ends), other => decideFor(pod, direction, other, target)))
+    const decisions = new Set(
+      Array.from(new Set(ends), peerEndpoint => decideFor(pod, direction, peerEndpoint, target)),
+    )
     return [...decisions].flatMap(uncertainPorts).flatMap(({ reasons }) => {
-      const mine = reasons.find(({ indexed }) => indexed === own)
+      const mine = reasons.find(({ indexed }) => indexed === checkedPolicy)
       const rival = reasons.find(({ indexed, action }) => rivals.includes(indexed) && action !== mine?.action)
-      return mine && rival && reasons.every(one => isOnlyTied(one)) ? [[mine.rule, rival] as const] : []
+      return mine && rival && reasons.every(reason => isOnlyTied(reason)) ? [[mine.rule, rival] as const] : []
     })
   })
 }

@@ -41,11 +41,13 @@ export default defineRule<PolicyContext>()({
     if (rules.length === 0 && !policy.incomplete && isFinal(object)) report('empty', atKey(specPath(policy)))
     const peers = rules.flatMap(rule => rule.peers)
     const selectors = [policy.podSelector, policy.extension?.namespaceSelector].concat(
-      peers.flatMap(({ target, ...one }) =>
-        target?.type === 'nodes' ? target.selector : [one.podSelector, one.namespaceSelector],
+      peers.flatMap(({ target, ...peer }) =>
+        target?.type === 'nodes' ? target.selector : [peer.podSelector, peer.namespaceSelector],
       ),
     )
-    for (const error of selectors.flatMap(one => (one ? validateSelector(one, '', { values: true }) : [])))
+    for (const error of selectors.flatMap(selector =>
+      selector ? validateSelector(selector, '', { values: true }) : [],
+    ))
       report('selector', error.at, { reason: selectorReason(error) }, forReview(selectorFixes(error)))
     for (const { ipBlock, path } of peers) {
       const cidr = ipBlock && parseCidr(ipBlock.cidr)
@@ -62,8 +64,11 @@ export default defineRule<PolicyContext>()({
       if (incomplete || path.at(-3) !== 'ports') continue
       const set = (key: string, value: string | number) => ({ op: 'set' as const, path: [...path, key], value })
       if (protocol !== undefined && !PROTOCOLS.includes(protocol)) {
-        const meant = PROTOCOLS.filter(one => one === protocol.toUpperCase())
-        const fixes = meant.map(one => ({ title: `Change to ${one}`, changes: [set('protocol', one)] }))
+        const meant = PROTOCOLS.filter(knownProtocol => knownProtocol === protocol.toUpperCase())
+        const fixes = meant.map(knownProtocol => ({
+          title: `Change to ${knownProtocol}`,
+          changes: [set('protocol', knownProtocol)],
+        }))
         report('protocol', atValue([...path, 'protocol']), { protocol: quoteValue(protocol) }, { fixes })
       }
       if (typeof port !== 'number' || endPort === undefined || port <= endPort) continue

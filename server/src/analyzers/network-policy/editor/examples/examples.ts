@@ -32,41 +32,45 @@ export const examples: Editing['examples'] = (object, context) => {
 function examplesOf(direction: Direction, target: PolicyContext): Required<Connection>[] {
   const { policy, cluster, evaluator } = target
   const known = selectedWorkloads(target).find(hasCertainName)
-  const own = known ? writableEndOf(known) : similarEndpoint(policy.podSelector, namespaceOf(policy))
-  const found: { allowed?: Required<Connection>; denied?: Required<Connection>; depends?: Required<Connection> } = {}
-  for (const connection of connectionsOf(direction, own, target)) {
+  const subjectEnd = known ? writableEndOf(known) : similarEndpoint(policy.podSelector, namespaceOf(policy))
+  const examplesByVerdict: {
+    allowed?: Required<Connection>
+    denied?: Required<Connection>
+    depends?: Required<Connection>
+  } = {}
+  for (const connection of connectionsOf(direction, subjectEnd, target)) {
     if (!isBetweenTwo(connection)) continue
     const { from, to, connection: port } = endpointsOf(connection, cluster)
-    found[verdictAt(evaluator.side(sideOf(direction), from, to), port)] ??= connection
+    examplesByVerdict[verdictAt(evaluator.side(sideOf(direction), from, to), port)] ??= connection
     // There can be thousands of policies to evaluate for each connection.
-    if (found.allowed && found.denied) break
+    if (examplesByVerdict.allowed && examplesByVerdict.denied) break
   }
-  return [found.allowed ?? [], found.denied ?? []].flat()
+  return [examplesByVerdict.allowed ?? [], examplesByVerdict.denied ?? []].flat()
 }
 
 /** Connections with the peers of the rules, then with other pods and addresses. */
 function* connectionsOf(
   direction: Direction,
-  own: WritableEnd,
+  subjectEnd: WritableEnd,
   target: PolicyContext,
 ): Generator<Required<Connection>> {
   const rules = rulesForDirection(target.policy, direction)
-  const connection = (other: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
-    const [from, to] = direction === 'Ingress' ? [other, own] : [own, other]
+  const connection = (peerEnd: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
+    const [from, to] = direction === 'Ingress' ? [peerEnd, subjectEnd] : [subjectEnd, peerEnd]
     return { from: from.end, to: to.end, ...serviceOf(rule, to) }
   }
   const unrelated = unrelatedEndpoints(target)
   for (const rule of rules) {
     const others = rule.peers.length === 0 ? unrelated : rule.peers.flatMap(peer => endsOfPeer(peer, target))
-    for (const other of others) yield connection(other, rule)
+    for (const peerEnd of others) yield connection(peerEnd, rule)
   }
-  for (const other of unrelated) yield connection(other, rules[0])
+  for (const unrelatedEnd of unrelated) yield connection(unrelatedEnd, rules[0])
 }
 
 /** Between two different ends, and without template values, which a request cannot contain. */
 const isBetweenTwo = ({ from, to }: Required<Connection>): boolean => {
-  const [one, two] = [JSON.stringify(from), JSON.stringify(to)]
-  return one !== two && !hasPlaceholder(one + two)
+  const [fromJson, two] = [JSON.stringify(from), JSON.stringify(to)]
+  return fromJson !== two && !hasPlaceholder(fromJson + two)
 }
 
 /** A port of the rule, or else one of the pods. */

@@ -57,7 +57,7 @@ function addressIn({ cidr: text, except }: IPBlock): WritableEnd[] {
   if (!cidr) return []
   const [range] = rangesOfCidr(
     cidr,
-    except.flatMap(one => parseCidr(one) ?? []),
+    except.flatMap(cidrText => parseCidr(cidrText) ?? []),
   )
   if (!range) return []
   const value = range.first < range.last ? range.first + 1n : range.first
@@ -77,7 +77,7 @@ export function unrelatedEndpoints({ policy, cluster }: PolicyContext): Writable
 
 /** Workloads in other namespaces come first. They only serve as examples, so some are enough. */
 function someOf({ workloads, workloadsIn }: ManifestCluster, namespace: string): Workload[] {
-  const others = workloads.slice(0, DISPLAY_LIMITS.rows).filter(one => one.namespace !== namespace)
+  const others = workloads.slice(0, DISPLAY_LIMITS.rows).filter(workload => workload.namespace !== namespace)
   return [...others, ...workloadsIn(namespace).slice(0, DISPLAY_LIMITS.rows)].filter(hasCertainName)
 }
 

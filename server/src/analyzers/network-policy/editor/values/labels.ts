@@ -47,17 +47,19 @@ export function keySuggestions(carriers: readonly LabeledObject[], of: SelectorP
 
 /** Existing values of a label. */
 export function labelValues(carriers: readonly LabeledObject[], key: string): ValueSuggestion[] {
-  const found = byCount(valuesOf(carriers, key))
+  const carriersByValue = byCount(valuesOf(carriers, key))
   const builtIn = key === NAMESPACE_NAME_LABEL ? ['kube-system', 'default'] : []
   return [
-    ...found.map(([value, with_]) => ({
+    ...carriersByValue.map(([value, with_]) => ({
       value,
       detail: formatShortList(
         with_.map(({ title }) => title),
         identity,
       ),
     })),
-    ...builtIn.filter(value => found.every(([other]) => other !== value)).map(value => ({ value })),
+    ...builtIn
+      .filter(value => carriersByValue.every(([existingValue]) => existingValue !== value))
+      .map(value => ({ value })),
   ]
 }
 
@@ -91,4 +93,4 @@ function add(groups: Map<string, LabeledObject[]>, key: string, carrier: Labeled
 }
 
 const byCount = (groups: ReadonlyMap<string, LabeledObject[]>): [string, LabeledObject[]][] =>
-  [...groups].sort(([a, one], [b, two]) => two.length - one.length || (a < b ? -1 : 1))
+  [...groups].sort(([a, firstGroup], [b, two]) => two.length - firstGroup.length || (a < b ? -1 : 1))

@@ -24,12 +24,12 @@ const USUAL: Readonly<Record<string, readonly [number: number, detail: string][]
 
 /** Ports of the pods that the rule applies to, by number and by name. */
 export function portSuggestions(target: PolicyContext, path: Path): ValueSuggestion[] {
-  const rule = allRules(target.policy).find(one => isBelowPath(one.path, path))
-  const port = rule?.ports.find(one => isBelowPath(one.path, path))
+  const rule = allRules(target.policy).find(candidateRule => isBelowPath(candidateRule.path, path))
+  const port = rule?.ports.find(policyPort => isBelowPath(policyPort.path, path))
   if (!rule || !port) return []
   const protocol = protocolOf(port)
-  const found = containerPorts(rule, target, protocol)
-  if (found.length > 0) return found
+  const suggestions = containerPorts(rule, target, protocol)
+  if (suggestions.length > 0) return suggestions
   return (USUAL[protocol] ?? []).map(([number, detail]) => ({ value: String(number), isNumber: true, detail }))
 }
 
@@ -42,14 +42,14 @@ interface PortUse {
 }
 
 function containerPorts(rule: NetworkPolicyRule, target: PolicyContext, protocol: string): ValueSuggestion[] {
-  const found = new Map<string, PortUse>()
+  const usesByPort = new Map<string, PortUse>()
   for (const workload of destinationsOf(rule, target)) {
-    for (const port of workload.ports.filter(one => one.protocol === protocol)) {
-      note(found, String(port.port), true, port.name, workloadTitle(workload))
-      if (port.name !== '') note(found, port.name, false, String(port.port), workloadTitle(workload))
+    for (const port of workload.ports.filter(containerPort => containerPort.protocol === protocol)) {
+      note(usesByPort, String(port.port), true, port.name, workloadTitle(workload))
+      if (port.name !== '') note(usesByPort, port.name, false, String(port.port), workloadTitle(workload))
     }
   }
-  return [...found]
+  return [...usesByPort]
     .sort(([, a], [, b]) => Number(b.isNumber) - Number(a.isNumber) || b.holders.size - a.holders.size)
     .map(([value, { isNumber, names, holders }]) => ({
       value,
@@ -60,9 +60,9 @@ function containerPorts(rule: NetworkPolicyRule, target: PolicyContext, protocol
     }))
 }
 
-function note(found: Map<string, PortUse>, value: string, isNumber: boolean, name: string, holder: string): void {
-  const one = found.get(value) ?? { isNumber, names: new Set(), holders: new Set() }
-  if (name !== '') one.names.add(name)
-  one.holders.add(holder)
-  found.set(value, one)
+function note(usesByPort: Map<string, PortUse>, value: string, isNumber: boolean, name: string, holder: string): void {
+  const portUse = usesByPort.get(value) ?? { isNumber, names: new Set(), holders: new Set() }
+  if (name !== '') portUse.names.add(name)
+  portUse.holders.add(holder)
+  usesByPort.set(value, portUse)
 }

@@ -31,9 +31,11 @@ function pods({ within }: SelectorPlace, { cluster, lookup }: ClusterContext): L
   const selector = typeof within === 'string' ? undefined : within
   const names = typeof within === 'string' ? [within] : namespacesOf(within, lookup, cluster)
   const title = selector ? workloadTitle : ownTitle
-  const found = names.flatMap(name => cluster.workloadsIn(name).map(one => ({ labels: one.labels, title: title(one) })))
+  const labeledPods = names.flatMap(name =>
+    cluster.workloadsIn(name).map(workload => ({ labels: workload.labels, title: title(workload) })),
+  )
   const isDns = selector?.matchLabels.get('kubernetes.io/metadata.name') === 'kube-system'
-  return found.length === 0 && isDns ? [CLUSTER_DNS] : found
+  return labeledPods.length === 0 && isDns ? [CLUSTER_DNS] : labeledPods
 }
 
 const CLUSTER_DNS: LabeledObject = { labels: new Map([['k8s-app', 'kube-dns']]), title: 'the cluster DNS' }

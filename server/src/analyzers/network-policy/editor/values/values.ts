@@ -14,14 +14,14 @@ import { type SelectorPlace, selectableObjects, selectorPlace } from './selectab
 
 /** Suggested values, from the pods and namespaces in the files. */
 export const values: Editing['values'] = (object, { path }, context) => {
-  const own = path.slice(object.path.length)
-  const [first, second] = own
+  const relativePath = path.slice(object.path.length)
+  const [first, second] = relativePath
   if (first !== 'spec' && !(first === 'metadata' && second === 'namespace')) return []
   const target = policyContextOf(object, policyOf(object, context), context)
   if (first === 'metadata') return namespaceSuggestions(target)
-  if (own.at(-1) === 'port' && own.at(-3) === 'ports') return portSuggestions(target, path)
-  if (own.at(-2) === 'ipBlock' && own.at(-1) === 'cidr') return CIDRS
-  if (own.at(-3) === 'ipBlock' && own.at(-2) === 'except')
+  if (relativePath.at(-1) === 'port' && relativePath.at(-3) === 'ports') return portSuggestions(target, path)
+  if (relativePath.at(-2) === 'ipBlock' && relativePath.at(-1) === 'cidr') return CIDRS
+  if (relativePath.at(-3) === 'ipBlock' && relativePath.at(-2) === 'except')
     return exceptions(writtenTextAt(object, [...path.slice(0, -2), 'cidr']))
   return labelSuggestions(object, path, selectorPlace(target.policy, path), target)
 }

@@ -50,13 +50,13 @@ const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
   lookup
     .policies(namespaceOf(policy), policy.podSelector.matchLabels)
     .some(
-      ({ policy: other }) =>
-        other.metadata.name < policy.metadata.name &&
-        !other.incomplete &&
-        isolates(other, 'Egress') &&
-        other.egress.some(needsNames) &&
-        coversSelector(other.podSelector, policy.podSelector) &&
-        coversSelector(policy.podSelector, other.podSelector),
+      ({ policy: otherPolicy }) =>
+        otherPolicy.metadata.name < policy.metadata.name &&
+        !otherPolicy.incomplete &&
+        isolates(otherPolicy, 'Egress') &&
+        otherPolicy.egress.some(needsNames) &&
+        coversSelector(otherPolicy.podSelector, policy.podSelector) &&
+        coversSelector(policy.podSelector, otherPolicy.podSelector),
     )
 
 /** Whether the files have more of the namespace than this policy. If not, other policies may allow DNS. */
@@ -84,7 +84,7 @@ function isOnlyForApi(target: PolicyContext): boolean {
 
 /** Not preferred, like the other fix: the author of the policy decides what it allows. */
 function addUdp({ path, ports }: NetworkPolicyRule): FixPlan {
-  const port = ports.find(one => isDnsPort(one, 'TCP'))?.port ?? 53
+  const port = ports.find(policyPort => isDnsPort(policyPort, 'TCP'))?.port ?? 53
   return {
     title: `Also allow UDP ${port}`,
     changes: [{ op: 'append', path: [...path, 'ports'], value: { protocol: 'UDP', port } }],

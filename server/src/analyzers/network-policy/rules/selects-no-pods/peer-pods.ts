@@ -42,11 +42,13 @@ export default defineCheck<PolicyContext>()({
 /** The only namespace with pods that the peer would select, if its own namespace has others. */
 function onlyElsewhere({ podSelector, namespaceSelector }: Peer, target: PolicyContext): string | undefined {
   const { cluster, lookup, policy } = target
-  const own = namespaceOf(policy)
+  const policyNamespace = namespaceOf(policy)
   if (!podSelector || podSelector.incomplete || namespaceSelector || selectsAll(podSelector)) return undefined
-  if (cluster.workloadsIn(own).length === 0 || lookup.hasIncomplete(own)) return undefined
-  const found = lookup.namespaces.filter(name => lookup.workloads(name, podSelector).length > 0)
-  return found.length === 1 && found[0] !== own ? found[0] : undefined
+  if (cluster.workloadsIn(policyNamespace).length === 0 || lookup.hasIncomplete(policyNamespace)) return undefined
+  const matchingNamespaces = lookup.namespaces.filter(name => lookup.workloads(name, podSelector).length > 0)
+  return matchingNamespaces.length === 1 && matchingNamespaces[0] !== policyNamespace
+    ? matchingNamespaces[0]
+    : undefined
 }
 
 /** Without the peers that netpol/peers-or-not-and and netpol/wrong-dns-peer report. */

@@ -6,11 +6,11 @@ import ownPods from './own-pods.ts'
 import peerNamespaces from './peer-namespaces.ts'
 import peerPods from './peer-pods.ts'
 
-const example = (own: string, peer: string): string =>
+const example = (subjectLabel: string, peer: string): string =>
   joinDocuments(
     networkPolicyExample(`podSelector:
   matchLabels:
-    ${own}
+    ${subjectLabel}
 policyTypes: [Ingress]
 ingress:
   - from:

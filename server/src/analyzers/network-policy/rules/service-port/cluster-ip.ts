@@ -26,11 +26,11 @@ export default defineCheck<PolicyContext>()({
       const { ipBlock } = peer
       const cidr = ipBlock && parseCidr(ipBlock.cidr)
       if (!ipBlock || !cidr || !isNarrow(cidr)) continue
-      const found = cluster.services.find(({ clusterIPs }) => clusterIPs.some(ip => containsIp(cidr, ip)))
-      if (!found) continue
-      const data = { cidr: cidr.text, service: `${found.namespace}/${found.name}` }
-      const fixes = pickPods(found, rule, peer, podsOf)
-      report(found.selector.size > 0 ? 'service' : 'endpoints', atValue([...ipBlock.path, 'cidr']), data, { fixes })
+      const service = cluster.services.find(({ clusterIPs }) => clusterIPs.some(ip => containsIp(cidr, ip)))
+      if (!service) continue
+      const data = { cidr: cidr.text, service: `${service.namespace}/${service.name}` }
+      const fixes = pickPods(service, rule, peer, podsOf)
+      report(service.selector.size > 0 ? 'service' : 'endpoints', atValue([...ipBlock.path, 'cidr']), data, { fixes })
     }
   },
 })
@@ -54,7 +54,7 @@ function pickPods(
 /** Replaces the Service's ports with those of its pods. */
 const changedPorts = ({ ports }: Service, rule: NetworkPolicyRule): Change[] =>
   rule.ports.flatMap(port => {
-    const shown = ports.find(one => one.port === port.port && one.protocol === protocolOf(port))
+    const shown = ports.find(servicePort => servicePort.port === port.port && servicePort.protocol === protocolOf(port))
     const target = shown?.targetPort
     if (target === undefined || target === port.port) return []
     return [{ op: 'set', path: [...port.path, 'port'], value: target }]

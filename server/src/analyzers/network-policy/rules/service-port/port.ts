@@ -27,17 +27,18 @@ export default defineCheck<PolicyContext>()({
       const wide = selectsWholeNamespace(rule, target)
       const forwarded = forwardedPorts(pods, target)
       for (const port of wanted) {
-        const found = mapped(port, pods, forwarded)
+        const portMapping = mapped(port, pods, forwarded)
         // Other pods of the namespace may listen on the port.
-        if (!found || (wide && opensPort(rule, protocolOf(port), found.target))) continue
+        if (!portMapping || (wide && opensPort(rule, protocolOf(port), portMapping.target))) continue
         const path = [...port.path, 'port']
         const fix = {
-          title: `Change to ${found.target}`,
+          title: `Change to ${portMapping.target}`,
           preferred: !wide,
-          changes: [{ op: 'set' as const, path, value: found.target }],
+          changes: [{ op: 'set' as const, path, value: portMapping.target }],
         }
-        const data = { port: Number(port.port), name: found.service.name, target: found.target }
-        if (opensPort(rule, protocolOf(port), found.target)) report('spare', atValue(path), data, { severity: 'hint' })
+        const data = { port: Number(port.port), name: portMapping.service.name, target: portMapping.target }
+        if (opensPort(rule, protocolOf(port), portMapping.target))
+          report('spare', atValue(path), data, { severity: 'hint' })
         else report('service', atValue(path), data, { ...(wide && { severity: 'information' }), fixes: [fix] })
       }
     }
@@ -45,7 +46,8 @@ export default defineCheck<PolicyContext>()({
 })
 
 const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
-  namespaceSelector !== undefined && [namespaceSelector, podSelector].every(one => !one || selectsAll(one))
+  namespaceSelector !== undefined &&
+  [namespaceSelector, podSelector].every(selector => !selector || selectsAll(selector))
 
 interface Mapped {
   service: Service
@@ -78,11 +80,12 @@ const newForwarded = () => new WeakMap<readonly Workload[], readonly Forwarded[]
 
 function mapped(wanted: PolicyPort, pods: readonly Workload[], forwarded: readonly Forwarded[]): Mapped | undefined {
   const protocol = protocolOf(wanted)
-  const isWanted = (one: { port: number; protocol: string }) => one.port === wanted.port && one.protocol === protocol
+  const isWanted = (candidatePort: { port: number; protocol: string }) =>
+    candidatePort.port === wanted.port && candidatePort.protocol === protocol
   if (pods.some(({ ports }) => ports.some(isWanted))) return undefined
   if (forwarded.some(({ target, port }) => target === wanted.port && port.protocol === protocol)) return undefined
-  const found = forwarded.find(({ port, target }) => isWanted(port) && target !== undefined)
-  return found?.target === undefined ? undefined : { service: found.service, target: found.target }
+  const forwarding = forwarded.find(({ port, target }) => isWanted(port) && target !== undefined)
+  return forwarding?.target === undefined ? undefined : { service: forwarding.service, target: forwarding.target }
 }
 
 function isBehind({ labels }: Workload, { selector, incomplete }: Service): boolean {
