@@ -55,12 +55,14 @@ function blockedIn(namespace: string, clusterContext: ClusterContext, areTogethe
   const seen = new Set<string>()
   const blocked = targetsIn(namespace, clusterContext).flatMap(target => {
     const { route, pod, port } = target
-    const all = policiesOf(pod)
-    const own = all.filter(one => one.namespace === namespace && isWrittenFor(one, pod, areTogether))
-    const by = own.find(({ policy }) => policy.ingress.length > 0) ?? own[0]
+    const policies = policiesOf(pod)
+    const intendedPolicies = policies.filter(
+      indexed => indexed.namespace === namespace && isWrittenFor(indexed, pod, areTogether),
+    )
+    const by = intendedPolicies.find(({ policy }) => policy.ingress.length > 0) ?? intendedPolicies[0]
     const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }
     const admits = (isInside: boolean) =>
-      [...all.map(({ policy }) => policy.ingress), otherRulesOf(pod)].some(rules =>
+      [...policies.map(({ policy }) => policy.ingress), otherRulesOf(pod)].some(rules =>
         rules.some(rule => admitsCaller(rule, { ...context, isInside })),
       )
     if (!by || admits(isInNamespace(route))) {
@@ -79,6 +81,10 @@ function blockedIn(namespace: string, clusterContext: ClusterContext, areTogethe
   return [...groups.values()].flatMap(group =>
     group
       .slice(0, 1)
-      .map(first => ({ ...first, ports: group.map(one => one.port), isPartlyOpen: open.has(first.route) })),
+      .map(first => ({
+        ...first,
+        ports: group.map(blockedPort => blockedPort.port),
+        isPartlyOpen: open.has(first.route),
+      })),
   )
 }

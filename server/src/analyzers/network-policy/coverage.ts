@@ -43,26 +43,29 @@ export function namespaceWithoutPolicies(
   if (deployed.partition(name).length > 0 || !deployed.memo(usesPolicies)) return undefined
   const coverage = namespaceCoverage(name, known)
   const leading = firstBy(
-    coverage.Ingress.filter(one => needsPolicy(one, 'Ingress')),
-    one => `${serversOf(one).length > 0 ? 0 : canListen(one) ? 1 : 2} ${one.object.uri} ${one.name}`,
+    coverage.Ingress.filter(workload => needsPolicy(workload, 'Ingress')),
+    workload =>
+      `${serversOf(workload).length > 0 ? 0 : canListen(workload) ? 1 : 2} ${workload.object.uri} ${workload.name}`,
   )
   return leading && { coverage, leading }
 }
 
-const firstBy = <T>(all: readonly T[], rank: (one: T) => string): T | undefined =>
-  all.reduce<T | undefined>((first, one) => (first && rank(first) <= rank(one) ? first : one), undefined)
+const firstBy = <T>(items: readonly T[], rank: (item: T) => string): T | undefined =>
+  items.reduce<T | undefined>((first, item) => (first && rank(first) <= rank(item) ? first : item), undefined)
 
 export function namespaceCoverage(
   namespace: string,
   clusterContext: ClusterContext,
   isCounted: (workload: Workload) => boolean = () => true,
 ): NamespaceCoverage {
-  const all = clusterContext.cluster.workloadsIn(namespace).filter(isCounted)
-  const known = all.filter(one => isFinal(one.object) && !isHook(one))
+  const countedWorkloads = clusterContext.cluster.workloadsIn(namespace).filter(isCounted)
+  const known = countedWorkloads.filter(workload => isFinal(workload.object) && !isHook(workload))
   // Generated install files repeat the workloads.
   const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
   const unprotected = (direction: Direction) =>
-    copies.flatMap(same => same.find(one => !isExempt(one) && isUnprotected(one, direction, clusterContext)) ?? [])
+    copies.flatMap(
+      same => same.find(workload => !isExempt(workload) && isUnprotected(workload, direction, clusterContext)) ?? [],
+    )
   return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
 }
 

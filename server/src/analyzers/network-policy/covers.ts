@@ -21,7 +21,7 @@ export const coversRule = (wide: NetworkPolicyRule, narrow: NetworkPolicyRule, n
 export function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], namespace: string): boolean {
   if (wide.length === 0) return true
   const [first] = narrow
-  if (!first || !wide.some(one => coversPeer(one, first, namespace))) return false
+  if (!first || !wide.some(widePeer => coversPeer(widePeer, first, namespace))) return false
   const blocks = wide.filter(({ ipBlock }) => ipBlock)
   const networks = cidrSet(blocks.flatMap(peer => (peer.ipBlock?.except.length === 0 ? (networkOf(peer) ?? []) : [])))
   const selectors = bucketsBySelector(
@@ -32,7 +32,7 @@ export function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], name
     const network = networkOf(peer)
     if (network && networks.containsCidr(network)) return true
     const others = peer.ipBlock ? blocks : selectors(labelsOf(peer))
-    return others.some(one => coversPeer(one, peer, namespace))
+    return others.some(widePeer => coversPeer(widePeer, peer, namespace))
   })
 }
 
@@ -71,7 +71,7 @@ export function coversSelector(wide: LabelSelector, narrow: LabelSelector): bool
   if (wide.incomplete || narrow.incomplete) return false
   for (const [key, value] of wide.matchLabels) if (narrow.matchLabels.get(key) !== value) return false
   const known = new Set(narrow.matchExpressions.map(signature))
-  return wide.matchExpressions.every(one => known.has(signature(one)))
+  return wide.matchExpressions.every(requirement => known.has(signature(requirement)))
 }
 
 const signature = ({ key, operator, values }: LabelSelector['matchExpressions'][number]): string =>
@@ -80,7 +80,11 @@ const signature = ({ key, operator, values }: LabelSelector['matchExpressions'][
 /** Each rule is compared with every other one, so 700 rules would take many seconds without this. */
 const rangesOf = memoizeByObject(({ cidr, except }: IPBlock) => {
   const exceptions = except.map(text => parseCidr(text))
-  return { network: parseCidr(cidr), exceptions, excepted: cidrSet(exceptions.filter(one => one !== undefined)) }
+  return {
+    network: parseCidr(cidr),
+    exceptions,
+    excepted: cidrSet(exceptions.filter(exception => exception !== undefined)),
+  }
 })
 
 function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
@@ -88,7 +92,10 @@ function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
   const { network: inner, excepted } = rangesOf(narrow)
   if (!outer || !inner || !contains(outer, inner)) return false
   // Two networks only overlap if one contains the other.
-  return exceptions.every(one => one && (!(contains(inner, one) || contains(one, inner)) || excepted.containsCidr(one)))
+  return exceptions.every(
+    exception =>
+      exception && (!(contains(inner, exception) || contains(exception, inner)) || excepted.containsCidr(exception)),
+  )
 }
 
 /** Tells whether an ipBlock includes a whole range. The block is read once, for as many ranges as are asked about. */
@@ -102,7 +109,8 @@ export function includesRange({ cidr, except, incomplete }: IPBlock): (range: Ci
 
 /** An empty list matches every port. */
 export const coversPorts = (wide: readonly PolicyPort[], narrow: readonly PolicyPort[]): boolean =>
-  wide.length === 0 || (narrow.length > 0 && narrow.every(one => wide.some(other => coversPort(other, one))))
+  wide.length === 0 ||
+  (narrow.length > 0 && narrow.every(narrowPort => wide.some(widePort => coversPort(widePort, narrowPort))))
 
 function coversPort(wide: PolicyPort, narrow: PolicyPort): boolean {
   if (wide.incomplete || narrow.incomplete || protocolOf(wide) !== protocolOf(narrow)) return false
@@ -119,4 +127,4 @@ export const isExclusion = ({ operator }: SelectorRequirement): boolean =>
 export const hasExclusions = ({ ipBlock, namespaceSelector, podSelector }: Peer): boolean =>
   ipBlock
     ? ipBlock.except.length > 0
-    : [namespaceSelector, podSelector].some(one => one?.matchExpressions.some(isExclusion))
+    : [namespaceSelector, podSelector].some(selector => selector?.matchExpressions.some(isExclusion))

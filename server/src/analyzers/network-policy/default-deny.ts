@@ -17,7 +17,7 @@ export interface Host {
 export function defaultDenyFixes(host: Host, gaps: readonly Direction[], lookup: PodLookup): FixPlan[] {
   const { namespace } = host
   // It needs a new name, because it would replace a policy with the same one.
-  const taken = new Set(lookup.policiesIn(namespace).map(one => one.policy.metadata.name))
+  const taken = new Set(lookup.policiesIn(namespace).map(indexed => indexed.policy.metadata.name))
   let name = 'default-deny'
   for (let i = 2; taken.has(name); i++) name = `default-deny-${i}`
   const metadata = { name, ...(host.metadata.namespace !== '' && { namespace }) }

@@ -94,15 +94,15 @@ export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterC
 
 /** A rule for the DNS port was written for a DNS server. Whether its peers are right, other rules check. */
 export const isForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolean =>
-  rule.ports.some(one => isDnsPort(one, protocol)) || isForDnsPods(rule)
+  rule.ports.some(port => isDnsPort(port, protocol)) || isForDnsPods(rule)
 
 const isForDnsPods = ({ peers, ports }: NetworkPolicyRule): boolean =>
   ports.length === 0 && peers.some(({ podSelector }) => podSelector && isDnsSelector(podSelector))
 
 /** Whether a port is for DNS, by its number or by its name in the pods of the cluster DNS. */
-export const isDnsPort = (one: PolicyPort, protocol: DnsProtocol): boolean =>
-  (one.isAnyProtocol || protocolOf(one) === protocol) &&
-  (one.port === 53 || one.port === 5353 || one.port === 'dns' || one.port === 'dns-tcp')
+export const isDnsPort = (port: PolicyPort, protocol: DnsProtocol): boolean =>
+  (port.isAnyProtocol || protocolOf(port) === protocol) &&
+  (port.port === 53 || port.port === 5353 || port.port === 'dns' || port.port === 'dns-tcp')
 
 /** Allows the cluster DNS. */
 const DNS_RULE = {

@@ -12,7 +12,9 @@ type ListKey = 'from' | 'to' | 'ports'
 /** The items of "ports" with neither a port nor a protocol, or whose "port" has no value. They allow every port. */
 export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
   if (hasUnknownChanges(object) || object.document.problems.length > 0) return []
-  const rules = DIRECTIONS.filter(one => isolates(policy, one)).flatMap(one => rulesForDirection(policy, one))
+  const rules = DIRECTIONS.filter(direction => isolates(policy, direction)).flatMap(direction =>
+    rulesForDirection(policy, direction),
+  )
   return rules
     .flatMap(({ ports }) => ports)
     .filter(({ path, port, incomplete }) => {
@@ -26,24 +28,24 @@ export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
 
 /** The rules with lists that are written but empty, each with the keys of those lists. */
 export function emptyListsOf({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
-  const found = new Map<NetworkPolicyRule, ListKey[]>()
-  if (hasUnknownChanges(object) || object.document.problems.length > 0) return found
-  for (const direction of DIRECTIONS.filter(one => isolates(policy, one))) {
+  const emptyKeysByRule = new Map<NetworkPolicyRule, ListKey[]>()
+  if (hasUnknownChanges(object) || object.document.problems.length > 0) return emptyKeysByRule
+  for (const direction of DIRECTIONS.filter(candidate => isolates(policy, candidate))) {
     const keys: ListKey[] = [direction === 'Ingress' ? 'from' : 'to', 'ports']
     const rules = rulesForDirection(policy, direction).flatMap(rule => {
       const node = valueBelow(object.root, rule.path.slice(object.path.length))
       return node?.type === 'mapping' ? [{ rule, node, fields: fieldsOf(node).all }] : []
     })
     // Items that are not indented enough leave their list empty, and are reported as unknown fields.
-    if (rules.some(({ fields }) => fields.some(({ key }) => !keys.some(one => one === key)))) continue
+    if (rules.some(({ fields }) => fields.some(({ key }) => !keys.some(listKey => listKey === key)))) continue
     for (const { rule, node, fields } of rules) {
       const empty = keys.filter(key => {
         const value = deref(fields.find(field => field.key === key)?.value)
         if (value?.type === 'sequence') return value.items.length === 0 && !value.open
         return value !== undefined && isNothing(value) && !node.hasOutput
       })
-      if (empty.length > 0) found.set(rule, empty)
+      if (empty.length > 0) emptyKeysByRule.set(rule, empty)
     }
   }
-  return found
+  return emptyKeysByRule
 }

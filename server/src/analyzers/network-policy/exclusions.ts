@@ -25,15 +25,18 @@ export function exclusionsOf(peer: Peer, { policy }: PolicyContext): Exclusion[]
     return ipBlock.except.flatMap((what, i): Exclusion[] => {
       const range = parseCidr(what)
       const at = atValue([...ipBlock.path, 'except', i])
-      return range ? [{ at, word: '"except"', what, range, isAllowedBy: one => one.allowsAddresses(range) }] : []
+      return range ? [{ at, word: '"except"', what, range, isAllowedBy: rival => rival.allowsAddresses(range) }] : []
     })
   }
   return (['namespaceSelector', 'podSelector'] as const).flatMap(key => {
     const conditions = peer[key]?.matchExpressions ?? []
     const first = conditions.find(isExclusion)
     if (!first) return []
-    const wider = { ...peer, [key]: { ...peer[key], matchExpressions: conditions.filter(one => !isExclusion(one)) } }
-    const isAllowedBy = (one: Rival) => !one.peer || coversPeer(one.peer, wider, namespaceOf(policy))
+    const wider = {
+      ...peer,
+      [key]: { ...peer[key], matchExpressions: conditions.filter(condition => !isExclusion(condition)) },
+    }
+    const isAllowedBy = (rival: Rival) => !rival.peer || coversPeer(rival.peer, wider, namespaceOf(policy))
     return [
       {
         at: atValue([...first.path, 'operator']),

@@ -23,38 +23,39 @@ export interface Exposure extends SensitivePort {
 /** The ingress rules that open a sensitive port to everyone, each with the first such port. */
 export function exposuresOf(target: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
   const { policy, object } = target
-  const found = new Map<NetworkPolicyRule, Exposure>()
+  const exposuresByRule = new Map<NetworkPolicyRule, Exposure>()
   const wide = policy.ingress.filter(rule => isWide(rule, target))
-  if (wide.length === 0 || policy.incomplete || !isFinal(object) || !isolates(policy, 'Ingress')) return found
+  if (wide.length === 0 || policy.incomplete || !isFinal(object) || !isolates(policy, 'Ingress')) return exposuresByRule
   const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', target))
-  if (pods.length === 0) return found
+  if (pods.length === 0) return exposuresByRule
   const workloads = pods.flatMap(({ workload }) =>
     workload && isWrittenFor(target, workload, target.areTogether) ? [workload] : [],
   )
   const declared = workloads.flatMap(({ ports }) => ports)
   const named = new Map(declared.map(({ name, port }) => [name, port]))
-  const servers = new Map(workloads.flatMap(serversOf).map(one => [one.port, one]))
+  const servers = new Map(workloads.flatMap(serversOf).map(server => [server.port, server]))
   for (const rule of wide) {
     const listed = rule.ports
-      .filter(one => protocolOf(one) === 'TCP')
+      .filter(port => protocolOf(port) === 'TCP')
       .flatMap(({ port }) => (typeof port === 'string' ? named.get(port) : port) ?? [])
     const [exposure] = [
       ...listed.flatMap(port => sensitivePort(port) ?? []),
       ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
     ].flatMap(exposed => {
-      const isOpenTo = (other: Endpoint) => pods.some(pod => !mayDeny(pod, 'Ingress', other, exposed.port, target))
+      const isOpenTo = (source: Endpoint) => pods.some(pod => !mayDeny(pod, 'Ingress', source, exposed.port, target))
       const audience = audienceOf(rule, isOpenTo(STRANGERS.internet), isOpenTo(STRANGERS.cluster))
       return audience ? { ...exposed, ...audience } : []
     })
-    if (exposure) found.set(rule, exposure)
+    if (exposure) exposuresByRule.set(rule, exposure)
   }
-  return found
+  return exposuresByRule
 }
 
 /** The sources that the rule allows, and that no policy of another kind denies. */
 function audienceOf({ peers }: NetworkPolicyRule, isOpenToInternet: boolean, isOpenToCluster: boolean) {
   const peer =
-    peers.find(one => isOpenToInternet && isInternet(one)) ?? peers.find(one => isOpenToCluster && isEveryPod(one))
+    peers.find(candidatePeer => isOpenToInternet && isInternet(candidatePeer)) ??
+    peers.find(candidatePeer => isOpenToCluster && isEveryPod(candidatePeer))
   if (peer) return { peer, audience: peer.ipBlock ? 'internet' : 'cluster' } as const
   if (peers.length > 0 || !(isOpenToInternet || isOpenToCluster)) return undefined
   return { peer, audience: !isOpenToCluster ? 'internet' : isOpenToInternet ? 'everyone' : 'cluster' } as const

@@ -41,7 +41,7 @@ export const lookupIn = (cluster: ManifestCluster, index: PolicyIndex): PodLooku
 
 function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
   const namespaces = [...new Set(cluster.workloads.map(({ namespace }) => namespace))]
-  const incomplete = new Set(cluster.workloads.flatMap(one => (one.incomplete ? [one.namespace] : [])))
+  const incomplete = new Set(cluster.workloads.flatMap(workload => (workload.incomplete ? [workload.namespace] : [])))
   return {
     namespaces,
     hasIncomplete: namespace => incomplete.has(namespace) || mayProvide(cluster, WORKLOAD_KINDS, namespace),

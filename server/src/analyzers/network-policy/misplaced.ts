@@ -35,8 +35,8 @@ function inSpec(object: KubernetesObject, path: Path, key: string): Misplaced | 
 }
 
 function inRule(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
-  const [list, other] = path[1] === 'ingress' ? ['from', 'to'] : ['to', 'from']
-  if (key === other) {
+  const [list, oppositeList] = path[1] === 'ingress' ? ['from', 'to'] : ['to', 'from']
+  if (key === oppositeList) {
     const side = path[1] === 'ingress' ? 'An ingress rule has "from"' : 'An egress rule has "to"'
     const fixes = isFree(object, path, list) ? [rename(object, path, list)] : []
     return { advice: `${side}, for the other end of the connection.`, fixes }
@@ -143,9 +143,9 @@ const strayLabelsFinder = (object: KubernetesObject) =>
 
 function strayLabels(selector: MappingNode): [string, string][] {
   return selector.entries.flatMap(({ key, value }): [string, string][] => {
-    const found = deref(value)
+    const valueNode = deref(value)
     if (key.type !== 'scalar' || key.text === 'matchLabels' || key.text === 'matchExpressions') return []
-    return found?.type === 'scalar' && typeof found.value === 'string' ? [[key.text, found.value]] : []
+    return valueNode?.type === 'scalar' && typeof valueNode.value === 'string' ? [[key.text, valueNode.value]] : []
   })
 }
 

@@ -31,7 +31,7 @@ export function namedPorts(target: PolicyContext): NamedPort[] {
     const ports = pods.flatMap(pod => pod.ports)
     const wide = selectsWholeNamespace(rule, target)
     const listed = new Set(named.map(({ name }) => name))
-    return named.map(one => ({ ...one, listed, ports, wide }))
+    return named.map(namedPort => ({ ...namedPort, listed, ports, wide }))
   })
 }
 

@@ -19,10 +19,10 @@ export const pairsIn = ({ peers, incomplete }: NetworkPolicyRule): OrPair[] =>
 
 export const pairOf = (rule: NetworkPolicyRule): OrPair | undefined => pairsIn(rule)[0]
 
-function pairOfTwo(one: Peer | undefined, two: Peer): OrPair | undefined {
-  if (!one) return undefined
-  if (isNamespaces(one) && isPods(two)) return { namespaces: one, pods: two }
-  return isPods(one) && isNamespaces(two) ? { namespaces: two, pods: one } : undefined
+function pairOfTwo(previousPeer: Peer | undefined, two: Peer): OrPair | undefined {
+  if (!previousPeer) return undefined
+  if (isNamespaces(previousPeer) && isPods(two)) return { namespaces: previousPeer, pods: two }
+  return isPods(previousPeer) && isNamespaces(two) ? { namespaces: two, pods: previousPeer } : undefined
 }
 
 export function joinPair({ namespaces, pods }: OrPair): FixPlan {
@@ -51,14 +51,14 @@ export function evidenceIn(
   const { podSelector } = pods
   if (!namespaceSelector || !podSelector) return undefined
   if (selectsAllNamespaces(namespaceSelector)) return 'all'
-  const own = namespaceOf(policy)
+  const policyNamespace = namespaceOf(policy)
   // An overlay can add further labels to the selector.
   const isForDns = isDnsSelector(podSelector) || podSelector.matchLabels.get('k8s-app') === 'kube-dns'
-  if (isForDns && own !== 'kube-system') return 'elsewhere'
-  if (lookup.hasIncomplete(own)) return undefined
+  if (isForDns && policyNamespace !== 'kube-system') return 'elsewhere'
+  if (lookup.hasIncomplete(policyNamespace)) return undefined
   const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
-  if (hasPods(own)) return undefined
+  if (hasPods(policyNamespace)) return undefined
   const isElsewhere =
-    cluster.workloadsIn(own).length > 0 && namespacesOf(namespaceSelector, lookup, cluster).some(hasPods)
+    cluster.workloadsIn(policyNamespace).length > 0 && namespacesOf(namespaceSelector, lookup, cluster).some(hasPods)
   return isElsewhere ? 'elsewhere' : undefined
 }

@@ -29,7 +29,7 @@ export function withOtherApis(analyzer: Analyzer, storePolicy: Storage['applyDef
   const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium }
   const of = (object: KubernetesObject) => byApi[apiOf(object)]
   const storeByApi = { kubernetes: storePolicy, admin: storeAdminPolicy, cilium: () => undefined }
-  const all = Object.values(byApi)
+  const apiSupports = Object.values(byApi)
   return {
     ...analyzer,
     detection: {
@@ -39,7 +39,7 @@ export function withOtherApis(analyzer: Analyzer, storePolicy: Storage['applyDef
         ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],
     },
     // A rule can have checks for several kinds.
-    rules: [...new Map(all.flatMap(({ rules }) => rules.map(rule => [rule.id, rule] as const))).values()],
+    rules: [...new Map(apiSupports.flatMap(({ rules }) => rules.map(rule => [rule.id, rule] as const))).values()],
     validate: (object, context) => of(object).validate(object, context),
     check: (object, context) => of(object).check(object, context),
     risks: (before, after, context) => of(before).risks(before, after, context),
@@ -49,7 +49,7 @@ export function withOtherApis(analyzer: Analyzer, storePolicy: Storage['applyDef
     },
     editing: {
       ...analyzer.editing,
-      templates: all.flatMap(({ editing }) => editing.templates),
+      templates: apiSupports.flatMap(({ editing }) => editing.templates),
       snippets: object => of(object).editing.snippets(object),
       hover: (object, ...rest) => of(object).editing.hover(object, ...rest),
       outline: (object, ...rest) => of(object).editing.outline(object, ...rest),

@@ -9,8 +9,12 @@ const selectorOf = (labels: Iterable<readonly [string, string]>): Selector => ({
 })
 
 /** A peer for pods with these labels; `own` is the policy's namespace. */
-export const peerFor = (labels: Iterable<readonly [string, string]>, namespace: string, own: string): Selector => ({
-  ...(namespace !== own && { namespaceSelector: selectorOf([[NAMESPACE_NAME_LABEL, namespace]]) }),
+export const peerFor = (
+  labels: Iterable<readonly [string, string]>,
+  namespace: string,
+  policyNamespace: string,
+): Selector => ({
+  ...(namespace !== policyNamespace && { namespaceSelector: selectorOf([[NAMESPACE_NAME_LABEL, namespace]]) }),
   podSelector: selectorOf(labels),
 })
 

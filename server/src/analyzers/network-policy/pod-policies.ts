@@ -58,12 +58,13 @@ export function isolatingPolicies(
   const { namespace, labels } = pod
   if (context.lookup.hasOpenSelectors(namespace) || isElsewhereDecided(pod, direction, context)) return undefined
   const policiesIn = (name: string) => policiesAsWritten({ namespace: name, labels }, context)
-  const unplaced = namespace === 'default' ? [] : policiesIn('default').filter(one => !one.policy.metadata.namespace)
-  const all = [...policiesIn(namespace), ...unplaced, ...policiesIn(PLACEHOLDER)].filter(
+  const unplaced =
+    namespace === 'default' ? [] : policiesIn('default').filter(indexed => !indexed.policy.metadata.namespace)
+  const policies = [...policiesIn(namespace), ...unplaced, ...policiesIn(PLACEHOLDER)].filter(
     ({ policy }) => !policy.podSelector.incomplete,
   )
-  if (all.some(({ policy, object }) => policy.incomplete || !isFinal(object))) return undefined
-  return all.filter(({ policy }) => isolates(policy, direction))
+  if (policies.some(({ policy, object }) => policy.incomplete || !isFinal(object))) return undefined
+  return policies.filter(({ policy }) => isolates(policy, direction))
 }
 
 /** The same for the pods of a workload, which have the labels that their controller adds. */
@@ -83,17 +84,17 @@ export function runningPod(workload: Workload, { cluster }: ClusterContext): Pod
 }
 
 /** What the policies of a pod say about its traffic with another end. */
-export const decideFor = (pod: PodEndpoint, direction: Direction, other: Endpoint, { evaluator }: ClusterContext) =>
-  direction === 'Egress' ? evaluator.side('egress', pod, other) : evaluator.side('ingress', other, pod)
+export const decideFor = (pod: PodEndpoint, direction: Direction, peer: Endpoint, { evaluator }: ClusterContext) =>
+  direction === 'Egress' ? evaluator.side('egress', pod, peer) : evaluator.side('ingress', peer, pod)
 
 /** Whether a rule of another kind than NetworkPolicy is among the reasons. */
 export const hasOtherKind = (reasons: readonly Reason[], wanted: Action): boolean =>
   reasons.some(({ indexed, action }) => indexed.policy.extension && action === wanted)
 
 /** Whether a Deny rule may block a TCP port that a NetworkPolicy allows. */
-export const mayDeny = (pod: PodEndpoint, of: Direction, other: Endpoint, port: number, context: ClusterContext) =>
+export const mayDeny = (pod: PodEndpoint, of: Direction, peer: Endpoint, port: number, context: ClusterContext) =>
   context.index.ofOtherKinds.length > 0 &&
-  hasOtherKind(reasonsAt(decideFor(pod, of, other, context).mayDeny, { protocol: 'TCP', port }), 'Deny')
+  hasOtherKind(reasonsAt(decideFor(pod, of, peer, context).mayDeny, { protocol: 'TCP', port }), 'Deny')
 
 /** The rules of the policies in some tiers, in their order. */
 export const rulesFor = (policies: readonly SelectedPolicy[], direction: Direction, tiers: readonly Tier[]) =>
@@ -111,9 +112,11 @@ export const otherKindsFor = (pod: PodEndpoint, direction: Direction, { evaluato
 
 /** Whether a policy of another kind may isolate a pod, or deny more than certain peers. */
 export function isRestrictedByOtherKind(pod: PodEndpoint, direction: Direction, context: ClusterContext): boolean {
-  const isDenied = (other: Endpoint) =>
-    decideFor(pod, direction, other, context).mayDeny.some(({ reasons }) => hasOtherKind(reasons, 'Deny'))
-  return otherKindsFor(pod, direction, context).some(one => one.isolates || Object.values(STRANGERS).some(isDenied))
+  const isDenied = (peer: Endpoint) =>
+    decideFor(pod, direction, peer, context).mayDeny.some(({ reasons }) => hasOtherKind(reasons, 'Deny'))
+  return otherKindsFor(pod, direction, context).some(
+    selected => selected.isolates || Object.values(STRANGERS).some(isDenied),
+  )
 }
 
 /** Whether certainly no policy of any kind protects the pods of a workload. */

@@ -50,7 +50,7 @@ export function clusterContextOf(deployed: DeployedObjects): ClusterContext {
   const { partition, cluster } = deployed
   const objectsIn = (name: string) =>
     name !== PLACEHOLDER && hasPlaceholder(name)
-      ? partition(PLACEHOLDER).filter(one => namespaceIn(one) === name)
+      ? partition(PLACEHOLDER).filter(object => namespaceIn(object) === name)
       : partition(name)
   return clusterContextFrom(
     cluster,
@@ -69,8 +69,8 @@ function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deploy
   }
 }
 
-export const isOtherPolicy = ({ object }: PolicyContext, { object: other }: IndexedPolicy): boolean =>
-  !isSameObject(object, other)
+export const isOtherPolicy = ({ object }: PolicyContext, { object: otherObject }: IndexedPolicy): boolean =>
+  !isSameObject(object, otherObject)
 
 /** All namespaces that a template fills in look alike, although they can differ. */
 export const hasKnownNamespace = ({ policy }: PolicyContext): boolean => !hasPlaceholder(policy.metadata.namespace)

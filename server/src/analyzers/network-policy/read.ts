@@ -75,8 +75,8 @@ function readRule(reader: StructReader, direction: Direction, index: number, end
 
 function readPeer(reader: StructReader, index: number): Peer {
   const selector = (key: string) => {
-    const found = reader.struct(key)
-    return found && readSelector(found)
+    const selectorReader = reader.struct(key)
+    return selectorReader && readSelector(selectorReader)
   }
   const podSelector = selector('podSelector')
   const namespaceSelector = selector('namespaceSelector')

@@ -20,7 +20,7 @@ export function networkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[
     if (!isolates(before, direction)) return now.length > 0 ? [riskAt(before.path)] : []
     const list = [...before.path, 'spec', direction.toLowerCase()]
     const { changed, moved } = compareLists(list, old, now, serializeRule)
-    const wider = changed.filter(one => !allowsAll(old, one.after, namespaceOf(before)))
+    const wider = changed.filter(ruleChange => !allowsAll(old, ruleChange.after, namespaceOf(before)))
     return [...moved, ...wider.map(({ before: rule }) => riskAt(rule.path))]
   })
 }
@@ -34,14 +34,14 @@ const serializeRule = (rule: NetworkPolicyRule): string => JSON.stringify(rule, 
 
 /** Whether some rule allows each peer of `rule` on each of its ports. */
 function allowsAll(rules: readonly NetworkPolicyRule[], rule: NetworkPolicyRule, namespace: string): boolean {
-  if (rules.some(other => coversRule(other, rule, namespace))) return true
+  if (rules.some(otherRule => coversRule(otherRule, rule, namespace))) return true
   const numbers = (peers: Peer[]) =>
-    rules.flatMap((other, i) => (coversPeers(other.peers, peers, namespace) ? [i] : []))
+    rules.flatMap((otherRule, i) => (coversPeers(otherRule.peers, peers, namespace) ? [i] : []))
   // Many peers are in the same rules, whose ports are then compared only once.
   const groups = (rule.peers.length > 0 ? rule.peers.map(peer => [peer]) : [[]]).map(numbers)
   const ports = rule.ports.length > 0 ? rule.ports.map(port => [port]) : [[]]
   return [...new Map(groups.map(group => [group.join(), group])).values()].every(group => {
     const covering = group.flatMap(i => rules[i] ?? [])
-    return ports.every(port => covering.some(other => coversPorts(other.ports, port)))
+    return ports.every(port => covering.some(otherRule => coversPorts(otherRule.ports, port)))
   })
 }

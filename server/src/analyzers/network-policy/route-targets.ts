@@ -24,7 +24,7 @@ export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext
   if (sent.length === 0 || lookup.hasIncomplete(namespace)) return []
   const services = cluster
     .servicesIn(namespace)
-    .filter(one => !one.incomplete && isFinal(one.object) && one.selector.size > 0)
+    .filter(service => !service.incomplete && isFinal(service.object) && service.selector.size > 0)
   const named = groupBy(services, ({ name }) => name)
   const labeled = selectedBy(services, ({ metadata }) => metadata.labels)
   return sent.flatMap(({ route, backend }) => {
@@ -41,12 +41,12 @@ export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext
         targetPort: backend.port,
         protocol: 'TCP',
       })
-    const found = backend.services ? labeled(backend.services) : (named.get(backend.service) ?? [])
-    return found.flatMap(service => {
+    const backendServices = backend.services ? labeled(backend.services) : (named.get(backend.service) ?? [])
+    return backendServices.flatMap(service => {
       const selector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
       const pods = lookup.workloads(namespace, selector)
-      return (route.caller === 'outside' ? service.ports : portsOf(service, backend)).flatMap(one =>
-        targetsOf(pods, one),
+      return (route.caller === 'outside' ? service.ports : portsOf(service, backend)).flatMap(servicePort =>
+        targetsOf(pods, servicePort),
       )
     })
   })
@@ -56,8 +56,8 @@ export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext
 function sentByNamespace({ routes, services }: ManifestCluster) {
   const routed = new Set(
     routes
-      .flatMap(one => (one.caller === 'controller' ? one.backends : []))
-      .map(one => `${one.namespace}/${one.service}`),
+      .flatMap(route => (route.caller === 'controller' ? route.backends : []))
+      .map(backend => `${backend.namespace}/${backend.service}`),
   )
   const exposed = services.filter(
     ({ type, namespace, name }) =>
@@ -79,8 +79,10 @@ function routeFromOutside({ object, type, name, namespace, incomplete }: Service
 /** kube-apiserver rejects a backend without a port, unless the Service has only one. */
 function portsOf({ ports }: Service, { port }: Backend): ServicePort[] {
   if (port === undefined) return ports.length === 1 ? ports : []
-  const found = ports.find(one => (typeof port === 'number' ? one.port === port : one.name === port))
-  return found ? [found] : []
+  const matchingPort = ports.find(servicePort =>
+    typeof port === 'number' ? servicePort.port === port : servicePort.name === port,
+  )
+  return matchingPort ? [matchingPort] : []
 }
 
 type Forwarding = Pick<ServicePort, 'port' | 'targetPort' | 'protocol'>
@@ -88,5 +90,5 @@ type Forwarding = Pick<ServicePort, 'port' | 'targetPort' | 'protocol'>
 /** undefined: the pod has no port with this name. */
 export function targetPortNumber({ port, targetPort, protocol }: Forwarding, { ports }: Workload): number | undefined {
   if (typeof targetPort !== 'string' || targetPort === '') return Number(targetPort || port)
-  return ports.find(one => one.name === targetPort && one.protocol === protocol)?.port
+  return ports.find(containerPort => containerPort.name === targetPort && containerPort.protocol === protocol)?.port
 }

@@ -26,8 +26,14 @@ export const STRANGERS = {
 export type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector'>>
 
 /** It may have any further label, so what is certain for it is true for all pods that the selectors can match. */
-export function anyPodOf({ podSelector, namespaceSelector }: PodSelectors, cluster: ManifestCluster, own = UNNAMED) {
-  const namespace = namespaceSelector ? (namespaceSelector.matchLabels.get(NAMESPACE_NAME_LABEL) ?? UNNAMED) : own
+export function anyPodOf(
+  { podSelector, namespaceSelector }: PodSelectors,
+  cluster: ManifestCluster,
+  policyNamespace = UNNAMED,
+) {
+  const namespace = namespaceSelector
+    ? (namespaceSelector.matchLabels.get(NAMESPACE_NAME_LABEL) ?? UNNAMED)
+    : policyNamespace
   const known = namespace === UNNAMED ? [] : cluster.namespaceLabels(namespace)
   const namespaceLabels = new Map([...known, ...(namespaceSelector?.matchLabels ?? [])])
   const pod = podOf({ namespace, namespaceLabels, labels: podSelector?.matchLabels ?? new Map(), ports: [] })
@@ -38,7 +44,7 @@ export function anyPodOf({ podSelector, namespaceSelector }: PodSelectors, clust
 /** The addresses at which a block starts or stops to match. Between those of all blocks, no answer changes. */
 export const boundsOf = memoizeByObject((block: IPBlock): IpAddress[] => {
   const { cidr, except } = parseBlock(block)
-  return [cidr, ...except].flatMap(one =>
-    one ? [one.first, one.last + 1n].map(value => ({ family: one.family, value })) : [],
+  return [cidr, ...except].flatMap(range =>
+    range ? [range.first, range.last + 1n].map(value => ({ family: range.family, value })) : [],
   )
 })

@@ -4,12 +4,12 @@ const word = (key: string, value: string): string => `${key}=${value}`
 
 /** Finds the objects that a selector selects. Many policies have the same selectors, so each is only evaluated once. */
 export function selectedBy<T>(
-  all: readonly T[],
-  labelsOf: (one: T) => Labels,
+  items: readonly T[],
+  labelsOf: (item: T) => Labels,
 ): (selector: LabelSelector) => readonly T[] {
-  if (all.length === 0) return () => all
+  if (items.length === 0) return () => items
   const buckets = new Map<string, T[]>()
-  for (const one of all) for (const [key, value] of labelsOf(one)) add(buckets, word(key, value), one)
+  for (const item of items) for (const [key, value] of labelsOf(item)) add(buckets, word(key, value), item)
   const known = new Map<string, readonly T[]>()
   return selector => {
     const { matchLabels, matchExpressions } = selector
@@ -18,34 +18,34 @@ export function selectedBy<T>(
     const before = known.get(signature)
     if (before) return before
     const [first] = matchLabels
-    const candidates = first ? (buckets.get(word(...first)) ?? []) : all
-    const found = candidates.filter(one => selects(selector, labelsOf(one)))
-    known.set(signature, found)
-    return found
+    const candidates = first ? (buckets.get(word(...first)) ?? []) : items
+    const matchingItems = candidates.filter(item => selects(selector, labelsOf(item)))
+    known.set(signature, matchingItems)
+    return matchingItems
   }
 }
 
 /** Finds selectors by labels: returns those whose first condition the labels meet, which may be too many. */
 export function bucketsBySelector<T>(
-  all: readonly T[],
-  wishesOf: (one: T) => Labels,
+  items: readonly T[],
+  wishesOf: (item: T) => Labels,
 ): (labels: Labels) => readonly T[] {
   const buckets = new Map<string, T[]>()
   const others: T[] = []
-  for (const one of all) {
-    const [first] = wishesOf(one)
-    if (first) add(buckets, word(...first), one)
-    else others.push(one)
+  for (const item of items) {
+    const [first] = wishesOf(item)
+    if (first) add(buckets, word(...first), item)
+    else others.push(item)
   }
   return labels => {
-    let found = others
-    for (const [key, value] of labels) found = found.concat(buckets.get(word(key, value)) ?? [])
-    return found
+    let candidates = others
+    for (const [key, value] of labels) candidates = candidates.concat(buckets.get(word(key, value)) ?? [])
+    return candidates
   }
 }
 
-function add<T>(buckets: Map<string, T[]>, key: string, one: T): void {
+function add<T>(buckets: Map<string, T[]>, key: string, item: T): void {
   const bucket = buckets.get(key)
-  if (bucket) bucket.push(one)
-  else buckets.set(key, [one])
+  if (bucket) bucket.push(item)
+  else buckets.set(key, [item])
 }

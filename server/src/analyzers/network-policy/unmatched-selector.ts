@@ -50,8 +50,8 @@ export function nearLabel(selector: LabelSelector, candidates: Iterable<Labels>)
   for (const labels of candidates) {
     for (const [key, value] of selector.matchLabels) {
       if (labels.get(key) === value || !othersHold(selector, key, labels)) continue
-      const found = slipIn(selector.path, key, value, labels)
-      if (found) return found
+      const typo = slipIn(selector.path, key, value, labels)
+      if (typo) return typo
     }
   }
   return undefined
@@ -64,7 +64,9 @@ function slipIn(path: Path, key: string, value: string, labels: Labels): NearLab
     if (!isLabelValue(had) || isVariant(value, had) || nearest(value, [had]) === undefined) return undefined
     return { at, suggestion: `${key}: ${had}`, change: { op: 'set', path: at, value: had } }
   }
-  const keys = [...labels].filter(([other, its]) => its === value && isLabelKey(other)).map(([other]) => other)
+  const keys = [...labels]
+    .filter(([labelKey, its]) => its === value && isLabelKey(labelKey))
+    .map(([labelKey]) => labelKey)
   const suggestion = nearest(key, keys)
   return suggestion === undefined
     ? undefined
@@ -72,9 +74,9 @@ function slipIn(path: Path, key: string, value: string, labels: Labels): NearLab
 }
 
 /** "team-a" and "team-b", "db1" and "db2": similar names that differ on purpose. */
-function isVariant(one: string, other: string): boolean {
-  if (one.replace(/\d/g, '') === other.replace(/\d/g, '')) return true
-  const [a, b] = [one.split(/[-_.]/), other.split(/[-_.]/)]
+function isVariant(firstName: string, secondName: string): boolean {
+  if (firstName.replace(/\d/g, '') === secondName.replace(/\d/g, '')) return true
+  const [a, b] = [firstName.split(/[-_.]/), secondName.split(/[-_.]/)]
   if (a.length !== b.length || a.length < 2) return false
   return a.every((part, i) => part === b[i] || (part.length <= SHORT && (b[i] ?? '').length <= SHORT))
 }
@@ -83,6 +85,6 @@ const SHORT = 3
 
 /** Whether the labels meet all conditions except the label `key`. */
 function othersHold({ matchLabels, matchExpressions }: LabelSelector, key: string, labels: Labels): boolean {
-  for (const [other, value] of matchLabels) if (other !== key && labels.get(other) !== value) return false
-  return matchExpressions.every(one => meets(labels, one))
+  for (const [otherKey, value] of matchLabels) if (otherKey !== key && labels.get(otherKey) !== value) return false
+  return matchExpressions.every(requirement => meets(labels, requirement))
 }

@@ -58,12 +58,12 @@ const exceptErrors = (
   options: PeerValidationOptions,
 ): NetworkPolicyError[] =>
   block.except.flatMap((text, i) => {
-    const own = `${path}.except[${i}]`
+    const exceptPath = `${path}.except[${i}]`
     const at = atValue([...block.path, 'except', i])
     const except = parseCidr(text)
-    const errors = cidrErrors(text, except, own, at, options)
+    const errors = cidrErrors(text, except, exceptPath, at, options)
     if (!except || !cidr || isStrictSubset(except, cidr)) return errors
-    const error = invalidValue(own, at, text, 'must be a strict subset of `cidr`')
+    const error = invalidValue(exceptPath, at, text, 'must be a strict subset of `cidr`')
     return [...errors, { fault: 'except-outside' as const, except, cidr, ...error }]
   })
 

@@ -23,8 +23,11 @@ export function cidrsOf({ ingress, egress }: NetworkPolicy): WrittenCidr[] {
         if (!ipBlock) return []
         const path = `spec.${field}[${i}].${peersKey}[${j}].ipBlock`
         const { cidr, except, path: at } = ipBlock
-        const own = cidr === '' ? [] : [{ text: cidr, at: [...at, 'cidr'], path: `${path}.cidr` }]
-        return [...own, ...except.map((text, k) => ({ text, at: [...at, 'except', k], path: `${path}.except[${k}]` }))]
+        const blockCidrs = cidr === '' ? [] : [{ text: cidr, at: [...at, 'cidr'], path: `${path}.cidr` }]
+        return [
+          ...blockCidrs,
+          ...except.map((text, k) => ({ text, at: [...at, 'except', k], path: `${path}.except[${k}]` })),
+        ]
       }),
     )
   return [...of(ingress, 'ingress', 'from'), ...of(egress, 'egress', 'to')]

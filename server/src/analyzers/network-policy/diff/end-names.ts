@@ -62,7 +62,7 @@ function titlesOf(members: readonly Member[]): string[] {
 const but = (names: readonly string[]): string => (names.length > 0 ? ` but ${joined(names, 'and', identity)}` : '')
 
 export function addressEnd(groups: readonly AddressGroup[]): ConnectionEnd {
-  const ranges = joinRanges(groups.flatMap(one => one.ranges))
+  const ranges = joinRanges(groups.flatMap(group => group.ranges))
   const names = groups.flatMap(({ example }) => example.title || [])
   const bounds = ranges.map(({ family, first, last }) =>
     [first, last].map(value => formatIp({ family, value })).join('-'),
@@ -77,7 +77,7 @@ export function addressEnd(groups: readonly AddressGroup[]): ConnectionEnd {
 /** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
 export function isInternet(groups: readonly AddressGroup[]): boolean {
   if (groups.some(({ example }) => example.title === ANY_NAME)) return true
-  const ranges = groups.flatMap(one => one.ranges)
+  const ranges = groups.flatMap(group => group.ranges)
   return (
     countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
   )

@@ -51,13 +51,14 @@ export function endClasses(versions: Versions<NetworkVersion>, asked: readonly E
     member: { ...standIn, title: standIn.pod.title } as Member,
     ...forVersions(version => inCluster(standIn.pod, versions[version].cluster)),
   }))
-  const all = [...paired, ...unseen]
-  const pods = forVersions(version => all.map(one => one[version]))
+  const podVersions = [...paired, ...unseen]
+  const pods = forVersions(version => podVersions.map(versionedPod => versionedPod[version]))
   const distinctions = forVersions(version => distinctionsOf(pods[version], versions[version].evaluator.index))
   const classes = forVersions(version => classesOf(pods[version], distinctions[version]))
-  const ends = all.map(({ member, before, after }, i) => {
+  const ends = podVersions.map(({ member, before, after }, i) => {
     const isChanged =
-      before !== after && VERSIONS.some(one => distinctions[one].key(before) !== distinctions[one].key(after))
+      before !== after &&
+      VERSIONS.some(version => distinctions[version].key(before) !== distinctions[version].key(after))
     const numbers = VERSIONS.map(version => classes[version][i]?.number)
     return {
       i,
@@ -68,9 +69,9 @@ export function endClasses(versions: Versions<NetworkVersion>, asked: readonly E
   })
   return Array.from(groupBy(ends, ({ key }) => key).values(), same => {
     const [{ i, member, isChanged }] = same as [(typeof same)[number]]
-    const own = forVersions(version => classes[version][i]?.pod as PodEndpoint)
-    const suspects = [...(isChanged ? podSuspects(own) : []), ...namespaceSuspects(own, versions)]
-    return { ...own, members: same.map(one => one.member), onlyIn: member.onlyIn, suspects }
+    const classPods = forVersions(version => classes[version][i]?.pod as PodEndpoint)
+    const suspects = [...(isChanged ? podSuspects(classPods) : []), ...namespaceSuspects(classPods, versions)]
+    return { ...classPods, members: same.map(classifiedEnd => classifiedEnd.member), onlyIn: member.onlyIn, suspects }
   })
 }
 
@@ -111,7 +112,7 @@ function podSuspects({ before, after: { workload, labels, ports } }: Versions<Po
   if (!workload) return []
   const { object, podPath } = workload
   const spec = [...podPath.slice(0, -1), 'spec']
-  const port = ports.find(one => !before.ports.some(old => isEqual({ ...old, path: [] }, { ...one, path: [] })))
+  const port = ports.find(newPort => !before.ports.some(old => isEqual({ ...old, path: [] }, { ...newPort, path: [] })))
   const paths = [
     ...(workload.hostNetwork === before.hostNetwork ? [] : [[...spec, 'hostNetwork']]),
     ...(port ? [port.path] : []),

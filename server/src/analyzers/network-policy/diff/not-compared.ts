@@ -24,15 +24,15 @@ export function notCompared(versions: Versions<NetworkVersion>, changes: ObjectC
         .flatMap(path => at(`the layer 7 rules of ${title}`, object, path))
     return [
       ...unread.flatMap(({ title, object }) => at(title, object)),
-      ...changed.flatMap(one => at(version === 'after' && withoutEffect(one, lookups), one.object)),
+      ...changed.flatMap(indexed => at(version === 'after' && withoutEffect(indexed, lookups), indexed.object)),
       ...changed.flatMap(filtersOf),
     ]
   })
 }
 
 /** Without a dns rule, toFQDNs allows nothing. The cluster can have one that is not in the files. */
-function withoutEffect(one: IndexedPolicy, lookups: readonly string[]): string | false {
-  const rejection = one.policy.extension?.rejection
-  if (rejection) return `${one.title} (Cilium rejects it, because ${rejection})`
-  return lookups.length === 0 && hasLearnedNames(one) && `toFQDNs of ${one.title} (no dns rule in these files)`
+function withoutEffect(indexed: IndexedPolicy, lookups: readonly string[]): string | false {
+  const rejection = indexed.policy.extension?.rejection
+  if (rejection) return `${indexed.title} (Cilium rejects it, because ${rejection})`
+  return lookups.length === 0 && hasLearnedNames(indexed) && `toFQDNs of ${indexed.title} (no dns rule in these files)`
 }

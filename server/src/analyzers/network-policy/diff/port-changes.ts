@@ -74,8 +74,8 @@ function compare(decisions: Decisions, portsOf: typeof portsAsWritten): PortChan
   const [first] = differing
   if (!first) return undefined
   const changed = unionOf([...only.before, ...only.after])
-  const all = SIDES.flatMap(side => VERSIONS.map(version => decisions[side][version])).filter(
-    one => intersectionOf(uncertainPorts(one), changed).length > 0,
+  const uncertainDecisions = SIDES.flatMap(side => VERSIONS.map(version => decisions[side][version])).filter(
+    decision => intersectionOf(uncertainPorts(decision), changed).length > 0,
   )
   const differences = differing.map(({ version, ports, shut }) => differenceIn(version, ports, shut))
   return {
@@ -84,11 +84,13 @@ function compare(decisions: Decisions, portsOf: typeof portsAsWritten): PortChan
     side: first.side,
     differences,
     suspects: differences.flatMap(suspectsOf),
-    dependsOn: [...new Set(all.flatMap(one => dependencyOf(one) ?? one.gaps.map(({ on }) => on)))],
+    dependsOn: [
+      ...new Set(uncertainDecisions.flatMap(decision => dependencyOf(decision) ?? decision.gaps.map(({ on }) => on))),
+    ],
     openSides: SIDES.filter(
       side =>
         (only.after.length > 0 && decisions[side].after.why === 'unselected') ||
-        differing.some(one => one.version === 'before' && one.side === side),
+        differing.some(difference => difference.version === 'before' && difference.side === side),
     ),
   }
 }

@@ -31,7 +31,9 @@ export function suspectsOf({ open, reasons, isolating }: Difference): Suspect[] 
   const at = (version: Version, { object }: IndexedPolicy, paths: readonly Path[]) =>
     paths.map(path => ({ version, object, path }))
   const ofReasons = (pathsOf: (reason: Reason) => Path[]) =>
-    VERSIONS.toReversed().flatMap(version => reasons[version].flatMap(one => at(version, one.indexed, pathsOf(one))))
+    VERSIONS.toReversed().flatMap(version =>
+      reasons[version].flatMap(reason => at(version, reason.indexed, pathsOf(reason))),
+    )
   const isAdded = reasons[open].some(({ indexed }) => indexed.tier === 'NetworkPolicy')
   return [
     ...ofReasons(({ rule }) => (rule ? [rule.path] : [])),
@@ -57,7 +59,9 @@ export type Influences = Versions<(rule: NetworkPolicyRule | undefined) => Suspe
 
 export function createInfluences(versions: Versions<NetworkVersion>, changes: ObjectChanges): Influences {
   const cilium = VERSIONS.toReversed().flatMap(version =>
-    versions[version].evaluator.index.ofOtherKinds.flatMap(one => (one.api === 'cilium' ? { ...one, version } : [])),
+    versions[version].evaluator.index.ofOtherKinds.flatMap(indexed =>
+      indexed.api === 'cilium' ? { ...indexed, version } : [],
+    ),
   )
   const ofPlugin = changesPlugin(versions)
     ? cilium.slice(0, 1).map(({ version, object }) => ({ version, object, path: [...object.path, 'kind'] }))
@@ -73,7 +77,7 @@ export function createInfluences(versions: Versions<NetworkVersion>, changes: Ob
         ...sources.map(({ object, path }) => ({ version, object, path: [...object.path, ...path] })),
         ...(peers.some(({ target }) => target?.type === 'domain') ? ofLookups : []),
         ...ofPlugin,
-      ].filter(one => changes.isChanged(one.version, one.object))
+      ].filter(influence => changes.isChanged(influence.version, influence.object))
     }),
   )
 }
@@ -84,8 +88,8 @@ export const changesPlugin = ({ before, after }: Versions<NetworkVersion>): bool
 
 /** The objects that a peer is read from, with paths in them. */
 function sourcesOf({ path, podSelector, ipBlock, target }: Peer, { services, cidrGroups, nodes }: ManifestCluster) {
-  const within = (all: readonly Pick<Suspect, 'object'>[], ...paths: Path[]) =>
-    all.flatMap(({ object }) => [...paths, ['metadata', 'labels']].map(path => ({ object, path })))
+  const within = (sources: readonly Pick<Suspect, 'object'>[], ...paths: Path[]) =>
+    sources.flatMap(({ object }) => [...paths, ['metadata', 'labels']].map(path => ({ object, path })))
   if (target?.type === 'nodes') return within(nodes, ['status', 'addresses'])
   if (path.at(-2) === 'toServices')
     return within(

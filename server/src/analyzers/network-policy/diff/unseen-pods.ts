@@ -23,25 +23,25 @@ export function unseenPods(
   namespaces: Iterable<string>,
   policies: readonly IndexedPolicy[],
 ): UnseenPod[] {
-  const [found, tried, all] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
+  const [podsByKey, tried, allNamespaces] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
   for (const { policy, namespace, api } of policies) {
     const { podSelector, extension } = policy
     const namespaceSelector = namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? everything([])) : undefined
-    const own = peerOf({ index: 0, path: [], podSelector, namespaceSelector })
-    for (const peer of [own, ...allRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
+    const subjectPeer = peerOf({ index: 0, path: [], podSelector, namespaceSelector })
+    for (const peer of [subjectPeer, ...allRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
       const pod = podFor(peer, namespace)
       if (!pod || tried.has(pod.key)) continue
       tried.add(pod.key)
-      all.add(pod.namespace)
-      const matches = (one: PodEndpoint) => holdsAsWritten(matchPeer(peer, one, { namespace, api }))
+      allNamespaces.add(pod.namespace)
+      const matches = (endpoint: PodEndpoint) => holdsAsWritten(matchPeer(peer, endpoint, { namespace, api }))
       if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
       // A selector that needs no label of a namespace also matches in those that no file shows.
       if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches)))
-        found.set(pod.title, { pod, selects: matches })
+        podsByKey.set(pod.title, { pod, selects: matches })
     }
   }
-  all.delete('')
-  return [...found.values(), ...Array.from(all, namespace => ({ pod: withoutLabels(namespace) }))]
+  allNamespaces.delete('')
+  return [...podsByKey.values(), ...Array.from(allNamespaces, namespace => ({ pod: withoutLabels(namespace) }))]
 }
 
 /** Each value of the operator In can be other pods. */
@@ -52,10 +52,10 @@ const withOneValue = (peer: Peer): Peer[] => [
 
 function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
   if (!selector) return []
-  const { matchExpressions: all } = selector
-  const variants = all.flatMap((one, i) =>
-    one.operator === 'In' && one.values.length > 1
-      ? one.values.map(value => all.with(i, { ...one, values: [value] }))
+  const { matchExpressions: requirements } = selector
+  const variants = requirements.flatMap((requirement, i) =>
+    requirement.operator === 'In' && requirement.values.length > 1
+      ? requirement.values.map(value => requirements.with(i, { ...requirement, values: [value] }))
       : [],
   )
   return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]

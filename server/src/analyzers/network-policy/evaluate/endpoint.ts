@@ -95,5 +95,5 @@ export function addressesOf(end: Endpoint): readonly IpAddress[] {
 
 export const isSameAddress =
   (ip: IpAddress) =>
-  (other: IpAddress): boolean =>
-    ip.family === other.family && ip.value === other.value
+  (otherAddress: IpAddress): boolean =>
+    ip.family === otherAddress.family && ip.value === otherAddress.value

@@ -63,27 +63,27 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     (end: Endpoint): PreparedEndpoint => ({ end, number: count++, portsKey: portsKeyOf(end), sides: {} }),
   )
   const prepareSide = createSides(index)
-  const sideFor = (side: TrafficSide, own: PreparedEndpoint): PreparedSide => {
-    const found = own.sides[side] ?? prepareSide(side, own.end)
-    own.sides[side] = found
-    return found
+  const sideFor = (side: TrafficSide, subject: PreparedEndpoint): PreparedSide => {
+    const preparedSide = subject.sides[side] ?? prepareSide(side, subject.end)
+    subject.sides[side] = preparedSide
+    return preparedSide
   }
   const decisionsFor = memoizeByObject((_: PolicyDecision) => new Map<string, SideDecision>())
 
   function side(side: TrafficSide, from: Endpoint, to: Endpoint): SideDecision {
     const destination = prepare(to)
-    const own = side === 'egress' ? prepare(from) : destination
-    const other = side === 'egress' ? destination : prepare(from)
-    const prepared = sideFor(side, own)
-    if (!index.isCilium || own.end.type === 'address' || prepared.policies.length === 0)
-      return decide(prepared, own.end, other.end, prepared.set(other, destination))
-    return decideLocated(side, prepared, own.end, seenFrom(own.end, other.end, side), destination)
+    const subject = side === 'egress' ? prepare(from) : destination
+    const peer = side === 'egress' ? destination : prepare(from)
+    const prepared = sideFor(side, subject)
+    if (!index.isCilium || subject.end.type === 'address' || prepared.policies.length === 0)
+      return decide(prepared, subject.end, peer.end, prepared.set(peer, destination))
+    return decideLocated(side, prepared, subject.end, seenFrom(subject.end, peer.end, side), destination)
   }
 
-  function decide(prepared: PreparedSide, own: Endpoint, other: Endpoint, byPolicies: PolicyDecision) {
-    const why = findWhy(own, other, prepared)
+  function decide(prepared: PreparedSide, subject: Endpoint, peer: Endpoint, byPolicies: PolicyDecision) {
+    const why = findWhy(subject, peer, prepared)
     const engine = why === 'loopback' ? undefined : prepared.engine
-    const gaps = engine ? dependingOn(engine) : findGaps(why, own, other)
+    const gaps = engine ? dependingOn(engine) : findGaps(why, subject, peer)
     const key = gaps.length === 0 ? why : `${why}${keyOf(gaps)}`
     const known = decisionsFor(byPolicies)
     return known.get(key) ?? getOrAdd(known, key, decideSide({ why, byPolicies, engine, gaps }))
@@ -93,14 +93,14 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
   function decideLocated(
     side: TrafficSide,
     prepared: PreparedSide,
-    own: Endpoint,
-    other: Endpoint,
+    subject: Endpoint,
+    peer: Endpoint,
     destination: NumberedEndpoint,
   ) {
-    const at = (end: Endpoint) => decide(prepared, own, end, prepared.set(prepare(end), destination))
-    const decision = at(other)
-    if (decision.engine || locationsOf(other).length === 1) return decision
-    const [known, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(other).number}`]
+    const at = (end: Endpoint) => decide(prepared, subject, end, prepared.set(prepare(end), destination))
+    const decision = at(peer)
+    if (decision.engine || locationsOf(peer).length === 1) return decision
+    const [known, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(peer).number}`]
     return (
       known.get(key) ??
       getOrAdd(
@@ -108,7 +108,7 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
         key,
         inEachLocation(
           decision,
-          casesOf(other).map(end => ({ end, ...at(end) })),
+          casesOf(peer).map(end => ({ end, ...at(end) })),
         ),
       )
     )
@@ -147,7 +147,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
     const key = policies.length === 0 ? '' : `${side} ${namespace} ${policies.map(policyKey)}`
     // Pods with hostNetwork share an address, so a plugin may apply the policy for one of them to another.
     const applied =
-      end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(one => one.indexed)
+      end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(selected => selected.indexed)
     const isUpToPlugin = applied.some(({ api }) => api === 'kubernetes')
     const shared = sets.get(key) ?? getOrAdd(sets, key, create())
     return { side, engine: findUnread(end, index, side), isUpToPlugin, isCilium: index.isCilium, ...shared }

@@ -29,17 +29,17 @@ const locatedAt = memoizeByObject((end: Endpoint) =>
 )
 
 /** The other end as a pod sees it. As a source, an unknown address is taken not to be that of the pod's own node. */
-export function seenFrom(own: PodEndpoint, other: Endpoint, side: 'egress' | 'ingress'): Endpoint {
-  const locations = locationsOf(other)
-  if (locations === NO_POD && side === 'ingress') return locatedAt(other)(ELSEWHERE)
-  const addresses = locations === NODES && own.hostIPs.length > 0 ? addressesOf(other) : []
-  if (addresses.length === 0) return other
-  return locatedAt(other)(addresses.some(ip => own.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)
+export function seenFrom(subject: PodEndpoint, peer: Endpoint, side: 'egress' | 'ingress'): Endpoint {
+  const locations = locationsOf(peer)
+  if (locations === NO_POD && side === 'ingress') return locatedAt(peer)(ELSEWHERE)
+  const addresses = locations === NODES && subject.hostIPs.length > 0 ? addressesOf(peer) : []
+  if (addresses.length === 0) return peer
+  return locatedAt(peer)(addresses.some(ip => subject.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)
 }
 
 /** The end in each of its locations. */
 export const casesOf = (end: Endpoint): Endpoint[] =>
-  [HOST, REMOTE_NODE, WORLD].filter(one => isAt(end, one) !== false).map(locatedAt(end))
+  [HOST, REMOTE_NODE, WORLD].filter(locations => isAt(end, locations) !== false).map(locatedAt(end))
 
 const WORDS: Readonly<Record<Location, string>> = {
   pod: 'in a pod',
@@ -50,11 +50,11 @@ const WORDS: Readonly<Record<Location, string>> = {
 }
 
 export const whereItRuns = ({ title }: Endpoint, locations: readonly Location[]): readonly Condition[] =>
-  onlyIf(`where ${title} runs`, `${title} is ${locations.map(one => WORDS[one]).join(' or ')}`)
+  onlyIf(`where ${title} runs`, `${title} is ${locations.map(location => WORDS[location]).join(' or ')}`)
 
 export function isAt(end: Endpoint, wanted: readonly Location[]): Truth {
   const possible = locationsOf(end)
-  const fitting = possible.filter(one => wanted.includes(one))
+  const fitting = possible.filter(location => wanted.includes(location))
   return fitting.length === possible.length || (fitting.length > 0 && whereItRuns(end, fitting))
 }
 

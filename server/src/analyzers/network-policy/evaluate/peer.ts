@@ -73,8 +73,8 @@ function matchTarget(target: PeerTarget, end: Endpoint, { lookups }: PeerContext
   if (target.type === 'entity') return matchEntity(target.name, end)
   if (target.type === 'domain') return matchDomain(target.pattern, end, lookups)
   if (end.type === 'pod' ? !end.hostNetwork : end.hostName !== undefined) return false
-  const [own, { addresses }] = [addressesOf(end), target]
-  if (addresses && own.length > 0) return own.some(ip => addresses.some(isSameAddress(ip)))
+  const [endAddresses, { addresses }] = [addressesOf(end), target]
+  if (addresses && endAddresses.length > 0) return endAddresses.some(ip => addresses.some(isSameAddress(ip)))
   if (isNode(end) && selectsAll(target.selector)) return true
   const on = addresses ? `the node of ${end.title}` : 'the Nodes, which are not in these files'
   return onlyIf(on, `${end.title} has the address of a selected node`)

@@ -79,11 +79,13 @@ export function indexPolicies(
   const api = isCilium ? 'cilium' : 'kubernetes'
   const inNamespace = memoize((namespace: string) =>
     // A pod in an unknown namespace has the same key.
-    namespace === OTHER_KINDS ? [] : objectsIn(namespace).map((one, number) => toIndexed(one, read(one), api, number)),
+    namespace === OTHER_KINDS
+      ? []
+      : objectsIn(namespace).map((object, number) => toIndexed(object, read(object), api, number)),
   )
-  const othersIn = memoize((own: string) =>
+  const othersIn = memoize((podNamespace: string) =>
     ofOtherKinds.filter(
-      ({ namespace }) => namespace === CLUSTER_WIDE || namespace === own || hasPlaceholder(namespace),
+      ({ namespace }) => namespace === CLUSTER_WIDE || namespace === podNamespace || hasPlaceholder(namespace),
     ),
   )
   const bySelector = memoize((namespace: string) => bucketsBySelector(inNamespace(namespace), knownLabels))
@@ -164,7 +166,7 @@ export const partitionKey = (object: KubernetesObject): string => neighborKey(pa
 
 /** The namespaces that have policies of their own. */
 export const namespacesWithPolicies = (objects: readonly KubernetesObject[]): string[] => [
-  ...new Set(objects.filter(one => apiOf(one) === 'kubernetes' || isNamespaced(one)).map(namespaceIn)),
+  ...new Set(objects.filter(object => apiOf(object) === 'kubernetes' || isNamespaced(object)).map(namespaceIn)),
 ]
 
 /** The same namespace as in readPolicy, without reading the whole policy. */

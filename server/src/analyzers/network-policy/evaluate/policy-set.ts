@@ -26,7 +26,7 @@ export interface NumberedEndpoint {
 }
 
 /** The policies that select some pods on one side. It returns the same object if the same rules match. */
-export type PolicySet = (other: NumberedEndpoint, destination: NumberedEndpoint) => PolicyDecision
+export type PolicySet = (peer: NumberedEndpoint, destination: NumberedEndpoint) => PolicyDecision
 
 /** The rules of a policy that match an endpoint. `key` is equal for equal lists, and "" if there are none. */
 interface Matches {
@@ -37,7 +37,7 @@ interface Matches {
 const NO_MATCHES: Matches = { key: '', reasons: [] }
 
 /** A policy for one side and one namespace. */
-export type Matcher = (other: NumberedEndpoint) => Matches
+export type Matcher = (peer: NumberedEndpoint) => Matches
 
 export function createMatcher(selected: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
   const { policy, isTemplate } = selected.indexed
@@ -65,26 +65,26 @@ export function createMatcher(selected: SelectedPolicy, side: TrafficSide, names
 /** `matchers` has one for each policy. */
 export function createPolicySet(policies: readonly SelectedPolicy[], matchers: readonly Matcher[]): PolicySet {
   const distinct = new Map<string, (destination: NumberedEndpoint) => PolicyDecision>()
-  const decisionsFor = cacheByEndpoint(other => {
+  const decisionsFor = cacheByEndpoint(peer => {
     let key = ''
     matchers.forEach((matcher, i) => {
-      const found = matcher(other)
-      if (found !== NO_MATCHES) key += `${i}:${found.key} `
+      const matches = matcher(peer)
+      if (matches !== NO_MATCHES) key += `${i}:${matches.key} `
     })
-    return distinct.get(key) ?? getOrAdd(distinct, key, createDecisions(policies, matchers, other))
+    return distinct.get(key) ?? getOrAdd(distinct, key, createDecisions(policies, matchers, peer))
   })
-  return (other, destination) => decisionsFor(other)(destination)
+  return (peer, destination) => decisionsFor(peer)(destination)
 }
 
 /** The decisions for all endpoints that match the same rules as `other`. They differ only in the ports of the destination. */
-function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly Matcher[], other: NumberedEndpoint) {
-  const reasons = matchers.flatMap(matcher => matcher(other).reasons)
+function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly Matcher[], peer: NumberedEndpoint) {
+  const reasons = matchers.flatMap(matcher => matcher(peer).reasons)
   const hasNames = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
   const known = new Map<string, PolicyDecision>()
   return ({ end, portsKey }: NumberedEndpoint): PolicyDecision => {
     const key = hasNames || (end.type === 'pod' && end.targetPort !== undefined) ? portsKey : ''
-    const found = known.get(key)
-    if (found) return found
+    const cachedDecision = known.get(key)
+    if (cachedDecision) return cachedDecision
     const input = { policies, matched: reasons.flatMap(reason => portsFor(reason, end)) }
     const { mayAllow, mayDeny, delegated } = decide(input)
     const asWritten = once(() => (isCertain(input) ? mayAllow : decide(literally(input)).mayAllow))
@@ -108,7 +108,7 @@ const isCertain = ({ policies, matched }: TierInput): boolean =>
 function literally({ policies, matched }: TierInput): TierInput {
   const certain = memoize((reason: Reason): Reason => ({ ...reason, selects: true, matches: true }))
   return {
-    policies: policies.flatMap(one => (holdsAsWritten(one.selects) ? [{ ...one, selects: true }] : [])),
+    policies: policies.flatMap(selected => (holdsAsWritten(selected.selects) ? [{ ...selected, selects: true }] : [])),
     matched: matched
       .filter(({ reasons }) => reasons.every(({ selects, matches }) => holdsAsWritten(all([selects, matches]))))
       .map(range => ({ ...range, reasons: range.reasons.map(certain) })),
@@ -126,11 +126,11 @@ export function getOrAdd<Key, Value>(map: Map<Key, Value>, key: Key, value: Valu
   return map.get(key) ?? value
 }
 
-function cacheByEndpoint<T extends object>(work: (other: NumberedEndpoint) => T): (other: NumberedEndpoint) => T {
+function cacheByEndpoint<T extends object>(work: (endpoint: NumberedEndpoint) => T): (endpoint: NumberedEndpoint) => T {
   const known: T[] = []
-  return other => {
-    const found = known[other.number] ?? work(other)
-    known[other.number] = found
-    return found
+  return endpoint => {
+    const result = known[endpoint.number] ?? work(endpoint)
+    known[endpoint.number] = result
+    return result
   }
 }

@@ -35,15 +35,17 @@ export const reasonsAt = <Reason>(ranges: readonly PortRange<Reason>[], port: Po
 export function unionOf<Reason>(ranges: readonly PortRange<Reason>[]): PortSet<Reason> {
   const set: PortRange<Reason>[] = []
   for (const protocol of PROTOCOLS) {
-    const own = ranges.filter(range => range.protocol === protocol)
-    const bounds = own.flatMap(({ first, last }, i) => [first, last + 1].map(at => ({ at, i })))
+    const protocolRanges = ranges.filter(range => range.protocol === protocol)
+    const bounds = protocolRanges.flatMap(({ first, last }, i) => [first, last + 1].map(at => ({ at, i })))
     bounds.sort((a, b) => a.at - b.at)
     const open = new Set<number>()
     bounds.forEach(({ at, i }, position) => {
       if (!open.delete(i)) open.add(i)
       const next = bounds[position + 1]?.at ?? at
       if (next === at || open.size === 0) return
-      const reasons = new Set([...open].sort((a, b) => a - b).flatMap(one => own[one]?.reasons ?? []))
+      const reasons = new Set(
+        [...open].sort((a, b) => a - b).flatMap(rangeIndex => protocolRanges[rangeIndex]?.reasons ?? []),
+      )
       append(set, { protocol, first: at, last: next - 1, reasons: [...reasons] })
     })
   }
@@ -53,13 +55,13 @@ export function unionOf<Reason>(ranges: readonly PortRange<Reason>[]): PortSet<R
 /** The ports in both sets, with the reasons of both. */
 export function intersectionOf<A, B>(a: PortSet<A>, b: PortSet<B>): PortSet<A | B> {
   const set: PortRange<A | B>[] = []
-  for (let i = 0, j = 0, one = a[0], other = b[0]; one && other; one = a[i], other = b[j]) {
-    const first = Math.max(one.first, other.first)
-    const last = Math.min(one.last, other.last)
-    const order = PROTOCOLS.indexOf(one.protocol) - PROTOCOLS.indexOf(other.protocol)
+  for (let i = 0, j = 0, rangeA = a[0], rangeB = b[0]; rangeA && rangeB; rangeA = a[i], rangeB = b[j]) {
+    const first = Math.max(rangeA.first, rangeB.first)
+    const last = Math.min(rangeA.last, rangeB.last)
+    const order = PROTOCOLS.indexOf(rangeA.protocol) - PROTOCOLS.indexOf(rangeB.protocol)
     if (order === 0 && first <= last)
-      append(set, { protocol: one.protocol, first, last, reasons: [...one.reasons, ...other.reasons] })
-    if ((order || one.last - other.last) < 0) i++
+      append(set, { protocol: rangeA.protocol, first, last, reasons: [...rangeA.reasons, ...rangeB.reasons] })
+    if ((order || rangeA.last - rangeB.last) < 0) i++
     else j++
   }
   return set

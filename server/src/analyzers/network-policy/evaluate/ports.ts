@@ -25,7 +25,7 @@ export function portsOf(item: PolicyPort, destination: Endpoint, isTemplate = fa
   if (isTemplate && item.incomplete) return [...written(filledIn(true)), ...everyPort([FILLED_IN])]
   const doubt = doubtAbout(item, destination)
   if (!protocol || !doubt) return written(true)
-  const asWritten = doubt === true ? [] : written(doubt.map(one => ({ ...one, isAsWritten: true })))
+  const asWritten = doubt === true ? [] : written(doubt.map(condition => ({ ...condition, isAsWritten: true })))
   return [...asWritten, { protocol, first: LOWEST, last: HIGHEST, reasons: [doubt] }]
 }
 
@@ -42,8 +42,10 @@ function writtenPorts(
   if (port === undefined) return range(LOWEST, HIGHEST)
   if (typeof port === 'number') return range(port, endPort ?? port)
   if (destination.type === 'address' || !destination.portsKnown) return []
-  return destination.ports.flatMap(one =>
-    one.name === port && one.protocol === protocol ? range(one.port, one.port) : [],
+  return destination.ports.flatMap(containerPort =>
+    containerPort.name === port && containerPort.protocol === protocol
+      ? range(containerPort.port, containerPort.port)
+      : [],
   )
 }
 

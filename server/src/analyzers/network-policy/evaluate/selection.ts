@@ -46,7 +46,7 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
   if (index.ofOtherKinds.length === 0) return selected
   const lookups = { own: selected.flatMap(({ indexed }) => lookupsOf(indexed)), all: index.lookups }
   return selected
-    .map(one => (side === 'egress' && hasLearnedNames(one.indexed) ? { ...one, lookups } : one))
+    .map(selected => (side === 'egress' && hasLearnedNames(selected.indexed) ? { ...selected, lookups } : selected))
     .sort((a, b) => TIERS.indexOf(a.indexed.tier) - TIERS.indexOf(b.indexed.tier))
 }
 
@@ -93,7 +93,9 @@ export function findUnread(end: Endpoint, index: PolicyIndex, side: TrafficSide)
     sides.includes(side) &&
     (namespace === undefined || namespace === end.namespace || hasPlaceholder(namespace))
   // Cilium only applies these with an option.
-  const isForNode = (one: IndexedPolicy) =>
-    one.policy.extension?.isForNodes && !one.policy.extension.rejection && appliesTo(one, directionOf(side)) !== false
+  const isForNode = (indexed: IndexedPolicy) =>
+    indexed.policy.extension?.isForNodes &&
+    !indexed.policy.extension.rejection &&
+    appliesTo(indexed, directionOf(side)) !== false
   return index.others.find(isForEnd) ?? (isNode(end) ? index.ofOtherKinds.find(isForNode) : undefined)
 }

@@ -25,15 +25,15 @@ export interface SidePolicies {
   isCilium: boolean
 }
 
-export function findWhy(own: Endpoint, other: Endpoint, sidePolicies: SidePolicies): SideDecision['why'] {
+export function findWhy(subject: Endpoint, peer: Endpoint, sidePolicies: SidePolicies): SideDecision['why'] {
   const { policies, isUpToPlugin } = sidePolicies
-  if (own.type === 'address') return 'address'
-  if (isLoopback(other)) return 'loopback'
-  if (own.hostNetwork && isUpToPlugin) return 'host-network'
+  if (subject.type === 'address') return 'address'
+  if (isLoopback(peer)) return 'loopback'
+  if (subject.hostNetwork && isUpToPlugin) return 'host-network'
   if (policies.length === 0) return 'unselected'
-  if (isExemptNode(own, other, sidePolicies)) return 'node-local'
-  if (other.type === 'pod' && other.hostNetwork && isUpToPlugin) return 'host-network-peer'
-  return isSamePod(own, other) && !own.unknown ? 'loopback' : 'policies'
+  if (isExemptNode(subject, peer, sidePolicies)) return 'node-local'
+  if (peer.type === 'pod' && peer.hostNetwork && isUpToPlugin) return 'host-network-peer'
+  return isSamePod(subject, peer) && !subject.unknown ? 'loopback' : 'policies'
 }
 
 /** No plugin isolates a pod from what its own node sends. Only Cilium isolates it in the other direction. */
@@ -49,8 +49,10 @@ export function inEachLocation(
 ): SideDecision {
   const combined = combineCases(cases)
   const isolated = cases.filter(({ why }) => why !== 'node-local').map(({ end }) => end)
-  const [other] = isolated.length < cases.length && uncertainPorts(combined).length > 0 ? isolated : []
-  const gaps = other ? [...decision.gaps, ...whereItRuns(other, isolated.flatMap(locationsOf))] : decision.gaps
+  const [isolatedPeer] = isolated.length < cases.length && uncertainPorts(combined).length > 0 ? isolated : []
+  const gaps = isolatedPeer
+    ? [...decision.gaps, ...whereItRuns(isolatedPeer, isolated.flatMap(locationsOf))]
+    : decision.gaps
   return { ...decision, ...combined, gaps }
 }
 
@@ -69,16 +71,16 @@ const NO_GAPS: readonly Condition[] = []
 const mayUseHostNetwork = (end: Endpoint): boolean => end.type === 'pod' && end.workload?.mayUseHostNetwork === true
 
 /** A name that no file shows can be one pod or a workload with replicas, and a template can turn on hostNetwork. */
-export function findGaps(why: SideDecision['why'], own: Endpoint, other: Endpoint): readonly Condition[] {
+export function findGaps(why: SideDecision['why'], subject: Endpoint, peer: Endpoint): readonly Condition[] {
   if (why === 'host-network' || why === 'host-network-peer') {
-    const { title } = why === 'host-network' ? own : other
+    const { title } = why === 'host-network' ? subject : peer
     return [{ on: `the network plugin, because ${title} uses hostNetwork`, holds: () => '' }]
   }
   if (why !== 'policies') return NO_GAPS
-  if (isSamePod(own, other))
-    return [{ on: `whether ${own.title} is one pod`, holds: () => `the ends are two replicas of ${own.title}` }]
-  if (!mayUseHostNetwork(own) && !mayUseHostNetwork(other)) return NO_GAPS
-  return [own, other]
+  if (isSamePod(subject, peer))
+    return [{ on: `whether ${subject.title} is one pod`, holds: () => `the ends are two replicas of ${subject.title}` }]
+  if (!mayUseHostNetwork(subject) && !mayUseHostNetwork(peer)) return NO_GAPS
+  return [subject, peer]
     .filter(mayUseHostNetwork)
     .map(({ title }) => ({ ...FILLED_IN, holds: () => `${title} does not use hostNetwork` }))
 }
@@ -94,7 +96,7 @@ export function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDe
   if (why === 'loopback') return { ...side, mayAllow: EVERY_PORT, mayDeny: [] }
   if (why === 'node-local') {
     // The pod is not isolated from its node, but a rule can still deny the traffic.
-    const has = (action: string) => mayDeny.filter(({ reasons }) => reasons.some(one => one.action === action))
+    const has = (action: string) => mayDeny.filter(({ reasons }) => reasons.some(reason => reason.action === action))
     return { ...side, mayAllow: widen(mayAllow, has('Isolate')), mayDeny: has('Deny') }
   }
   // The remaining gaps can only undo a denial.

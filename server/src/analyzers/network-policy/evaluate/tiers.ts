@@ -55,22 +55,22 @@ function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
   if (isolating) return { mayAllow, mayDeny: unionOf([...denying, ...isolatedBy(isolating, certain)]), mayPass: [] }
   // Each policy may be the only one that selects the pod.
   const ofPolicy = groupBy(matched.filter(isMatching), policyOf)
-  const isolated = policies.flatMap(one =>
-    one.isolates ? isolatedBy(one, [...certain, ...(ofPolicy.get(one.indexed) ?? [])]) : [],
+  const isolated = policies.flatMap(selected =>
+    selected.isolates ? isolatedBy(selected, [...certain, ...(ofPolicy.get(selected.indexed) ?? [])]) : [],
   )
   return { mayAllow, mayDeny: unionOf([...denying, ...isolated]), mayPass: without(EVERY_PORT, certain) }
 }
 
 /** The first rule that matches decides. Of policies with the same priority, each can be the first. */
 function decideInOrder({ matched }: TierInput): TierDecision {
-  const found: Match[] = []
+  const decidingMatches: Match[] = []
   let open = EVERY_PORT
   for (const level of groupBy(matched, match => priorityOf(policyOf(match))).values()) {
-    const first = [...groupBy(level, policyOf).values()].flatMap(own => firstMatches(own, open))
-    found.push(...first.flatMap(match => withTies(match, first)))
+    const first = [...groupBy(level, policyOf).values()].flatMap(policyMatches => firstMatches(policyMatches, open))
+    decidingMatches.push(...first.flatMap(match => withTies(match, first)))
     open = without(open, first.filter(isCertain))
   }
-  const ports = (action: Action) => found.filter(does(action))
+  const ports = (action: Action) => decidingMatches.filter(does(action))
   return {
     mayAllow: unionOf(ports('Accept')),
     mayDeny: unionOf(ports('Deny')),
@@ -82,20 +82,22 @@ function decideInOrder({ matched }: TierInput): TierDecision {
 function firstMatches(matches: readonly Match[], ports: PortSet<never>): Match[] {
   let open = ports
   return matches.flatMap(match => {
-    const own = intersectionOf(open, [match])
+    const matchedPorts = intersectionOf(open, [match])
     if (isMatching(match)) open = without(open, [match])
-    return own
+    return matchedPorts
   })
 }
 
-export const orderOf = (one: IndexedPolicy): string =>
-  `the order of the policies with priority ${priorityOf(one)} in the ${one.tier} tier`
+export const orderOf = (indexed: IndexedPolicy): string =>
+  `the order of the policies with priority ${priorityOf(indexed)} in the ${indexed.tier} tier`
 
 function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
-  const own = policyOf(match)
-  const rivals = level.filter(one => policyOf(one) !== own && one.reasons[0]?.action !== match.reasons[0]?.action)
+  const matchPolicy = policyOf(match)
+  const rivals = level.filter(
+    otherMatch => policyOf(otherMatch) !== matchPolicy && otherMatch.reasons[0]?.action !== match.reasons[0]?.action,
+  )
   return withCondition([match], unionOf(rivals), () =>
-    onlyIf(orderOf(own), `the network plugin applies ${own.title} first`, true),
+    onlyIf(orderOf(matchPolicy), `the network plugin applies ${matchPolicy.title} first`, true),
   )
 }
 
@@ -105,11 +107,16 @@ function withCondition(
   part: PortSet<unknown>,
   conditionOf: (policy: IndexedPolicy) => readonly Condition[],
 ): PortSet<Reason> {
-  const weaken = memoize((one: Reason) =>
-    one.indexed.api === 'admin' ? { ...one, matches: all([one.matches, conditionOf(one.indexed)]) } : one,
+  const weaken = memoize((reason: Reason) =>
+    reason.indexed.api === 'admin'
+      ? { ...reason, matches: all([reason.matches, conditionOf(reason.indexed)]) }
+      : reason,
   )
   const others = differenceOf(ports, part)
-  return unionOf([...others, ...differenceOf(ports, others).map(one => ({ ...one, reasons: one.reasons.map(weaken) }))])
+  return unionOf([
+    ...others,
+    ...differenceOf(ports, others).map(range => ({ ...range, reasons: range.reasons.map(weaken) })),
+  ])
 }
 
 const DECIDE: Readonly<Record<Tier, (input: TierInput) => TierDecision>> = {
@@ -138,9 +145,9 @@ function decideByTiers(input: TierInput): TieredDecision {
   let passed: PortSet<Reason> = EVERY_PORT
   let delegated = passed
   for (const tier of TIERS) {
-    const own = only(input, policy => policy.tier === tier)
-    if (own.policies.length === 0) continue
-    const { mayAllow, mayDeny, mayPass } = DECIDE[tier](own)
+    const tierInput = only(input, policy => policy.tier === tier)
+    if (tierInput.policies.length === 0) continue
+    const { mayAllow, mayDeny, mayPass } = DECIDE[tier](tierInput)
     cases.push({ mayAllow: intersectionOf(passed, mayAllow), mayDeny: intersectionOf(passed, mayDeny) })
     passed = intersectionOf(passed, mayPass)
     if (tier === 'Admin') delegated = passed
@@ -157,13 +164,13 @@ export function decide(input: TierInput): TieredDecision {
   const versions = new Set(input.policies.flatMap(({ indexed }) => versionOf(indexed) ?? []))
   if (versions.size < 2) return decideByTiers(input)
   const cases = Array.from(versions, version =>
-    decideByTiers(only(input, one => (versionOf(one) ?? version) === version)),
+    decideByTiers(only(input, indexed => (versionOf(indexed) ?? version) === version)),
   )
   const both = combineCases(cases)
   const weaken = (ports: PortSet<Reason>) =>
     withCondition(ports, uncertainPorts(both), ({ object }) =>
       onlyIf('the API version that the network plugin implements', `the plugin implements ${object.kind}`, true),
     )
-  const delegated = unionOf(cases.flatMap(one => one.delegated))
+  const delegated = unionOf(cases.flatMap(decision => decision.delegated))
   return { mayAllow: weaken(both.mayAllow), mayDeny: weaken(both.mayDeny), delegated }
 }

@@ -51,36 +51,38 @@ export function evaluateAnyPort(
   const example = (intersectionOf(declared, telling)[0] ?? telling[0]) as PortRange<unknown>
   const evaluated = at(example)
   const shown = allowed.length > 0 ? allowed : uncertain.length > 0 ? uncertain : candidates
-  const one = portsInWords([{ ...example, last: example.first }])
-  const all = portsInWords(shown)
-  const isRepresentative = all === one || (isUniform && evaluated.outcome.allowed !== 'depends')
+  const examplePortText = portsInWords([{ ...example, last: example.first }])
+  const shownPortsText = portsInWords(shown)
+  const isRepresentative = shownPortsText === examplePortText || (isUniform && evaluated.outcome.allowed !== 'depends')
   const isOpen = allowed.length === 0 && uncertain.length > 0
   const notes = isOpen
     ? [
-        ...(isRepresentative ? [] : [`The answer is also open for ${isEvery(shown) ? 'all other ports' : all}`]),
+        ...(isRepresentative
+          ? []
+          : [`The answer is also open for ${isEvery(shown) ? 'all other ports' : shownPortsText}`]),
         ...(differenceOf(candidates, shown).length > 0 ? ['Other ports are denied'] : []),
       ]
     : uncertain.length > 0
       ? [`The answer is open for ${portsInWords(uncertain)}`]
       : []
-  if (!isOpen && allowed.length === 0 && !isEvery(shown)) notes.push(`The answer is for ${all}`)
-  if (!isOpen && !isRepresentative) notes.push(`The reason is for ${one}, as an example`)
+  if (!isOpen && allowed.length === 0 && !isEvery(shown)) notes.push(`The answer is for ${shownPortsText}`)
+  if (!isOpen && !isRepresentative) notes.push(`The reason is for ${examplePortText}, as an example`)
   return {
     ...evaluated,
     outcome: { ...evaluated.outcome, ports: joinPorts(allowed) },
-    ports: { words: isOpen ? one : all, notes },
+    ports: { words: isOpen ? examplePortText : shownPortsText, notes },
   }
 }
 
 /** Each port has a reason of its own, so that adjacent ones stay apart. */
 const toSet = (ports: readonly { protocol: string; port: number }[]): Ports =>
   unionOf(
-    ports.flatMap(one =>
-      EVERY_PORT.filter(range => includesPort(range, one)).map(({ protocol }) => ({
+    ports.flatMap(port =>
+      EVERY_PORT.filter(range => includesPort(range, port)).map(({ protocol }) => ({
         protocol,
-        first: one.port,
-        last: one.port,
-        reasons: [one],
+        first: port.port,
+        last: port.port,
+        reasons: [port],
       })),
     ),
   )

@@ -35,9 +35,9 @@ const restsOnCilium = ({ policies }: SideResult): boolean =>
   )
 
 /** Only a rule for every source allows kube-apiserver wherever it connects from. */
-const restsOnApiServer = ({ side, other, verdict, policies }: SideResult): boolean =>
+const restsOnApiServer = ({ side, other: peer, verdict, policies }: SideResult): boolean =>
   side === 'ingress' &&
-  isApiServer(other) &&
+  isApiServer(peer) &&
   (verdict !== 'allowed' || isOnlyByPeers(policies.flatMap(({ rules }) => rules)))
 
 function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
@@ -46,10 +46,10 @@ function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
 }
 
 /** A source without the label can also use the tunnel, if it is a gateway or has a sidecar. */
-const restsOnMesh = ({ side, subject, other, protocol, why }: SideResult): boolean =>
+const restsOnMesh = ({ side, subject, other: peer, protocol, why }: SideResult): boolean =>
   why === 'policies' &&
   protocol === TUNNEL.protocol &&
-  (side === 'ingress' ? isAmbient(subject) && other.type === 'pod' : isTunneled(subject, other))
+  (side === 'ingress' ? isAmbient(subject) && peer.type === 'pod' : isTunneled(subject, peer))
 
 /** Whether the answer would change if ipBlocks matched pods differently. */
 function restsOnPodIp(side: SideResult): boolean {
@@ -67,14 +67,14 @@ function restsOnPodIp(side: SideResult): boolean {
 }
 
 /** The address is that of the pod's own node, or the answer would change if it were another address of that node. */
-function restsOnNode({ subject, other, why, verdict }: SideResult): boolean {
+function restsOnNode({ subject, other: peer, why, verdict }: SideResult): boolean {
   if (why === 'node-local') return true
-  return verdict === 'denied' && subject.type === 'pod' && subject.hostIPs.length > 0 && other.type === 'address'
+  return verdict === 'denied' && subject.type === 'pod' && subject.hostIPs.length > 0 && peer.type === 'address'
 }
 
 /** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */
-function restsOnServiceIp({ other, policies }: SideResult, cluster: ManifestCluster): boolean {
-  const ip = other.type === 'address' ? other.ip : other.serviceIPs[0]
+function restsOnServiceIp({ other: peer, policies }: SideResult, cluster: ManifestCluster): boolean {
+  const ip = peer.type === 'address' ? peer.ip : peer.serviceIPs[0]
   if (!ip || !isServiceAddress(ip, cluster)) return false
   return policies.some(({ rules }) => rules.some(({ peers }) => peers.some(({ peer }) => peer.ipBlock)))
 }

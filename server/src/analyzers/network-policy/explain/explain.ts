@@ -134,5 +134,5 @@ const anyOf = ({
   otherPolicies,
   gaps,
 }: ManifestCluster): KubernetesObject | undefined =>
-  (workloads[0] ?? namespaces.values().next().value ?? services[0] ?? otherPolicies[0] ?? gaps.find(one => one.object))
+  (workloads[0] ?? namespaces.values().next().value ?? services[0] ?? otherPolicies[0] ?? gaps.find(gap => gap.object))
     ?.object

@@ -40,7 +40,7 @@ function outcomeOf(
 /** The rules that pass the connection on, and then what decides. */
 function byPolicies(result: SideResult): ByPolicy[] {
   const { side, why, passes, ruling } = result
-  const rulings = [...passes.filter(one => one.evaluation !== ruling?.evaluation), ...(ruling ? [ruling] : [])]
+  const rulings = [...passes.filter(pass => pass.evaluation !== ruling?.evaluation), ...(ruling ? [ruling] : [])]
   const ruled = rulings.map(({ policy: { indexed }, evaluation: { rule } }): ByPolicy => {
     const { tier, title: policy } = indexed
     const priority = indexed.policy.extension?.priority
@@ -53,8 +53,8 @@ function byPolicies(result: SideResult): ByPolicy[] {
 const EFFECTS = { Accept: 'allow', Deny: 'deny', Pass: 'pass' } as const
 
 /** If the side allows the connection, every rule that does; if not for certain, every isolating policy with the reason. */
-function byAdditivePolicies({ side, verdict, policies: all }: SideResult): ByPolicy[] {
-  const policies = all.filter(({ indexed }) => indexed.tier === 'NetworkPolicy')
+function byAdditivePolicies({ side, verdict, policies: allPolicies }: SideResult): ByPolicy[] {
+  const policies = allPolicies.filter(({ indexed }) => indexed.tier === 'NetworkPolicy')
   if (verdict !== 'allowed') {
     const certain = policies.filter(({ selects, isolates }) => isolates && (verdict === 'depends' || selects === true))
     return certain.map(evaluation => ({
@@ -65,7 +65,9 @@ function byAdditivePolicies({ side, verdict, policies: all }: SideResult): ByPol
     }))
   }
   const matching = policies.flatMap(({ indexed, rules }) =>
-    rules.flatMap(one => (one.matches !== false && !one.rule.action ? { ...one, policy: indexed.title } : [])),
+    rules.flatMap(ruleResult =>
+      ruleResult.matches !== false && !ruleResult.rule.action ? { ...ruleResult, policy: indexed.title } : [],
+    ),
   )
   // Rules for several locations of the other end can allow it together.
   const certain = matching.filter(({ matches }) => matches === true)

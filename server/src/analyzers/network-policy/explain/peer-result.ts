@@ -26,7 +26,9 @@ export function describePeer(peer: Peer, end: Endpoint, context: PeerContext): P
 }
 
 function targetCause(peer: Peer, target: PeerTarget, end: Endpoint, context: PeerContext): Cause {
-  const [asIs, withLookups] = [context, { ...context, lookups: undefined }].map(one => matchPeer(peer, end, one))
+  const [asIs, withLookups] = [context, { ...context, lookups: undefined }].map(peerContext =>
+    matchPeer(peer, end, peerContext),
+  )
   return { at: peer.path, cause: { type: 'target', target, isLookupMissing: asIs === false && withLookups !== false } }
 }
 
@@ -57,8 +59,8 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   if (!mayMatch && end.type === 'address' && end.hostName)
     return { at, cause: { type: 'outside', cidr: block.cidr, address: `the IPv4 address of ${end.title}` } }
   if (end.type === 'address' ? end.unknown : mayMatch && addressesOf(end).length === 0) {
-    const all = { type: 'in-block', cidr: block.cidr, address: 'every IPv4 address' } as const
-    return { at, cause: hasAllIpv4(block) ? all : { type: 'unknown-address', cidr: block.cidr } }
+    const everyAddressCause = { type: 'in-block', cidr: block.cidr, address: 'every IPv4 address' } as const
+    return { at, cause: hasAllIpv4(block) ? everyAddressCause : { type: 'unknown-address', cidr: block.cidr } }
   }
   if (end.type === 'address' && !end.ip) return { at, cause: { type: 'not-an-address', address: end.title } }
   const addresses = addressesOf(end)
@@ -67,7 +69,7 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   if (matching) return { at, cause: { type: 'in-block', cidr: block.cidr, address: formatIp(matching) } }
   const inside = addresses.find(ip => containsIp(cidr, ip))
   if (!inside) return { at, cause: { type: 'outside', cidr: block.cidr, address: addresses.map(formatIp).join(', ') } }
-  const item = except.findIndex(one => one && containsIp(one, inside))
+  const item = except.findIndex(exception => exception && containsIp(exception, inside))
   const cause = { type: 'excepted', except: block.except[item] ?? '', address: formatIp(inside) } as const
   return { at: [...block.path, 'except', item], cause }
 }

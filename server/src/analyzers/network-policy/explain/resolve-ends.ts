@@ -79,25 +79,25 @@ function hostEndpoint(name: string, isSource: boolean): Endpoint {
 /** A pod or workload with this name; a Service if there is none. */
 function namedEnd(namespace: string, name: string, given: Labels | undefined, cluster: ManifestCluster): ResolvedEnd {
   const replica = cluster.replicas.find(pod => pod.name === name && pod.namespace === namespace)
-  const found = replica
+  const workloadMatch = replica
     ? { workload: replica, isWholeWorkload: false }
     : workloadAt(cluster.workloadsIn(namespace), name)
-  if (!found && !given) {
+  if (!workloadMatch && !given) {
     const isService =
-      cluster.servicesIn(namespace).some(one => one.name === name) ||
+      cluster.servicesIn(namespace).some(service => service.name === name) ||
       isDnsName(namespace, name) ||
       isApiService(namespace, name)
     if (isService) return serviceEndpoint(namespace, name, cluster)
     if (namespace === API_SERVER_NAMESPACE && name === API_SERVER.title) return { end: API_SERVER }
   }
   const title = titleIn(namespace, name)
-  const podName = found?.isWholeWorkload ? undefined : name
-  return { end: podEndpoint({ title, namespace, workload: found?.workload, given, podName }, cluster) }
+  const podName = workloadMatch?.isWholeWorkload ? undefined : name
+  return { end: podEndpoint({ title, namespace, workload: workloadMatch?.workload, given, podName }, cluster) }
 }
 
 /** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
 function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
-  const service = cluster.servicesIn(namespace).find(one => one.name === name)
+  const service = cluster.servicesIn(namespace).find(candidateService => candidateService.name === name)
   const title = titleIn(namespace, name)
   if (!service && isDnsName(namespace, name)) return { end: { ...DNS_POD, title } }
   if (isApiService(namespace, name) && !service?.selector.size) return { end: { ...API_SERVER, title } }
@@ -114,8 +114,11 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
   // No file shows the pods, or several workloads do: they have the labels that the Service selects, and others.
   const pod = podEndpoint({ title, namespace, workload: undefined, given: service.selector }, cluster)
   const ports =
-    workload?.ports.filter(port => more.every(other => other.ports.some(one => isSamePort(one, port)))) ?? []
-  const portsKnown = workloads.length > 0 && workloads.every(one => one.ports.length === ports.length)
+    workload?.ports.filter(port =>
+      more.every(otherWorkload => otherWorkload.ports.some(otherPort => isSamePort(otherPort, port))),
+    ) ?? []
+  const portsKnown =
+    workloads.length > 0 && workloads.every(candidateWorkload => candidateWorkload.ports.length === ports.length)
   return { end: { ...pod, ports, portsKnown, unknown: true, incomplete: service.incomplete }, isService, service }
 }
 
@@ -183,18 +186,19 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   }
   const service =
     ip &&
-    cluster.services.find(one =>
-      (one.ports.some(entry => port === 0 || entry.port === port) ? one.addresses : one.clusterIPs).some(
-        isSameAddress(ip),
-      ),
+    cluster.services.find(candidateService =>
+      (candidateService.ports.some(entry => port === 0 || entry.port === port)
+        ? candidateService.addresses
+        : candidateService.clusterIPs
+      ).some(isSameAddress(ip)),
     )
-  const found = service && serviceEndpoint(service.namespace, service.name, cluster)
-  if (ip && found?.end.type === 'pod') {
-    return { ...found, end: { ...found.end, title: `${text} (${found.end.title})`, serviceIPs: [ip] } }
+  const serviceEnd = service && serviceEndpoint(service.namespace, service.name, cluster)
+  if (ip && serviceEnd?.end.type === 'pod') {
+    return { ...serviceEnd, end: { ...serviceEnd.end, title: `${text} (${serviceEnd.end.title})`, serviceIPs: [ip] } }
   }
   const isOfApiService = service ? service === cluster.memo(findApiService) : isUsualClusterIp(text)
   if (isOfApiService && port !== undefined) return { end: { ...API_SERVER, title: `${text} (${API_SERVER.title})` } }
-  const ofNodes = [...cluster.nodes.flatMap(one => one.addresses), ...pods.flatMap(one => one.hostIPs)]
+  const ofNodes = [...cluster.nodes.flatMap(node => node.addresses), ...pods.flatMap(workload => workload.hostIPs)]
   return { end: { type: 'address', title: text, ip, isNode: !!ip && ofNodes.some(isSameAddress(ip)) } }
 }
 
@@ -210,9 +214,12 @@ function serviceTarget(
   pods: PodEndpoint,
   { protocol, port }: Pick<Required<Connection>, 'protocol' | 'port'>,
 ): number | string {
-  const entry = ports.find(one => one.port === port && one.protocol === protocol)
+  const entry = ports.find(servicePort => servicePort.port === port && servicePort.protocol === protocol)
   if (!entry) return incomplete ? '' : port
   const target = entry.targetPort ?? port
   if (typeof target === 'number') return target
-  return pods.ports.find(one => one.name === target && one.protocol === protocol)?.port ?? target
+  return (
+    pods.ports.find(containerPort => containerPort.name === target && containerPort.protocol === protocol)?.port ??
+    target
+  )
 }

@@ -6,8 +6,8 @@ import type { SideDecision } from '../evaluate/side-decision.ts'
 import type { PlacedRule, PolicyResult, SideResult } from './results.ts'
 
 export function placeOf({ indexed, rule }: Reason, policies: readonly PolicyResult[]): PlacedRule | undefined {
-  const policy = policies.find(one => one.indexed === indexed)
-  const evaluation = policy?.rules.find(one => one.rule === rule)
+  const policy = policies.find(policyResult => policyResult.indexed === indexed)
+  const evaluation = policy?.rules.find(ruleResult => ruleResult.rule === rule)
   return policy && evaluation && { policy, evaluation }
 }
 
@@ -35,8 +35,8 @@ function findRuling(decision: SideDecision, port: Port, policies: readonly Polic
   const [allowing = [], denying = []] = [mayAllow, mayDeny].map(ports => reasonsAt(ports, port).filter(isRuling))
   const verdict = verdictAt(decision, port)
   if (verdict === 'depends' && verdictAt(decision.byPolicies, port) === 'depends') {
-    const open = [...denying, ...allowing].filter(one => hasConditions(truthOf(one)))
-    const reason = open.find(one => holdsAsWritten(truthOf(one))) ?? open[0]
+    const open = [...denying, ...allowing].filter(candidateReason => hasConditions(truthOf(candidateReason)))
+    const reason = open.find(candidateReason => holdsAsWritten(truthOf(candidateReason))) ?? open[0]
     if (!reason) return undefined
     const likely = denying.includes(reason) ? 'denied' : 'allowed'
     return {
@@ -49,15 +49,18 @@ function findRuling(decision: SideDecision, port: Port, policies: readonly Polic
   const likely = verdict === 'allowed' ? verdict : 'denied'
   // These are the reasons in each location of the other end, where a rule for one location certainly matches.
   const reasons = reasonsAt(verdict === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
-  const reason = reasons.find(one => isRuling(one) && one.action !== 'Pass' && truthOf(one) === true)
+  const reason = reasons.find(
+    candidateReason =>
+      isRuling(candidateReason) && candidateReason.action !== 'Pass' && truthOf(candidateReason) === true,
+  )
   const isOtherwiseIsolated = reason?.indexed.api === 'cilium' && reasons.some(({ action }) => action === 'Isolate')
   return reason && !isOtherwiseIsolated
     ? { why: 'policies', conditions: [], likely, ruling: placeOf(reason, policies) }
     : undefined
 }
 
-function findAdditive(decision: SideDecision, port: Port, all: readonly PolicyResult[]): Cause {
-  const policies = all.filter(({ indexed, isReached }) => isReached && indexed.tier === 'NetworkPolicy')
+function findAdditive(decision: SideDecision, port: Port, allPolicies: readonly PolicyResult[]): Cause {
+  const policies = allPolicies.filter(({ indexed, isReached }) => isReached && indexed.tier === 'NetworkPolicy')
   const verdict = verdictAt(decision.byPolicies, port)
   if (verdict === 'depends') return { why: 'policies', ...findConditions(decision, port, policies) }
   const hasSay = policies.some(({ isolates, allows }) => isolates || allows === true)

@@ -37,26 +37,29 @@ export function describeSide(
   index: PolicyIndex,
 ): SideResult {
   const [subject, end] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
-  const other = index.isCilium && subject.type === 'pod' ? seenFrom(subject, end, side) : end
+  const peer = index.isCilium && subject.type === 'pod' ? seenFrom(subject, end, side) : end
   const { mayAllow, mayDeny } = decision.byPolicies
   const reasons = [...new Set(reasonsAt([...mayAllow, ...mayDeny], asking.connection))]
   const policies = decision.byPolicies.policies.map(selected => {
     const context = peerContextOf(selected, subject.type === 'pod' ? subject.namespace : '')
     const rules = rulesForDirection(selected.indexed.policy, directionOf(side))
-    const described = rules.map(rule => describeRule(rule, other, asking, context))
+    const described = rules.map(rule => describeRule(rule, peer, asking, context))
     return describePolicy(selected, described, reasons)
   })
   const around = subject.type === 'pod' ? index.around(subject.namespace) : []
   const isRejected = ({ policy }: IndexedPolicy) => policy.extension?.rejection !== undefined
   const others = () => {
     const selecting = new Set(policies.map(({ indexed }) => indexed))
-    const hasSay = (one: IndexedPolicy) => !isRejected(one) && holdsAsWritten(appliesTo(one, directionOf(side)))
-    return around.filter(one => !selecting.has(one) && hasSay(one))
+    const hasSay = (indexed: IndexedPolicy) =>
+      !isRejected(indexed) && holdsAsWritten(appliesTo(indexed, directionOf(side)))
+    return around.filter(indexed => !selecting.has(indexed) && hasSay(indexed))
   }
   return {
-    ...{ side, subject, other, protocol: asking.connection.protocol, policies, others },
+    ...{ side, subject, other: peer, protocol: asking.connection.protocol, policies, others },
     verdict: verdictAt(decision, asking.connection),
-    rejected: around.filter(one => isRejected(one) && subject.type === 'pod' && matchSubject(one, subject) !== false),
+    rejected: around.filter(
+      indexed => isRejected(indexed) && subject.type === 'pod' && matchSubject(indexed, subject) !== false,
+    ),
     passes: reasons.flatMap(reason =>
       reason.action === 'Pass' && truthOf(reason) === true ? (placeOf(reason, policies) ?? []) : [],
     ),
@@ -71,33 +74,34 @@ function describePolicy(
   reasons: readonly Reason[],
 ): PolicyResult {
   const { indexed } = selected
-  const own = reasons.filter(one => one.indexed === indexed)
-  const isReached = own.length > 0 || !reasons.some(one => truthOf(one) === true && isBefore(one, indexed))
+  const policyReasons = reasons.filter(reason => reason.indexed === indexed)
+  const isReached =
+    policyReasons.length > 0 || !reasons.some(reason => truthOf(reason) === true && isBefore(reason, indexed))
   const last = indexed.api === 'admin' ? rules.findIndex(({ matches }) => matches === true) : -1
   return {
     ...selected,
     isReached,
-    allows: any(own.flatMap(({ action, matches }) => (action === 'Accept' ? [matches] : []))),
+    allows: any(policyReasons.flatMap(({ action, matches }) => (action === 'Accept' ? [matches] : []))),
     rules: rules.map((rule, i) => ({ ...rule, isReached: isReached && (last < 0 || i <= last) })),
   }
 }
 
-function isBefore({ indexed: own, action }: Reason, other: IndexedPolicy): boolean {
-  if (own.tier === other.tier) return priorityOf(own) < priorityOf(other)
-  return action !== 'Pass' && TIERS.indexOf(own.tier) < TIERS.indexOf(other.tier)
+function isBefore({ indexed: reasonPolicy, action }: Reason, otherPolicy: IndexedPolicy): boolean {
+  if (reasonPolicy.tier === otherPolicy.tier) return priorityOf(reasonPolicy) < priorityOf(otherPolicy)
+  return action !== 'Pass' && TIERS.indexOf(reasonPolicy.tier) < TIERS.indexOf(otherPolicy.tier)
 }
 
 function describeRule(
   rule: NetworkPolicyRule,
-  other: Endpoint,
+  peerEndpoint: Endpoint,
   { connection, to }: ResolvedConnection,
   context: PeerContext,
 ): Omit<NetworkPolicyRuleResult, 'isReached'> {
-  const peerMatches = matchPeers(rule, other, context)
+  const peerMatches = matchPeers(rule, peerEndpoint, context)
   const portMatches = any(reasonsAt(portsOfRule(rule, to, context.isTemplate), connection))
   return {
     rule,
-    peers: rule.peers.map(peer => describePeer(peer, other, context)),
+    peers: rule.peers.map(peer => describePeer(peer, peerEndpoint, context)),
     ports: rule.ports.map(port => describePort(port, connection, to, context.isTemplate)),
     peerMatches,
     portMatches,

@@ -29,12 +29,16 @@ export function suggestConnections(
   const known = ends.map(end => knownHomes(end, cluster))
   const areFilesPlaced = cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, ofPolicies)
   const anywhere = areFilesPlaced ? [...known.flatMap(homes => homes ?? []), ...ofPolicies, FILES_NAMESPACE] : []
-  const homes = known.map(one => one ?? (areFilesPlaced ? [...new Set(anywhere)] : [cluster.namespace]))
-  const open = new Set(homes.flatMap(one => (isAmbiguous(one) ? one : [])))
+  const homes = known.map(
+    knownNamespaces => knownNamespaces ?? (areFilesPlaced ? [...new Set(anywhere)] : [cluster.namespace]),
+  )
+  const open = new Set(homes.flatMap(namespaces => (isAmbiguous(namespaces) ? namespaces : [])))
   return (open.size > 0 ? [...open] : ['']).map(namespace => {
     const placed = ends.map((end, i): End => {
-      const own = homes[i] ?? []
-      return own.length === 0 ? end : { ...end, namespace: own.includes(namespace) ? namespace : (own[0] ?? '') }
+      const endNamespaces = homes[i] ?? []
+      return endNamespaces.length === 0
+        ? end
+        : { ...end, namespace: endNamespaces.includes(namespace) ? namespace : (endNamespaces[0] ?? '') }
     })
     const [from = connection.from, to = connection.to] = placed
     return {
@@ -90,8 +94,8 @@ function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | und
   if ('ip' in end || isHost(end, cluster)) return []
   if (end.namespace !== undefined) return [end.namespace]
   const name = nameOf(end)
-  const lists = [cluster.workloads, cluster.services].map(all => all.filter(one => one.name === name))
-  const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(one => isPodOf(end, one))
+  const lists = [cluster.workloads, cluster.services].map(objects => objects.filter(object => object.name === name))
+  const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(workload => isPodOf(end, workload))
   const homes = new Set(named.map(({ namespace }) => namespace))
   if (homes.size === 0) return COMPONENT_HOMES.get(name)
   return homes.has(cluster.namespace) ? [cluster.namespace] : [...homes]

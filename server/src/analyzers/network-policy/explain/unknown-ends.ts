@@ -22,7 +22,7 @@ export function unknownEnds(
   )
   return names
     .filter(({ title }, i) => i === 0 || title !== names[0]?.title)
-    .map(one => ({ ...one, isStored: cluster.isStored }))
+    .map(unknownName => ({ ...unknownName, isStored: cluster.isStored }))
 }
 
 /** The connection with the ends that are suggested. */
@@ -35,23 +35,23 @@ export function withMeantEnds(asked: Connection, unknown: readonly UnknownEnd[])
   return { ...asked, from: endAt('from'), to: endAt('to') }
 }
 
-function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): UnknownName[] {
+function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): UnknownName[] {
   // Labels tell all that policies look at.
-  if ('ip' in end || found.type !== 'pod' || !found.unknown || 'podLabels' in end) return []
+  if ('ip' in end || endpoint.type !== 'pod' || !endpoint.unknown || 'podLabels' in end) return []
   const written = 'service' in end ? end.service : 'workload' in end ? end.workload.name : end.podName
   const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))
   const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]
   const services = 'workload' in end ? [] : cluster.services
-  if (isDnsName(found.namespace, name)) return []
-  if (services.some(service => service.namespace === found.namespace && service.name === name)) return []
+  if (isDnsName(endpoint.namespace, name)) return []
+  if (services.some(service => service.namespace === endpoint.namespace && service.name === name)) return []
   if (mayProvide(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
   const known = [...(isService ? [] : cluster.workloads), ...services]
   // A template that is not rendered can write this name.
-  if (known.some(one => one.name !== name && canBecome(one.name, name))) return []
+  if (known.some(knownObject => knownObject.name !== name && canBecome(knownObject.name, name))) return []
   const title = namespace === undefined ? name : `${namespace}/${name}`
   const unknown = describeUnknown(isService ? `Service ${title}` : title, { namespace, name }, known)
-  const ofKind = 'workload' in end && cluster.workloadsIn(found.namespace).find(one => one.name === name)
+  const ofKind = 'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)
   if (!ofKind) return [unknown]
-  const withKind = (kind: string) => titleIn(found.namespace, `${kind}/${name}`)
+  const withKind = (kind: string) => titleIn(endpoint.namespace, `${kind}/${name}`)
   return [{ title: withKind(end.workload.kind), suggestion: withKind(ofKind.kind), meant: ofKind, isMistake: true }]
 }

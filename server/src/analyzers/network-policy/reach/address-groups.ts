@@ -28,21 +28,25 @@ export function addressGroups(
   side: TrafficSide,
   more: readonly AddressEndpoint[] = [],
 ): AddressGroup[] {
-  const all = policies
+  const matchableRules = policies
     .flatMap(({ indexed }) => rulesForDirection(indexed.policy, directionOf(side)))
     .filter(({ noMatch }) => noMatch === undefined)
-  const nodes = all.flatMap(({ peers }) => peers.flatMap(nodesIn))
-  const parts = [...all.map(rangesIn), nodes].map((ranges, rule) => ({ rule, ranges }))
+  const nodes = matchableRules.flatMap(({ peers }) => peers.flatMap(nodesIn))
+  const parts = [...matchableRules.map(rangesIn), nodes].map((ranges, rule) => ({ rule, ranges }))
   const groups = new Map<string, AddressGroup>()
   for (const family of FAMILIES) {
     for (const { rules, ...range } of swept(family, parts)) {
       const group = groups.get(rules.join())
-      const isNode = rules.includes(all.length)
+      const isNode = rules.includes(matchableRules.length)
       if (group) appendRange(group.ranges, range)
       else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example: exampleOf(range, isNode) })
     }
   }
-  const named = Array.from(new Set([...namedEnds(all), ...more]), example => ({ ranges: [], isMatched: true, example }))
+  const named = Array.from(new Set([...namedEnds(matchableRules), ...more]), example => ({
+    ranges: [],
+    isMatched: true,
+    example,
+  }))
   return [...named, ...groups.values()].sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
 }
 
@@ -91,10 +95,12 @@ function swept(
   family: IpRange['family'],
   parts: readonly { rule: number; ranges: readonly IpRange[] }[],
 ): (IpRange & { rules: number[] })[] {
-  const marks = parts.flatMap(({ rule, ranges }) => ranges.filter(one => one.family === family).flatMap(marksOf(rule)))
+  const marks = parts.flatMap(({ rule, ranges }) =>
+    ranges.filter(range => range.family === family).flatMap(marksOf(rule)),
+  )
   marks.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
   const open = new Map<number, number>()
-  const end = EVERY_ADDRESS.find(one => one.family === family)?.last ?? 0n
+  const end = EVERY_ADDRESS.find(range => range.family === family)?.last ?? 0n
   const cuts: (IpRange & { rules: number[] })[] = []
   let first = 0n
   for (let i = 0; first <= end; ) {

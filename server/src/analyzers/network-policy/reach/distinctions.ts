@@ -61,15 +61,15 @@ const podSelectorsIn = ({ peers }: NetworkPolicyRule): LabelSelector[] =>
 
 /** The values in selectors, by label key. */
 function selectedValues(selectors: readonly LabelSelector[]): Map<string, Set<string>> {
-  const found = new Map<string, Set<string>>()
+  const valuesByKey = new Map<string, Set<string>>()
   const add = (key: string, values: readonly string[]) => {
-    const known = found.get(key) ?? new Set()
+    const known = valuesByKey.get(key) ?? new Set()
     for (const value of values) known.add(value)
-    found.set(key, known)
+    valuesByKey.set(key, known)
   }
   for (const { matchLabels, matchExpressions } of selectors) {
     for (const [key, value] of matchLabels) add(key, [value])
     for (const { key, values } of matchExpressions) add(key, values)
   }
-  return found
+  return valuesByKey
 }

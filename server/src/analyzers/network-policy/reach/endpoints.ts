@@ -14,13 +14,13 @@ export interface ReachEndpoints {
 }
 
 export function endsOf(cluster: ManifestCluster, { isIn }: Pick<ReachScope, 'isIn'>): ReachEndpoints {
-  const all = [...cluster.workloads].sort(byName)
-  const own = all.filter(isIn)
-  const workloads = [...own, ...all.filter(workload => !isIn(workload))]
+  const sortedWorkloads = [...cluster.workloads].sort(byName)
+  const workloadsInScope = sortedWorkloads.filter(isIn)
+  const workloads = [...workloadsInScope, ...sortedWorkloads.filter(workload => !isIn(workload))]
   return {
     workloads,
     pods: workloads.map(workload => endpointOfWorkload(workload, cluster)),
-    inScope: own.length,
+    inScope: workloadsInScope.length,
   }
 }
 
@@ -40,10 +40,10 @@ export const OTHER_POD: PodEndpoint = {
 /** "shop/web", with the kind if several have the same name; "web" if the namespace is unknown. */
 export function titlesOf(workloads: readonly Workload[]): string[] {
   const count = new Map<string, number>()
-  for (const one of workloads) count.set(plain(one), (count.get(plain(one)) ?? 0) + 1)
-  return workloads.map(one => {
-    const { namespace, kind, name } = one
-    return (count.get(plain(one)) ?? 0) > 1 ? titleIn(namespace, `${kind}/${name}`) : plain(one)
+  for (const workload of workloads) count.set(plain(workload), (count.get(plain(workload)) ?? 0) + 1)
+  return workloads.map(workload => {
+    const { namespace, kind, name } = workload
+    return (count.get(plain(workload)) ?? 0) > 1 ? titleIn(namespace, `${kind}/${name}`) : plain(workload)
   })
 }
 

@@ -34,9 +34,9 @@ export function* createPairs(
   const ingress = (from: Endpoint, to: Endpoint) => sides.numberSide('ingress', evaluator.side('ingress', from, to))
   const verdictOf = (from: Endpoint, to: Endpoint) => verdicts.numberOf(egress(from, to), ingress(from, to))
   // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
-  const own = classes.slice(0, inScope)
+  const classesInScope = classes.slice(0, inScope)
   const rows = yield* flatMapTask(classes, ({ number, subject }) => {
-    const others = number < inScope ? classes : own
+    const others = number < inScope ? classes : classesInScope
     return [
       { egress: others.map(to => egress(subject, to.pod)), ingress: others.map(from => ingress(from.pod, subject)) },
     ]

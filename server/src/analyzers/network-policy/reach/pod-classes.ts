@@ -51,11 +51,11 @@ export function groupPodClasses(
   })
 
   function groupAt(i: number, pods: PodClass): number {
-    const column = i < inScope ? matrix.map(other => other[i]) : matrix.slice(0, inScope).map(other => other[i])
+    const column = i < inScope ? matrix.map(row => row[i]) : matrix.slice(0, inScope).map(row => row[i])
     const { namespace } = pods.pod
     const key = JSON.stringify([i < inScope, namespace, outside(pods), matrix[i], column])
-    const found = known.get(key) ?? known.size
-    known.set(key, found)
-    return found
+    const groupNumber = known.get(key) ?? known.size
+    known.set(key, groupNumber)
+    return groupNumber
   }
 }

@@ -24,26 +24,26 @@ import { createVerdicts } from './verdicts.ts'
 /** The traffic that policies allow between the workloads of a cluster, and between them and everything else. */
 export function* reachIn(cluster: ManifestCluster, evaluator: Evaluator, scope: ReachScope): Task<ReachDraft> {
   const { index } = evaluator
-  const found = endsOf(cluster, scope)
+  const workloadEnds = endsOf(cluster, scope)
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
-  const peers = yield* unseenPeers([...found.pods, ...dns, OTHER_POD], index)
+  const peers = yield* unseenPeers([...workloadEnds.pods, ...dns, OTHER_POD], index)
   const strangers = [...peers, ...dns, OTHER_POD]
-  const pods = [...found.pods, ...strangers]
-  const all = classesOf(pods, distinctionsOf(pods, index))
-  const fitting = Math.min(found.inScope, Math.ceil(INPUT_LIMITS.reachPairs / all.length))
-  const [distinct, ownCount] = [[...new Set(all)], new Set(all.slice(0, fitting)).size]
+  const pods = [...workloadEnds.pods, ...strangers]
+  const podClasses = classesOf(pods, distinctionsOf(pods, index))
+  const fitting = Math.min(workloadEnds.inScope, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
+  const [distinct, ownCount] = [[...new Set(podClasses)], new Set(podClasses.slice(0, fitting)).size]
   const verdicts = createVerdicts(ownCount * distinct.length > DISPLAY_LIMITS.pairsWithDenials)
   const sides = createSides()
   const pairs = yield* createPairs(distinct, ownCount, { evaluator, sides, verdicts })
-  const inScope = yield* countInScope(all.slice(0, fitting), distinct, pairs, scope)
-  const ends = { ...found, inScope }
-  const rest = all.at(-1)
-  const own = new Set(all.slice(0, inScope))
-  const isShown = yield* flatMapTask(all.entries(), ([i, pods]) => [
-    i < found.pods.length || pods === rest || isUnlikeOthers(pods, rest, own, pairs),
+  const inScope = yield* countInScope(podClasses.slice(0, fitting), distinct, pairs, scope)
+  const ends = { ...workloadEnds, inScope }
+  const rest = podClasses.at(-1)
+  const classesInScope = new Set(podClasses.slice(0, inScope))
+  const isShown = yield* flatMapTask(podClasses.entries(), ([i, pods]) => [
+    i < workloadEnds.pods.length || pods === rest || isUnlikeOthers(pods, rest, classesInScope, pairs),
   ])
-  const unseen = strangers.filter((_, i) => isShown[found.pods.length + i])
-  const classes = all.filter((_, i) => isShown[i])
+  const unseen = strangers.filter((_, i) => isShown[workloadEnds.pods.length + i])
+  const classes = podClasses.filter((_, i) => isShown[i])
   const between = yield* matrixOf(classes, inScope, pairs)
   const described = describe(ends, unseen, classes, between, pairs)
   return {
@@ -59,7 +59,7 @@ export function* reachIn(cluster: ManifestCluster, evaluator: Evaluator, scope: 
       ...(sides.hasBlocks() && ends.pods.some(({ podIPs }) => podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
       ...(sides.policies.length > 0 && ends.pods.some(isAmbient) ? ['no-mesh' as const] : []),
     ],
-    leftOut: found.inScope - inScope,
+    leftOut: workloadEnds.inScope - inScope,
   }
 }
 
@@ -67,25 +67,29 @@ export function* reachIn(cluster: ManifestCluster, evaluator: Evaluator, scope: 
 const isUnlikeOthers = (
   pods: PodClass,
   others: PodClass | undefined,
-  own: ReadonlySet<PodClass>,
+  classesInScope: ReadonlySet<PodClass>,
   { between }: Pairs,
 ): boolean =>
   others !== undefined &&
-  [...own].some(one => between(one, pods) !== between(one, others) || between(pods, one) !== between(others, one))
+  [...classesInScope].some(
+    podClass =>
+      between(podClass, pods) !== between(podClass, others) || between(pods, podClass) !== between(others, podClass),
+  )
 
 /** Adds workloads to the scope until there are too many connections. The others stay outside the scope. */
 function* countInScope(
   wanted: readonly PodClass[],
-  all: readonly PodClass[],
+  allClasses: readonly PodClass[],
   { isDenied }: Pairs,
   { mostConnections }: ReachScope,
 ): Task<number> {
-  if (wanted.length * all.length <= mostConnections) return wanted.length
-  const own = new Set<PodClass>()
+  if (wanted.length * allClasses.length <= mostConnections) return wanted.length
+  const countedClasses = new Set<PodClass>()
   let connections = 0
   for (const [count, pods] of wanted.entries()) {
-    if (!own.has(pods)) connections += all.filter(other => !isDenied(pods, other) || !isDenied(other, pods)).length
-    own.add(pods)
+    if (!countedClasses.has(pods))
+      connections += allClasses.filter(otherClass => !isDenied(pods, otherClass) || !isDenied(otherClass, pods)).length
+    countedClasses.add(pods)
     if (count > 0 && connections > mostConnections) return count
     yield
   }
@@ -94,9 +98,9 @@ function* countInScope(
 
 /** Ends of the same class have the same row. */
 function* matrixOf(classes: readonly PodClass[], inScope: number, { between }: Pairs): Task<number[][]> {
-  const own = classes.slice(0, inScope)
+  const classesInScope = classes.slice(0, inScope)
   const rowOf = memoize((from: PodClass) => classes.map(to => between(from, to)))
-  const shortRowOf = memoize((from: PodClass) => own.map(to => between(from, to)))
+  const shortRowOf = memoize((from: PodClass) => classesInScope.map(to => between(from, to)))
   return yield* flatMapTask(classes.entries(), ([i, from]) => [i < inScope ? rowOf(from) : shortRowOf(from)])
 }
 
@@ -108,9 +112,9 @@ const withLoopback = (
   { loopback }: Pairs,
 ): number[][] =>
   matrix.map((row, i) => {
-    const [own, pods_] = [classes[i], pods[i]]
-    if (i >= inScope || !own || pods_?.podName === undefined) return row
-    return row.with(i, loopback(own))
+    const [podClass, pods_] = [classes[i], pods[i]]
+    if (i >= inScope || !podClass || pods_?.podName === undefined) return row
+    return row.with(i, loopback(podClass))
   })
 
 function describe(
@@ -122,10 +126,10 @@ function describe(
 ): EndpointDraft[] {
   const titles = titlesOf(ends.workloads)
   const outsideOf = memoize((pods: PodClass) => outsideWith(pods, pairs))
-  const own = ends.workloads.map((workload, i) => ({ workload, title: titles[i] ?? '', pods: classes[i] }))
+  const titledWorkloads = ends.workloads.map((workload, i) => ({ workload, title: titles[i] ?? '', pods: classes[i] }))
   const seen = new Set(classes.slice(0, ends.workloads.length))
   const groups = groupPodClasses(matrix, ends.inScope, classes, pods => (seen.has(pods) ? outsideOf(pods) : ''))
-  const workloads = own.flatMap(({ workload, title, pods }, i): EndpointDraft[] =>
+  const workloads = titledWorkloads.flatMap(({ workload, title, pods }, i): EndpointDraft[] =>
     pods
       ? [
           {

@@ -129,8 +129,8 @@ const withCertain = memoizeByObject(({ mayAllow, mayDeny, byPolicies }: SideDeci
 /** Why the ports that are not among `allowed` are denied: what holds as written, or else what may. */
 export const denialsOf = ({ mayDeny }: SideDecision, allowed: PortSet<unknown>): Reason[] =>
   differenceOf(mayDeny, allowed).flatMap(({ reasons }) => {
-    const written = reasons.filter(one => one.action !== 'Pass' && holdsAsWritten(truthOf(one)))
-    return written.length > 0 ? reasons.filter(one => holdsAsWritten(truthOf(one))) : reasons
+    const written = reasons.filter(reason => reason.action !== 'Pass' && holdsAsWritten(truthOf(reason)))
+    return written.length > 0 ? reasons.filter(reason => holdsAsWritten(truthOf(reason))) : reasons
   })
 
 /** `why` already says that the result depends on hostNetwork. */

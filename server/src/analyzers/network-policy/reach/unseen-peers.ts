@@ -16,7 +16,7 @@ import { labelsFor } from '../selected-pods.ts'
  * that operators create.
  */
 export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): Task<PodEndpoint[]> {
-  const found = new Map<string, PodEndpoint>()
+  const podsByKey = new Map<string, PodEndpoint>()
   const namespaces = new Set(known.map(pod => pod.namespace))
   for (const { policy, namespace, api } of new Set([...namespaces].flatMap(index.around))) {
     const context = { namespace, api }
@@ -25,19 +25,21 @@ export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex):
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, context))
       const pod = podFor(peer, namespace)
       // The conditions of a selector can contradict each other.
-      if (pod && !found.has(pod.key) && matches(pod) && !known.some(matches)) found.set(pod.key, pod)
+      if (pod && !podsByKey.has(pod.key) && matches(pod) && !known.some(matches)) podsByKey.set(pod.key, pod)
     }
   }
-  return [...found.values()]
+  return [...podsByKey.values()]
 }
 
 /** "pods with app=web in shop", "every pod in namespaces with team=ops". undefined for addresses, and for unknown labels. A namespace can be implied or named; `key` is the same for both. */
 export function podFor(
   { podSelector, namespaceSelector, ipBlock, incomplete }: Peer,
-  own: string,
+  policyNamespace: string,
 ): (PodEndpoint & { key: string }) | undefined {
   if (incomplete || ipBlock || (!podSelector && !namespaceSelector)) return undefined
-  const namespaceLabels = namespaceSelector ? labelsFor(namespaceSelector) : new Map([[NAMESPACE_NAME_LABEL, own]])
+  const namespaceLabels = namespaceSelector
+    ? labelsFor(namespaceSelector)
+    : new Map([[NAMESPACE_NAME_LABEL, policyNamespace]])
   const labels = podSelector ? labelsFor(podSelector) : new Map<string, string>()
   const namespace = namespaceLabels.get(NAMESPACE_NAME_LABEL) ?? ''
   const pods = podSelector ? podsInWords(podSelector) : 'every pod'

@@ -15,17 +15,17 @@ export interface VerdictNumbers {
  * verdicts for the denied pairs instead of a million.
  */
 export function createVerdicts(isBrief: boolean): VerdictNumbers {
-  const all: ReachVerdict[] = []
+  const verdicts: ReachVerdict[] = []
   const known: Map<NumberedSide, number>[] = []
   function intern(egress: NumberedSide, ingress: NumberedSide): number {
     const numbers = known[egress.number] ?? new Map<NumberedSide, number>()
-    const found = numbers.get(ingress)
-    if (found !== undefined) return found
-    known[egress.number] = numbers.set(ingress, all.length)
-    return all.push(verdictOf(egress, ingress)) - 1
+    const verdictNumber = numbers.get(ingress)
+    if (verdictNumber !== undefined) return verdictNumber
+    known[egress.number] = numbers.set(ingress, verdicts.length)
+    return verdicts.push(verdictOf(egress, ingress)) - 1
   }
   return {
-    all,
+    all: verdicts,
     numberOf: (egress, ingress) =>
       isBrief && (denies(egress) || denies(ingress))
         ? intern(egress.unnamed ?? egress, ingress.unnamed ?? ingress)

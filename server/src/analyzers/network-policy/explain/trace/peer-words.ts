@@ -62,19 +62,19 @@ export const targetInWords = (target: PeerTarget): string =>
 export function unmetInWords({ wanted, had, isDropped }: FailedRequirement): string {
   const { key } = wanted
   if (isDropped) return `no label ${quoteValue(key)} for Cilium, which ignores it`
-  const own = had === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(had)}`
-  if ('value' in wanted) return `${own}, expected ${quoteIfNeeded(key)}=${quoteIfNeeded(wanted.value)}`
+  const actualLabel = had === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(had)}`
+  if ('value' in wanted) return `${actualLabel}, expected ${quoteIfNeeded(key)}=${quoteIfNeeded(wanted.value)}`
   switch (wanted.operator) {
     case 'In':
-      return `${own}, expected ${wanted.values.length > 1 ? 'one of ' : ''}${formatShortList(wanted.values)}`
+      return `${actualLabel}, expected ${wanted.values.length > 1 ? 'one of ' : ''}${formatShortList(wanted.values)}`
     case 'NotIn':
-      return `${own}, expected any value except ${formatShortList(wanted.values)}`
+      return `${actualLabel}, expected any value except ${formatShortList(wanted.values)}`
     case 'Exists':
-      return own
+      return actualLabel
     case 'DoesNotExist':
-      return `${own}, expected none`
+      return `${actualLabel}, expected none`
     default:
-      return `${own}; ${quoteIfNeeded(wanted.operator)} is not an operator`
+      return `${actualLabel}; ${quoteIfNeeded(wanted.operator)} is not an operator`
   }
 }
 

@@ -18,20 +18,20 @@ export const askedInWords = ({ protocol, port }: RequestedPort): string => `${pr
 /** Why a port is the requested one, or is not: "TCP 5433, not TCP 5432". */
 export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPort, destination: Endpoint): string {
   const name = typeof port.port === 'string' ? quoteIfNeeded(port.port) : ''
-  const own = portInWords(port)
+  const portText = portInWords(port)
   switch (cause.type) {
     case 'same':
     case 'within':
-      return own
+      return portText
     case 'every':
-      return own
+      return portText
     case 'named':
-      return `${own}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}`
+      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}`
     case 'protocol':
     case 'number':
-      return `${own}, not ${askedInWords(asked)}${nearnessInWords(cause)}`
+      return `${portText}, not ${askedInWords(asked)}${nearnessInWords(cause)}`
     case 'other-number':
-      return `${own}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${askedInWords(asked)}`
+      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${askedInWords(asked)}`
     case 'other-protocol':
       return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? asked.protocol : quoteIfNeeded(protocolOf(port))}`
     case 'no-such-name':

@@ -66,11 +66,11 @@ type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 /** How far a rule is from allowing the connection, if it is a near miss. The right port counts more than the right peer. */
 function distanceOf(
   { rule, peers, ports, matches, peerMatches, portMatches }: NetworkPolicyRuleResult,
-  { other, ruling }: SideResult,
+  { other: peerEndpoint, ruling }: SideResult,
 ): number | undefined {
   if (matches !== false || ruling || rule.action !== undefined || rule.noMatch !== undefined) return undefined
   if (portMatches === false) return peerMatches === false ? undefined : 2
-  const hasNearPeer = peers.some(peer => isNearPeer(peer, other))
+  const hasNearPeer = peers.some(peer => isNearPeer(peer, peerEndpoint))
   if (ports.length > 0) return hasNearPeer ? 0 : 1
   return hasNearPeer ? 3 : undefined
 }
@@ -135,10 +135,10 @@ export function portsMissed(
 const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>
   (ports.length === 1 ? ports[0] : nearestPort(ports))?.at ?? [...rule.path, 'ports']
 
-const peerStep = (evaluation: PeerResult, { other }: SideResult): StepDraft => ({
+const peerStep = (evaluation: PeerResult, { other: peer }: SideResult): StepDraft => ({
   label: `peer ${evaluation.peer.index + 1}`,
   result: stepResult(evaluation.matches),
-  reason: peerMatchInWords(evaluation, other),
+  reason: peerMatchInWords(evaluation, peer),
   at: atValue(evaluation.at),
 })
 

@@ -26,8 +26,9 @@ export function sideStep(
   const { verdict, policies, others } = evaluated
   const closest = closestRule(evaluated)
   const first = evaluated.ruling?.policy ?? policies.find(policyAllows) ?? closest?.policy
-  const rank = (one: PolicyResult) =>
-    2 * TIERS.indexOf(one.indexed.tier) - Number(one === first && one.indexed.api !== 'admin')
+  const rank = (policyResult: PolicyResult) =>
+    2 * TIERS.indexOf(policyResult.indexed.tier) -
+    Number(policyResult === first && policyResult.indexed.api !== 'admin')
   const sorted = policies.toSorted((a, b) => rank(a) - rank(b))
   const steps = [
     ...sorted.map(policy => policyStep(policy, evaluated, asking, closest?.evaluation)),
@@ -100,12 +101,12 @@ function resultOfPolicy({
 }: PolicyResult): Pick<StepDraft, 'result' | 'reason'> {
   if (!isReached) return { result: 'not-reached', reason: 'an earlier policy decides' }
   const ruling = rules.filter(({ rule, matches, isReached }) => rule.action && isReached && matches !== false)
-  const { rule, matches = allows } = ruling.find(one => one.matches === true) ?? ruling[0] ?? {}
+  const { rule, matches = allows } = ruling.find(ruleResult => ruleResult.matches === true) ?? ruling[0] ?? {}
   const effect = EFFECTS[rule?.action ?? 'Accept']
   const result = matches === true && rule?.action === 'Deny' ? 'no-match' : stepResult(matches)
   if (matches !== false)
     return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
-  if (rules.some(one => one.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
+  if (rules.some(ruleResult => ruleResult.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
   const none = isolates || indexed.api === 'kubernetes' ? 'no rule allows it' : 'no rule matches'
   return { result, reason: rules.length === 0 ? 'no rules' : none }
 }

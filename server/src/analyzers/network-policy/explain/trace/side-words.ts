@@ -9,7 +9,7 @@ import { EFFECTS } from './rule-step.ts'
 
 /** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {
-  const { subject, other, conditions } = evaluated
+  const { subject, other: peer, conditions } = evaluated
   switch (evaluated.why) {
     case 'address':
       return undefined
@@ -18,15 +18,15 @@ export function sideInWords(evaluated: SideResult): string | undefined {
     case 'unmatched':
       return 'no rule decides, and no policy isolates it'
     case 'loopback':
-      return isLoopback(other)
-        ? `${other.title} is a loopback address, so the traffic stays in ${subject.title}, and no policy can block it`
+      return isLoopback(peer)
+        ? `${peer.title} is a loopback address, so the traffic stays in ${subject.title}, and no policy can block it`
         : `${subject.title} can always reach itself`
     case 'node-local':
-      return `${other.title} ${addressesOf(other).length > 0 ? 'is' : 'runs on'} the node of ${subject.title}; traffic between a pod and its node is always allowed`
+      return `${peer.title} ${addressesOf(peer).length > 0 ? 'is' : 'runs on'} the node of ${subject.title}; traffic between a pod and its node is always allowed`
     case 'host-network':
       return `${subject.title} uses hostNetwork, where the effect of policies is undefined`
     case 'host-network-peer':
-      return `${other.title} uses hostNetwork, so the network plugin may see the pod or its node`
+      return `${peer.title} uses hostNetwork, so the network plugin may see the pod or its node`
     case 'other-engine':
       return `${formatShortList(
         conditions.map(({ on }) => on),
@@ -74,30 +74,30 @@ export function allowingRule({ policies, by, ruling }: SideResult): string {
 /** The text for an assumption. */
 export function assumptionInWords(
   assumption: Assumption,
-  { verdict, why, subject, other, policies }: SideResult,
+  { verdict, why, subject, other: peer, policies }: SideResult,
 ): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':
-      if (policies.some(({ indexed }) => indexed.api === 'admin') && addressesOf(other).length === 0)
-        return `the address of ${other.title} is unknown and is assumed to be in no range except 0.0.0.0/0`
+      if (policies.some(({ indexed }) => indexed.api === 'admin') && addressesOf(peer).length === 0)
+        return `the address of ${peer.title} is unknown and is assumed to be in no range except 0.0.0.0/0`
       return verdict === 'allowed'
-        ? `the address of ${other.title} is assumed to match an ipBlock; some network plugins never match pods`
-        : `the address of ${other.title} is unknown and is assumed to match no ipBlock; some network plugins never match pods`
+        ? `the address of ${peer.title} is assumed to match an ipBlock; some network plugins never match pods`
+        : `the address of ${peer.title} is unknown and is assumed to match no ipBlock; some network plugins never match pods`
     case 'node-local':
       return why === 'node-local'
         ? 'traffic between a pod and its node is always allowed'
-        : `traffic between a pod and its node is always allowed; ${other.title} is assumed not to be the node of ${subject.title}`
+        : `traffic between a pod and its node is always allowed; ${peer.title} is assumed not to be the node of ${subject.title}`
     case 'loopback':
       return 'connections through its Service depend on the network plugin'
     case 'service-ip':
-      return `the address ${other.title} belongs to a Service; most network plugins compare ipBlocks with the pod's address instead`
+      return `the address ${peer.title} belongs to a Service; most network plugins compare ipBlocks with the pod's address instead`
     case 'apiserver-node':
       return "the source is assumed to be another node; with Konnectivity, kube-apiserver connects through an agent's pod"
     case 'cilium-defaults':
       return 'the network plugin is assumed to be Cilium 1.17 or later, with its default options'
     case 'ambient-mesh':
-      return isTunneled(subject, other)
+      return isTunneled(subject, peer)
         ? `both pods are in Istio's ambient mode, so the traffic arrives on port ${TUNNEL.port}, assuming no waypoint`
-        : `in Istio's ambient mode, traffic from the mesh arrives on port ${TUNNEL.port}; ${other.title} is assumed to be outside the mesh`
+        : `in Istio's ambient mode, traffic from the mesh arrives on port ${TUNNEL.port}; ${peer.title} is assumed to be outside the mesh`
   }
 }

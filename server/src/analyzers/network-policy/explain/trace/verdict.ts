@@ -46,7 +46,9 @@ export function reasonOf(
       : [allowedInWords(deciding)]
   const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
   const conditions = [...(condition ? [condition] : []), ...(open.length > 0 ? [conditionsInWords(open)] : [])]
-  const assumed = sides.flatMap(side => assumptionsOfSide(side, cluster).map(one => assumptionInWords(one, side)))
+  const assumed = sides.flatMap(side =>
+    assumptionsOfSide(side, cluster).map(assumption => assumptionInWords(assumption, side)),
+  )
   const reason = {
     text,
     remarks: [
@@ -70,15 +72,15 @@ export function reasonOf(
 
 /** The rules that have passed it on, and those behind which a proxy filters. */
 function remarksOn({ side, passes, ruling, policies, verdict }: SideResult): string[] {
-  const passed = passes.filter(one => one.evaluation !== ruling?.evaluation)
+  const passed = passes.filter(pass => pass.evaluation !== ruling?.evaluation)
   const allowing = policies.flatMap(policy =>
     policy.allows === false
       ? []
-      : policy.rules.flatMap(one => (one.matches === false ? [] : { policy, rule: one.rule })),
+      : policy.rules.flatMap(ruleResult => (ruleResult.matches === false ? [] : { policy, rule: ruleResult.rule })),
   )
   const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.filters?.length)
   return [
-    ...passed.map(one => `${capital(side)} ${rulingInWords(one)}`),
+    ...passed.map(pass => `${capital(side)} ${rulingInWords(pass)}`),
     ...(proxy
       ? [
           `A proxy filters the requests for ${side} ${ruleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`,
@@ -100,11 +102,11 @@ function allowedInWords(sides: readonly SideResult[]): string {
   if (passing?.ruling) return `${capital(passing.side)} ${rulingInWords(passing.ruling)}`
   const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${allowingRule(side)}` : []))
   if (rules.length > 0) return capital(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
-  const [other] = sides.flatMap(side => (isOpenByDefault(side) ? [] : (sideInWords(side) ?? [])))
+  const [sideText] = sides.flatMap(side => (isOpenByDefault(side) ? [] : (sideInWords(side) ?? [])))
   const open = sides.filter(isOpenByDefault).map(({ side, subject }) => `${subject.title} for ${side}`)
   const lead = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
   return (
-    other ??
+    sideText ??
     (open.length > 0
       ? `${lead} policy isolates ${open.join(' or ')}`
       : 'Policies apply only to pods, and both ends are addresses')
@@ -113,7 +115,7 @@ function allowedInWords(sides: readonly SideResult[]): string {
 
 /** The rule to change, and then what its peer lacks. */
 function denialInWords(evaluated: SideResult, asking: ResolvedConnection): string[] {
-  const { side, subject, other, ruling } = evaluated
+  const { side, subject, other: peerEndpoint, ruling } = evaluated
   if (ruling) return [`${capital(side)} ${rulingInWords(ruling)}`]
   const closest = closestRule(evaluated)
   const policies = isolating(evaluated)
@@ -135,11 +137,11 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection): strin
   const { rule, peers, ports, peerMatches } = closest.evaluation
   const title = `${capital(side)} ${ruleTitle(rule, closest.policy.indexed)}`
   if (peerMatches !== false) return [`${title} ${portsMissed(closest.evaluation, asking, 'matches the peer, but ')}`]
-  const near = peers.find(peer => isNearPeer(peer, other))
+  const near = peers.find(peer => isNearPeer(peer, peerEndpoint))
   const direction = side === 'egress' ? 'to' : 'from'
   return [
-    `${title} allows ${ports.length > 0 ? askedInWords(asking.connection) : 'every port'}, but not ${direction} ${other.title}`,
-    ...(near ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, other)}`] : []),
+    `${title} allows ${ports.length > 0 ? askedInWords(asking.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
+    ...(near ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, peerEndpoint)}`] : []),
   ]
 }
 
