@@ -79,12 +79,10 @@ function blockedIn(namespace: string, clusterContext: ClusterContext, areTogethe
     [by.number, isOpenInside, route.kind, route.name, backend.service].join(),
   )
   return [...groups.values()].flatMap(group =>
-    group
-      .slice(0, 1)
-      .map(first => ({
-        ...first,
-        ports: group.map(blockedPort => blockedPort.port),
-        isPartlyOpen: open.has(first.route),
-      })),
+    group.slice(0, 1).map(first => ({
+      ...first,
+      ports: group.map(blockedPort => blockedPort.port),
+      isPartlyOpen: open.has(first.route),
+    })),
   )
 }

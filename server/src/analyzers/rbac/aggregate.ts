@@ -57,14 +57,14 @@ export function createAggregation(
     return { rules: [...rules.values()], isCut }
   }
   const aggregate = (role: AnyRole, depth: number): AggregatedRules => {
-    const found = known.get(role)
-    if (found) return found
-    const own = { rules: role.rules.map((rule, index) => ({ rule, index, from: undefined })), isCut: false }
-    known.set(role, own)
+    const cachedRules = known.get(role)
+    if (cachedRules) return cachedRules
+    const writtenRules = { rules: role.rules.map((rule, index) => ({ rule, index, from: undefined })), isCut: false }
+    known.set(role, writtenRules)
     const aggregation = aggregationOf(role) ?? aggregationOf(mergedInto(role))
-    if (!aggregation) return own
+    if (!aggregation) return writtenRules
     const gathered = gather(role, aggregation.clusterRoleSelectors, depth)
-    const stored = gathered.rules.length === 0 && !gathered.isCut ? own : gathered
+    const stored = gathered.rules.length === 0 && !gathered.isCut ? writtenRules : gathered
     known.set(role, stored)
     return stored
   }

@@ -90,9 +90,9 @@ export function isDefaultObject(object: KubernetesObject, version: Minor): boole
   if (!isStoredDefault({ object, model })) return false
   if (!isBinding(model)) return true
   const { kind, name } = model.roleRef
-  const own = defaultSubjectsOf(kind === 'Role' ? `${model.metadata.namespace}/${name}` : name, version)
+  const defaultSubjects = defaultSubjectsOf(kind === 'Role' ? `${model.metadata.namespace}/${name}` : name, version)
   return model.subjects.every(({ kind, name, namespace }) =>
-    own.includes(kind === 'ServiceAccount' ? `User ${userOfAccount(namespace, name)}` : `${kind} ${name}`),
+    defaultSubjects.includes(kind === 'ServiceAccount' ? `User ${userOfAccount(namespace, name)}` : `${kind} ${name}`),
   )
 }
 

@@ -10,14 +10,18 @@ export const deployedIndex = (object: KubernetesObject, { deployed }: CheckConte
 
 /** Without the object itself, whose last word is incomplete in the files while it is being typed. */
 export const indexOfOthers = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
-  indexRbac((deployed?.().objects ?? []).filter(one => !isOfWebhook(one) && !isSamePlace(one, object)))
+  indexRbac(
+    (deployed?.().objects ?? []).filter(
+      deployedObject => !isOfWebhook(deployedObject) && !isSamePlace(deployedObject, object),
+    ),
+  )
 
 const isSamePlace = (a: KubernetesObject, b: KubernetesObject): boolean =>
   a.uri === b.uri && a.index === b.index && `${a.outerPath} ${a.path}` === `${b.outerPath} ${b.path}`
 
 /** For `deployed.memo`. */
 export const indexDeployedObjects = ({ objects }: DeployedObjects): RbacIndex =>
-  indexRbac(objects.filter(one => !isOfWebhook(one)))
+  indexRbac(objects.filter(object => !isOfWebhook(object)))
 
 /** Leaves out the objects that a label-permission webhook guards. */
 export const indexUnguarded = (
@@ -25,6 +29,6 @@ export const indexUnguarded = (
   { bucketPermission, version }: Pick<CheckContext, 'bucketPermission' | 'version'>,
 ): RbacIndex =>
   indexRbac(
-    objects.filter(one => !isGuarded(one, bucketPermission)),
+    objects.filter(object => !isGuarded(object, bucketPermission)),
     version,
   )

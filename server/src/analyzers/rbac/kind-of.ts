@@ -34,8 +34,8 @@ function bindsRole(root: MappingNode): boolean {
 }
 
 function fieldIn(root: MappingNode, outer: string, key: string): Field | undefined {
-  const found = deref(fieldOf(root, outer)?.value)
-  return found?.type === 'mapping' ? fieldOf(found, key) : undefined
+  const outerNode = deref(fieldOf(root, outer)?.value)
+  return outerNode?.type === 'mapping' ? fieldOf(outerNode, key) : undefined
 }
 
 /**

@@ -47,7 +47,9 @@ export function listsOf(target: RbacContext, minor: Minor): AccessLists<RuleReso
       verbs: rule.verbs,
       ...(rule.apiGroups.includes('') && { reported: inCore }),
       isCovered: (group, resource, share = 1) =>
-        [() => role.rules, others].some(rules => rules().some(one => grants(one, group, resource, rule, share))),
+        [() => role.rules, others].some(rules =>
+          rules().some(grantingRule => grants(grantingRule, group, resource, rule, share)),
+        ),
       moveTo: moves => moveToGroups({ role, rule }, moves, minor),
     }),
   )

@@ -111,9 +111,9 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   // If several have the same name, the last one counts, as with kubectl apply.
   const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
   // A cluster lists all objects of these kinds, or none. Its default roles are among them, unless they were deleted.
-  const isStored = (kind: string) => objects.some(one => one.isStored && one.kind === kind)
+  const isStored = (kind: string) => objects.some(object => object.isStored && object.kind === kind)
   const isComplete = isStored('ClusterRole') && isStored('ClusterRoleBinding')
-  const isOfCluster = objects.some(one => one.isStored)
+  const isOfCluster = objects.some(object => object.isStored)
   const defaults = isComplete ? new Map<string, DefaultRole>() : defaultRolesAt(version)
   const isAggregated = isComplete && roles.every(({ object, namespace }) => object.isStored || namespace !== '')
   const aggregate = isAggregated
@@ -131,13 +131,13 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const byRole = once(() => groupBy(bindings(), ({ model, namespace }) => roleKey(model.roleRef, namespace)))
   const resolve = (roleRef: RoleName, namespace: string, isKnown = isComplete): GrantedRole => {
     const key = roleKey(roleRef, namespace)
-    const found = given(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
-    if (found.role) return found
+    const grantedRole = given(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
+    if (grantedRole.role) return grantedRole
     return {
-      ...found,
+      ...grantedRole,
       sameName: byName.get(roleRef.name),
       isUnread: isOfCluster && !isKnown,
-      complete: found.complete || (isKnown && !hasPlaceholder(key)),
+      complete: grantedRole.complete || (isKnown && !hasPlaceholder(key)),
     }
   }
   const roleOf = ({ model, namespace, object }: IndexedBinding) =>
@@ -185,10 +185,10 @@ const storedRules = ({ rules }: AnyRole): AggregatedRules => ({
   isCut: false,
 })
 
-export const isIndexedRole = (one: LocatedObject): one is IndexedRole => isRole(one.model)
-export const isIndexedBinding = (one: LocatedObject): one is IndexedBinding => isBinding(one.model)
-const isIndexedAccount = (one: LocatedObject): one is LocatedObject<ServiceAccount> =>
-  one.model.kind === 'ServiceAccount'
+export const isIndexedRole = (located: LocatedObject): located is IndexedRole => isRole(located.model)
+export const isIndexedBinding = (located: LocatedObject): located is IndexedBinding => isBinding(located.model)
+const isIndexedAccount = (located: LocatedObject): located is LocatedObject<ServiceAccount> =>
+  located.model.kind === 'ServiceAccount'
 
 const keyOfRole = ({ model, namespace }: IndexedRole): string => objectKey(model.kind, namespace, model.metadata.name)
 
@@ -247,7 +247,7 @@ function indexSubjects(
           ...(kind === 'Group' || user === undefined ? [] : [user]),
           ...(kind === 'Group' || hasPlaceholder(kind) ? groups : []),
         ]
-        return names.some(one => canBecome(name, one)) ? [bound] : []
+        return names.some(identityName => canBecome(name, identityName)) ? [bound] : []
       }),
   }
 }

@@ -101,12 +101,12 @@ function readSubject(reader: StructReader, index: number): Subject {
 }
 
 function readRoleRef(object: StructReader): RoleRef {
-  const found = object.struct('roleRef')
-  const reader = found ?? readerOf(undefined, [...object.path, 'roleRef'])
+  const writtenRoleRef = object.struct('roleRef')
+  const reader = writtenRoleRef ?? readerOf(undefined, [...object.path, 'roleRef'])
   const texts = { kind: reader.text('kind'), name: reader.text('name'), apiGroup: reader.text('apiGroup') }
   return {
     path: reader.path,
-    given: found !== undefined,
+    given: writtenRoleRef !== undefined,
     ...texts,
     incomplete: object.incomplete() || reader.incomplete(),
   }

@@ -10,11 +10,11 @@ const KINDS_OF_RESOURCES = new Map([
 
 /** Where an object names roles and service accounts. */
 export function rbacReferences(object: KubernetesObject): Reference[] {
-  const own = readerOf(object.root, object.path)
-  const namespace = object.kind?.startsWith('Cluster') ? '' : own.struct('metadata')?.text('namespace')
+  const reader = readerOf(object.root, object.path)
+  const namespace = object.kind?.startsWith('Cluster') ? '' : reader.struct('metadata')?.text('namespace')
   const homeOf = (kind: string) => (kind === 'ClusterRole' ? '' : namespace)
-  const itemsOf = (key: string) => own.items(key).map(({ node, path }) => readerOf(node, path))
-  const role = own.struct('roleRef')
+  const itemsOf = (key: string) => reader.items(key).map(({ node, path }) => readerOf(node, path))
+  const role = reader.struct('roleRef')
   return [
     ...(role ? byName(object, [...role.path, 'name'], role.text('kind'), homeOf(role.text('kind'))) : []),
     ...itemsOf('subjects').flatMap(subject =>

@@ -96,8 +96,8 @@ function groupsFix(rule: PolicyRule): FixPlan[] {
   const groups = new Set<string>()
   for (const resource of rule.resources) {
     const served = resourcesNamed(resource.split('/')[0] ?? '').filter(({ removed }) => removed === undefined)
-    const own = served.filter(({ origin }) => origin === 'kube-apiserver')
-    const [only, ...others] = own.length > 0 ? own : served
+    const builtInResources = served.filter(({ origin }) => origin === 'kube-apiserver')
+    const [only, ...others] = builtInResources.length > 0 ? builtInResources : served
     if (only === undefined || others.some(({ group }) => group !== only.group)) return []
     groups.add(only.group)
   }

@@ -93,7 +93,7 @@ const NO_PLACE = { path: undefined, index: undefined }
 
 /** Covers of k8s.io/component-helpers (auth/rbac/validation): each right of the rule is one that some rule grants. */
 function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
-  if (rules.some(other => roleRuleCovers(other, rule))) return true
+  if (rules.some(otherRule => roleRuleCovers(otherRule, rule))) return true
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = rule
   if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > INPUT_LIMITS.comparedPermissions)
     return false
@@ -109,7 +109,7 @@ function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
     ),
   ]
   return verbs.every(verb =>
-    targets.every(target => rules.some(other => roleRuleCovers(other, { ...rule, ...target, verbs: [verb] }))),
+    targets.every(target => rules.some(otherRule => roleRuleCovers(otherRule, { ...rule, ...target, verbs: [verb] }))),
   )
 }
 

@@ -66,13 +66,13 @@ function aggregationErrors(aggregation: AggregationRule, { selectorValues }: Rol
     ]
   }
   return selectors.flatMap((selector, i): AnyRbacError[] => {
-    const own = `${path}[${i}]`
-    const errors = validateSelector(selector, own, { values: selectorValues })
+    const selectorPath = `${path}[${i}]`
+    const errors = validateSelector(selector, selectorPath, { values: selectorValues })
     // When converting it to a selector, every version validates the values.
-    const isUseless = errors.length > 0 || validateSelector(selector, own, { values: true }).length > 0
+    const isUseless = errors.length > 0 || validateSelector(selector, selectorPath, { values: true }).length > 0
     return [
       ...errors.map((error): AnyRbacError => ({ of: 'selector', error })),
-      ...(isUseless ? [useless(own, selector.path)] : []),
+      ...(isUseless ? [useless(selectorPath, selector.path)] : []),
     ]
   })
 }

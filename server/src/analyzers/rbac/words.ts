@@ -67,8 +67,8 @@ function urlsInWords(urls: readonly string[]): string {
 
 /** "User alice", "Group dev", "ServiceAccount shop/web"; `home` is the namespace of the binding, "" if it has none. */
 export function subjectInWords({ kind, name, namespace }: Subject, home: string): string {
-  const own = namespace || home
-  const full = kind === 'ServiceAccount' && own !== '' ? titleIn(own, name) : name
+  const accountNamespace = namespace || home
+  const full = kind === 'ServiceAccount' && accountNamespace !== '' ? titleIn(accountNamespace, name) : name
   return `${quoteIfNeeded(kind === '' ? 'subject' : kind)} ${quoteIfNeeded(full)}`
 }
 

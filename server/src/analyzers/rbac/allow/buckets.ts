@@ -20,7 +20,7 @@ export function missingBuckets(
   index: RbacIndex,
   context: CheckContext,
 ) {
-  const guarded = objects.filter(one => isGuarded(one, context.bucketPermission))
+  const guarded = objects.filter(object => isGuarded(object, context.bucketPermission))
   const evaluate = createBucketEvaluator(index, guarded, context)
   return requests.flatMap(request => {
     const sent = authorizedRequest(request)
@@ -46,7 +46,7 @@ export function addBucket({ object }: IndexedRole, write: GuardedWrite): Change[
       : [{ op: 'insert', path: metadata, key: 'annotations', value: added }]
   if (annotation.state !== 'read') return []
   const bucket = JSON.stringify(write.bucket)
-  const entry = annotation.entries.findLast(one => one.key === write.resource)
+  const entry = annotation.entries.findLast(bucketEntry => bucketEntry.key === write.resource)
   if (!entry) return editJson(annotation, addEntry(annotation, write.resource, `[${bucket}]`))
   const end = entry.values.at(-1)?.node.end
   return editJson(annotation, [

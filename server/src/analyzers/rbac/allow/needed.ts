@@ -13,16 +13,19 @@ import type { RbacIndex } from '../rbac-index.ts'
  * the verb escalate would allow all.
  */
 export function missingPermissions(request: ApiRequest, index: RbacIndex, context: CheckContext): RequestAttributes[] {
-  const isHeld = (one: RequestAttributes) => authorize(one, index).allowed
+  const isHeld = (permission: RequestAttributes) => authorize(permission, index).allowed
   const neededFor = (verb: string) => {
     const sent = authorizedRequest({ ...request, verb })
     return [sent, ...[furtherOf(sent, context) ?? []].flat().map(({ asked }) => asked)]
   }
   const first = neededFor(request.verb)
-  const own = request.fallbackVerb === undefined || first.every(isHeld) ? first : neededFor(request.fallbackVerb)
+  const neededPermissions =
+    request.fallbackVerb === undefined || first.every(isHeld) ? first : neededFor(request.fallbackVerb)
   const impersonation = impersonationOf(request, index, context).map(({ asked }) => asked)
   const body = isBody(request.body) ? request.body : undefined
-  const missing = [...impersonation, ...(body?.isAuthorized ? [] : own)].filter(one => !isHeld(one))
+  const missing = [...impersonation, ...(body?.isAuthorized ? [] : neededPermissions)].filter(
+    permission => !isHeld(permission),
+  )
   const sent = authorizedRequest(request)
   if (!body || !checkedBody(sent)) return missing
   if (checkedBody(sent) === 'approval') {

@@ -8,13 +8,13 @@ import type { ValueSyntax } from './value-syntax.ts'
 
 /** The annotations that have an effect on a kind of object, with their valid values. */
 export const annotationSuggestions = (kind: AnyObject['kind']): KeySuggestion[] =>
-  KNOWN_ANNOTATIONS.filter(({ key, on, label }) => !label && !key.endsWith('.') && on.some(one => one === kind)).map(
-    ({ key, value, means }) => ({
-      key,
-      values: value ? valuesOf(value) : [],
-      documentation: () => escapeMarkdown(means),
-    }),
-  )
+  KNOWN_ANNOTATIONS.filter(
+    ({ key, on, label }) => !label && !key.endsWith('.') && on.some(annotatedKind => annotatedKind === kind),
+  ).map(({ key, value, means }) => ({
+    key,
+    values: value ? valuesOf(value) : [],
+    documentation: () => escapeMarkdown(means),
+  }))
 
 function valuesOf(syntax: ValueSyntax): string[] {
   switch (syntax.type) {

@@ -21,13 +21,16 @@ const LOCAL = /^(?:internal\.)?config\.kubernetes\.io\//
 export function leftOvers(model: AnyObject, version: Minor): LeftOver[] {
   if (model.kind === 'GuardedObject') return []
   const { metadata } = model
-  const found = annotationsOf(model).flatMap(({ key, value, path }): LeftOver[] => {
+  const leftovers = annotationsOf(model).flatMap(({ key, value, path }): LeftOver[] => {
     const type = leftOverType(key, value, model, version)
     return type ? [{ type, key, at: atKey(path) }] : []
   })
   const bootstrapping = metadata.labels.get(BOOTSTRAPPING) === 'rbac-defaults' && !isDefaultName(metadata.name)
   const path = [...metadata.path, 'labels', BOOTSTRAPPING]
-  return [...found, ...(bootstrapping ? [{ type: 'bootstrapping' as const, key: BOOTSTRAPPING, at: atKey(path) }] : [])]
+  return [
+    ...leftovers,
+    ...(bootstrapping ? [{ type: 'bootstrapping' as const, key: BOOTSTRAPPING, at: atKey(path) }] : []),
+  ]
 }
 
 const BOOTSTRAPPING = 'kubernetes.io/bootstrapping'

@@ -110,8 +110,8 @@ function patternProblem(text: string, { matches, words, hint }: Of<'pattern'>): 
 function jsonProblem(text: string, kind: string): ValueProblem | undefined {
   const { root, problems } = parseDocument(text, { format: 'json' })
   const object = deref(root)
-  const found = object?.type === 'mapping' ? deref(fieldOf(object, 'kind')?.value) : undefined
-  const isRight = problems.length === 0 && found?.type === 'scalar' && found.value === kind
+  const kindNode = object?.type === 'mapping' ? deref(fieldOf(object, 'kind')?.value) : undefined
+  const isRight = problems.length === 0 && kindNode?.type === 'scalar' && kindNode.value === kind
   if (isRight) return undefined
   return { takes: `JSON of kind ${kind}`, ...(problems.length > 0 && { why: 'this is not valid JSON' }) }
 }

@@ -28,12 +28,12 @@ export interface BucketGrant {
 }
 
 export function bucketGrants(
-  own: readonly Holding[],
+  holdings: readonly Holding[],
   version: Version,
   index: RbacIndex,
   names: BucketNames,
 ): BucketGrant[] {
-  const grants = own.flatMap(({ holder, namespace, bound }) => {
+  const grants = holdings.flatMap(({ holder, namespace, bound }) => {
     const role = bound && holder.startsWith('User ') && index.role(namespace, bound.binding.model.roleRef.name)
     const annotation = role && annotationOf(role.object, names.annotation)
     if (!annotation) return []
@@ -54,7 +54,9 @@ export function bucketGrants(
 }
 
 const patternsIn = (grants: readonly BucketGrant[], namespace: string, resource: string): string[] => [
-  ...new Set(grants.flatMap(one => (one.resource === resource && appliesIn(one, namespace) ? one.patterns : []))),
+  ...new Set(
+    grants.flatMap(grant => (grant.resource === resource && appliesIn(grant, namespace) ? grant.patterns : [])),
+  ),
 ]
 
 /** The buckets of a single permission; undefined if the webhook does not limit it, or not alike for all members or resources. */
@@ -66,8 +68,10 @@ export function bucketsOf(
 ) {
   const { apiGroups: [group] = [], resources: [item] = [], verbs: [verb = ''] = [] } = single
   if (group !== names.group || !['*', ...WRITES].includes(verb) || !holder.startsWith('User ')) return undefined
-  const all = names.resources.filter(one => item === '*' || item === one).map(one => patternsIn(grants, namespace, one))
-  return new Set(all.map(String)).size === 1 ? all[0] : undefined
+  const patternLists = names.resources
+    .filter(resource => item === '*' || item === resource)
+    .map(resource => patternsIn(grants, namespace, resource))
+  return new Set(patternLists.map(String)).size === 1 ? patternLists[0] : undefined
 }
 
 /** One version of a user: the roles, also those of its groups, and the patterns. */
@@ -79,24 +83,24 @@ interface Writer {
 }
 
 /** The buckets that only `own` can write, without those that `bucketsOf` shows with a changed permission. */
-export const changedBuckets = (own: Writer, other: Writer, { group }: BucketNames) =>
-  own.grants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
-    own.all.flatMap(holding => {
+export const changedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
+  writer.grants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
+    writer.all.flatMap(holding => {
       const namespace = holding.namespace || grant.namespace
       if (!appliesIn(grant, namespace)) return []
-      const old = patternsIn(other.grants, namespace, resource)
-      const fresh = patterns.filter(one => !old.some(pattern => covers(pattern, one)))
+      const old = patternsIn(otherWriter.grants, namespace, resource)
+      const fresh = patterns.filter(grantedPattern => !old.some(pattern => covers(pattern, grantedPattern)))
       const isNarrower = namespace !== holding.namespace
       if (fresh.length === 0 && !isNarrower) return []
-      const others = rulesIn(other.all.filter(one => appliesIn(one, namespace)))
+      const others = rulesIn(otherWriter.all.filter(otherHolding => appliesIn(otherHolding, namespace)))
       return writesOf(holding, group, resource).flatMap(({ rule, effective }) => {
         const isNew = uncoveredParts(toPolicyRule(rule), namespace, others).length > 0
         const wantedFor = (bucket: string) =>
-          own.wantedBuckets.flatMap(({ write, rule }) =>
+          writer.wantedBuckets.flatMap(({ write, rule }) =>
             write.namespace === namespace && write.bucket === bucket ? toPolicyRule(rule) : [],
           )
         const buckets = (isNew ? (isNarrower ? patterns : []) : fresh).filter(
-          one => uncoveredParts(toPolicyRule(rule), namespace, wantedFor(one)).length > 0,
+          bucket => uncoveredParts(toPolicyRule(rule), namespace, wantedFor(bucket)).length > 0,
         )
         const dependsOn = buckets.includes(UNKNOWN_BUCKETS) ? [FILLED_IN.on] : []
         return buckets.length > 0

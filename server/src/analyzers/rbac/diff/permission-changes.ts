@@ -168,23 +168,23 @@ function isSameHolding(a: Holding, b: Holding): boolean {
 const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => ruleKey(rule))))
 
 /** What only this version gives to the holder. */
-function entriesOf(holder: Holder, other: Holder, changes: ObjectChanges, names: BucketNames): Entry[] {
+function entriesOf(holder: Holder, otherHolder: Holder, changes: ObjectChanges, names: BucketNames): Entry[] {
   const { version } = holder
-  const granted = grantedParts(holder, other, names)
+  const granted = grantedParts(holder, otherHolder, names)
   const switchSuspects = holder.switchedAt ? [holder.switchedAt] : []
   const seen = new Set<string>()
-  const found = [...granted, ...changedBuckets(holder, other, names)].flatMap((one: HeldPart) => {
-    const key = JSON.stringify([one.holding.namespace, one.rule, one.dependsOn, one.buckets])
+  const attributedParts = [...granted, ...changedBuckets(holder, otherHolder, names)].flatMap((part: HeldPart) => {
+    const key = JSON.stringify([part.holding.namespace, part.rule, part.dependsOn, part.buckets])
     const [suspect, ...more] = seen.has(key)
       ? []
-      : [...switchSuspects, ...(one.suspects ?? []), ...suspectsOf(one.holding, one.effective, version)]
+      : [...switchSuspects, ...(part.suspects ?? []), ...suspectsOf(part.holding, part.effective, version)]
     seen.add(key)
-    return suspect ? { ...one, causes: changes.causes([suspect, ...more]) } : []
+    return suspect ? { ...part, causes: changes.causes([suspect, ...more]) } : []
   })
-  return [...groupBy(found, ({ causes }) => causes[0]).values()]
+  return [...groupBy(attributedParts, ({ causes }) => causes[0]).values()]
     .flatMap(same => [
-      ...groupBy(same, one =>
-        JSON.stringify([one.holding.namespace, one.danger, one.keptFor, one.dependsOn, one.buckets]),
+      ...groupBy(same, part =>
+        JSON.stringify([part.holding.namespace, part.danger, part.keptFor, part.dependsOn, part.buckets]),
       ).values(),
     ])
     .flatMap(same => {
@@ -217,10 +217,10 @@ type HeldPart = Part & { holding: Holding; buckets: string[] | undefined; suspec
 const TOO_MANY = `permissions that are not compared, because the changed rules of the role grant more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
 /** The permissions of the holder's own roles that the other version lacks. */
-function grantedParts(holder: Holder, other: Holder, names: BucketNames): HeldPart[] {
-  const othersIn = indexByNamespace(other.all)
+function grantedParts(holder: Holder, otherHolder: Holder, names: BucketNames): HeldPart[] {
+  const othersIn = indexByNamespace(otherHolder.all)
   // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
-  const writtenIn = indexByNamespace(other.all.filter(({ isRestored }) => !isRestored))
+  const writtenIn = indexByNamespace(otherHolder.all.filter(({ isRestored }) => !isRestored))
   const comparedIn = memoize((_namespace: string) => new Set<string>())
   return holder.own.flatMap(holding => {
     const others = (holding.isRestored ? othersIn : writtenIn)(holding.namespace)

@@ -18,12 +18,12 @@ import type { RbacIndex } from '../rbac-index.ts'
 /** What a rule grants in a namespace ("" for all), and none of the others does. */
 export const uncoveredParts = (rule: PolicyRule, namespace: string, others: readonly PolicyRule[]): GrantedRule[] =>
   breakDown(withoutRepeatedEntries(rule), normalizeRequest({ verb: '', user: '', resource: '*' }))
-    .filter(one => {
-      const request = rule.resourceNames.length > 0 ? one : { ...one, name: EVERY_NAME }
-      return !others.some(other => ruleAllows(other, request) === true)
+    .filter(permission => {
+      const request = rule.resourceNames.length > 0 ? permission : { ...permission, name: EVERY_NAME }
+      return !others.some(otherRule => ruleAllows(otherRule, request) === true)
     })
-    .map(one => singleRule(one, rule.resourceNames.length > 0))
-    .filter(one => canBeAsked(toPolicyRule(one), namespace))
+    .map(permission => singleRule(permission, rule.resourceNames.length > 0))
+    .filter(grantedRule => canBeAsked(toPolicyRule(grantedRule), namespace))
 
 const withoutRepeatedEntries = (rule: PolicyRule): GrantedRule => ({
   verbs: [...new Set(rule.verbs)],
@@ -62,10 +62,13 @@ export function dangerOf(
 ): string | undefined {
   const rule = toPolicyRule(single)
   const needsOthers = matchRows(rule).some(({ escalation }) => escalation.needs)
-  const found = escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
-    one => one.rule === rule && canGrant(namespace, one.escalation),
+  const escalatingPermission = escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
+    permission => permission.rule === rule && canGrant(namespace, permission.escalation),
   )
-  return found?.escalation.what ?? (EVERYBODY.get(holder) === 'anonymous' ? 'do this without logging in' : undefined)
+  return (
+    escalatingPermission?.escalation.what ??
+    (EVERYBODY.get(holder) === 'anonymous' ? 'do this without logging in' : undefined)
+  )
 }
 
 /** The names for which some rules allow a permission that is for all names. */

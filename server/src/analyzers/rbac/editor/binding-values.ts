@@ -21,10 +21,10 @@ interface EditedBinding {
 /** Suggests roles, service accounts, users and groups from the files, and those of Kubernetes. */
 export function bindingValues([field, step, key]: Path, asked: EditedBinding): ValueSuggestion[] {
   const { binding, isWhole } = asked
-  const found = field === 'roleRef' ? roleRefValues(step, asked) : []
+  const roleRefSuggestions = field === 'roleRef' ? roleRefValues(step, asked) : []
   const subject = field === 'subjects' ? binding.subjects[Number(step)] : undefined
-  const all = subject ? subjectValues(key, subject, asked) : found
-  return key === 'apiGroup' ? all : all.filter(({ value }) => isWhole(value))
+  const suggestions = subject ? subjectValues(key, subject, asked) : roleRefSuggestions
+  return key === 'apiGroup' ? suggestions : suggestions.filter(({ value }) => isWhole(value))
 }
 
 /** The default roles of every cluster, from the least to the most permissions. */
@@ -43,12 +43,12 @@ function roleRefValues(key: unknown, { binding, index }: EditedBinding): ValueSu
   const namespace = namespaceOf(binding)
   const isSuggested = (role: { namespace: string }) =>
     role.namespace === '' ? kind !== 'Role' : kind !== 'ClusterRole' && role.namespace === namespace
-  const own = index.roles.filter(isSuggested).map(role => ({
+  const definedRoles = index.roles.filter(isSuggested).map(role => ({
     value: role.model.metadata.name,
     detail: role.title,
     documentation: () => roleHover(role, index),
   }))
-  return [...own, ...(kind === 'Role' ? [] : DEFAULT_ROLES)]
+  return [...definedRoles, ...(kind === 'Role' ? [] : DEFAULT_ROLES)]
 }
 
 function subjectValues(key: unknown, subject: Subject, asked: EditedBinding): ValueSuggestion[] {
@@ -62,23 +62,25 @@ function subjectValues(key: unknown, subject: Subject, asked: EditedBinding): Va
 function people({ kind }: Subject, { index }: EditedBinding): ValueSuggestion[] {
   const isGroup = kind === 'Group'
   const bound = index.bindings.flatMap(({ model, title }) =>
-    model.subjects.filter(one => one.kind === kind).map(({ name }) => ({ value: name, detail: title })),
+    model.subjects.filter(subject => subject.kind === kind).map(({ name }) => ({ value: name, detail: title })),
   )
   return [...bound, ...(isGroup ? userGroupSuggestions() : knownUsers())]
 }
 
 /** Service accounts in the subject's namespace, if it is set, followed by those that other bindings name. */
 function accounts({ namespace }: Subject, { binding, index, isWhole, context }: EditedBinding): ValueSuggestion[] {
-  const isFit = (other: string) => !isWhole(namespace) || other === namespace
-  const own = index.serviceAccounts.filter(one => isFit(one.namespace)).map(one => accountOf(one, index, context))
-  const bound = index.bindings.flatMap(other =>
-    other.model.subjects
-      .filter(({ kind, namespace: of }) => kind === 'ServiceAccount' && isFit(of || other.namespace))
-      .map(({ name }) => ({ value: name, detail: other.title })),
+  const isFit = (accountNamespace: string) => !isWhole(namespace) || accountNamespace === namespace
+  const definedAccounts = index.serviceAccounts
+    .filter(serviceAccount => isFit(serviceAccount.namespace))
+    .map(serviceAccount => accountOf(serviceAccount, index, context))
+  const bound = index.bindings.flatMap(otherBinding =>
+    otherBinding.model.subjects
+      .filter(({ kind, namespace: of }) => kind === 'ServiceAccount' && isFit(of || otherBinding.namespace))
+      .map(({ name }) => ({ value: name, detail: otherBinding.title })),
   )
   const home = isWhole(namespace) ? namespace : namespaceOf(binding)
   const usual = { value: 'default', detail: home === '' ? 'in every namespace' : `ServiceAccount ${home}/default` }
-  return [...own, ...bound, usual]
+  return [...definedAccounts, ...bound, usual]
 }
 
 function accountOf(
@@ -94,7 +96,7 @@ function accountOf(
 
 /** The namespaces of service accounts with that name; otherwise of all service accounts, and the binding's own. */
 function namespacesFor(subject: Subject, { binding, index, isWhole, context }: EditedBinding): ValueSuggestion[] {
-  const own = index.serviceAccounts.filter(({ model }) => model.metadata.name === subject.name)
-  const found = [...own, ...index.serviceAccounts].map(({ namespace }) => namespace)
-  return namespaceValues([...found, namespaceOf(binding)], index, context, isWhole)
+  const sameNameAccounts = index.serviceAccounts.filter(({ model }) => model.metadata.name === subject.name)
+  const accountNamespaces = [...sameNameAccounts, ...index.serviceAccounts].map(({ namespace }) => namespace)
+  return namespaceValues([...accountNamespaces, namespaceOf(binding)], index, context, isWhole)
 }

@@ -34,7 +34,9 @@ export function examples(object: KubernetesObject, context: CheckContext): ApiRe
     const names = bucketNames(context.bucketPermission)
     const entries = annotationOf(object, names.annotation)?.entries ?? []
     const asked = entries.length > 0 ? rules.map(rule => writesOf(rule, names)) : rules
-    return requestsFor(asked, who, binding?.namespace || placed.namespace).map(one => withBucket(one, entries, names))
+    return requestsFor(asked, who, binding?.namespace || placed.namespace).map(request =>
+      withBucket(request, entries, names),
+    )
   }
   if (!isBinding(model)) return []
   const rules = index.grantedRules({ ...placed, model }).map(({ rule }) => rule)
@@ -70,10 +72,10 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
   if (group === undefined || full === undefined) return undefined
   const [resource = '', subresource] = full.split('/')
   const isNamespaced = resourceIn(group, resource)?.namespaced ?? true
-  const [own] = rule.resourceNames
-  if (hasPlaceholder(own ?? '')) return undefined
+  const [resourceName] = rule.resourceNames
+  if (hasPlaceholder(resourceName ?? '')) return undefined
   const isNameless = ['list', 'watch', 'create', 'deletecollection'].includes(verb) && subresource === undefined
-  const name = own ?? (isNameless ? undefined : 'example')
+  const name = resourceName ?? (isNameless ? undefined : 'example')
   return {
     ...who,
     verb,

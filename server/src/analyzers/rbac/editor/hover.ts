@@ -32,15 +32,15 @@ export function hover(object: KubernetesObject, spot: Omit<Spot, 'span'>, contex
   if (bucket !== undefined) return bucket
   const model = rbacObject(object, context)
   if (!model) return undefined
-  const own = spot.path.slice(object.path.length)
-  const isWhole = WHOLE.has(own.join('.'))
+  const relativePath = spot.path.slice(object.path.length)
+  const isWhole = WHOLE.has(relativePath.join('.'))
   const placed = indexedRbac(object, model)
   if (isRole(model)) {
     if (isWhole)
       return roleHover(indexed({ ...placed, model }, deployedIndex(object, context)), deployedIndex(object, context))
-    return own[0] === 'rules' ? inRule(model, own.slice(1), spot, context) : undefined
+    return relativePath[0] === 'rules' ? inRule(model, relativePath.slice(1), spot, context) : undefined
   }
-  if (isBinding(model)) return inBinding({ ...placed, model }, isWhole, own, object, context)
+  if (isBinding(model)) return inBinding({ ...placed, model }, isWhole, relativePath, object, context)
   if (!isWhole) return undefined
   const user = `system:serviceaccount:${placed.namespace}:${model.metadata.name}`
   return userHover(placed.title, user, deployedIndex(object, context), context.deployed !== undefined)
@@ -71,9 +71,9 @@ function inBinding(
   context: CheckContext,
 ): HoverText {
   const index = deployedIndex(object, context)
-  const found = index.roleOf(binding)
+  const grantedRole = index.roleOf(binding)
   // If a document is checked alone, the contents of other files are unknown.
-  const given = context.deployed || found.isDefault ? found : undefined
+  const given = context.deployed || grantedRole.isDefault ? grantedRole : undefined
   if (isWhole) return bindingHover(binding, index, given)
   if (field === 'roleRef' && (part === undefined || part === 'name')) return given && roleRefHover(given, index)
   const subject = field === 'subjects' && part !== undefined ? binding.model.subjects[Number(part)] : undefined
@@ -109,7 +109,7 @@ function ruleValueHover(
 
 const LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const
 
-const isList = (list: string): list is (typeof LISTS)[number] => LISTS.some(one => one === list)
+const isList = (list: string): list is (typeof LISTS)[number] => LISTS.some(listName => listName === list)
 
 /** A Role only covers namespaced resources, and get, update, patch and delete of its own namespace. */
 function lostInWords(item: string, rule: PolicyRule, role: AnyRole): string | undefined {

@@ -17,22 +17,22 @@ import { rbacObject } from './read-one.ts'
 export const keys: Editing['keys'] = (object, { path, mark }, context) =>
   wordsAt(object, path, context)
     .filter(({ key }) => isWhole(key, mark))
-    .map(one => ({ ...one, values: one.values.filter(value => isWhole(value, mark)) }))
+    .map(suggestion => ({ ...suggestion, values: suggestion.values.filter(value => isWhole(value, mark)) }))
 
 /** Suggests the values of such a label or annotation. */
 export const metadataValues: Editing['values'] = (object, cursor, context): ValueSuggestion[] => {
   const key = cursor.path.at(-1)
-  const found = keys(object, cursor, context).find(one => one.key === key)
-  return found ? found.values.map(value => ({ value })) : []
+  const keySuggestion = keys(object, cursor, context).find(suggestion => suggestion.key === key)
+  return keySuggestion ? keySuggestion.values.map(value => ({ value })) : []
 }
 
 const isWhole = (text: string, mark: string): boolean => !text.includes(mark) && !hasPlaceholder(text)
 
 /** `path` is the path of a key or of its value. */
 function wordsAt(object: KubernetesObject, path: Path, context: CheckContext): KeySuggestion[] {
-  const own = path.slice(object.path.length)
-  const [first, second] = own
-  const list = own.length === 3 && first === 'metadata' ? second : undefined
+  const relativePath = path.slice(object.path.length)
+  const [first, second] = relativePath
+  const list = relativePath.length === 3 && first === 'metadata' ? second : undefined
   if (isGuarded(object, context.bucketPermission)) return list === 'labels' ? bucketLabel(object, context) : []
   const model = rbacObject(object, context)
   if (!model) return []
@@ -43,7 +43,7 @@ function wordsAt(object: KubernetesObject, path: Path, context: CheckContext): K
     if (kind === 'ServiceAccount') return others
     return isRole(model) ? [AUTOUPDATE, permission(context), ...others] : [AUTOUPDATE, ...others]
   }
-  const isSelector = first === 'aggregationRule' && own.at(-2) === 'matchLabels'
+  const isSelector = first === 'aggregationRule' && relativePath.at(-2) === 'matchLabels'
   return isSelector ? selectedLabels(deployedIndex(object, context)) : []
 }
 
@@ -96,7 +96,7 @@ function selectedLabels({ roles }: RbacIndex): KeySuggestion[] {
 function merged(labels: readonly { key: string; value: string; detail: string }[]): KeySuggestion[] {
   const keys = [...new Set(labels.map(({ key }) => key))]
   return keys.map(key => {
-    const same = labels.filter(one => one.key === key)
+    const same = labels.filter(label => label.key === key)
     const details = [...new Set(same.map(({ detail }) => detail))]
     return { key, values: [...new Set(same.map(({ value }) => value))], detail: formatShortList(details, identity) }
   })

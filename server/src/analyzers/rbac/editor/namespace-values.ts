@@ -15,8 +15,8 @@ export function namespaceValues(
   const used = [...roles, ...bindings, ...serviceAccounts].map(({ namespace }) => namespace)
   const working = (cluster?.workloads ?? []).map(({ namespace }) => namespace)
   // "default" is also the namespace of objects that do not set one.
-  const found = [...written, ...used, ...working].filter(name => name !== 'default')
-  return [...first, ...found, 'default', 'kube-system']
+  const mentionedNamespaces = [...written, ...used, ...working].filter(name => name !== 'default')
+  return [...first, ...mentionedNamespaces, 'default', 'kube-system']
     .filter(name => isWhole(name) && !hasPlaceholder(name))
     .map(value => ({ value }))
 }

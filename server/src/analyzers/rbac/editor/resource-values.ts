@@ -49,14 +49,14 @@ const grantedIn = (group: string, { index, isWhole }: EditedRule): SuggestedValu
   index.roles.flatMap(({ model, title }) =>
     model.rules
       .filter(({ apiGroups }) => apiGroups.length === 1 && apiGroups[0] === group)
-      .flatMap(({ resources }) => resources.filter(one => isWhole(one) && !one.includes('*')))
+      .flatMap(({ resources }) => resources.filter(resource => isWhole(resource) && !resource.includes('*')))
       .map(value => ({ value, detail: `in ${title}` })),
   )
 
 /** Names without a variable part; in a Role, only namespaced ones. */
 const virtualIn = (group: string, { kind }: AnyRole, version: Minor): SuggestedValue[] =>
   virtualResources
-    .filter(one => one.group === group && !one.resource.includes('<'))
+    .filter(resource => resource.group === group && !resource.resource.includes('<'))
     .filter(({ since }) => since === undefined || minorOf(since) <= version)
     .filter(({ resource }) => kind === 'ClusterRole' || resourceIn(group, resource.split('/')[0] ?? '')?.namespaced)
     .map(({ resource, what }) => ({ value: resource, detail: shorten(what, DISPLAY_LIMITS.valueLength) }))

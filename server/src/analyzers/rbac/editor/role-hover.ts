@@ -50,8 +50,8 @@ function rulesInWords(rules: readonly EffectiveRule[], incomplete: boolean): str
 function aggregationInWords(role: AnyRole, rules: readonly EffectiveRule[]): string | undefined {
   if (role.kind === 'Role' || !role.aggregationRule) return undefined
   const from = [...new Set(rules.flatMap(({ from: source }) => (source ? [source.title] : [])))]
-  const found = from.length === 0 ? ' These files have none of them.' : ''
-  return `Kubernetes replaces its rules with those of the ClusterRoles that ${code('aggregationRule')} selects.${found}`
+  const absenceNote = from.length === 0 ? ' These files have none of them.' : ''
+  return `Kubernetes replaces its rules with those of the ClusterRoles that ${code('aggregationRule')} selects.${absenceNote}`
 }
 
 function holdersInWords(bindings: readonly IndexedBinding[]): string | undefined {

@@ -44,11 +44,11 @@ export function ruleValues(list: string, asked: EditedRule): ValueSuggestion[] {
 function groupValues({ rule, role, index, isWhole, context }: EditedRule): ValueSuggestion[] {
   const { version } = context
   const haveIt = resourcesByGroup(rule.resources.filter(isWhole), context)
-  const own = role.rules.flatMap(({ apiGroups }) => apiGroups.filter(isWhole))
+  const roleGroups = role.rules.flatMap(({ apiGroups }) => apiGroups.filter(isWhole))
   const elsewhere = index.roles.flatMap(({ model }) => model.rules.flatMap(({ apiGroups }) => apiGroups))
   const custom = elsewhere.filter(group => isWhole(group) && group !== '*')
   const others = knownGroups.filter(group => !isBuiltInGroup(group))
-  return [...haveIt.keys(), '', ...own, ...custom, ...groupsServedAt(version), '*', ...others].map(group =>
+  return [...haveIt.keys(), '', ...roleGroups, ...custom, ...groupsServedAt(version), '*', ...others].map(group =>
     groupSuggestion(group, version, ROLE_FORM, haveIt.get(group)),
   )
 }
@@ -65,8 +65,8 @@ function resourcesByGroup(
     const [plural = ''] = item.split('/')
     const served = servedNamed(plural, version)
     const known = served.length > 0 ? served : resourcesNamed(plural)
-    const found = [...known.map(({ group }) => group), ...(guarded.has(plural) ? [names.group] : [])]
-    for (const group of found) groups.set(group, [...(groups.get(group) ?? []), item])
+    const owningGroups = [...known.map(({ group }) => group), ...(guarded.has(plural) ? [names.group] : [])]
+    for (const group of owningGroups) groups.set(group, [...(groups.get(group) ?? []), item])
   }
   return groups
 }
@@ -80,8 +80,8 @@ function resourceNameValues({ rule, role, index, isWhole, context }: EditedRule)
     rule.resources.includes('namespaces') && rule.apiGroups.includes('')
       ? [...(context.deployed?.().cluster.namespaces.keys() ?? [])].map(value => ({ value }))
       : []
-  const own = role.rules.flatMap(({ resourceNames }) => resourceNames).map(value => ({ value }))
-  return [...known, ...namespaces, ...own].filter(({ value }) => isWhole(value))
+  const roleResourceNames = role.rules.flatMap(({ resourceNames }) => resourceNames).map(value => ({ value }))
+  return [...known, ...namespaces, ...roleResourceNames].filter(({ value }) => isWhole(value))
 }
 
 const rolesOf =
@@ -100,7 +100,7 @@ const subjectsOf =
   (kind: 'User' | 'Group') =>
   ({ bindings }: RbacIndex): ValueSuggestion[] =>
     bindings.flatMap(({ model, title }) =>
-      model.subjects.filter(one => one.kind === kind).map(({ name }) => ({ value: name, detail: title })),
+      model.subjects.filter(subject => subject.kind === kind).map(({ name }) => ({ value: name, detail: title })),
     )
 
 const NAMED: readonly (readonly [group: string, resource: string, (index: RbacIndex) => ValueSuggestion[]])[] = [

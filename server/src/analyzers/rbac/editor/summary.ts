@@ -39,7 +39,9 @@ function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | u
       role.model,
       index.bindings.map(({ model }) => model.roleRef),
     )
-  const subjects = bindings.flatMap(({ model, namespace }) => model.subjects.map(one => subjectInWords(one, namespace)))
+  const subjects = bindings.flatMap(({ model, namespace }) =>
+    model.subjects.map(subject => subjectInWords(subject, namespace)),
+  )
   return `Used by ${counted(bindings.length, 'binding')}${subjects.length > 0 ? `, for ${listed(subjects)}` : ''}`
 }
 

@@ -12,9 +12,9 @@ export function supportedVerbs(rule: PolicyRule, isWhole: (text: string) => bool
   const usual = verbsOf('resource')
   const resources = rule.resources.filter(isWhole)
   const groups = [...new Set(rule.apiGroups)].filter(group => group === '*' || isKnownGroup(group))
-  const found = resources.map(resource => supported(resource, groups, version))
-  const known = new Set(found.flat())
-  const isOpen = found.every(verbs => verbs.length === 0)
+  const verbLists = resources.map(resource => supported(resource, groups, version))
+  const known = new Set(verbLists.flat())
+  const isOpen = verbLists.every(verbs => verbs.length === 0)
   const special = [...known].filter(verb => !usual.includes(verb) && verb !== OLD)
   return [...usual.filter(verb => isOpen || known.has(verb)), ...special, '*']
 }
@@ -28,7 +28,7 @@ export const requestKindOf = ({ nonResourceURLs }: PolicyRule): RequestKind =>
 /** The meaning of "*" and of verbs that only authorizers use; undefined for any other verb. */
 export function specialInWords(verb: string): string | undefined {
   if (verb === '*') return 'All verbs, including future ones.'
-  const known = specialVerbs.find(one => one.verb === verb)
+  const known = specialVerbs.find(specialVerb => specialVerb.verb === verb)
   if (!known) return undefined
   const { what, resources, since } = known
   const names = resources === 'any' ? [] : [...new Set(resources.map(({ resource }) => resource))]
@@ -39,9 +39,9 @@ export function specialInWords(verb: string): string | undefined {
 /** Special verbs of the resources: bind and escalate on roles, impersonate on users, and similar. */
 const supported = (name: string, apiGroups: readonly string[], version: Minor): string[] =>
   groupsWithResource(name, apiGroups).flatMap(group => {
-    const found = lookUp(group, name)
-    const own = found ? (found.subresource ?? found.resource).verbs : []
-    return [...own, ...(found ? [] : virtualVerbs(group, name)), ...specialFor(group, name, version)]
+    const definition = lookUp(group, name)
+    const servedVerbs = definition ? (definition.subresource ?? definition.resource).verbs : []
+    return [...servedVerbs, ...(definition ? [] : virtualVerbs(group, name)), ...specialFor(group, name, version)]
   })
 
 const groupsWithResource = (name: string, apiGroups: readonly string[]): readonly string[] =>
@@ -53,6 +53,7 @@ const virtualVerbs = (group: string, name: string): readonly string[] =>
 const specialFor = (group: string, resource: string, version: Minor): string[] =>
   specialVerbs.flatMap(({ verb, resources, since }) => {
     const isThere = since === undefined || minorOf(since) <= version
-    const isSuggested = resources !== 'any' && resources.some(one => one.resource === resource && one.group === group)
+    const isSuggested =
+      resources !== 'any' && resources.some(target => target.resource === resource && target.group === group)
     return isThere && isSuggested && !verb.includes('<') ? [verb] : []
   })

@@ -109,8 +109,8 @@ export function createRoleEvaluator(
   const ask = (binding: IndexedBinding) => {
     const given = grantedFor(request, index.roleOf(binding))
     const role = given.role ?? given.title
-    const found = known.get(role)
-    if (found) return found
+    const cachedOutcome = known.get(role)
+    if (cachedOutcome) return cachedOutcome
     const { answer, rule } = firstAllowing(given.rules, request)
     const nearest = once(() => (rule ? undefined : nearestRule(given.rules, request)))
     const asked: BindingOutcome = { given, rule, nearest, answer }
@@ -152,29 +152,29 @@ function firstAllowing(
 ): { answer: Truth; rule: EffectiveRule | undefined } {
   let answer: Truth = false
   for (const effective of rules) {
-    const one = ruleAllows(effective.rule, request)
-    if (one === true) return { answer: one, rule: effective }
-    if (hasConditions(one)) answer = one
+    const ruleAnswer = ruleAllows(effective.rule, request)
+    if (ruleAnswer === true) return { answer: ruleAnswer, rule: effective }
+    if (hasConditions(ruleAnswer)) answer = ruleAnswer
   }
   return { answer, rule: undefined }
 }
 
 /** The bindings that match the user, each with its first matching subject. */
 function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): ReadonlyMap<IndexedBinding, Subject> {
-  const found = new Map<IndexedBinding, Subject>()
+  const subjectByBinding = new Map<IndexedBinding, Subject>()
   const take = (bound: readonly MatchedSubject[]): void => {
     for (const { binding, subject } of bound) {
-      const known = found.get(binding)
-      if (!known || subject.index < known.index) found.set(binding, subject)
+      const known = subjectByBinding.get(binding)
+      if (!known || subject.index < known.index) subjectByBinding.set(binding, subject)
     }
   }
-  if (user === undefined) return found
+  if (user === undefined) return subjectByBinding
   take(index.boundUser(user))
   for (const group of groups) take(index.boundGroup(group))
   for (const { binding, subject } of index.possiblyBound(user, groups)) {
-    if (!found.has(binding)) found.set(binding, subject)
+    if (!subjectByBinding.has(binding)) subjectByBinding.set(binding, subject)
   }
-  return found
+  return subjectByBinding
 }
 
 /** A RoleBinding applies only to requests in its namespace, never to requests without one. */

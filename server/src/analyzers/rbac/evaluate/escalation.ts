@@ -56,7 +56,7 @@ export function checkEscalation(
   const isAnywhere = request.namespace === '' && !request.resource.startsWith('cluster')
   const isWritten = writtenBy(request, body)
   // What is changed exists, and what is created is only in the index if it is stored.
-  const mayBeNew = (one: LocatedObject) => !body.change && !one.object.isStored && isWritten(one)
+  const mayBeNew = (located: LocatedObject) => !body.change && !located.object.isStored && isWritten(located)
   const roleRef = body.roleRef ?? index.bindings.find(isWritten)?.model.roleRef
   const holds = (permission: RequestAttributes) => holdsPermission(permission, index, mayBeNew, isAnywhere)
   const bypass = bypassOf(request, roleRef)
@@ -73,7 +73,7 @@ export function checkEscalation(
   const results = granted.rules
     .flatMap(rule => breakDown(rule, request))
     .map(permission => ({ permission, held: holds({ ...permission, name: permission.name || EVERY_NAME }) }))
-    .map(one => (one.held === false && isTemplated(one.permission) ? { ...one, held: [FILLED_IN.on] } : one))
+    .map(check => (check.held === false && isTemplated(check.permission) ? { ...check, held: [FILLED_IN.on] } : check))
     .filter(({ held }) => held !== true)
   if (results.length === 0 && granted.gaps.length === 0) return 'passes'
   if (atMost) return { missing: [], bypass, dependsOn: [atMost, ...reasonsOf(bypasses)] }
@@ -128,8 +128,8 @@ function holdsPermission(
     const { binding, given, scope, answer } = result
     if (scope === false) return `whether the object is in the namespace of ${binding.title}`
     if (answer !== true) return reasonOf(result)
-    const own = [binding, given.role].find(one => one && mayBeNew(one))
-    return own && `whether ${own.title} is already applied`
+    const newObject = [binding, given.role].find(located => located && mayBeNew(located))
+    return newObject && `whether ${newObject.title} is already applied`
   }
   const doubts = evaluateBindings(permission, index)
     .filter(({ scope, answer }) => answer !== false && (scope !== false || isAnywhere))

@@ -19,7 +19,7 @@ export function evaluateRule(effective: EffectiveRule, request: RequestAttribute
 function isSameTarget({ list, cause, had, wanted }: ListResult, lists: readonly ListResult[]): boolean {
   if (cause.type !== 'plain') return cause.type !== 'other-scope'
   if (list === 'verbs' || list === 'resourceNames') return true
-  const namesResource = lists.some(one => one.list === 'resources' && one.item === one.had)
+  const namesResource = lists.some(listResult => listResult.list === 'resources' && listResult.item === listResult.had)
   return namesResource || nearest(had, wanted) !== undefined
 }
 

@@ -19,9 +19,9 @@ const NAMED_LISTS = [...RESOURCE_LISTS, 'resourceNames'] as const
 export function ruleAllows(rule: PolicyRule, request: RequestAttributes): Truth {
   let answer: Truth = true
   for (const list of listsFor(rule, request)) {
-    const one = matchList(rule, list, request)
-    if (one === false) return false
-    if (hasConditions(one)) answer = IF_FILLED_IN
+    const listAnswer = matchList(rule, list, request)
+    if (listAnswer === false) return false
+    if (hasConditions(listAnswer)) answer = IF_FILLED_IN
   }
   return answer
 }

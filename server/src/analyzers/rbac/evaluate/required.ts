@@ -39,7 +39,7 @@ export function impersonationOf(
   const sent = normalizeRequest(request)
   const account = serviceAccountOf(name)
   const target: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
-  const legacy = [target, ...groups.map(groupNamed)].map(one => requireIdentity(sent, 'impersonate', '', one))
+  const legacy = [target, ...groups.map(groupNamed)].map(identity => requireIdentity(sent, 'impersonate', '', identity))
   if (!isConstrained) return legacy
   const modes = [legacy, ...constrainedModes(sent, target, groups)]
   const isHeld = ({ asked }: Required) => authorize(asked, index).allowed
@@ -71,7 +71,7 @@ function constrainedModes(sent: RequestAttributes, target: Identity, groups: rea
     const verb = `impersonate-on:${name}:${sent.verb}`
     const reason = `${quoteIfNeeded(sent.user ?? '')} needs ${verb} for this request`
     return [
-      ...identities.map(one => requireIdentity(sent, `impersonate:${name}`, 'authentication.k8s.io', one)),
+      ...identities.map(identity => requireIdentity(sent, `impersonate:${name}`, 'authentication.k8s.io', identity)),
       { asked: { ...sent, verb }, label: 'impersonation', reason, ...(dependsOn && { dependsOn }) },
     ]
   }

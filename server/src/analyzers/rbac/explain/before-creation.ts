@@ -16,10 +16,10 @@ export function notYetInEffect(request: ApiRequest, index: RbacIndex): ReadonlyS
   if (verb !== 'create' || onlyIf || !isBody(body) || body.isAuthorized) return new Set()
   const attributes = authorizedRequest(request)
   const isWritten = writtenBy(attributes, body)
-  const isNew = (one: LocatedObject | undefined): one is LocatedObject =>
-    one !== undefined && !one.object.isStored && isWritten(one)
-  const found = evaluateBindings(attributes, index).flatMap(({ binding, given }): LocatedObject[] =>
+  const isNew = (located: LocatedObject | undefined): located is LocatedObject =>
+    located !== undefined && !located.object.isStored && isWritten(located)
+  const newObjects = evaluateBindings(attributes, index).flatMap(({ binding, given }): LocatedObject[] =>
     isNew(binding) || isNew(given.role) ? [binding] : given.rules.flatMap(({ from }) => (isNew(from) ? [from] : [])),
   )
-  return new Set(found.map(({ object }) => object))
+  return new Set(newObjects.map(({ object }) => object))
 }

@@ -87,7 +87,9 @@ function checkSigner(
   const either = signerPermissions(request, signerName)
   if (either.some(asked => authorize(asked, index).allowed)) return []
   const [asked] = either
-  const bindings = either.flatMap(one => evaluateBindings(one, index)).filter(({ scope }) => scope !== false)
+  const bindings = either
+    .flatMap(permission => evaluateBindings(permission, index))
+    .filter(({ scope }) => scope !== false)
   const signers = (signerName ? [] : bindings)
     .flatMap(({ given }) => given.rules)
     .flatMap(({ rule }) => (ruleAllows({ ...rule, resourceNames: [] }, asked) === true ? rule.resourceNames : []))

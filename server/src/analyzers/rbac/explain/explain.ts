@@ -38,8 +38,8 @@ export function rbacExplainer(
 ): (request: Request) => Task<ExplanationDraft[]> {
   const isOfWebhook = (object: KubernetesObject) => isGuarded(object, context.bucketPermission)
   const guarded = objects.filter(isOfWebhook)
-  const own = objects.filter(object => !isOfWebhook(object))
-  const index = indexRbac(own, context.version)
+  const rbacObjects = objects.filter(object => !isOfWebhook(object))
+  const index = indexRbac(rbacObjects, context.version)
   const evaluateBucket = createBucketEvaluator(index, guarded, context)
   const fallback =
     index.bindings[0]?.object ??
@@ -50,7 +50,7 @@ export function rbacExplainer(
   const indexFor = (request: ApiRequest): RbacIndex => {
     const absent = notYetInEffect(request, index)
     if (absent.size === 0) return index
-    const existing = own.filter(object => !absent.has(index.placeOf(object)?.object ?? object))
+    const existing = rbacObjects.filter(object => !absent.has(index.placeOf(object)?.object ?? object))
     return indexRbac(existing, context.version)
   }
   return function* (request) {
@@ -76,12 +76,13 @@ function explainRejection(rejection: string, object: KubernetesObject): Explanat
 /** What a group allows, it allows whatever the account is named. */
 function withUnknownAccount(
   answer: ExplanationDraft,
-  found: readonly UnknownName[],
+  unknownNames: readonly UnknownName[],
   request: ApiRequest,
 ): ExplanationDraft {
-  if (found.length === 0 || answer.kind !== 'rbac') return answer
+  if (unknownNames.length === 0 || answer.kind !== 'rbac') return answer
   const { outcome } = answer
-  const unknown = outcome.allowed === true ? found.map(one => ({ ...one, isMistake: false })) : found
+  const unknown =
+    outcome.allowed === true ? unknownNames.map(unknownName => ({ ...unknownName, isMistake: false })) : unknownNames
   const reasons = mistakeReasons(unknown)
   const named = {
     ...answer,
@@ -95,7 +96,7 @@ function withUnknownAccount(
 
 /** An answer needs an object to point to. */
 const firstObject = ({ workloads, namespaces, services, gaps }: ManifestCluster): KubernetesObject | undefined =>
-  (workloads[0] ?? [...namespaces.values()][0] ?? services[0] ?? gaps.find(one => one.object))?.object
+  (workloads[0] ?? [...namespaces.values()][0] ?? services[0] ?? gaps.find(gap => gap.object))?.object
 
 function explanationOf(
   request: ApiRequest,
@@ -111,7 +112,7 @@ function explanationOf(
   const rejected = rejectedFor(required, index, fallback)
   if (rejected) return rejected
   const object = answering(decision) ?? fallback
-  const dependsOn = decision.allowed ? required.flatMap(one => one.dependsOn ?? []) : []
+  const dependsOn = decision.allowed ? required.flatMap(requirement => requirement.dependsOn ?? []) : []
   if (dependsOn.length > 0) {
     const reason = () => ({ text: `The answer depends on ${dependsOn.join(' and ')}` })
     const trace = () => traceOf(decision, attributes, object)
@@ -134,8 +135,8 @@ function explanationOf(
       withRemarks(withWebhook(decisionInWords(decision, attributes), bucket), ...listing, ...added, ...note),
     outcome: withBucket(outcomeOf(decision), bucket),
     trace() {
-      const [own, webhook] = [traceOf(decision, attributes, object), bucket?.steps ?? []]
-      return isDeciding(bucket) ? [...webhook, ...own] : [...own, ...webhook]
+      const [rbacSteps, webhook] = [traceOf(decision, attributes, object), bucket?.steps ?? []]
+      return isDeciding(bucket) ? [...webhook, ...rbacSteps] : [...rbacSteps, ...webhook]
     },
   }
 }

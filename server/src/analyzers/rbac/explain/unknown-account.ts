@@ -24,7 +24,8 @@ export function unknownAccount(user: string | undefined, index: RbacIndex, clust
   if (asked.name === 'default' || defaultGrants(index, { who: { user, groups: [] } }).length > 0) return []
   if (mayProvide(cluster, ['ServiceAccount'], asked.namespace)) return []
   const known = accountsIn(index, cluster)
-  if (known.some(one => canBecome(one.namespace, asked.namespace) && canBecome(one.name, asked.name))) return []
+  if (known.some(account => canBecome(account.namespace, asked.namespace) && canBecome(account.name, asked.name)))
+    return []
   return [
     {
       ...describeUnknown(`ServiceAccount ${titleIn(asked.namespace, asked.name)}`, asked, known),
@@ -40,11 +41,13 @@ function similarAccount(
   { isStored }: ManifestCluster,
 ): UnknownName[] {
   const [name = '', namespace] = user.split('/').reverse()
-  const found = user.includes(':') ? undefined : similarName({ namespace, name }, known)
-  if (!found || !isDns1123Subdomain(found.name)) return []
-  const isPlaced = isDns1123Label(found.namespace)
-  const suggestion = isPlaced ? userOfAccount(found.namespace, found.name) : `the service account ${found.name}`
-  return [{ title: `User ${user}`, suggestion, meant: found, isMistake: false, isStored }]
+  const closestAccount = user.includes(':') ? undefined : similarName({ namespace, name }, known)
+  if (!closestAccount || !isDns1123Subdomain(closestAccount.name)) return []
+  const isPlaced = isDns1123Label(closestAccount.namespace)
+  const suggestion = isPlaced
+    ? userOfAccount(closestAccount.namespace, closestAccount.name)
+    : `the service account ${closestAccount.name}`
+  return [{ title: `User ${user}`, suggestion, meant: closestAccount, isMistake: false, isStored }]
 }
 
 /** The request as sent by the account that is suggested. One without a namespace is in that of the question. */
@@ -69,4 +72,4 @@ const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestC
 ]
 
 const accountsOfPods = ({ workloads }: ManifestCluster) =>
-  workloads.map(one => ({ namespace: one.namespace, name: podTexts(one).serviceAccountName }))
+  workloads.map(workload => ({ namespace: workload.namespace, name: podTexts(workload).serviceAccountName }))

@@ -13,14 +13,14 @@ export function isClusterScoped({ apiGroups }: PolicyRule, item: string): boolea
   if (name === '*' || hasPlaceholder(item)) return false
   // system:basic-user grants these reviews to everyone, so their scope does not matter.
   if (name.startsWith('selfsubject')) return false
-  const found = apiGroups.flatMap(group => scopesIn(group, item, name))
-  return found.length > 0 && found.every(namespaced => !namespaced)
+  const namespacedFlags = apiGroups.flatMap(group => scopesIn(group, item, name))
+  return namespacedFlags.length > 0 && namespacedFlags.every(namespaced => !namespaced)
 }
 
 function scopesIn(group: string, item: string, name: string): boolean[] {
   if (group === '*') {
-    const all = resourcesNamed(name).map(({ namespaced }) => namespaced)
-    return all.length > 0 ? all : [true]
+    const namespacedFlags = resourcesNamed(name).map(({ namespaced }) => namespaced)
+    return namespacedFlags.length > 0 ? namespacedFlags : [true]
   }
   if (virtualResource(group, item) && (VIRTUAL.has(item) || item.startsWith('userextras/'))) return [false]
   const resource = resourceIn(group, name)

@@ -21,10 +21,10 @@ export function roleRuleCovers(a: PolicyRule, b: PolicyRule): boolean {
 /** Whether another rule of the role allows a verb on all resources of this rule, for every name. */
 export const grantsEveryName = (role: AnyRole, rule: PolicyRule, verb: string): boolean =>
   role.rules.some(
-    other =>
-      other !== rule &&
-      other.resourceNames.length === 0 &&
-      roleRuleCovers(other, { ...rule, verbs: [verb], resourceNames: [] }),
+    otherRule =>
+      otherRule !== rule &&
+      otherRule.resourceNames.length === 0 &&
+      roleRuleCovers(otherRule, { ...rule, verbs: [verb], resourceNames: [] }),
   )
 
 function coversWords(a: readonly string[], b: readonly string[], hasWildcard = true): boolean {
@@ -33,7 +33,8 @@ function coversWords(a: readonly string[], b: readonly string[], hasWildcard = t
 }
 
 const coversResources = (a: readonly string[], b: readonly string[]): boolean =>
-  a.includes('*') || b.every(item => !hasPlaceholder(item) && patternsForResource(item).some(one => a.includes(one)))
+  a.includes('*') ||
+  b.every(item => !hasPlaceholder(item) && patternsForResource(item).some(pattern => a.includes(pattern)))
 
 const coversUrl = (urls: readonly string[], url: string): boolean =>
-  !hasPlaceholder(url) && urls.some(one => !hasPlaceholder(one) && pathMatches(one, url))
+  !hasPlaceholder(url) && urls.some(pattern => !hasPlaceholder(pattern) && pathMatches(pattern, url))

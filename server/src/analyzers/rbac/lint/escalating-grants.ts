@@ -36,7 +36,9 @@ const escalatingInRules = memoizeByObject((index: RbacIndex) =>
 
 /** The escalations that a binding grants, the strongest first. */
 export const escalatingThrough = (binding: IndexedBinding, index: RbacIndex): Escalating[] =>
-  escalatingInRules(index)(index.grantedRules(binding)).filter(one => canGrant(binding.namespace, one.escalation))
+  escalatingInRules(index)(index.grantedRules(binding)).filter(permission =>
+    canGrant(binding.namespace, permission.escalation),
+  )
 
 /** If a template fills in the role's name, no binding is known to grant it. */
 export const grantingBindings = (role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] =>
@@ -44,8 +46,8 @@ export const grantingBindings = (role: IndexedRole, index: RbacIndex): readonly 
 
 /** Projects repeat the names of roles, so bindings in the same file come first. */
 export function nearestBindings(role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] {
-  const all = index.bindingsOf(role)
-  return byFile(all).get(role.object.uri) ?? grantingBindings(role, index)
+  const bindings = index.bindingsOf(role)
+  return byFile(bindings).get(role.object.uri) ?? grantingBindings(role, index)
 }
 
 const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) => groupBy(bindings, ({ object }) => object.uri))
@@ -57,12 +59,18 @@ const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) => groupBy(
 export const worstGrant = memoizeByObject((index: RbacIndex) =>
   memoizeByObject((bindings: readonly IndexedBinding[]) =>
     memoize((escalation: Escalation): EscalatingGrant | 'reported' | undefined => {
-      const all = bindings
+      const boundSubjects = bindings
         .filter(({ namespace }) => canGrant(namespace, escalation))
         .flatMap(binding => binding.model.subjects.map(subject => ({ binding, subject })))
         .filter(({ subject }) => subject.name !== '')
-      const grants = all.filter(one => !isReported(one, index)).map(one => evaluate(one, escalation, index))
-      return grants.find(({ isDangerous }) => isDangerous) ?? grants[0] ?? (all.length > 0 ? 'reported' : undefined)
+      const grants = boundSubjects
+        .filter(boundSubject => !isReported(boundSubject, index))
+        .map(boundSubject => evaluate(boundSubject, escalation, index))
+      return (
+        grants.find(({ isDangerous }) => isDangerous) ??
+        grants[0] ??
+        (boundSubjects.length > 0 ? 'reported' : undefined)
+      )
     }),
   ),
 )
@@ -85,7 +93,9 @@ function evaluate(grant: MatchedSubject, escalation: Escalation, index: RbacInde
 function findStronger({ binding, subject }: MatchedSubject, { account }: Escalation, index: RbacIndex) {
   const { namespace } = binding.model.metadata
   const names = strongAccounts(index).get(namespace)
-  const own = subject.kind === 'ServiceAccount' && (subject.namespace || namespace) === namespace && subject.name
-  for (const name of account ? [account.name] : (names ?? [])) if (name !== own && names?.has(name)) return name
+  const subjectAccountName =
+    subject.kind === 'ServiceAccount' && (subject.namespace || namespace) === namespace && subject.name
+  for (const name of account ? [account.name] : (names ?? []))
+    if (name !== subjectAccountName && names?.has(name)) return name
   return undefined
 }

@@ -60,20 +60,21 @@ export type LimitToName = (row: Escalation, name: string) => Escalation | undefi
 
 /** Each escalation of the rules once, the strongest first. */
 export function escalatingIn(rules: readonly PolicyRule[], limit?: LimitToName): Escalating[] {
-  const found = new Map<Escalation, Escalating>()
+  const permissionByEscalation = new Map<Escalation, Escalating>()
   const matches = rules.flatMap(matchRows)
   for (const row of ESCALATIONS) {
     const ofRow = matches.filter(({ escalation }) => escalation === row)
     const { needs } = row
     if (needs && ofRow.length > 0 && !rules.some(rule => match({ ...row, resources: needs }, rule))) continue
-    for (const one of ofRow) {
-      const names = one.rule.resourceNames
+    for (const permission of ofRow) {
+      const names = permission.rule.resourceNames
       const isUnlimited = names.length === 0 || names.some(name => row.names?.includes(name))
       for (const escalation of isUnlimited ? [row] : names.flatMap(name => limit?.(row, name) ?? []))
-        if (!found.has(escalation)) found.set(escalation, { ...one, escalation })
+        if (!permissionByEscalation.has(escalation))
+          permissionByEscalation.set(escalation, { ...permission, escalation })
     }
   }
-  return [...found.values()]
+  return [...permissionByEscalation.values()]
 }
 
 export const matchRows = memoizeByObject((rule: PolicyRule) => ESCALATIONS.flatMap(row => match(row, rule) ?? []))
@@ -82,7 +83,7 @@ function match(escalation: Escalation, rule: PolicyRule): Escalating | undefined
   const verb = findEntry(rule.verbs, escalation.verbs)
   if (verb === undefined || rule.incomplete || findEntry(rule.apiGroups, escalation.groups) === undefined)
     return undefined
-  const patterns = escalation.resources.flatMap(one => patternsForResource(one))
+  const patterns = escalation.resources.flatMap(escalationResource => patternsForResource(escalationResource))
   const resource = findEntry(rule.resources, patterns)
   return resource === undefined ? undefined : { escalation, rule, verb, resource }
 }

@@ -33,7 +33,7 @@ export function absentItems({ resources, live }: AccessLists<RuleResources>, min
       if (living.length > 0 && !isOfRemovedGroup(list, item, minor)) return []
       if (living.some(group => !resourceFault(group, item, minor))) return []
       const homes = gone.map(group => ({ group, home: servedHome(group, item, minor) }))
-      const { group, home } = homes.find(one => one.home) ?? homes[0] ?? { group: '', home: undefined }
+      const { group, home } = homes.find(move => move.home) ?? homes[0] ?? { group: '', home: undefined }
       if (home && isListed(role, home)) return []
       return [{ role, rule, index, item, group, home }]
     })

@@ -39,4 +39,6 @@ export function knownRoles(deployed: DeployedObjects): KnownRoles {
 }
 
 export const isTemplatedName = ({ open }: KnownRoles, kind: string, name: string): boolean =>
-  open.some(one => one.kind === kind && name.startsWith(one.start) && name.endsWith(one.end))
+  open.some(
+    namePattern => namePattern.kind === kind && name.startsWith(namePattern.start) && name.endsWith(namePattern.end),
+  )

@@ -13,7 +13,7 @@ function holderRoles({ object, context, model }: RbacContext): (IndexedRole | un
   const index = deployedIndex(object, context)
   const [account, ...others] = new Set(
     nearestBindings(indexedRbac(object, model), index).flatMap(({ model }) =>
-      model.subjects.map(one => accountOf(one, model)),
+      model.subjects.map(subject => accountOf(subject, model)),
     ),
   )
   const bound = account === undefined || others.length > 0 ? [] : index.boundUser(account)

@@ -7,13 +7,13 @@ import { addRoleRule } from './edit-rule.ts'
 import type { RuleOfRole } from './resource-rules.ts'
 
 /** Grants items of a rule in the groups that have them, without granting anything else. */
-export function moveToGroups(found: RuleOfRole, moves: readonly CorrectedResource[], minor: Minor): FixPlan[] {
-  const { role, rule } = found
+export function moveToGroups(roleRule: RuleOfRole, moves: readonly CorrectedResource[], minor: Minor): FixPlan[] {
+  const { role, rule } = roleRule
   const groups = [...new Set(moves.map(({ to }) => to.group))]
   const [group] = groups
   if (group === undefined) return []
   const names = listAnd(groups.map(name => `"${name}"`))
-  const renames = moves.flatMap(({ index, to }) => rename(found, index, to.resource))
+  const renames = moves.flatMap(({ index, to }) => rename(roleRule, index, to.resource))
   const isWhole = groups.length === 1 && rule.apiGroups.length === 1 && moves.length === rule.resources.length
   if (isWhole) {
     const change: Change = { op: 'set', path: [...rule.path, 'apiGroups', 0], value: group }
@@ -21,7 +21,7 @@ export function moveToGroups(found: RuleOfRole, moves: readonly CorrectedResourc
   }
   const path = [...rule.path, 'apiGroups']
   const additions = groups.map((value): Change => ({ op: 'append', path, value }))
-  if (!groups.some(name => widens(found, name, moves, minor)))
+  if (!groups.some(name => widens(roleRule, name, moves, minor)))
     return [
       {
         title: `Add the ${groups.length > 1 ? 'groups' : 'group'} ${names}`,

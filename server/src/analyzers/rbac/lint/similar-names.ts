@@ -14,8 +14,8 @@ export function isTypo(written: string, suggestion: string): boolean {
     return false
   const parts = written.split(SEPARATOR)
   const others = suggestion.split(SEPARATOR)
-  const isTelling = (part: string, other: string | undefined) =>
-    part === other || (part.length >= SHORTEST && (other ?? '').length >= SHORTEST)
+  const isTelling = (part: string, otherPart: string | undefined) =>
+    part === otherPart || (part.length >= SHORTEST && (otherPart ?? '').length >= SHORTEST)
   return parts.length !== others.length || parts.every((part, i) => isTelling(part, others[i]))
 }
 

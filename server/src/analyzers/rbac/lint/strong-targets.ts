@@ -71,7 +71,12 @@ export const strongAccounts = memoizeByObject((index: RbacIndex): ReadonlyMap<st
     ({ namespace, isClusterWide }) => namespace !== '' && isClusterWide,
   )
   const groups = groupBy(accounts, ({ namespace }) => namespace)
-  return new Map([...groups].map(([namespace, all]) => [namespace, new Set(all.map(({ name }) => name))]))
+  return new Map(
+    [...groups].map(([namespace, namespaceAccounts]) => [
+      namespace,
+      new Set(namespaceAccounts.map(({ name }) => name)),
+    ]),
+  )
 })
 
 /** resourceNames do not make a rule harmless if they name a role or an identity that has an escalation itself. */
@@ -89,7 +94,7 @@ function limitToTargets(row: Escalation, targets: readonly StrongTarget[]): Esca
   if (!first) return undefined
   const { kind, name, escalations } = first
   const isRole = kind.endsWith('Role')
-  const local = escalations.filter(one => !hasTrait(one, 'cluster'))
+  const local = escalations.filter(escalation => !hasTrait(escalation, 'cluster'))
   const [strongest] = isRole && local.length > 0 ? local : escalations
   const what = `${isRole ? 'grant' : 'act as'} ${kind} ${name}, and so ${strongest?.what}`
   if (isRole) return { ...row, what, traits: strongest?.traits.filter(trait => trait !== 'edit') ?? [] }

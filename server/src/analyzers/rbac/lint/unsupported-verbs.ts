@@ -37,18 +37,18 @@ export const unsupportedVerbs = ({ isMistake }: { isMistake: boolean }) =>
   defineCheck<RbacContext>()({
     messages: MESSAGES,
     check(_, { report, memo }) {
-      for (const found of memo(listsOf).memo(findUnsupportedVerbs)) {
-        if (found.isMistake === isMistake) report(found.what, found.at, found.data, { fixes: found.fixes })
+      for (const problem of memo(listsOf).memo(findUnsupportedVerbs)) {
+        if (problem.isMistake === isMistake) report(problem.what, problem.at, problem.data, { fixes: problem.fixes })
       }
     },
   })
 
 function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
-  const all: UnsupportedVerbs[] = []
+  const problems: UnsupportedVerbs[] = []
   const faulty = memo(faultyItems).map(({ list, index }) => ({ rule: list.rule, index }))
   const told = new Set([...faulty, ...memo(absentItems)].map(({ rule, index }) => `${rule.index} ${index}`))
-  for (const found of resources) {
-    const { rule } = found
+  for (const resourceList of resources) {
+    const { rule } = resourceList
     if (
       rule.verbs.some(verb => verb === '*' || hasPlaceholder(verb) || isForAnyResource(verb)) ||
       !rule.verbs.some(isKnownVerb)
@@ -74,7 +74,7 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
       const at = atValue([...rule.path, 'resources', index])
       const has = (verbs?.size ?? 0) < 4 ? supportedInWords(verbs) : `no ${quotedOr(rule.verbs)}`
       const data = { item, group, has }
-      all.push({ what: isWhole ? 'rule' : 'item', at, data, fixes: [], isMistake: isWhole && !isCopied })
+      problems.push({ what: isWhole ? 'rule' : 'item', at, data, fixes: [], isMistake: isWhole && !isCopied })
     }
     if (dead.length === items.length || items.some(({ verbs }) => !verbs)) continue
     const idle = rule.verbs.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
@@ -87,9 +87,9 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
       group,
       has: supportedInWords(first.verbs),
     }
-    all.push({ what: 'verb', at: atVerb(rule, verb), data, fixes: removal(found, idle), isMistake: false })
+    problems.push({ what: 'verb', at: atVerb(rule, verb), data, fixes: removal(resourceList, idle), isMistake: false })
   }
-  return all
+  return problems
 }
 
 /** Many roles list them together out of habit. */
@@ -104,8 +104,8 @@ const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 
 const supportedInWords = (verbs: ReadonlySet<string> = new Set()): string =>
   verbs.size < 4 ? `only ${joined([...verbs], 'and')}` : joined([...verbs], 'and')
 
-function removal(found: RuleOfRole, verbs: readonly string[]): FixPlan[] {
-  const indexes = found.rule.verbs.flatMap((verb, index) => (verbs.includes(verb) ? [index] : []))
-  const changes = removeItems(found, 'verbs', indexes)
+function removal(roleRule: RuleOfRole, verbs: readonly string[]): FixPlan[] {
+  const indexes = roleRule.rule.verbs.flatMap((verb, index) => (verbs.includes(verb) ? [index] : []))
+  const changes = removeItems(roleRule, 'verbs', indexes)
   return changes ? [{ title: `Remove ${joined(verbs, 'and')} (no effect)`, preferred: true, changes }] : []
 }

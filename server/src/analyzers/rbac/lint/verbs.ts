@@ -31,17 +31,19 @@ export function verbsOfResource({ apiGroups }: PolicyRule, item: string): Readon
     const asked = virtualResource(group, item)
     if (asked && !ASKED_ONLY.has(item)) return undefined
     for (const verb of asked?.verbs ?? []) verbs.add(verb)
-    const found = lookUp(group, item)
-    if (!found) continue
-    for (const verb of (found.subresource ?? found.resource).verbs) verbs.add(verb)
-    if (!found.subresource) for (const verb of specialFor(group, item)) verbs.add(verb)
+    const definition = lookUp(group, item)
+    if (!definition) continue
+    for (const verb of (definition.subresource ?? definition.resource).verbs) verbs.add(verb)
+    if (!definition.subresource) for (const verb of specialFor(group, item)) verbs.add(verb)
   }
   return verbs.size === 0 ? undefined : verbs
 }
 
 const specialFor = (group: string, resource: string): string[] =>
   specialVerbs.flatMap(({ verb, resources }) =>
-    resources !== 'any' && resources.some(one => one.group === group && one.resource === resource) ? [verb] : [],
+    resources !== 'any' && resources.some(target => target.group === group && target.resource === resource)
+      ? [verb]
+      : [],
   )
 
 export const isReadVerb = (verb: string): boolean => verb === 'get' || verb === 'list' || verb === 'watch'

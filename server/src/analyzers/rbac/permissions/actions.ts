@@ -12,9 +12,12 @@ import { targetInWords } from '../words.ts'
 import type { GrantedRule } from './grants.ts'
 
 /** Splits the rules of one user by verb and target. Beyond the limit, the targets of a rule stay together. */
-export function createActionLister(all: readonly GrantedRule[], index: RbacIndex): (one: GrantedRule) => Action[] {
+export function createActionLister(
+  grantedRules: readonly GrantedRule[],
+  index: RbacIndex,
+): (grantedRule: GrantedRule) => Action[] {
   let room: number = INPUT_LIMITS.listedPermissions
-  const byNamespace = groupBy(all, ({ binding }) => binding.namespace)
+  const byNamespace = groupBy(grantedRules, ({ binding }) => binding.namespace)
   const boundIn = memoize((namespace: string) =>
     distinctRules((byNamespace.get(namespace) ?? []).map(({ effective }) => effective.rule)),
   )

@@ -24,23 +24,23 @@ export function grantsOf(user: string | undefined, groups: readonly string[], in
     ...groups.flatMap(group => index.boundGroup(group)),
   ]
   const inOrder = distinct(bound).sort((a, b) => orderOf(index, a) - orderOf(index, b))
-  const withRole = (one: MatchedSubject) => ({ ...one, given: index.roleOf(one.binding) })
+  const withRole = (boundSubject: MatchedSubject) => ({ ...boundSubject, given: index.roleOf(boundSubject.binding) })
   const given = inOrder.map(withRole)
   const isKnown = new Set(inOrder.map(({ binding }) => binding))
   const possible = distinct(index.possiblyBound(user, groups)).filter(({ binding }) => !isKnown.has(binding))
   return {
     ...rulesIn(given),
-    unknown: [...given.filter(one => !one.given.complete), ...possible.map(withRole)],
+    unknown: [...given.filter(grant => !grant.given.complete), ...possible.map(withRole)],
   }
 }
 
 function rulesIn(given: readonly (MatchedSubject & { given: GrantedRole })[]): Pick<Granted, 'rules' | 'leftOut'> {
   const rules: GrantedRule[] = []
   let leftOut = 0
-  for (const one of given) {
-    for (const effective of one.given.rules) {
-      if (!hasEffect(effective, one)) continue
-      if (rules.length < INPUT_LIMITS.listedPermissions) rules.push({ ...one, effective })
+  for (const grant of given) {
+    for (const effective of grant.given.rules) {
+      if (!hasEffect(effective, grant)) continue
+      if (rules.length < INPUT_LIMITS.listedPermissions) rules.push({ ...grant, effective })
       else leftOut++
     }
   }
@@ -50,7 +50,8 @@ function rulesIn(given: readonly (MatchedSubject & { given: GrantedRole })[]): P
 /** A binding that matches the user several times grants its role once. */
 function distinct(bound: readonly MatchedSubject[]): MatchedSubject[] {
   const byBinding = new Map<MatchedSubject['binding'], MatchedSubject>()
-  for (const one of bound) if (!byBinding.has(one.binding)) byBinding.set(one.binding, one)
+  for (const boundSubject of bound)
+    if (!byBinding.has(boundSubject.binding)) byBinding.set(boundSubject.binding, boundSubject)
   return [...byBinding.values()]
 }
 

@@ -20,28 +20,29 @@ import { defaultsInWords, grantedRuleTitle, unknownGrantReason } from './permiss
 export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
   const { fallbackVerb: verb, ...first } = asked
   const request = normalizeRequest(first)
-  const found = holdersOfAttributes(request, context, index)
-  if (verb === undefined) return withOtherVerbs(found, request, index)
+  const verbHolders = holdersOfAttributes(request, context, index)
+  if (verb === undefined) return withOtherVerbs(verbHolders, request, index)
   const others = holdersOfAttributes(normalizeRequest({ ...first, verb }), context, index)
   const isKnown = isAmong(others.holders, request)
-  const holders = [...others.holders, ...found.holders.filter(holder => !isKnown(holder))]
-  return { ...others, holders, dependsOn: reasonsOf(others, found) }
+  const holders = [...others.holders, ...verbHolders.holders.filter(holder => !isKnown(holder))]
+  return { ...others, holders, dependsOn: reasonsOf(others, verbHolders) }
 }
 
 function isAmong(known: readonly Draft[], { namespace }: RequestAttributes): (holder: Draft) => boolean {
   const bySubject = groupBy(known, holderName)
-  return holder => bySubject.get(holderName(holder))?.some(one => covers(one, holder, namespace)) ?? false
+  return holder =>
+    bySubject.get(holderName(holder))?.some(knownHolder => covers(knownHolder, holder, namespace)) ?? false
 }
 
-function withOtherVerbs(found: HoldersDraft, request: RequestAttributes, index: RbacIndex): HoldersDraft {
-  let { holders, dependsOn } = found
+function withOtherVerbs(draft: HoldersDraft, request: RequestAttributes, index: RbacIndex): HoldersDraft {
+  let { holders, dependsOn } = draft
   for (const verb of verbsWithSameData(request)) {
     const name = verb === 'deletecollection' ? '' : request.name
-    const some = holdersOfVerb({ ...request, verb, name }, index, isAmong(holders, request))
-    holders = [...holders, ...some.holders.map(one => ({ ...one, verb }))]
-    dependsOn = reasonsOf({ dependsOn }, some)
+    const verbHolders = holdersOfVerb({ ...request, verb, name }, index, isAmong(holders, request))
+    holders = [...holders, ...verbHolders.holders.map(holder => ({ ...holder, verb }))]
+    dependsOn = reasonsOf({ dependsOn }, verbHolders)
   }
-  return { ...found, holders, dependsOn }
+  return { ...draft, holders, dependsOn }
 }
 
 /** The response to a patch or deletion of a Secret contains its data, even in a dry run. */
@@ -56,32 +57,32 @@ function verbsWithSameData({ resourceRequest, verb, apiGroup, resource, subresou
 }
 
 function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): HoldersDraft {
-  const found = {
+  const draft = {
     ...holdersOfVerb(request, index),
     byDefault: defaultsInWords(defaultGrants(index, { request }).filter(isForPeople)),
   }
   const further = furtherOf(request, context)
-  if (!further) return found
+  if (!further) return draft
   const second = holdersOfVerb(further.asked, index)
   const also = groupBy(second.holders, holderName)
-  const holders = found.holders.flatMap(holder => {
-    const own = also.get(holderName(holder)) ?? []
-    if (own.some(one => covers(one, holder, request.namespace))) return [holder]
+  const holders = draft.holders.flatMap(holder => {
+    const furtherGrants = also.get(holderName(holder)) ?? []
+    if (furtherGrants.some(furtherGrant => covers(furtherGrant, holder, request.namespace))) return [holder]
     // Both verbs are needed in the same namespace.
-    const places = holder.grantedIn === '' ? new Set(own.map(({ grantedIn }) => grantedIn)) : []
+    const places = holder.grantedIn === '' ? new Set(furtherGrants.map(({ grantedIn }) => grantedIn)) : []
     return Array.from(places, grantedIn => ({ ...holder, grantedIn }))
   })
-  return { ...found, holders, dependsOn: reasonsOf(found, second) }
+  return { ...draft, holders, dependsOn: reasonsOf(draft, second) }
 }
 
 type Draft = WithLocation<Holder>
 
 /** Whether a grant applies wherever another one does, of the namespaces that are asked about. */
-const covers = (one: Draft, other: Draft, asked: string | undefined): boolean =>
-  asked !== ANY_NAMESPACE || one.grantedIn === '' || one.grantedIn === other.grantedIn
+const covers = (holder: Draft, otherHolder: Draft, asked: string | undefined): boolean =>
+  asked !== ANY_NAMESPACE || holder.grantedIn === '' || holder.grantedIn === otherHolder.grantedIn
 
-const reasonsOf = (...all: Pick<HoldersDraft, 'dependsOn'>[]): string[] => [
-  ...new Set(all.flatMap(one => one.dependsOn)),
+const reasonsOf = (...drafts: Pick<HoldersDraft, 'dependsOn'>[]): string[] => [
+  ...new Set(drafts.flatMap(draft => draft.dependsOn)),
 ]
 
 /** Whether it is not for a controller of Kubernetes, which would be a long list. */
@@ -101,9 +102,9 @@ function holdersOfVerb(
     const { given, rule, answer } = evaluateRole(binding)
     if (answer === false) continue
     for (const subject of binding.model.subjects) {
-      const own = holderOf(subject, binding, rule ? grantedRuleTitle(given, rule) : '')
-      if (isKnown && own.some(isKnown)) continue
-      if (rule && scope === true) holders.push(...own)
+      const subjectHolders = holderOf(subject, binding, rule ? grantedRuleTitle(given, rule) : '')
+      if (isKnown && subjectHolders.some(isKnown)) continue
+      if (rule && scope === true) holders.push(...subjectHolders)
       if (hasConditions(answer) || hasConditions(scope)) dependsOn.add(unknownGrantReason({ binding, subject, given }))
     }
   }

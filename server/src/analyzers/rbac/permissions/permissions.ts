@@ -32,7 +32,7 @@ export function permissionsOf(
   const actionsOf = createActionLister(rules, index)
   const absent = unknownAccount(user, index, cluster)
   return {
-    notes: absent.map(one => unknownNamesInWords([one])),
+    notes: absent.map(unknownName => unknownNamesInWords([unknownName])),
     user,
     groups: [...groups],
     permissions: rules.map(rule => permissionOf(rule, actionsOf(rule), limitsOf)),
@@ -52,7 +52,7 @@ export function permissionsOf(
 export const defaultsInWords = (grants: readonly DefaultGrant[]): string[] =>
   Array.from(
     groupBy(grants, ({ subject }) => subject),
-    ([subject, own]) => `${subject} has ${listAnd(own.map(({ role }) => role))}`,
+    ([subject, subjectGrants]) => `${subject} has ${listAnd(subjectGrants.map(({ role }) => role))}`,
   )
 
 function permissionOf(

@@ -17,12 +17,12 @@ const misspelled = defineCheck<RbacContext>()({
     found: '{key} has no effect. Did you mean {suggestion}?',
   },
   check({ model }, { report }) {
-    const all = annotationsOf(model)
-    for (const { key, path } of all) {
+    const annotations = annotationsOf(model)
+    for (const { key, path } of annotations) {
       if (knownAnnotation(key) || OTHERS.has(key)) continue
       const suggestion = MISTAKEN.get(key)?.key ?? nearest(key, NAMES)
       if (suggestion === undefined) continue
-      const isThere = all.some(one => one.key === suggestion)
+      const isThere = annotations.some(annotation => annotation.key === suggestion)
       const changes = [{ op: 'rename' as const, path, to: suggestion }]
       const fixes = isThere ? [] : [{ title: `Rename to ${suggestion}`, preferred: true, changes }]
       report('found', atKey(path), { key, suggestion }, { fixes })
@@ -86,13 +86,13 @@ const withoutPartner = defineCheck<RbacContext>()({
   check({ model, object }, { report }) {
     const { metadata } = model
     if (metadata.incomplete) return
-    const all = annotationsOf(model)
-    for (const { key, path } of all) {
+    const annotations = annotationsOf(model)
+    for (const { key, path } of annotations) {
       const needs = knownAnnotation(key)?.needs
       if (needs === undefined || metadata.annotations.has(needs)) continue
       report('partner', atKey(path), { key, needs }, { severity: needs === 'helm.sh/hook' ? 'information' : 'warning' })
     }
-    const release = all.find(({ key }) => key === RELEASE)
+    const release = annotations.find(({ key }) => key === RELEASE)
     if (release && metadata.annotations.has(RELEASE_NAMESPACE) && metadata.labels.get(MANAGED_BY) !== 'Helm') {
       const labels = [...metadata.path, 'labels']
       const isThere = metadata.labels.has(MANAGED_BY)
@@ -103,7 +103,7 @@ const withoutPartner = defineCheck<RbacContext>()({
           : [{ op: 'insert' as const, path: metadata.path, key: 'labels', value: { [MANAGED_BY]: 'Helm' } }]
       report('label', atKey(release.path), {}, { fixes: [{ title: `Add ${MANAGED_BY}: Helm`, changes }] })
     }
-    const policy = all.find(({ key }) => key === 'helm.sh/resource-policy')
+    const policy = annotations.find(({ key }) => key === 'helm.sh/resource-policy')
     const outer = deref(object.document.root)
     const isInList = object.path.length > 0 && outer?.type === 'mapping' && fieldOf(outer, 'items') !== undefined
     if (policy && isInList) report('list', atKey(policy.path))

@@ -26,32 +26,39 @@ const inRole = defineCheck<RbacContext>()({
   check(target, { report, memo }) {
     // The model only guesses a kind that a template fills in.
     if (target.object.kind !== 'Role') return
-    for (const found of resourceRules(target)) {
-      const { rule } = found
+    for (const roleRule of resourceRules(target)) {
+      const { rule } = roleRule
       const listed = new Set(rule.resources)
       rule.resources.forEach((item, index) => {
         if (!isClusterScoped(rule, item)) return
         const at = atValue([...rule.path, 'resources', index])
-        const own = ownNamespaceVerbs(rule, item)
-        const verbs = own ? rule.verbs.filter(verb => verb !== '*' && !own.has(verb)) : rule.verbs
+        const namespacedVerbs = ownNamespaceVerbs(rule, item)
+        const verbs = namespacedVerbs
+          ? rule.verbs.filter(verb => verb !== '*' && !namespacedVerbs.has(verb))
+          : rule.verbs
         // The problem of a resource also covers its subresources.
-        if (verbs.length === 0 || (item.includes('/') && (own || listed.has(plainName(item))))) return
+        if (verbs.length === 0 || (item.includes('/') && (namespacedVerbs || listed.has(plainName(item))))) return
         const isWhole = verbs.length === rule.verbs.length
-        const fixes = own ? [] : removal(found, index)
-        if (memo(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))) {
+        const fixes = namespacedVerbs ? [] : removal(roleRule, index)
+        if (
+          memo(clusterWideRules).some(otherRule => roleRuleCovers(otherRule, { ...rule, verbs, resources: [item] }))
+        ) {
           if (isWhole) report('granted', at, { item }, { fixes, severity: 'hint' })
           return
         }
         const data = { item, verbs: joined(verbs, 'and') }
-        report(own ? 'namespaces' : 'found', at, data, { fixes, severity: isWhole ? 'warning' : 'information' })
+        report(namespacedVerbs ? 'namespaces' : 'found', at, data, {
+          fixes,
+          severity: isWhole ? 'warning' : 'information',
+        })
       })
     }
   },
 })
 
-function removal(found: RuleOfRole, index: number): FixPlan[] {
-  const changes = removeItems(found, 'resources', [index])
-  return changes ? [{ title: `Remove "${found.rule.resources[index]}" (grants nothing)`, changes }] : []
+function removal(roleRule: RuleOfRole, index: number): FixPlan[] {
+  const changes = removeItems(roleRule, 'resources', [index])
+  return changes ? [{ title: `Remove "${roleRule.rule.resources[index]}" (grants nothing)`, changes }] : []
 }
 
 const throughRoleBinding = defineCheck<RbacContext>()({
@@ -69,11 +76,11 @@ const throughRoleBinding = defineCheck<RbacContext>()({
     const lost = rules.flatMap(rule => lostOf(rule).map(item => ({ rule, item })))
     if (lost.length === 0) return
     const isAll = rules.every(isLost)
-    const own = lost.find(({ rule }) => role.model.rules.includes(rule))?.rule
-    if (!isAll && (!own || index.bindingsOf(role).some(({ namespace }) => namespace === ''))) return
+    const writtenRule = lost.find(({ rule }) => role.model.rules.includes(rule))?.rule
+    if (!isAll && (!writtenRule || index.bindingsOf(role).some(({ namespace }) => namespace === ''))) return
     const what = joined([...new Set(lost.map(({ item }) => item))], 'and')
     const are = new Set(lost.map(({ item }) => item)).size > 1 || !what.startsWith('/') ? 'are' : 'is'
-    const related = own ? [{ at: atEntry(own.path), message: 'The rule.', object: role.object }] : []
+    const related = writtenRule ? [{ at: atEntry(writtenRule.path), message: 'The rule.', object: role.object }] : []
     const at = atValue([...model.roleRef.path, 'name'])
     const extra = { related, ...(!isAll && { severity: 'information' as const }) }
     report(isAll ? 'all' : 'some', at, { what, are, role: role.model.metadata.name }, extra)

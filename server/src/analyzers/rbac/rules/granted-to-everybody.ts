@@ -68,8 +68,8 @@ const SELF_REVIEWS = ['selfsubjectaccessreviews', 'selfsubjectrulesreviews', 'se
 function findWrite(binding: IndexedBinding, index: RbacIndex): { verb: string; resource: string } | undefined {
   for (const { rule } of index.grantedRules(binding)) {
     const [url] = binding.namespace === '' ? rule.nonResourceURLs : []
-    const resource = url ?? rule.resources.find(one => !SELF_REVIEWS.includes(one))
-    const verb = rule.verbs.find(one => (url === undefined ? WRITES : URL_WRITES).includes(one))
+    const resource = url ?? rule.resources.find(ruleResource => !SELF_REVIEWS.includes(ruleResource))
+    const verb = rule.verbs.find(ruleVerb => (url === undefined ? WRITES : URL_WRITES).includes(ruleVerb))
     if (verb !== undefined && resource !== undefined) return { verb, resource }
   }
   return undefined

@@ -22,10 +22,11 @@ const redundantRule = defineCheck<RbacContext>()({
     const gone = new Set<PolicyRule>()
     for (const rule of model.rules) {
       if (faulty.has(rule)) continue
-      const other = model.rules.find(
-        one => one !== rule && !gone.has(one) && roleRuleCovers(one, rule) && isKept(one, rule),
+      const coveringRule = model.rules.find(
+        otherRule =>
+          otherRule !== rule && !gone.has(otherRule) && roleRuleCovers(otherRule, rule) && isKept(otherRule, rule),
       )
-      if (!other) continue
+      if (!coveringRule) continue
       gone.add(rule)
       const fixes = [
         {
@@ -34,15 +35,16 @@ const redundantRule = defineCheck<RbacContext>()({
           changes: [{ op: 'remove' as const, path: rule.path }],
         },
       ]
-      const related = [{ at: atEntry(other.path), message: 'This rule already grants it.' }]
-      const message = roleRuleCovers(rule, other) ? 'same' : 'found'
-      report(message, atEntry(rule.path), { other: other.index + 1 }, { fixes, related })
+      const related = [{ at: atEntry(coveringRule.path), message: 'This rule already grants it.' }]
+      const message = roleRuleCovers(rule, coveringRule) ? 'same' : 'found'
+      report(message, atEntry(rule.path), { other: coveringRule.index + 1 }, { fixes, related })
     }
   },
 })
 
 /** If two rules grant the same, the first one is kept. */
-const isKept = (one: PolicyRule, rule: PolicyRule): boolean => one.index < rule.index || !roleRuleCovers(rule, one)
+const isKept = (coveringRule: PolicyRule, rule: PolicyRule): boolean =>
+  coveringRule.index < rule.index || !roleRuleCovers(rule, coveringRule)
 
 const noSubjects = defineCheck<RbacContext>()({
   messages: {

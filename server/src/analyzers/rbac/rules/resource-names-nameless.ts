@@ -42,8 +42,8 @@ export default defineRule<RbacContext>()({
     rarely: 'With resourceNames, {verbs} is denied unless the request has the field selector metadata.name=NAME.',
   },
   check(target, { report, memo }) {
-    for (const found of resourceRules(target).filter(isNamed)) {
-      const { rule, role } = found
+    for (const roleRule of resourceRules(target).filter(isNamed)) {
+      const { rule, role } = roleRule
       const open = (verb: string) => rule.verbs.includes(verb) && !grantsEveryName(role, rule, verb)
       for (const verb of NEVER_NAMED.filter(open)) {
         if (verb === 'create' && (!areOnlyObjects(rule.resources) || isForGateway(rule))) continue
@@ -51,9 +51,9 @@ export default defineRule<RbacContext>()({
         // A client that updates does not use server-side apply, unless the rule just lists every verb.
         const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list') && !rule.verbs.includes('delete')
         const unnamed = { ...rule, verbs: [verb], resourceNames: [] }
-        const isGranted = memo(holderRules).some(other => roleRuleCovers(other, unnamed))
+        const isGranted = memo(holderRules).some(otherRule => roleRuleCovers(otherRule, unnamed))
         const extra = {
-          fixes: fixesFor(found, [verb]),
+          fixes: fixesFor(roleRule, [verb]),
           ...((isGranted || (isApply && !isNeeded)) && { severity: 'hint' as const }),
         }
         report(isGranted ? 'granted' : isApply ? 'apply' : 'never', atVerb(rule, verb), { verb }, extra)
@@ -63,7 +63,7 @@ export default defineRule<RbacContext>()({
       const severity = rule.verbs.length === more.length + 1 ? 'information' : 'hint'
       const verbs = [first, ...more]
       const data = { verbs: quotedOr(verbs) }
-      report('rarely', atVerb(rule, first), data, { severity, fixes: fixesFor(found, verbs) })
+      report('rarely', atVerb(rule, first), data, { severity, fixes: fixesFor(roleRule, verbs) })
     }
   },
 })

@@ -37,11 +37,11 @@ export default defineRule<RbacContext>()({
   },
   check({ object, context }, { report, memo }) {
     if (context.isVersionAssumed && object.document.template) return
-    for (const found of memo(listsOf).memo(unservedItems)) {
-      const { rule, index, item, when, minor, group = '' } = found
-      const instead = found.instead === '' ? '' : ` Replacement: ${found.instead}.`
+    for (const unserved of memo(listsOf).memo(unservedItems)) {
+      const { rule, index, item, when, minor, group = '' } = unserved
+      const instead = unserved.instead === '' ? '' : ` Replacement: ${unserved.instead}.`
       const at = atValue([...rule.path, 'resources', index])
-      const extra = when === 'comes' ? {} : { fixes: removal(found) }
+      const extra = when === 'comes' ? {} : { fixes: removal(unserved) }
       report(
         when === 'gone' && group && !resourceIn(group, plainName(item)) ? 'group' : when,
         at,
@@ -52,9 +52,9 @@ export default defineRule<RbacContext>()({
   },
 })
 
-function removal(found: UnservedItem): FixPlan[] {
-  const changes = removeItems(found, 'resources', [found.index])
-  return changes ? [{ title: `Remove "${found.item}" (grants nothing)`, preferred: true, changes }] : []
+function removal(unserved: UnservedItem): FixPlan[] {
+  const changes = removeItems(unserved, 'resources', [unserved.index])
+  return changes ? [{ title: `Remove "${unserved.item}" (grants nothing)`, preferred: true, changes }] : []
 }
 
 /** An entry in `resources` that no longer exists, or does not exist yet. */
@@ -67,8 +67,8 @@ interface UnservedItem extends RuleOfRole, UnservedTime {
 
 /** Leaves out resources that moved to another group; for `shared`. */
 const unservedItems = ({ memo }: AccessLists<RuleResources>, minor: Minor): UnservedItem[] => [
-  ...memo(faultyItems).flatMap(found => ofLivingGroup(found, minor)),
-  ...memo(absentItems).flatMap(found => (found.home ? [] : ofAbsentGroup(found, minor))),
+  ...memo(faultyItems).flatMap(faultyItem => ofLivingGroup(faultyItem, minor)),
+  ...memo(absentItems).flatMap(absentItem => (absentItem.home ? [] : ofAbsentGroup(absentItem, minor))),
 ]
 
 function ofLivingGroup(
@@ -81,8 +81,8 @@ function ofLivingGroup(
 function ofAbsentGroup({ role, rule, index, item, group }: AbsentItem, minor: Minor): UnservedItem[] {
   const absence = groupAbsence(group, minor)
   if (!absence) return []
-  const found = { role, rule, index, item, group, instead: '' }
-  if ('comes' in absence) return [{ ...found, when: 'comes', minor: absence.comes }]
+  const itemFields = { role, rule, index, item, group, instead: '' }
+  if ('comes' in absence) return [{ ...itemFields, when: 'comes', minor: absence.comes }]
   const gone = lookUp(group, item)?.subresource?.removed ?? resourceIn(group, plainName(item))?.removed ?? absence.gone
-  return [{ ...found, when: 'gone', minor: gone }]
+  return [{ ...itemFields, when: 'gone', minor: gone }]
 }

@@ -51,7 +51,7 @@ export default defineRule<RbacContext>()({
   check({ model, object, context }, { report }) {
     if (!context.deployed || !isBinding(model) || model.incomplete) return
     const { areTogether = areInOneFile } = context
-    const missing = missingRole(model, other => areTogether(object, other), context.deployed())
+    const missing = missingRole(model, otherObject => areTogether(object, otherObject), context.deployed())
     if (!missing) return
     const { name, kind, path } = model.roleRef
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
@@ -61,15 +61,20 @@ export default defineRule<RbacContext>()({
         report('none', atValue([...path, 'name']), { title })
       return
     }
-    const { why, other } = missing
-    const isSure = why === 'near' ? isUnbound(other, deployedIndex(object, context)) : other.object.uri === object.uri
+    const { why, other: similarRole } = missing
+    const isSure =
+      why === 'near' ? isUnbound(similarRole, deployedIndex(object, context)) : similarRole.object.uri === object.uri
     const related = [
-      { at: atKey([...other.object.path, 'metadata', 'name']), message: other.title, object: other.object },
+      {
+        at: atKey([...similarRole.object.path, 'metadata', 'name']),
+        message: similarRole.title,
+        object: similarRole.object,
+      },
     ]
     const severity = isSure || why === 'kind' ? 'warning' : 'information'
     const fixes = fixesFor(model, missing).map(fix => ({ ...fix, preferred: severity === 'warning' }))
     const at = atValue([...path, why === 'kind' ? 'kind' : 'name'])
-    report(why, at, { title, other: other.title }, { severity, related, fixes })
+    report(why, at, { title, other: similarRole.title }, { severity, related, fixes })
   },
 })
 
@@ -100,7 +105,7 @@ type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: IndexedRole } | 
 /** undefined if the role exists, may exist, or is a default role, or if the files have no role of its kind. */
 function missingRole(
   binding: AnyBinding,
-  isNear: (other: KubernetesObject) => boolean,
+  isNear: (otherObject: KubernetesObject) => boolean,
   deployed: DeployedObjects,
 ): MissingRole | undefined {
   const { name, kind } = binding.roleRef
@@ -140,7 +145,7 @@ const withKind = <Binding extends AnyBinding>(binding: Binding, kind: string): B
 function canGive({ roleRef, metadata }: AnyBinding, { model }: IndexedRole): boolean {
   if (model.kind !== roleRef.kind) return false
   if (model.kind === 'ClusterRole') return true
-  const own = model.metadata.namespace
+  const roleNamespace = model.metadata.namespace
   const wanted = metadata.namespace
-  return own === '' || wanted === '' || own === wanted || hasPlaceholder(own + wanted)
+  return roleNamespace === '' || wanted === '' || roleNamespace === wanted || hasPlaceholder(roleNamespace + wanted)
 }

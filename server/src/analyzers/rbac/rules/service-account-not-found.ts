@@ -48,9 +48,12 @@ export default defineRule<RbacContext>()({
       if (!isCertain(subject, namespace) || mayProvide(context.deployed().cluster, ['ServiceAccount'], namespace))
         continue
       const same = known.named(name)
-      if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace))) continue
-      const similar = [...same, ...findSimilar(name, known.in(namespace), other => areTogether(object, other))]
-      const [suggestion, second] = similar.filter(one => !isBound(one, deployedIndex(object, context)))
+      if (same.some(account => account.namespace === namespace || isUnknownText(account.namespace))) continue
+      const similar = [
+        ...same,
+        ...findSimilar(name, known.in(namespace), otherObject => areTogether(object, otherObject)),
+      ]
+      const [suggestion, second] = similar.filter(account => !isBound(account, deployedIndex(object, context)))
       if (!suggestion) continue
       const related = [
         {
@@ -84,7 +87,7 @@ const isCertain = ({ kind, name, incomplete }: Subject, namespace: string): bool
 const findSimilar = (
   written: string,
   accounts: readonly KnownAccount[],
-  isNear: (other: KubernetesObject) => boolean,
+  isNear: (otherObject: KubernetesObject) => boolean,
 ): KnownAccount[] =>
   accounts
     .filter(

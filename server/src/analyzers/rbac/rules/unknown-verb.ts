@@ -49,9 +49,9 @@ const resourceVerb = defineCheck<RbacContext>()({
 
 /** Whether the role also has what a word such as "describe" or "exec" means. */
 function isSuggestionGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
-  const candidates = on === undefined ? [rule] : rules.filter(one => one.resources.includes(on))
+  const candidates = on === undefined ? [rule] : rules.filter(otherRule => otherRule.resources.includes(on))
   const needed = word === 'describe' ? ['get'] : on === undefined ? verbs : verbs.slice(-1)
-  return candidates.some(one => needed.every(verb => one.verbs.includes(verb)))
+  return candidates.some(candidateRule => needed.every(verb => candidateRule.verbs.includes(verb)))
 }
 
 const isCustom = ({ apiGroups }: PolicyRule): boolean => apiGroups.some(group => !isBuiltInGroup(group))

@@ -37,7 +37,10 @@ const wrongKind = defineCheck<RbacContext>()({
         const isBound =
           known &&
           model.subjects.some(
-            one => one.kind === 'ServiceAccount' && one.name === name && one.namespace === known.namespace,
+            otherSubject =>
+              otherSubject.kind === 'ServiceAccount' &&
+              otherSubject.name === name &&
+              otherSubject.namespace === known.namespace,
           )
         if (isBound) continue
         if (known) report('named', at, { name }, aboutAccount(subject, known))

@@ -49,8 +49,8 @@ const annotationsByKey = (object: KubernetesObject): ((key: string) => Annotatio
   })
 
 export const mappingIn = (holder: MappingNode | undefined, key: string): MappingNode | undefined => {
-  const found = holder && deref(fieldOf(holder, key)?.value)
-  return found?.type === 'mapping' ? found : undefined
+  const node = holder && deref(fieldOf(holder, key)?.value)
+  return node?.type === 'mapping' ? node : undefined
 }
 
 function readAnnotation(object: KubernetesObject, path: Path, written: Node): Annotation {

@@ -56,7 +56,7 @@ const annotatedRoles = (deployed: DeployedObjects): ((key: string) => Annotated)
       const annotation = role.model.metadata.annotations.has(key) ? annotationOf(role.object, key) : undefined
       return annotation ? [{ role, annotation }] : []
     })
-    const byTitle = new Map(roles.map(one => [one.role.title, one]))
+    const byTitle = new Map(roles.map(annotatedRole => [annotatedRole.role.title, annotatedRole]))
     return {
       isUsed: roles.length > 0,
       annotatedRole: title => byTitle.get(title),

@@ -28,9 +28,9 @@ export function ignoredClusterRole(
   if (model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return undefined
   const { name } = model.roleRef
   const namespace = model.metadata.namespace || 'default'
-  const found = clusterContext.annotatedRole(`ClusterRole ${name}`)
-  if (!found?.annotation.grants) return undefined
-  const { annotation, role } = found
+  const clusterRole = clusterContext.annotatedRole(`ClusterRole ${name}`)
+  if (!clusterRole?.annotation.grants) return undefined
+  const { annotation, role } = clusterRole
   const shadow = clusterContext.index.role(namespace, name)
   const related = [
     { at: atKey(annotation.path), message: 'This annotation is not read.', object: role.object },
@@ -38,7 +38,7 @@ export function ignoredClusterRole(
       ? [{ at: atKey([...shadow.model.metadata.path, 'name']), message: 'This Role is read.', object: shadow.object }]
       : []),
   ]
-  const copied = shadow ? [] : copyFix(found, model, object, annotationKey)
+  const copied = shadow ? [] : copyFix(clusterRole, model, object, annotationKey)
   const fixes = model.incomplete ? [] : [...copied, clusterBindingFix(model, object)]
   return { name: quoteIfNeeded(name), namespace, shadow: shadow !== undefined, related, fixes }
 }

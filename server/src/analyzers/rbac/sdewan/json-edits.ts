@@ -54,6 +54,6 @@ export function addEntry({ json, text }: Annotation, key: string, values: string
   if (!last) return [replace({ start: json.start + 1, end: json.end - 1 }, `${JSON.stringify(key)}: ${values}`)]
   const before = entries.at(-2)
   const gap = before ? text.slice(before.end, last.start) : ', '
-  const own = /^\s*,\s*$/.test(gap) ? gap : ', '
-  return [replace({ start: last.end, end: last.end }, `${own}${JSON.stringify(key)}: ${values}`)]
+  const separator = /^\s*,\s*$/.test(gap) ? gap : ', '
+  return [replace({ start: last.end, end: last.end }, `${separator}${JSON.stringify(key)}: ${values}`)]
 }

@@ -38,10 +38,10 @@ export function suggestFor(key: string, names: BucketNames): readonly string[] {
 
 function faultOf(key: string, names: BucketNames): KeyFault {
   const fault = mistakeIn(key, names) ?? typoIn(key, names)
-  const suggestion = fault.suggestion.filter(one => matching(one, names.resources).length > 0)
+  const suggestion = fault.suggestion.filter(suggestedKey => matching(suggestedKey, names.resources).length > 0)
   // The right spelling does not help if the webhook is never called for the resource.
-  const [resource] = [key, ...(suggestion.length > 0 ? [] : fault.suggestion)].flatMap(one =>
-    matching(one, names.unguarded),
+  const [resource] = [key, ...(suggestion.length > 0 ? [] : fault.suggestion)].flatMap(spelling =>
+    matching(spelling, names.unguarded),
   )
   return resource === undefined ? { ...fault, suggestion } : { type: 'unguarded', resource }
 }
@@ -109,7 +109,7 @@ const FOREIGN = /[[\]{}()^$|!\\.+,]/
 function globIn(key: string, names: BucketNames): WrongKey | undefined {
   const character = FOREIGN.exec(key)?.[0]
   if (character === undefined) return undefined
-  return { type: 'glob', character, suggestion: suggestGlob(key).filter(one => works(one, names)) }
+  return { type: 'glob', character, suggestion: suggestGlob(key).filter(suggestedKey => works(suggestedKey, names)) }
 }
 
 /** The name of a resource is a DNS label. */
@@ -128,24 +128,25 @@ function suggestGlob(key: string): string[] {
     .replace(/\(([^()]*)\)/g, (_, inside: string) => `{${inside.replaceAll('|', ',')}}`)
   const alternatives = plain.split('|').flatMap(expand)
   const keys = [...new Set(alternatives.map(simplified))]
-  return keys.length > DISPLAY_LIMITS.items || keys.some(one => /[^a-z0-9*?-]/.test(one)) ? [] : keys
+  return keys.length > DISPLAY_LIMITS.items || keys.some(key => /[^a-z0-9*?-]/.test(key)) ? [] : keys
 }
 
 /** Expands {a,b}, (a|b) and [ab], one group after the other in all texts; stops when there are too many. */
 function expand(text: string): string[] {
   let texts = [text]
-  while (texts.length <= DISPLAY_LIMITS.items && texts.some(one => GROUP.test(one))) texts = texts.flatMap(expandFirst)
-  return texts.flatMap(one => one.split(',')).slice(0, DISPLAY_LIMITS.items + 1)
+  while (texts.length <= DISPLAY_LIMITS.items && texts.some(alternative => GROUP.test(alternative)))
+    texts = texts.flatMap(expandFirst)
+  return texts.flatMap(alternative => alternative.split(',')).slice(0, DISPLAY_LIMITS.items + 1)
 }
 
 const GROUP = /\{([^{}]*)\}|\[([^[\]]*)\](\*?)/
 
 function expandFirst(text: string): string[] {
-  const found = GROUP.exec(text)
-  if (!found) return [text]
-  const before = text.slice(0, found.index)
-  const after = text.slice(found.index + found[0].length)
-  const [, list, letters = '', star] = found
+  const groupMatch = GROUP.exec(text)
+  if (!groupMatch) return [text]
+  const before = text.slice(0, groupMatch.index)
+  const after = text.slice(groupMatch.index + groupMatch[0].length)
+  const [, list, letters = '', star] = groupMatch
   const choices = list !== undefined ? list.split(',') : star ? ['*'] : classOf(letters)
   return choices.length > DISPLAY_LIMITS.items ? [] : choices.map(choice => before + choice.trim() + after)
 }

@@ -35,13 +35,13 @@ const SEPARATORS = [
 ] as const
 
 function listIn(text: string): ValueFault | undefined {
-  const found = SEPARATORS.find(([separator]) => text.includes(separator))
-  if (!found) return undefined
+  const separatorEntry = SEPARATORS.find(([separator]) => text.includes(separator))
+  if (!separatorEntry) return undefined
   const values = text
-    .split(found[0])
+    .split(separatorEntry[0])
     .map(value => value.trim())
     .filter(value => value !== '')
   return values.every(value => valueFault(value) === undefined)
-    ? { type: 'list', values, separator: found[1] }
-    : { type: 'character', character: found[0] }
+    ? { type: 'list', values, separator: separatorEntry[1] }
+    : { type: 'character', character: separatorEntry[0] }
 }

@@ -16,16 +16,17 @@ export type MisplacedAnnotation =
 export function misplacedAnnotations({ root, path }: KubernetesObject, names: BucketNames): MisplacedAnnotation[] {
   const metadata = mappingIn(root, 'metadata')
   const inMetadata = [...path, 'metadata']
-  const found: MisplacedAnnotation[] = []
+  const misplacements: MisplacedAnnotation[] = []
   if (metadata) {
     if (has(mappingIn(metadata, 'labels'), names)) {
-      found.push({ type: 'entry', path: [...inMetadata, 'labels', names.annotation], holder: 'labels' })
+      misplacements.push({ type: 'entry', path: [...inMetadata, 'labels', names.annotation], holder: 'labels' })
     }
-    if (has(metadata, names)) found.push({ type: 'entry', path: [...inMetadata, names.annotation], holder: 'metadata' })
-    found.push(...holdersIn(metadata, inMetadata, 'metadata', names))
+    if (has(metadata, names))
+      misplacements.push({ type: 'entry', path: [...inMetadata, names.annotation], holder: 'metadata' })
+    misplacements.push(...holdersIn(metadata, inMetadata, 'metadata', names))
   }
-  if (has(root, names)) found.push({ type: 'entry', path: [...path, names.annotation], holder: 'root' })
-  return [...found, ...holdersIn(root, path, 'root', names)]
+  if (has(root, names)) misplacements.push({ type: 'entry', path: [...path, names.annotation], holder: 'root' })
+  return [...misplacements, ...holdersIn(root, path, 'root', names)]
 }
 
 const has = (mapping: MappingNode | undefined, { annotation }: BucketNames): boolean =>

@@ -32,7 +32,7 @@ export function bucketNames(given: Partial<BucketPermission> | undefined): Bucke
     annotation: nameIn(annotation) ?? SDEWAN.annotation,
     label: nameIn(label) ?? SDEWAN.label,
     group: nameIn(group) ?? SDEWAN.group,
-    resources: Array.isArray(resources) ? resources.flatMap(one => nameIn(one) ?? []) : SDEWAN.resources,
+    resources: Array.isArray(resources) ? resources.flatMap(resource => nameIn(resource) ?? []) : SDEWAN.resources,
   }
   const unguarded = names.group === SDEWAN.group ? SDEWAN.unguarded : []
   return { ...names, unguarded: unguarded.filter(resource => !names.resources.includes(resource)) }

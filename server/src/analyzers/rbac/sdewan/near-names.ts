@@ -9,7 +9,7 @@ const slips = (length: number): number => (length < 8 ? 1 : length < 14 ? 2 : 3)
 /** Whether a different name was intended as this one: other separators, uppercase letters, a prefix, a few typos. */
 export function isNearName(written: string, name: string): boolean {
   if (written === name) return false
-  const own = letters(written.slice(written.lastIndexOf('/') + 1))
+  const writtenLetters = letters(written.slice(written.lastIndexOf('/') + 1))
   const intended = letters(name)
-  return distance(own, intended, slips(intended.length)) !== undefined
+  return distance(writtenLetters, intended, slips(intended.length)) !== undefined
 }

@@ -35,6 +35,8 @@ export function resourcesIn(
 ): ReadonlySet<string> {
   const passing = rules.filter(passes).flatMap(({ resources }) => resources)
   return new Set(
-    passing.includes('*') ? bucketResources(names) : passing.filter(one => bucketResources(names).includes(one)),
+    passing.includes('*')
+      ? bucketResources(names)
+      : passing.filter(resource => bucketResources(names).includes(resource)),
   )
 }

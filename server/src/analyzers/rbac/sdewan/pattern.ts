@@ -29,8 +29,8 @@ export function matches(pattern: string, text: string): boolean {
 }
 
 /** Whether a pattern matches all that another one does. A `?` does not cover a star. */
-export const covers = (pattern: string, other: string): boolean =>
-  pattern.includes('?') && other.includes('*') ? pattern === other : matches(pattern, other)
+export const covers = (pattern: string, otherPattern: string): boolean =>
+  pattern.includes('?') && otherPattern.includes('*') ? pattern === otherPattern : matches(pattern, otherPattern)
 
 export const isPattern = (text: string): boolean => text.includes('*') || text.includes('?')
 

@@ -21,8 +21,8 @@ export function withoutSuperseded(
   // No rule reports anything about a document that cannot be parsed.
   if (object.document.problems.length > 0) return { findings: [...findings], verdicts }
   const names = bucketNames(bucketPermission)
-  const own = [...object.path, 'metadata', 'annotations', names.annotation]
-  const places = new Set([own, ...misplacedAnnotations(object, names).map(({ path }) => path)].map(placeKey))
+  const annotationPath = [...object.path, 'metadata', 'annotations', names.annotation]
+  const places = new Set([annotationPath, ...misplacedAnnotations(object, names).map(({ path }) => path)].map(placeKey))
   const kept = findings.filter(({ at, apiServer }) => {
     const key = placeKey(at.path)
     if (!apiServer || !places.has(key) || verdicts.has(key)) return true

@@ -33,15 +33,15 @@ export function valueFixes(
 ): FixPlan[] {
   const better = suggestion(value.pattern ?? '', fault)
   if (better === undefined) return []
-  const others = new Set(entry.values.flatMap(one => (one === value ? [] : [one.pattern])))
-  const fresh = better.filter(one => !others.has(one))
+  const others = new Set(entry.values.flatMap(otherValue => (otherValue === value ? [] : [otherValue.pattern])))
+  const fresh = better.filter(pattern => !others.has(pattern))
   if (fresh.length === 0) {
     const edits = entry.values.length > 1 ? removeValue(entry, value) : []
     return edits.length > 0
       ? [{ title: 'Remove the value', preferred: true, changes: editJson(annotation, edits) }]
       : []
   }
-  const text = fresh.map(one => JSON.stringify(one)).join(', ')
+  const text = fresh.map(pattern => JSON.stringify(pattern)).join(', ')
   const title = fresh.length === 1 ? `Change to ${text}` : `Split into ${text}`
   return [{ title, preferred: true, changes: editJson(annotation, [replace(value.node, text)]) }]
 }

@@ -31,8 +31,10 @@ export function createBucketLimits(
   }))
   return (rule, namespace) => {
     if (!grantsWrites(rule) || !(isUsed ? isOfGroup(rule, names) : rule.apiGroups.includes(names.group))) return []
-    const own = evaluated.filter(({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'))
-    const alike = groupBy(own, ({ bindings }) => bucketsInWords(bindings, namespace))
+    const ruleEvaluations = evaluated.filter(
+      ({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'),
+    )
+    const alike = groupBy(ruleEvaluations, ({ bindings }) => bucketsInWords(bindings, namespace))
     return Array.from(alike, ([buckets, same]) => {
       const isWhole = same.length === rule.resources.length && !rule.resources.includes('*')
       return `writable buckets${isWhole ? '' : ` of ${listAnd(same.map(({ resource }) => resource))}`}: ${buckets}`

@@ -25,8 +25,8 @@ export function ruleSteps(
 
 function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
   const { rule, index, from } = effective
-  const missed = lists.filter(one => one.answer === false)
-  const failed = missed.find(isTarget) ?? missed[0] ?? lists.find(one => hasConditions(one.answer))
+  const missed = lists.filter(listResult => listResult.answer === false)
+  const failed = missed.find(isTarget) ?? missed[0] ?? lists.find(listResult => hasConditions(listResult.answer))
   const isOpen = hasConditions(answer)
   const reason = failed && !isOpen ? `${failed.list}: ${listInWords(failed)}` : grantInWords(rule, lists)
   return {

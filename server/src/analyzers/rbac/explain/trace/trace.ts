@@ -20,21 +20,21 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
     const reason = `allows it, and every cluster grants it to ${byDefault.subject}`
     return [{ label: byDefault.role, result: 'match', reason, at, object: fallback }]
   }
-  const own = allowed ? grantingFirst(bindings) : bindings
+  const orderedBindings = allowed ? grantingFirst(bindings) : bindings
   const first = allowed ? undefined : closestBinding(decision, request)
-  const all = [...new Set([...(first ? [first] : []), ...own, ...outside.filter(({ rule }) => rule)])]
+  const results = [...new Set([...(first ? [first] : []), ...orderedBindings, ...outside.filter(({ rule }) => rule)])]
   return [
-    ...all
+    ...results
       .slice(0, DISPLAY_LIMITS.items)
-      .map(one => (one.scope === false ? outsideStep : bindingStep)(one, request, one === first)),
-    ...rest(all, 'also for this user'),
+      .map(result => (result.scope === false ? outsideStep : bindingStep)(result, request, result === first)),
+    ...rest(results, 'also for this user'),
     ...unbound.slice(0, DISPLAY_LIMITS.items).map(
       ({ title, model, object }): StepDraft => ({
         role: 'policy',
         label: title,
         result: 'no-match',
         reason: 'allows it, but no binding grants this role',
-        ...(all.length === 0 && { near: true, brief: 'no binding grants this role' }),
+        ...(results.length === 0 && { near: true, brief: 'no binding grants this role' }),
         at: atValue([...model.metadata.path, 'name']),
         object,
       }),

@@ -50,27 +50,31 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   const role = indexedRbac(object, model)
   const namespace = object.kind === 'Role' ? role.namespace : ''
   const limit: LimitToName = (row, name) => (row.target ? limitToName(index())(row, name) : undefined)
-  const all = escalatingIn(model.rules, limit).filter(one => canGrant(namespace, one.escalation))
-  if (all.length === 0) return
+  const permissions = escalatingIn(model.rules, limit).filter(permission => canGrant(namespace, permission.escalation))
+  if (permissions.length === 0) return
   const target = aggregatedInto(model)
-  const added = target && all.find(one => exceeds(one, target))
+  const added = target && permissions.find(permission => exceeds(permission, target))
   if (added) {
     report('aggregated', atResource(added), { ...describeEscalation(added), target })
     return
   }
   const grantOf = worstGrant(index())(grantingBindings(role, index()))
-  const granted = all.map(one => ({ ...one, grant: grantOf(one.escalation) }))
-  const found = granted.find(({ grant }) => isDangerous(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
-  if (!found || found.grant === 'reported') return
+  const granted = permissions.map(permission => ({ ...permission, grant: grantOf(permission.escalation) }))
+  const worstPermission =
+    granted.find(({ grant }) => isDangerous(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
+  if (!worstPermission || worstPermission.grant === 'reported') return
   // If a template chooses the kind of the binding, the model only has the weaker one.
-  const grant = isDangerous(found.grant) || found.grant?.binding.object.kind !== PLACEHOLDER ? found.grant : undefined
+  const grant =
+    isDangerous(worstPermission.grant) || worstPermission.grant?.binding.object.kind !== PLACEHOLDER
+      ? worstPermission.grant
+      : undefined
   const related = grant && [
     { at: atValue([...grant.subject.path, 'name']), message: grant.binding.title, object: grant.binding.object },
   ]
   const anyone = namespace || grant?.binding.namespace ? 'In the namespace, anyone' : 'Anyone'
-  const data = { anyone, ...describeEscalation(found), ...(grant && describeGrant(grant)) }
+  const data = { anyone, ...describeEscalation(worstPermission), ...(grant && describeGrant(grant)) }
   const severity = isDangerous(grant) ? 'warning' : 'information'
-  report(grant ? 'role' : 'unbound', atResource(found), data, { severity, ...(related && { related }) })
+  report(grant ? 'role' : 'unbound', atResource(worstPermission), data, { severity, ...(related && { related }) })
 }
 
 /** Default and aggregated roles have no rule in the files that could be changed, so the binding has the problem. */
@@ -80,16 +84,16 @@ function checkBinding({ object, context }: RbacContext, model: AnyBinding, repor
   const { role, rules } = index.roleOf(binding)
   if (role && !isReportedAtBindings(role.model)) return
   // What the files add to a default role is reported where they add it.
-  const all = role
+  const permissions = role
     ? escalatingThrough(binding, index)
-    : escalatingInDefault(rules).filter(one => canGrant(binding.namespace, one.escalation))
+    : escalatingInDefault(rules).filter(permission => canGrant(binding.namespace, permission.escalation))
   const grantOf = worstGrant(index)([binding])
-  const found = all.find(({ escalation }) => isDangerous(grantOf(escalation))) ?? all[0]
-  const grant = found && grantOf(found.escalation)
+  const worstPermission = permissions.find(({ escalation }) => isDangerous(grantOf(escalation))) ?? permissions[0]
+  const grant = worstPermission && grantOf(worstPermission.escalation)
   if (!grant || grant === 'reported') return
   const { name, path } = model.roleRef
   const where = binding.namespace === '' ? 'in all namespaces' : 'in its namespace'
-  const data = { ...describeGrant(grant), what: found.escalation.what, role: `"${name}"`, where }
+  const data = { ...describeGrant(grant), what: worstPermission.escalation.what, role: `"${name}"`, where }
   report('binding', atValue([...path, 'name']), data, { severity: grant.isDangerous ? 'warning' : 'information' })
 }
 
@@ -107,9 +111,9 @@ const exceeds = ({ escalation }: Escalating, target: string): boolean =>
 const atResource = ({ rule, resource }: Escalating) =>
   atValue(itemPath(rule, 'resources', rule.resources.indexOf(resource)))
 
-const describeEscalation = (found: Escalating) => ({
-  permission: describePermission(found),
-  what: found.escalation.what,
+const describeEscalation = (permission: Escalating) => ({
+  permission: describePermission(permission),
+  what: permission.escalation.what,
 })
 
 const describeNamed = (kind: string, name: string): string =>

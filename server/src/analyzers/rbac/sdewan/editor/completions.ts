@@ -19,8 +19,12 @@ interface AnnotationContext {
 
 /** Each resource that the role can write needs a key. A real bucket would grant something that no one chose. */
 export function newAnnotation(role: AnyRole, names: BucketNames): string {
-  const own = [...resourcesIn(role, names, grantsWrites)].filter(resource => names.resources.includes(resource))
-  const entries = (own.length > 0 ? own : names.resources.slice(0, 1)).map(key => `  "${key}": ["\${1:my-bucket}"]`)
+  const writableResources = [...resourcesIn(role, names, grantsWrites)].filter(resource =>
+    names.resources.includes(resource),
+  )
+  const entries = (writableResources.length > 0 ? writableResources : names.resources.slice(0, 1)).map(
+    key => `  "${key}": ["\${1:my-bucket}"]`,
+  )
   return `{\n${entries.join(',\n')}\n}`
 }
 
@@ -79,14 +83,14 @@ function keys(
   isWhole: boolean,
 ): StringCompletion[] {
   const there = new Set(entries.map(({ key }) => key))
-  const own = resourcesIn(role, names, () => true)
-  const rank = (resource: string): number => (own.has(resource) ? 0 : 1)
+  const roleResources = resourcesIn(role, names, () => true)
+  const rank = (resource: string): number => (roleResources.has(resource) ? 0 : 1)
   return [...names.resources]
     .filter(resource => !there.has(resource))
     .sort((a, b) => rank(a) - rank(b))
     .map(resource => ({
       label: resource,
-      ...(own.has(resource) && { detail: "in this role's rules" }),
+      ...(roleResources.has(resource) && { detail: "in this role's rules" }),
       documentation: () => `Allows the role's subjects to write ${code(resource)} with the label values in the list.`,
       span: token.span,
       ...keyTexts(resource, token, isWhole),
@@ -113,8 +117,8 @@ function values(
   { buckets, names }: AnnotationContext,
 ): StringCompletion[] {
   const there = new Set(entries.find(({ key }) => key === path[0])?.values.map(({ pattern }) => pattern))
-  const own = entries.flatMap(({ values }) => values.flatMap(({ pattern }) => pattern ?? []))
-  return [...new Set([...buckets, ...own.filter(bucket => valueFault(bucket) === undefined), '*'])]
+  const listedPatterns = entries.flatMap(({ values }) => values.flatMap(({ pattern }) => pattern ?? []))
+  return [...new Set([...buckets, ...listedPatterns.filter(bucket => valueFault(bucket) === undefined), '*'])]
     .filter(bucket => !there.has(bucket) && !bucket.includes(mark))
     .map(bucket => ({
       label: bucket,

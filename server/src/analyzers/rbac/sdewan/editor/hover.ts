@@ -24,8 +24,8 @@ export function annotationHover(
   if (index !== undefined && value === undefined) return undefined
   const skipped =
     problems.length > 0 ? 'The webhook ignores the whole annotation, because it is not valid JSON.' : undefined
-  const own = value === undefined ? entryInWords(entry, names) : valueInWords(value, entry, names)
-  return { markdown: paragraphs(skipped, own), span: spot.span }
+  const description = value === undefined ? entryInWords(entry, names) : valueInWords(value, entry, names)
+  return { markdown: paragraphs(skipped, description), span: spot.span }
 }
 
 /** If a key is repeated, the entry that contains the span. */
@@ -54,8 +54,8 @@ function valueInWords(value: string, entry: BucketEntry, names: BucketNames): st
 
 function resourcesInWords(key: string, matched: readonly string[]): string {
   if (matched.length === 1 && matched[0] === key) return `Objects of ${code(key)}.`
-  const all = matched.map(code).join(', ')
-  return `${code(key)} matches ${matched.length} guarded resource${matched.length === 1 ? '' : 's'}: ${all}.`
+  const resourceList = matched.map(code).join(', ')
+  return `${code(key)} matches ${matched.length} guarded resource${matched.length === 1 ? '' : 's'}: ${resourceList}.`
 }
 
 const labelsInWords = (patterns: readonly string[], { label }: BucketNames): string =>

@@ -14,9 +14,12 @@ import { knownBuckets } from './known-buckets.ts'
 /** The permission annotation of a role, if the path is in it. */
 export function inAnnotation(object: KubernetesObject, path: Path, context: CheckContext): StringEditing | undefined {
   const names = bucketNames(context.bucketPermission)
-  const own = path.slice(object.path.length)
+  const relativePath = path.slice(object.path.length)
   const isAnnotation =
-    own.length === 3 && own[0] === 'metadata' && own[1] === 'annotations' && own[2] === names.annotation
+    relativePath.length === 3 &&
+    relativePath[0] === 'metadata' &&
+    relativePath[1] === 'annotations' &&
+    relativePath[2] === names.annotation
   if (!isAnnotation || isGuarded(object, names)) return undefined
   const role = readRbac(object)
   if (!isRole(role)) return undefined

@@ -23,16 +23,18 @@ export function evaluateBinding(
   const { subjects, roleRef } = binding.model
   const named = subjects.some(subject => indexedName(subject) === write.user)
   const grouped = subjects.some(({ kind, name }) => kind === 'Group' && write.groups.includes(name))
-  const isLeft = subjects.some(one => one.kind === 'ServiceAccount' && accountOf(one, binding.model) === write.user)
+  const isLeft = subjects.some(
+    subject => subject.kind === 'ServiceAccount' && accountOf(subject, binding.model) === write.user,
+  )
   if (!named && !grouped && !isLeft) return undefined
   const { namespace } = binding
   const role = index.role(namespace, roleRef.name)
   const roleTitle = rbacObjectTitle(namespace === '' ? 'ClusterRole' : 'Role', namespace, roleRef.name)
   const annotation = role && read(role)
   const entries = annotation?.grants ? annotation.entries.map(entry => evaluateEntry(entry, write)) : []
-  const found: Omit<EvaluatedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
-  const result = bindingOutcome(found, write, index, read)
-  return { ...found, result: named ? result : isLeft ? 'no namespace' : 'group' }
+  const evaluation: Omit<EvaluatedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
+  const result = bindingOutcome(evaluation, write, index, read)
+  return { ...evaluation, result: named ? result : isLeft ? 'no namespace' : 'group' }
 }
 
 /** The index key in main.go: it includes the subject's kind only for service accounts. */
@@ -65,8 +67,8 @@ function bindingOutcome(
 ): BindingResult {
   const { model, namespace } = binding
   if (!role) {
-    const other = model.roleRef.kind === 'ClusterRole' ? index.role('', model.roleRef.name) : undefined
-    return other && read(other) ? 'cluster role' : 'no role'
+    const clusterRole = model.roleRef.kind === 'ClusterRole' ? index.role('', model.roleRef.name) : undefined
+    return clusterRole && read(clusterRole) ? 'cluster role' : 'no role'
   }
   if (!annotation || annotation.state === 'absent') return 'no annotation'
   if (annotation.state === 'unknown') return 'unknown'

@@ -44,7 +44,7 @@ export function createBucketEvaluator(
     const { user = '', groups, resource, namespace } = request
     const write: GuardedWrite = { user, groups, resource, namespace, bucket, names }
     const bindings = index.bindings.flatMap(binding => evaluateBinding(binding, write, index, read) ?? [])
-    const forAll = !labels && bindings.find(one => allowedPatterns(one).includes('*'))
+    const forAll = !labels && bindings.find(evaluation => allowedPatterns(evaluation).includes('*'))
     if (forAll) return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
     if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
     return withFormer(evaluateWrite(write, bindings), bucket, before)
@@ -129,17 +129,20 @@ function unlabelled({ label }: BucketNames, isKnown: boolean): BucketResult {
 }
 
 /** Checks the user's RoleBindings first, then the ClusterRoleBindings; the first one that allows the write decides. */
-function evaluateWrite(write: GuardedWrite, all: readonly EvaluatedBinding[]): BucketResult {
+function evaluateWrite(write: GuardedWrite, evaluations: readonly EvaluatedBinding[]): BucketResult {
   const { user, resource, bucket, names } = write
-  const bindings = [...all.filter(({ binding }) => binding.namespace !== ''), ...all.filter(isOfCluster)]
-  const found = bindings.findIndex(({ result }) => result === 'allows')
-  const deciding = bindings[found]
+  const bindings = [
+    ...evaluations.filter(({ binding }) => binding.namespace !== ''),
+    ...evaluations.filter(isOfCluster),
+  ]
+  const decidingIndex = bindings.findIndex(({ result }) => result === 'allows')
+  const deciding = bindings[decidingIndex]
   if (deciding) {
     const by = deciding.roleTitle
     const reason = `${by} allows bucket ${bucket} of ${resource}`
     return {
       outcome: { allowed: true, by, rbac: true, webhook: 'allow', reason },
-      steps: allowedSteps(bindings, found, reason),
+      steps: allowedSteps(bindings, decidingIndex, reason),
       depends: false,
     }
   }

@@ -17,9 +17,13 @@ export const plainStep = (result: StepDraft['result'], reason: string): StepDraf
 })
 
 /** The bindings up to the one that allows the write; later ones are not checked. */
-export function allowedSteps(bindings: readonly EvaluatedBinding[], found: number, reason: string): StepDraft[] {
-  const asked = bindings.slice(0, found + 1).map(evaluatedBindingStep)
-  const rest = bindings.slice(found + 1).map(
+export function allowedSteps(
+  bindings: readonly EvaluatedBinding[],
+  decidingIndex: number,
+  reason: string,
+): StepDraft[] {
+  const asked = bindings.slice(0, decidingIndex + 1).map(evaluatedBindingStep)
+  const rest = bindings.slice(decidingIndex + 1).map(
     ({ binding }): StepDraft => ({
       role: 'policy',
       subject: LABEL,
@@ -30,7 +34,9 @@ export function allowedSteps(bindings: readonly EvaluatedBinding[], found: numbe
       at: atKey([...binding.model.path, 'roleRef']),
     }),
   )
-  return [{ ...plainStep('match', reason), role: 'group', ...standing(bindings[found]), steps: [...asked, ...rest] }]
+  return [
+    { ...plainStep('match', reason), role: 'group', ...standing(bindings[decidingIndex]), steps: [...asked, ...rest] },
+  ]
 }
 
 export function bindingSteps(bindings: readonly EvaluatedBinding[], reason: string, depends: boolean): StepDraft[] {

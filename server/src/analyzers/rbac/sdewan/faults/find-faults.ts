@@ -18,13 +18,13 @@ export function findFaults(text: string, problem: SyntaxProblem): FaultGroup[] {
     const standAlone = groups.length === 1 || groups.every(({ edits }) => isMendable(applyEdits(text, edits)))
     return standAlone ? groups : [{ ...first, edits: faults.flatMap(({ edits }) => edits), count: 1 }]
   }
-  const found: Fault = first ?? {
+  const firstFault: Fault = first ?? {
     type: 'other',
     span: problem,
     text: text.slice(problem.start, problem.end),
     edits: [],
   }
-  return [{ ...found, edits: [], count: 1 }]
+  return [{ ...firstFault, edits: [], count: 1 }]
 }
 
 /** Whether it is valid JSON, or all its faults are recognized. */

@@ -10,7 +10,7 @@ interface FaultWords {
 
 const same = (fault: string, fix: string): FaultWords => ({ fault: () => fault, fix: () => fix })
 
-const many = ({ count }: FaultGroup, one: string, more: string): string => (count === 1 ? one : more)
+const many = ({ count }: FaultGroup, singular: string, more: string): string => (count === 1 ? singular : more)
 
 const missingText = ({ edits }: FaultGroup): string => edits.map(({ newText }) => newText).join(' and ')
 

@@ -24,11 +24,16 @@ const misplaced = defineCheck<RbacContext>()({
   check(target, { report, memo }) {
     const bucket = memo(bucketContext)
     const { names, annotation } = bucket
-    for (const found of misplacedAnnotations(target.object, names)) {
-      const apiServer = target.verdicts.get(placeKey(found.path))
-      const extra = { fixes: misplacedFixes(target.object, found), ...(apiServer && { apiServer }) }
-      const message = found.type === 'holder' ? 'holder' : 'entry'
-      report(message, atKey(found.path), { key: String(found.path.at(-1)) }, { ...extra, severity: 'error' })
+    for (const misplacement of misplacedAnnotations(target.object, names)) {
+      const apiServer = target.verdicts.get(placeKey(misplacement.path))
+      const extra = { fixes: misplacedFixes(target.object, misplacement), ...(apiServer && { apiServer }) }
+      const message = misplacement.type === 'holder' ? 'holder' : 'entry'
+      report(
+        message,
+        atKey(misplacement.path),
+        { key: String(misplacement.path.at(-1)) },
+        { ...extra, severity: 'error' },
+      )
     }
     if (!annotation || isRole(target.model)) return
     const { model } = target
@@ -37,11 +42,11 @@ const misplaced = defineCheck<RbacContext>()({
   },
 })
 
-function misplacedFixes(object: KubernetesObject, found: MisplacedAnnotation): FixPlan[] {
+function misplacedFixes(object: KubernetesObject, misplacement: MisplacedAnnotation): FixPlan[] {
   const metadata = mappingIn(object.root, 'metadata')
   const annotations = metadata && deref(fieldOf(metadata, 'annotations')?.value)
-  const { path, holder } = found
-  if (found.type === 'entry') {
+  const { path, holder } = misplacement
+  if (misplacement.type === 'entry') {
     const isTaken = annotations?.type === 'mapping' && fieldOf(annotations, String(path.at(-1))) !== undefined
     if (!metadata || isTaken) return []
     return [{ title: 'Move to metadata.annotations', preferred: true, changes: moveTo(object, 'annotations', path) }]
@@ -63,10 +68,10 @@ const misspelled = defineCheck<RbacContext>()({
   check(_, { report, memo }) {
     const bucket = memo(bucketContext)
     const right = bucket.names.annotation
-    const found = misspelledAnnotations(bucket)
-    for (const { path, key, isLabel } of found) {
+    const misspellings = misspelledAnnotations(bucket)
+    for (const { path, key, isLabel } of misspellings) {
       const changes = [{ op: 'rename' as const, path, to: right }]
-      const fixes = found.length === 1 ? [{ title: `Rename to ${right}`, preferred: true, changes }] : []
+      const fixes = misspellings.length === 1 ? [{ title: `Rename to ${right}`, preferred: true, changes }] : []
       report(isLabel ? 'label' : 'near', atKey(path), { key: quoteIfNeeded(key), right }, { fixes })
     }
   },

@@ -20,11 +20,11 @@ const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
   },
   check(target, { report, memo }) {
     const clusterContext = memo(bucketCluster)
-    const found =
+    const ignoredRole =
       clusterContext &&
       ignoredClusterRole(target, clusterContext, bucketNames(target.context.bucketPermission).annotation)
-    if (!found) return
-    const { name, namespace, shadow, related, fixes } = found
+    if (!ignoredRole) return
+    const { name, namespace, shadow, related, fixes } = ignoredRole
     report(
       shadow ? 'shadowed' : 'found',
       atValue([...target.object.path, 'roleRef', 'kind']),
@@ -40,8 +40,8 @@ const groupSubject = defineCheck<RbacContext>()({
   },
   check(target, { report, memo }) {
     const clusterContext = memo(bucketCluster)
-    const found = clusterContext && onlyGroups(target, clusterContext)
-    if (found) report('found', atEntry(found.path), { group: found.group, role: found.role })
+    const groupGrant = clusterContext && onlyGroups(target, clusterContext)
+    if (groupGrant) report('found', atEntry(groupGrant.path), { group: groupGrant.group, role: groupGrant.role })
   },
 })
 
@@ -61,8 +61,8 @@ function onlyGroups(
   if (!role?.annotation.grants || !first || incomplete) return undefined
   // The webhook never reads a ClusterRole for a RoleBinding.
   if (roleRef.kind !== (isRole ? 'Role' : 'ClusterRole')) return undefined
-  const all = clusterContext.index.bindingsOf(role.role).flatMap(({ model }) => model.subjects)
-  if (all.some(({ kind }) => kind !== 'Group')) return undefined
+  const boundSubjects = clusterContext.index.bindingsOf(role.role).flatMap(({ model }) => model.subjects)
+  if (boundSubjects.some(({ kind }) => kind !== 'Group')) return undefined
   return { path: first.path, group: quoteIfNeeded(first.name), role: role.role.title }
 }
 
@@ -86,13 +86,13 @@ const TO_DEFAULT = /^rbac\.authorization\.k8s\.io\/aggregate-to-(admin|edit|view
 
 /** A ClusterRole that aggregates the rules of this one: in the files, or a default role. */
 function aggregatorOf({ metadata }: ClusterRole, { roles }: RbacIndex): string | undefined {
-  const own = roles.find(
+  const aggregator = roles.find(
     ({ model }) =>
       model.kind === 'ClusterRole' &&
       model.metadata.name !== metadata.name &&
       model.aggregationRule?.clusterRoleSelectors.some(selector => selects(selector, metadata.labels)),
   )
-  if (own) return own.title
+  if (aggregator) return aggregator.title
   const [, name] =
     [...metadata.labels]
       .map(([key, value]) => (value === 'true' ? TO_DEFAULT.exec(key) : null))

@@ -45,8 +45,8 @@ export default defineRule<RbacContext>()({
 function mergeFix(annotation: Annotation, same: readonly BucketEntry[]): FixPlan[] {
   const [first, ...others] = same
   if (!first?.list || same.some(({ list }) => !list)) return []
-  const all = same.flatMap(({ values }) => values.map(({ node }) => jsonTextAt(annotation, node)))
-  const list = `[${[...new Set(all)].join(', ')}]`
+  const valueTexts = same.flatMap(({ values }) => values.map(({ node }) => jsonTextAt(annotation, node)))
+  const list = `[${[...new Set(valueTexts)].join(', ')}]`
   const edits = [replace(first.list, list), ...removeEntries(annotation, others)]
   const title = same.length === 2 ? 'Merge the two lists' : `Merge the ${same.length} lists`
   return [{ title, preferred: true, changes: editJson(annotation, edits) }]

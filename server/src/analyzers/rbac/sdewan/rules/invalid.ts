@@ -45,8 +45,8 @@ const notString = defineCheck<RbacContext>()({
 /** A mapping as JSON, unchanged if it is already JSON on one line. undefined for a list, which is not a permission. */
 function jsonText(node: Node, text: string): string | undefined {
   if (node.type !== 'mapping') return undefined
-  const own = text.slice(node.start, node.end)
-  if (isJson(node, own)) return own
+  const writtenText = text.slice(node.start, node.end)
+  if (isJson(node, writtenText)) return writtenText
   return spaced(toValue(node))
 }
 
@@ -58,7 +58,7 @@ function spaced(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(spaced).join(', ')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   return `{${Object.entries(value)
-    .map(([key, one]) => `${JSON.stringify(key)}: ${spaced(one)}`)
+    .map(([key, fieldValue]) => `${JSON.stringify(key)}: ${spaced(fieldValue)}`)
     .join(', ')}}`
 }
 

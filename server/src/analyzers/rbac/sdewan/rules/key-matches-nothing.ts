@@ -60,7 +60,9 @@ function keyFixes(
   if (keys.length > 1 && annotation.state !== 'read') return []
   const { key, value } = entry.node
   const rest = annotation.text.slice(key.end, value.end)
-  const changes = editJson(annotation, [replace(key, keys.map(one => JSON.stringify(one)).join(`${rest}, `))])
+  const changes = editJson(annotation, [
+    replace(key, keys.map(suggestedKey => JSON.stringify(suggestedKey)).join(`${rest}, `)),
+  ])
   const title = keys.length === 1 ? `Change to "${keys[0]}"` : `Change to the keys ${joined(keys, 'and', identity)}`
   // The webhook also applies the annotation to writes that other roles of the user allow.
   const preferred = resourcesMatchingKeys(keys, bucket.names).every(resource => bucket.own.has(resource))

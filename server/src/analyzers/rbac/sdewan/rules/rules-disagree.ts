@@ -58,13 +58,14 @@ const keyWithoutRule = defineCheck<RbacContext>()({
   check(_, { report, memo }) {
     const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
-    const { role, names, own } = bucket
+    const { role, names, own: namedResources } = bucket
     if (!annotation || !role || role.incomplete) return
     const written = resourcesIn(role, names, rule => isOfGroup(rule, names) && grantsWrites(rule))
     // A role without any such rule exists only for its annotation.
     if (written.size === 0) return
     for (const { entry, matched } of bucket.entries) {
-      if (matched.length === 0 || matched.some(resource => written.has(resource) || own.has(resource))) continue
+      if (matched.length === 0 || matched.some(resource => written.has(resource) || namedResources.has(resource)))
+        continue
       report('found', atEntryKey(annotation, entry), { key: quoteValue(entry.key) })
     }
   },

@@ -64,8 +64,8 @@ const unlabeledObject = defineCheck<RbacContext>()({
 /** A label of the object that was intended as the bucket. */
 function nearLabel({ root, path }: KubernetesObject, label: string): Path | undefined {
   const labels = mappingIn(mappingIn(root, 'metadata'), 'labels')
-  const found = labels && fieldsOf(labels).all.find(({ key }) => isNearName(key, label))
-  return found && [...path, 'metadata', 'labels', found.key]
+  const labelField = labels && fieldsOf(labels).all.find(({ key }) => isNearName(key, label))
+  return labelField && [...path, 'metadata', 'labels', labelField.key]
 }
 
 /** Offers each bucket separately, because only the author knows which one is intended. */
