@@ -162,7 +162,8 @@ export function defineSupport<Model>(definition: SupportDefinition<Model>): Obje
       if (sizeOf(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]
       const memo = memoFor(model, context.version)
       const advice: Finding[] = []
-      for (const rule of definition.rules) for (const one of rule.run(model, context.version, memo)) advice.push(one)
+      for (const rule of definition.rules)
+        for (const finding of rule.run(model, context.version, memo)) advice.push(finding)
       // The model does not contain fields that the server drops or rejects, so fixes of rules may be wrong.
       const misread = findings.some(({ severity }) => severity === 'error')
       return [...findings, ...(misread ? advice.map(withoutPreferred) : advice)]

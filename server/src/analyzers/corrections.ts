@@ -13,15 +13,15 @@ const HEADER: readonly string[] = ['apiVersion', 'kind']
  * rejects has no behavior that could be compared, so only corrections are safe.
  */
 export function beyondCorrection(before: MappingNode, after: MappingNode, path: Path): Risk[] {
-  const found: Risk[] = []
+  const risks: Risk[] = []
   const open: { old: Node; now: Node; path: Path }[] = [{ old: before, now: after, path }]
   for (let next = open.pop(); next; next = open.pop()) {
     const [old, now] = [deref(next.old), deref(next.now)]
     const parts = old && now && matchingParts(old, now, next.path, next.path === path)
     if (parts) open.push(...parts)
-    else found.push({ would: 'change more than a word', at: next.path })
+    else risks.push({ would: 'change more than a word', at: next.path })
   }
-  return found
+  return risks
 }
 
 /** For a policy whose versions are not compared: any change of its content may allow more. */
@@ -39,15 +39,15 @@ function matchingParts(old: Node, now: Node, path: Path, isRoot: boolean) {
     const entries = fieldsOf(now).all.filter(({ key }) => !isNewHeader(key))
     if (entries.length !== known.all.length) return undefined
     return known.all.flatMap(({ key, value }, i) => {
-      const other = entries[i]?.value
-      return other ? [{ old: value, now: other, path: [...path, key] }] : []
+      const newValue = entries[i]?.value
+      return newValue ? [{ old: value, now: newValue, path: [...path, key] }] : []
     })
   }
   if (old.type === 'sequence' && now.type === 'sequence') {
     if (old.items.length !== now.items.length) return undefined
     return old.items.flatMap(({ value }, i) => {
-      const other = now.items[i]?.value
-      return other ? [{ old: value, now: other, path: [...path, i] }] : []
+      const newValue = now.items[i]?.value
+      return newValue ? [{ old: value, now: newValue, path: [...path, i] }] : []
     })
   }
   return isWrapped(old, now) ? [] : undefined

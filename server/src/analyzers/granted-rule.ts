@@ -15,17 +15,18 @@ export const countPermissions = ({
   verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
 
 /** A reviewer has to see each item, so no list is shortened. */
-const all = (items: readonly string[]): string => listAnd(items.map(quoteIfNeeded))
+const listInFull = (items: readonly string[]): string => listAnd(items.map(quoteIfNeeded))
 
 /** "get and list on deployments and replicasets (apps) named web" */
 export function permissionsInWords(rule: GrantedRule): string {
   const { verbs = [], apiGroups: [group = ''] = [], resources = [], resourceNames, nonResourceURLs } = rule
   if (verbs.length === 0) return 'unknown permissions'
-  const action = verbs.includes('*') ? 'every verb' : all(verbs)
-  if (nonResourceURLs) return `${action} on the URL${nonResourceURLs.length > 1 ? 's' : ''} ${all(nonResourceURLs)}`
+  const action = verbs.includes('*') ? 'every verb' : listInFull(verbs)
+  if (nonResourceURLs)
+    return `${action} on the URL${nonResourceURLs.length > 1 ? 's' : ''} ${listInFull(nonResourceURLs)}`
   const isAll = resources.includes('*')
   const of = group === '*' ? ' (any group)' : group !== '' ? ` (${quoteIfNeeded(group)})` : isAll ? ' (core)' : ''
-  return `${action} on ${isAll ? 'every resource' : all(resources)}${of}${resourceNames ? ` named ${all(resourceNames)}` : ''}`
+  return `${action} on ${isAll ? 'every resource' : listInFull(resources)}${of}${resourceNames ? ` named ${listInFull(resourceNames)}` : ''}`
 }
 
 export function subjectName({ kind, name, namespace }: PermissionChange['subject']): string {

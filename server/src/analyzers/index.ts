@@ -9,4 +9,4 @@ import rbac from './rbac/analyzer.ts'
 /** All kinds of documents that Whichrule supports. */
 export const analyzers: readonly Analyzer[] = [auditPolicy, networkPolicy, rbac, csiDriver, kubeApiServer]
 
-export const analyzerById = (id: AnalyzerId): Analyzer => analyzers.find(one => one.id === id) as Analyzer
+export const analyzerById = (id: AnalyzerId): Analyzer => analyzers.find(analyzer => analyzer.id === id) as Analyzer

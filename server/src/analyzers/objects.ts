@@ -19,7 +19,7 @@ import { EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES 
  * mapping, and the objects of documents that it contains in strings.
  */
 export function objectsOf(uri: string, at: StreamDocument): KubernetesObject[] {
-  const own = objectsIn({
+  const documentObjects = objectsIn({
     uri,
     index: at.index,
     outer: at.document,
@@ -27,7 +27,7 @@ export function objectsOf(uri: string, at: StreamDocument): KubernetesObject[] {
     outerPath: [],
     toRange: span => rangeOf(at, span),
   })
-  return [...own, ...objectsInStrings(uri, at), ...ruleListsIn(uri, at)]
+  return [...documentObjects, ...objectsInStrings(uri, at), ...ruleListsIn(uri, at)]
 }
 
 /** A document, and how it is embedded in another one. */

@@ -15,7 +15,7 @@ export function joinPorts(ports: readonly PortRange[]): PortRange[] {
 /** "TCP 5432, UDP 53", "every UDP port", "every port" */
 export function portsInWords(ports: readonly PortRange[]): string {
   const words = joinPorts(ports).map(rangeInWords)
-  return words.filter(one => one.startsWith('every')).length === 3 ? 'every port' : formatShortList(words, identity)
+  return words.filter(word => word.startsWith('every')).length === 3 ? 'every port' : formatShortList(words, identity)
 }
 
 function rangeInWords({ protocol, first, last }: PortRange): string {
@@ -31,8 +31,8 @@ export const PROTOCOLS: readonly PortRange['protocol'][] = ['TCP', 'UDP', 'SCTP'
 /** The ports that sorted ranges lack. */
 export const otherPorts = (ports: readonly PortRange[]): PortRange[] =>
   PROTOCOLS.flatMap(protocol => {
-    const own = ports.filter(range => range.protocol === protocol)
-    return [LOWEST, ...own.map(({ last }) => last + 1)]
-      .map((first, i) => ({ protocol, first, last: (own[i]?.first ?? HIGHEST + 1) - 1 }))
+    const protocolRanges = ports.filter(range => range.protocol === protocol)
+    return [LOWEST, ...protocolRanges.map(({ last }) => last + 1)]
+      .map((first, i) => ({ protocol, first, last: (protocolRanges[i]?.first ?? HIGHEST + 1) - 1 }))
       .filter(({ first, last }) => first <= last)
   })

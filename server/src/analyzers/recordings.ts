@@ -10,6 +10,6 @@ export const levelInWords = ({ level }: Recording): string => (level === 'None' 
 export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
 
 export function changeInWords({ request, before, after, detail }: AuditChange): string {
-  const [was, is] = [before, after].map(one => `${levelInWords(one)} (${decidingRuleInWords(one)})`)
+  const [was, is] = [before, after].map(recording => `${levelInWords(recording)} (${decidingRuleInWords(recording)})`)
   return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
 }

@@ -24,7 +24,10 @@ export function byName(object: KubernetesObject, path: Path, kind: string, names
     const metadata = target.kind === kind ? readerOf(target.root, []).struct('metadata') : undefined
     if (metadata?.text('name') !== node.text) return false
     const home = metadata.text('namespace')
-    return home === namespace || [home, namespace].some(one => one === '' || hasPlaceholder(one))
+    return (
+      home === namespace ||
+      [home, namespace].some(namespaceText => namespaceText === '' || hasPlaceholder(namespaceText))
+    )
   }
   return [{ object, at: atValue(path), leadsTo }]
 }

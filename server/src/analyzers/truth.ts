@@ -28,7 +28,7 @@ export function any(answers: readonly Truth[]): Truth {
 }
 
 /** True if all of them are. */
-export function all(answers: readonly Truth[]): Truth {
+export function allHold(answers: readonly Truth[]): Truth {
   if (answers.includes(false)) return false
   const open = answers.filter(hasConditions)
   const conditions = open.length > 1 ? open.flat() : (open[0] ?? [])

@@ -22,14 +22,18 @@ interface Named {
   name: string
 }
 
-export function describeUnknown(title: string, asked: Partial<Named> & Pick<Named, 'name'>, all: readonly Named[]) {
-  const known = all.filter(({ namespace, name }) => !hasPlaceholder(namespace + name))
+export function describeUnknown(
+  title: string,
+  asked: Partial<Named> & Pick<Named, 'name'>,
+  existingNames: readonly Named[],
+) {
+  const known = existingNames.filter(({ namespace, name }) => !hasPlaceholder(namespace + name))
   const similar = similarName(asked, known)
-  const found = similar ?? known.find(({ name }) => name === asked.name)
+  const intendedName = similar ?? known.find(({ name }) => name === asked.name)
   return {
     title,
-    suggestion: found && titleIn(found.namespace, found.name),
-    meant: found,
+    suggestion: intendedName && titleIn(intendedName.namespace, intendedName.name),
+    meant: intendedName,
     isMistake: similar !== undefined,
   }
 }

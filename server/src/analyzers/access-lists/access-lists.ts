@@ -105,8 +105,8 @@ export const defineListCheck =
   <MessageId extends string>(definition: CheckDefinition<AccessLists, MessageId>) =>
   <Model>(kind: ListKind, listsOf: (model: Model, minor: Minor) => AccessLists): Check<Model> => {
     const inWords = (message: string) => message.replaceAll(/\{(\w+)\}/g, (whole, word) => WORDS[kind][word] ?? whole)
-    const own = Object.entries<string>(definition.messages).map(([id, message]) => [id, inWords(message)])
-    const messages = Object.fromEntries(own) as Record<MessageId, string>
+    const messageEntries = Object.entries<string>(definition.messages).map(([id, message]) => [id, inWords(message)])
+    const messages = Object.fromEntries(messageEntries) as Record<MessageId, string>
     const check = defineCheck<AccessLists>()({ ...definition, messages })
     return (rule, _model, version, memo) => {
       const lists = memo(listsOf)

@@ -41,8 +41,8 @@ function faultOf(group: string, resources: readonly string[]): Pick<DeadGroup, '
   if (group === '' || group === '*') return undefined
   if (groupWithoutResources(group) !== undefined) return { why: 'without-resources', suggestion: undefined }
   if (isDns1123Subdomain(group)) {
-    const found = groupFault(group, resources)
-    return found && { why: found.fault, suggestion: likely(group, found.suggestion) }
+    const fault = groupFault(group, resources)
+    return fault && { why: fault.fault, suggestion: likely(group, fault.suggestion) }
   }
   if (group.includes('*')) return { why: 'pattern', suggestion: undefined }
   const suggestion = likely(group, nearestGroup(group, resources))

@@ -48,8 +48,8 @@ function mistakeInUsers(entry: string): IdentityMistake | undefined {
     if (!isNamespaces(account)) return { why: 'impossible' }
     return { why: 'no-name', suggestion: accountsGroup(account), form: 'system:serviceaccount:NAMESPACE:NAME' }
   }
-  const all = NAMED_USERS.get(entry.replace(/:$/, ''))
-  if (all !== undefined) return { why: 'no-name', suggestion: group(all.group), form: all.form }
+  const userFamily = NAMED_USERS.get(entry.replace(/:$/, ''))
+  if (userFamily !== undefined) return { why: 'no-name', suggestion: group(userFamily.group), form: userFamily.form }
   return misspelt(entry, USERS_EVERYWHERE, user)
 }
 

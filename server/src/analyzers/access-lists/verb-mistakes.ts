@@ -39,7 +39,7 @@ export function verbMistake(
   const forUrls = requests === 'url' ? suggestUrlVerbs(word) : undefined
   if (forUrls) return { why: 'object-verb', verbs: forUrls }
   if (isKnown(verb.toLowerCase())) return { why: 'case', verbs: [word] }
-  const words = word.split(/[\s,;]+/).filter(one => one !== '')
+  const words = word.split(/[\s,;]+/).filter(part => part !== '')
   if (words.length > 1 && words.every(isKnown)) return { why: 'several', verbs: words }
   const plain = word.replaceAll(/[-_ ]/g, '')
   if (isKnown(plain)) return { why: 'misspelt', verbs: [plain] }

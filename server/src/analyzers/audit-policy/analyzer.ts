@@ -50,7 +50,9 @@ export default defineAnalyzer<AuditPolicy>({
       return function* (request) {
         if (!('verb' in request)) return []
         return yield* flatMapTask(policies, ({ object, policy, rejection }) => [
-          withUnknownNamespace(policy, request, one => explainPolicy(policy, object, one, version, rejection)),
+          withUnknownNamespace(policy, request, placedRequest =>
+            explainPolicy(policy, object, placedRequest, version, rejection),
+          ),
         ])
       }
     },

@@ -31,9 +31,11 @@ export function explainPolicy(
   rejection?: string,
 ): ExplanationDraft {
   const attributes = normalizeRequest(request)
-  const rule = policy.rules.find(one => !one.incomplete && ruleMatches(one, attributes, version))
+  const rule = policy.rules.find(auditRule => !auditRule.incomplete && ruleMatches(auditRule, attributes, version))
   const open = uncertainRules(policy).filter(
-    one => one.index < (rule?.index ?? policy.rules.length) && hasConditions(ruleAnswer(one, attributes, version)),
+    uncertainRule =>
+      uncertainRule.index < (rule?.index ?? policy.rules.length) &&
+      hasConditions(ruleAnswer(uncertainRule, attributes, version)),
   )
   const outcome = outcomeFor(ruleOutcome(policy, rule), attributes)
   const decision = { policy, open, rule, outcome, template: object.document.template, rejection }
@@ -43,7 +45,7 @@ export function explainPolicy(
     reason: () => withRemarks(reasonOf(decision), ...userNote(request)),
     outcome: { ...outcome, dependsOn: dependenciesOf(decision) },
     trace: () => [
-      ...policy.rules.slice(0, rule?.index).map(other => otherStep(other, attributes, version)),
+      ...policy.rules.slice(0, rule?.index).map(earlierRule => otherStep(earlierRule, attributes, version)),
       ...(rule
         ? [matchStep(rule, outcome, attributes, version), ...unreachedSteps(policy.rules.slice(rule.index + 1), object)]
         : []),

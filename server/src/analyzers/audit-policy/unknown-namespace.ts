@@ -17,8 +17,8 @@ export function withUnknownNamespace(
   const answer = explainIn(OTHER)
   if (answer.kind !== 'audit-policy') return answer
   const differing = [...new Set(policy.rules.flatMap(rule => rule.namespaces))].filter(namespace => {
-    const other = namespace === '' ? answer : explainIn(namespace)
-    return other.kind === 'audit-policy' && other.outcome.level !== answer.outcome.level
+    const namespaceAnswer = namespace === '' ? answer : explainIn(namespace)
+    return namespaceAnswer.kind === 'audit-policy' && namespaceAnswer.outcome.level !== answer.outcome.level
   })
   if (differing.length === 0) return answer
   return {

@@ -15,7 +15,7 @@ import { isImmutable } from './validate-changes.ts'
 
 export function* driverChanges(compared: Compared): Task<DiffDraft> {
   const byName = forVersions(version => driversByName(compared[version].objects))
-  const all = yield* flatMapTask([...new Set([...byName.after.keys(), ...byName.before.keys()])], name => {
+  const drafts = yield* flatMapTask([...new Set([...byName.after.keys(), ...byName.before.keys()])], name => {
     const { before, after } = forVersions(version => byName[version].get(name)?.at(-1))
     const object = after ?? before
     const version = after ? 'after' : 'before'
@@ -23,7 +23,10 @@ export function* driverChanges(compared: Compared): Task<DiffDraft> {
       ? [changesOf(name, version, object, before, compared)]
       : []
   })
-  return { drivers: all.flatMap(one => one.drivers ?? []), notCompared: all.flatMap(one => one.notCompared ?? []) }
+  return {
+    drivers: drafts.flatMap(draft => draft.drivers ?? []),
+    notCompared: drafts.flatMap(draft => draft.notCompared ?? []),
+  }
 }
 
 const REMOVED = 'Removed. PVC-backed volumes are mounted with the defaults, and inline volumes are not mounted.'
@@ -45,13 +48,13 @@ function changesOf(
   const both = old ? [object, old] : [object]
   const obstacle = both.some(canDiffer)
     ? 'is a template or has a syntax error'
-    : both.some(one => analyze(one, context).rejected) && 'kube-apiserver rejects in one version'
+    : both.some(driverObject => analyze(driverObject, context).rejected) && 'kube-apiserver rejects in one version'
   if (obstacle) return { notCompared: [{ reason: `${objectTitle(object)}, which ${obstacle}`, cause: causesAt()[0] }] }
   const [now, was] = [driverOf(object, context), old && driverOf(old, context)]
   const effects = effectsOf(now, context.version)
   if (!was) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
   const changed = (Object.keys(specFields) as SpecField[]).filter(
-    one => !isEqual(meaningOf(was, one), meaningOf(now, one)),
+    field => !isEqual(meaningOf(was, field), meaningOf(now, field)),
   )
   const wordsFor = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
   return { drivers: changed.map(field => entry(field, wordsFor(field) ?? 'Has no effect now.')) }
@@ -60,5 +63,5 @@ function changesOf(
 /** The order of tokens does not matter. That of the modes does, because it is immutable. */
 const meaningOf = ({ stored }: DriverOf, field: SpecField): unknown =>
   field === 'tokenRequests'
-    ? stored.tokenRequests.map(one => `${lifetimeOf(one)} ${one.audience}`).sort()
+    ? stored.tokenRequests.map(tokenRequest => `${lifetimeOf(tokenRequest)} ${tokenRequest.audience}`).sort()
     : (stored[field] ?? false)

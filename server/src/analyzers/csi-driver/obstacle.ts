@@ -14,23 +14,23 @@ export function mountObstacle(
   context: ExplainContext,
   requests: readonly Request[],
 ): Obstacle | undefined {
-  for (const request of requests.filter(one => 'volume' in one)) {
+  for (const request of requests.filter(anyRequest => 'volume' in anyRequest)) {
     const facts = isGiven(request)
       ? givenFacts(request, context.version, context.gates)
       : resolveMount(request, context)
     if ('problem' in facts) continue
     const { driver: name, at } = facts.volume
     const object = driversByName(objects).get(name)?.at(-1)
-    const found = object && driverOf(object, context)
-    const { mode, error } = lifecycleOf(found?.stored, facts)
+    const resolvedDriver = object && driverOf(object, context)
+    const { mode, error } = lifecycleOf(resolvedDriver?.stored, facts)
     if (error === undefined) continue
     // Without an object, PVC-backed volumes are mounted with the defaults. That stays so.
     const spec = { volumeLifecycleModes: ['Persistent', mode] }
     const values = [{ apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name }, spec }]
-    const remedy: Remedy = found
+    const remedy: Remedy = resolvedDriver
       ? {
           title: `Add the mode ${mode} to CSIDriver ${name} (the field is immutable, so recreate the object)`,
-          edits: [{ object, changes: [addMode(found.driver, mode)] }],
+          edits: [{ object, changes: [addMode(resolvedDriver.driver, mode)] }],
         }
       : {
           title: `Add CSIDriver ${name} with the mode ${mode}`,

@@ -23,7 +23,7 @@ const IMMUTABLE: readonly Immutable[] = [
 ]
 
 export const isImmutable = (field: string, version: Minor): boolean =>
-  IMMUTABLE.some(one => one.field === field && version < one.until)
+  IMMUTABLE.some(immutableField => immutableField.field === field && version < immutableField.until)
 
 export const validateChanges = (driver: CsiDriver, old: CsiDriver, version: Minor): ErrorOf<'changed'>[] =>
   IMMUTABLE.filter(({ until }) => version < until).flatMap(({ field, path }) => {

@@ -21,8 +21,8 @@ export function withFreeNames(mounts: readonly NewMount[], volumes: StructReader
 
 /** Adds entries to a mapping, which may be missing. */
 export function inserted(parent: StructReader, key: string, entries: Readonly<Record<string, string>>): Change[] {
-  const all = Object.entries(entries)
-  if (all.length === 0) return []
+  const pairs = Object.entries(entries)
+  if (pairs.length === 0) return []
   if (!parent.given(key)) return [{ op: 'insert', path: parent.path, key, value: { ...entries } }]
-  return all.map(([name, value]) => ({ op: 'insert', path: [...parent.path, key], key: name, value }))
+  return pairs.map(([name, value]) => ({ op: 'insert', path: [...parent.path, key], key: name, value }))
 }

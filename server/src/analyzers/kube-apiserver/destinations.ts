@@ -31,10 +31,11 @@ export const isStrictFor = (uri: string, objects: readonly KubernetesObject[]): 
 
 /** The URL in the server's kubeconfig, without a password or token that it may contain. */
 function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[]): string | undefined {
-  const found = kubeconfigsOf(server, objects).filter(({ uri }) =>
+  const kubeconfigs = kubeconfigsOf(server, objects).filter(({ uri }) =>
     serversUsing(uri, 'audit-webhook-config-file', objects).includes(server),
   )
-  const url = found.length === 1 && found[0] ? readKubeconfig(found[0]).cluster?.text('server') : undefined
+  const url =
+    kubeconfigs.length === 1 && kubeconfigs[0] ? readKubeconfig(kubeconfigs[0]).cluster?.text('server') : undefined
   return url && displayText(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
 }
 

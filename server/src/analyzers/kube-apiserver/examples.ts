@@ -7,8 +7,8 @@ interface ExampleServer {
 
 /** A kube-apiserver for the examples of rules. */
 export function serverExample({ flags, mounts = [POLICY_FOLDER, LOG_FOLDER] }: ExampleServer): string {
-  const list = flags.map(one => {
-    const [name = '', value = ''] = one.split(': ')
+  const list = flags.map(flag => {
+    const [name = '', value = ''] = flag.split(': ')
     return `    - name: ${name}\n      value: ${value}\n`
   })
   const volumes = mounts.map((path, i) => {

@@ -21,11 +21,13 @@ export function inKindCluster(server: ApiServer, { outer, outerPath }: Kubernete
     .map(mount => readerOf(mount.node, mount.path))
     .map(mount => ({ containerPath: withPlaceholders(mount.text('containerPath')), hostPath: mount.text('hostPath') }))
   const owners = [cluster, ...nodes]
-  const patches = owners.flatMap(one => one.texts('kubeadmConfigPatches')).filter(text => text.includes('apiServer:'))
+  const patches = owners
+    .flatMap(owner => owner.texts('kubeadmConfigPatches'))
+    .filter(text => text.includes('apiServer:'))
   const incomplete =
     server.incomplete ||
     patches.length > 1 ||
-    owners.some(one => one.given('kubeadmConfigPatchesJSON6902') || one.incomplete()) ||
+    owners.some(owner => owner.given('kubeadmConfigPatchesJSON6902') || owner.incomplete()) ||
     nodeFiles.some(({ containerPath }) => hasPlaceholder(containerPath))
   const addNodeFile = (path: string) => {
     if (nodeFiles.some(({ containerPath }) => isWithin(path, containerPath))) return []

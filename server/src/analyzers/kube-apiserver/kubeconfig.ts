@@ -20,7 +20,7 @@ export function isKubeconfig({ kind, apiVersion, root }: KubernetesObject): bool
 export function readKubeconfig(object: KubernetesObject): Kubeconfig {
   const root = readerOf(object.root, object.path)
   const named = (part: string, name = '') => {
-    const entry = entriesOf(root, part).find(one => one.text('name') === name)
+    const entry = entriesOf(root, part).find(namedEntry => namedEntry.text('name') === name)
     return entry && (entry.struct(part) ?? readerOf(undefined, entry.path))
   }
   const context = named('context', root.text('current-context'))

@@ -25,10 +25,10 @@ export function serversUsing(uri: string, flag: FileFlag, objects: readonly Kube
 
 /** The kubeconfigs that a server can mean. Others with the same name may be for another webhook. */
 export function kubeconfigsOf(server: KubernetesObject, objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const all = objects.filter(isKubeconfig)
+  const kubeconfigs = objects.filter(isKubeconfig)
   return nearestTo(
     server.uri,
-    all.filter(({ uri }) => namesFile(server, 'audit-webhook-config-file', uri)),
+    kubeconfigs.filter(({ uri }) => namesFile(server, 'audit-webhook-config-file', uri)),
   )
 }
 
@@ -58,7 +58,9 @@ function nearestTo(uri: string, objects: readonly KubernetesObject[]): Kubernete
 
 /** The version of the servers that use an audit policy, if they agree. */
 export function serverVersionOf(uri: string, objects: readonly KubernetesObject[]): Minor | undefined {
-  const [version, ...others] = new Set(serversUsing(uri, 'audit-policy-file', objects).map(one => one.clusterVersion))
+  const [version, ...others] = new Set(
+    serversUsing(uri, 'audit-policy-file', objects).map(server => server.clusterVersion),
+  )
   return others.length === 0 ? version : undefined
 }
 

@@ -17,23 +17,23 @@ interface ExtraArgument {
 
 /** Reads both forms, whatever the version, so that only the form is reported if it is the wrong one. */
 export function readExtraArgs(
-  all: Node | undefined,
+  extraArgs: Node | undefined,
   path: Path,
   asList: boolean,
 ): Pick<ApiServer, 'arguments' | 'misread' | 'incomplete'> {
-  if (all?.type !== 'sequence' && all?.type !== 'mapping')
-    return { arguments: [], misread: [], incomplete: readerOf(all, path).incomplete() }
+  if (extraArgs?.type !== 'sequence' && extraArgs?.type !== 'mapping')
+    return { arguments: [], misread: [], incomplete: readerOf(extraArgs, path).incomplete() }
   const entries: ExtraArgument[] =
-    all.type === 'sequence'
-      ? all.items.map(({ value }, i) => readItem(deref(value), [...path, i]))
-      : fieldsOf(all).all.map(({ key, value }) => ({
+    extraArgs.type === 'sequence'
+      ? extraArgs.items.map(({ value }, i) => readItem(deref(value), [...path, i]))
+      : fieldsOf(extraArgs).all.map(({ key, value }) => ({
           name: key,
           value: deref(value),
           path: [...path, key],
           at: [...path, key],
         }))
   const misread: ApiServer['misread'] =
-    asList === (all.type === 'sequence')
+    asList === (extraArgs.type === 'sequence')
       ? entries
           .filter(({ value, isWord }) => isWord || !isString(value))
           .map(({ path, at, isWord }) => (isWord ? { path, wanted: 'entry' } : { path: at, wanted: 'string' }))
@@ -45,7 +45,7 @@ export function readExtraArgs(
       withValue: value => ({ op: 'set', path: at, value }),
     })),
     misread,
-    incomplete: all.open || entries.some(({ name }) => name === ''),
+    incomplete: extraArgs.open || entries.some(({ name }) => name === ''),
   }
 }
 

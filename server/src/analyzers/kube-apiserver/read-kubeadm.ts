@@ -18,13 +18,13 @@ export function readKubeadm(
 ): ApiServer {
   const cluster = readerOf(root, path)
   const server = cluster.struct('apiServer') ?? readerOf(undefined, [...path, 'apiServer'])
-  const all = deref(nodeAt(root, ['apiServer', 'extraArgs']))
+  const extraArgs = deref(nodeAt(root, ['apiServer', 'extraArgs']))
   const version = apiVersion?.split('/')[1]
-  const isList = server.given('extraArgs') ? all?.type === 'sequence' : prefersList
+  const isList = server.given('extraArgs') ? extraArgs?.type === 'sequence' : prefersList
   const asList = version ? !/v1beta[123]$/.test(version) : isList
-  const extra = readExtraArgs(all, [...server.path, 'extraArgs'], asList)
-  const own = { 'k8s-certs': cluster.text('certificatesDir') || '/etc/kubernetes/pki', ...CERTIFICATES }
-  const mounts = new Map(Object.entries(own).map(([name, folder]) => [name, ownMount(folder, server.path)]))
+  const extra = readExtraArgs(extraArgs, [...server.path, 'extraArgs'], asList)
+  const builtInFolders = { 'k8s-certs': cluster.text('certificatesDir') || '/etc/kubernetes/pki', ...CERTIFICATES }
+  const mounts = new Map(Object.entries(builtInFolders).map(([name, folder]) => [name, ownMount(folder, server.path)]))
   const volumes = server.items('extraVolumes').map(({ node, path }) => readerOf(node, path))
   // kubeadm silently keeps only the last volume with a name.
   for (const [i, volume] of volumes.entries()) mounts.set(volume.text('name') || `#${i}`, readVolume(volume))
@@ -32,7 +32,7 @@ export function readKubeadm(
     ...extra,
     mounts: [...mounts.values()],
     workingDir: '/',
-    incomplete: extra.incomplete || [cluster, server, ...volumes].some(one => one.incomplete()),
+    incomplete: extra.incomplete || [cluster, server, ...volumes].some(reader => reader.incomplete()),
     path: server.given('extraArgs') ? [...server.path, 'extraArgs'] : server.path,
     add: parts => addToKubeadm(cluster, server, asList, parts),
   }

@@ -16,11 +16,18 @@ export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
   if (!spec || !container) return undefined
   // The kube-apiserver of a hosted control plane is an ordinary pod of another cluster.
   const isStatic = spec.bool('hostNetwork') === true || pod.struct('metadata')?.text('namespace') === 'kube-system'
-  const volumes = new Map(structsOf(spec, 'volumes').map(one => volumeOf(one, isStatic)))
-  const names = [...volumes.keys(), ...structsOf(container, 'volumeMounts').map(one => one.text('name'))]
-  const others = [...containers.filter(one => one !== container), ...structsOf(spec, 'initContainers')]
-  const shared = new Set(others.flatMap(one => structsOf(one, 'volumeMounts')).map(one => one.text('name')))
-  const mounts = structsOf(container, 'volumeMounts').map(one => readMount(one, volumes, shared.has(one.text('name'))))
+  const volumes = new Map(structsOf(spec, 'volumes').map(volume => volumeOf(volume, isStatic)))
+  const names = [...volumes.keys(), ...structsOf(container, 'volumeMounts').map(mount => mount.text('name'))]
+  const others = [
+    ...containers.filter(otherContainer => otherContainer !== container),
+    ...structsOf(spec, 'initContainers'),
+  ]
+  const shared = new Set(
+    others.flatMap(otherContainer => structsOf(otherContainer, 'volumeMounts')).map(mount => mount.text('name')),
+  )
+  const mounts = structsOf(container, 'volumeMounts').map(mount =>
+    readMount(mount, volumes, shared.has(mount.text('name'))),
+  )
   const words = [...wordsOf(container, 'command'), ...wordsOf(container, 'args')]
   const list = container.given('args') ? 'args' : 'command'
   return {
@@ -81,8 +88,8 @@ function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>, is
     path: mount.path,
     isShared,
     needsApi,
-    replace(other) {
-      const named = { ...other, name: mount.text('name') }
+    replace(newMount) {
+      const named = { ...newMount, name: mount.text('name') }
       return path && !isShared
         ? [
             { op: 'set', path: mount.path, value: toMount(named) },

@@ -14,6 +14,6 @@ export const fileReferences = (object: KubernetesObject, servers: readonly Kuber
   FILES.flatMap(([flag, isContent]) => {
     const given = object.memo(reviewOf)?.flags.given.get(flag)
     const leadsTo = (target: KubernetesObject) =>
-      isContent(target) && serversUsing(target.uri, flag, servers).some(one => isSameObject(one, object))
+      isContent(target) && serversUsing(target.uri, flag, servers).some(server => isSameObject(server, object))
     return given ? [{ object, at: atEntry(given.path), leadsTo }] : []
   })

@@ -13,7 +13,10 @@ import { withPlaceholders } from './variables.ts'
 export function serverOf(object: KubernetesObject): ApiServer | undefined {
   const server = readServer(object)
   if (!server) return undefined
-  const names = [...server.mounts.map(one => one.mountPath), ...server.arguments.map(({ text }) => text.split('=')[0])]
+  const names = [
+    ...server.mounts.map(mount => mount.mountPath),
+    ...server.arguments.map(({ text }) => text.split('=')[0]),
+  ]
   return hasPlaceholder(withPlaceholders(names.join(' '))) ? { ...server, incomplete: true } : server
 }
 

@@ -52,15 +52,15 @@ export const setUp = (target: ServerContext): FixPlan[] =>
 
 /** Keeps the values and mounts that the server already has, and fills in empty values. */
 function addMissing({ server, flags }: ServerContext, title: string, parts: ServerParts): FixPlan[] {
-  const all = Object.entries(parts.arguments)
-  const filled = all.flatMap(([name, value]) => {
+  const flagEntries = Object.entries(parts.arguments)
+  const filled = flagEntries.flatMap(([name, value]) => {
     const flag = flags.given.get(name)
     return flag?.text === '' ? [setFlag(server, flag, value)] : []
   })
   if (server.misread.length > 0 || filled.some(fixes => fixes.length === 0)) return []
   const added = server.add({
-    arguments: Object.fromEntries(all.filter(([name]) => !flags.given.has(name))),
-    mounts: parts.mounts.filter(({ path }) => !server.mounts.some(one => isMountedItself(path, one))),
+    arguments: Object.fromEntries(flagEntries.filter(([name]) => !flags.given.has(name))),
+    mounts: parts.mounts.filter(({ path }) => !server.mounts.some(mount => isMountedItself(path, mount))),
   })
   return [
     { title, changes: [...filled.flat().flatMap(fix => fix.changes), ...added], outer: onNodes(server, parts.mounts) },
@@ -72,7 +72,7 @@ const onNodes = ({ addNodeFile }: ApiServer, mounts: readonly NewMount[]) =>
 
 /** Mounts a path of the node: instead of the mount that is exactly at `file` or at that path, or else in addition. */
 export function mountFromNode(server: ApiServer, added: NewMount, file = added.path): FixPlan[] {
-  const old = server.mounts.find(one => isMountedItself(file, one) || isMountedItself(added.path, one))
+  const old = server.mounts.find(mount => isMountedItself(file, mount) || isMountedItself(added.path, mount))
   const changes = old ? old.replace(added) : server.add({ arguments: {}, mounts: [added] })
   return changes.length === 0 || added.path === '/'
     ? []

@@ -24,8 +24,8 @@ const VERSION = 'audit.k8s.io/v1'
 export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Minor): Rejection[] {
   const settingOf = (name: string) => {
     const definition = definitionOf(name)
-    const found = given.get(name)?.value
-    if (found !== undefined || !definition) return found
+    const givenValue = given.get(name)?.value
+    if (givenValue !== undefined || !definition) return givenValue
     const initial = parseValue(definition.type, defaultOf(definition, version))
     return 'value' in initial ? initial.value : undefined
   }

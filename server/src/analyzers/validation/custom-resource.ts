@@ -33,13 +33,13 @@ export interface CustomRules {
 
 /** The errors in the constraints of a schema, and in `rules`. */
 export function constraintFindings(object: KubernetesObject, schema: Schema, rules: CustomRules): Finding[] {
-  const found: Finding[] = []
+  const findings: Finding[] = []
   const visit = (written: Node, schema: Schema | undefined, path: Path): void => {
     const node = deref(written)
-    if (!node || !schema || schema.readOnly || found.length >= MAX_FINDINGS) return
+    if (!node || !schema || schema.readOnly || findings.length >= MAX_FINDINGS) return
     if (node.type === 'scalar' && hasPlaceholder(node.text)) return
     const part = { object, node, schema, path }
-    found.push(...ownFindings(part, rules), ...rules.check(part))
+    findings.push(...ownFindings(part, rules), ...rules.check(part))
     if (node.type === 'sequence') node.items.forEach(({ value }, i) => void visit(value, schema.items, [...path, i]))
     if (node.type !== 'mapping' || !schema.properties) return
     // The server drops fields that are null.
@@ -47,7 +47,7 @@ export function constraintFindings(object: KubernetesObject, schema: Schema, rul
       if (!isNothing(deref(value))) visit(value, schemaAt(schema, [key]), [...path, key])
   }
   visit(object.root, schema, object.path)
-  return found
+  return findings
 }
 
 const errorAt = ({ path }: KubernetesObject, type: FieldError['type'], at: Place): FieldError => ({
@@ -142,9 +142,9 @@ function withDefaults(value: unknown, schema: Schema): unknown {
   const defaults = Object.entries(schema.properties ?? {}).flatMap(([key, field]) =>
     field.default === undefined ? [] : [[key, field.default]],
   )
-  const written = Object.entries(value).flatMap(([key, one]) => {
+  const written = Object.entries(value).flatMap(([key, fieldValue]) => {
     const field = schemaAt(schema, [key])
-    return field && !field.readOnly && one !== null ? [[key, withDefaults(one, field)]] : []
+    return field && !field.readOnly && fieldValue !== null ? [[key, withDefaults(fieldValue, field)]] : []
   })
   return Object.fromEntries([...defaults, ...written])
 }

@@ -14,9 +14,9 @@ export function labelsWithoutValue(object: KubernetesObject, selector: LabelSele
   if ((root.open && !document.template) || document.problems.length > 0) return []
   const labels = valueBelow(root, [...selector.path.slice(object.path.length), 'matchLabels'])
   if (labels?.type !== 'mapping' || labels.hasOutput) return []
-  const { all } = fieldsOf(labels)
-  const empty = all.filter(({ value }) => isNothing(deref(value)))
-  const isAll = empty.length === all.length && selector.matchExpressions.length === 0
+  const { all: fields } = fieldsOf(labels)
+  const empty = fields.filter(({ value }) => isNothing(deref(value)))
+  const isAll = empty.length === fields.length && selector.matchExpressions.length === 0
   return empty.map(({ key }) => {
     const path = [...selector.path, 'matchLabels', key]
     return {

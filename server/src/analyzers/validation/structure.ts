@@ -34,8 +34,8 @@ export function structureProblems(root: MappingNode, validate: ValidateFunction,
   })
   if (validate(value) && !isDuplicate) return []
   const locator = locatorOf(root)
-  const found = firstOfEach(validate.errors ?? []).flatMap(error => fromAjv(error, value, schema, locator))
-  return isDuplicate ? [...found, ...duplicates(root)] : found
+  const problems = firstOfEach(validate.errors ?? []).flatMap(error => fromAjv(error, value, schema, locator))
+  return isDuplicate ? [...problems, ...duplicates(root)] : problems
 }
 
 /** Limits the errors with the same keyword, because lists with aliases can have very many. */
@@ -101,7 +101,7 @@ function fromPointer(pointer: string, value: unknown): Path {
 
 /** Duplicate keys anywhere in the object. A mapping that aliases share is checked once. */
 function duplicates(root: MappingNode): StructureProblem[] {
-  const found: StructureProblem[] = []
+  const problems: StructureProblem[] = []
   const seen = new Set<Node>()
   const open: { node: Node; path: Path }[] = [{ node: root, path: [] }]
   for (let next = open.pop(); next; next = open.pop()) {
@@ -117,11 +117,11 @@ function duplicates(root: MappingNode): StructureProblem[] {
     }
     const fields = fieldsOf(node)
     for (const { key, entry, first } of fields.duplicates.slice(0, MAX_FINDINGS))
-      found.push(duplicate([...path, key], entry, first))
+      problems.push(duplicate([...path, key], entry, first))
     for (const { key, value } of fields.all)
       if (value.type !== 'scalar') open.push({ node: value, path: [...path, key] })
   }
-  return found
+  return problems
 }
 
 const duplicate = (path: Path, entry: Entry, first: Entry): StructureProblem => ({

@@ -25,8 +25,8 @@ export function toDecodedJson(node: Node | undefined, schema: Schema): Decoded |
   const entries = fieldsOf(target).all.flatMap(({ key, value }): [string, Decoded][] => {
     const field = properties ? (Object.hasOwn(properties, key) ? properties[key] : undefined) : values || undefined
     if (!field || field.readOnly) return []
-    const found = toDecodedJson(value, field)
-    return found === undefined ? (properties ? [] : [[key, zero(field)]]) : [[key, found]]
+    const decodedValue = toDecodedJson(value, field)
+    return decodedValue === undefined ? (properties ? [] : [[key, zero(field)]]) : [[key, decodedValue]]
   })
   return properties || entries.length > 0 ? Object.fromEntries(entries) : undefined
 }

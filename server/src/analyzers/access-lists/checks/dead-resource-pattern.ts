@@ -33,7 +33,7 @@ export const deadResourcePattern = defineListCheck({
         const instead = dead.why === 'subresources' ? subresourcesFor(list, index) : dead.instead
         const [fix] = correctItemFix({ path, items: list.resources }, index, instead)
         const fixes =
-          fix && instead.some(one => canExist(list, one, version))
+          fix && instead.some(replacement => canExist(list, replacement, version))
             ? [{ ...fix, preferred: !grants || isSafe(dead) }]
             : []
         // "nodes/metrics" also covers the paths below it.
@@ -61,8 +61,13 @@ const isSafe = ({ why, instead }: DeadPattern): boolean =>
 /** The resource's subresources that support a verb of the list. */
 function subresourcesFor({ groups, resources, verbs }: ResourceList, index: number): string[] {
   const name = plainName(resources[index] ?? '')
-  const resource = groups.map(group => resourceIn(group, name)).find(found => found !== undefined)
+  const resource = groups.map(group => resourceIn(group, name)).find(apiResource => apiResource !== undefined)
   return [...(resource?.subresources.values() ?? [])]
-    .filter(one => !one.connect && one.removed === undefined && one.verbs.some(verb => verbs.includes(verb)))
+    .filter(
+      subresource =>
+        !subresource.connect &&
+        subresource.removed === undefined &&
+        subresource.verbs.some(verb => verbs.includes(verb)),
+    )
     .map(subresource => `${name}/${subresource.name}`)
 }

@@ -17,20 +17,24 @@ export const repeatedEntry = defineListCheck({
       const { path, items, of } = list
       // All items that one pattern covers are one problem.
       const causes = groupBy(repetitions(list), ({ index, by }) => by ?? index)
-      for (const all of causes.values()) {
-        const { index, first, by } = all[0] as Repetition
+      for (const repeats of causes.values()) {
+        const { index, first, by } = repeats[0] as Repetition
         const item = items[index] ?? ''
-        const what = of ? `the ${of}` : `"${item}"${all.length > 1 ? ` and ${all.length - 1} more` : ''}`
+        const what = of ? `the ${of}` : `"${item}"${repeats.length > 1 ? ` and ${repeats.length - 1} more` : ''}`
         const title = `Remove ${what} (${by === undefined ? 'duplicate' : 'no effect'})`
         const at = of ? atEntry([...path, index]) : atValue([...path, index])
-        const message = all.length > 1 ? 'several' : by !== undefined ? 'covered' : of ? 'mapping' : 'text'
+        const message = repeats.length > 1 ? 'several' : by !== undefined ? 'covered' : of ? 'mapping' : 'text'
         const data = { item, what, by: by ?? '', of: of ?? '', first: first + 1 }
         report(message, at, data, {
           related: [
             { at: atEntry([...path, first]), message: by === undefined ? 'First occurrence.' : 'This one counts.' },
           ],
           fixes: [
-            { title, preferred: by === undefined, changes: all.flatMap(one => removeItem({ path, items }, one.index)) },
+            {
+              title,
+              preferred: by === undefined,
+              changes: repeats.flatMap(repetition => removeItem({ path, items }, repetition.index)),
+            },
           ],
         })
       }

@@ -17,18 +17,19 @@ export const unknownGroup = defineListCheck({
       '"{group}" has no effect: groups are named without a version, and {suggestion} is already listed.',
   },
   check(_, { report, memo }) {
-    for (const found of memo(deadGroups)) {
-      const { why, suggestion, list, index, group } = found
+    for (const deadGroup of memo(deadGroups)) {
+      const { why, suggestion, list, index, group } = deadGroup
       const at = atValue(list.groupPath(index))
-      const fixes = groupFixes(found)
+      const fixes = groupFixes(deadGroup)
       if (why === 'versioned') {
         const value = suggestion === undefined ? '' : valueOfGroup(suggestion)
-        if (found.isListed) report('versioned-listed', at, { group, suggestion: value }, { fixes, severity: 'hint' })
+        if (deadGroup.isListed)
+          report('versioned-listed', at, { group, suggestion: value }, { fixes, severity: 'hint' })
         else report('versioned', at, { group, use: value && `: use ${value}` }, { fixes })
       } else if (why === 'pattern') report('pattern', at, { group })
       else if (why === 'without-resources') report(why, at, { group, what: groupWithoutResources(group) ?? '' })
       else if (suggestion === undefined) report('unclear', at, { group })
-      else if (found.isListed) report('listed', at, { group, suggestion }, { fixes, severity: 'hint' })
+      else if (deadGroup.isListed) report('listed', at, { group, suggestion }, { fixes, severity: 'hint' })
       else report(suggestion === '' ? 'core' : 'suggestion', at, { group, suggestion }, { fixes })
     }
   },

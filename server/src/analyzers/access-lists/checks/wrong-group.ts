@@ -39,8 +39,8 @@ export const wrongGroup = defineListCheck({
         const at = atValue(isWhole ? list.groupPath(0) : [...list.path, 'resources', index])
         // The fix moves all items. It is available at each, and preferred at the first, to be applied once.
         const isFirst = index === first.index
-        const own = fixes.map(fix => ({ ...fix, preferred: isFirst }))
-        report(message, at, data, { fixes: own, severity })
+        const rankedFixes = fixes.map(fix => ({ ...fix, preferred: isFirst }))
+        report(message, at, data, { fixes: rankedFixes, severity })
       }
     }
   },

@@ -23,8 +23,8 @@ export function resourceHover(text: string, groups: readonly string[], form: Lis
   if (!resource) return paragraphs(`${code(text)} · resource`, unknownInWords(text, name, groups, version))
   if (subresource === undefined) return resourceInWords(resource, form, version)
   if (subresource !== '*') return subresourceInWords(resource, subresource, form, version)
-  const all = subresourcesInWords(resource, version) || 'it has none'
-  return paragraphs(`${code(text)} · pattern`, `${code(name)} itself and all of its subresources: ${all}.`)
+  const subresourceList = subresourcesInWords(resource, version) || 'it has none'
+  return paragraphs(`${code(text)} · pattern`, `${code(name)} itself and all of its subresources: ${subresourceList}.`)
 }
 
 const groupsInWords = (groups: readonly string[]): string =>
@@ -45,14 +45,14 @@ function resourceInWords(resource: ApiResource, form: ListForm, version: Minor):
   const { kind, namespaced, verbs, group } = resource
   const owner = group === '' ? 'core group' : group
   const subresources = subresourcesInWords(resource, version)
-  const all = hasWholeResource(form) ? `, or use ${code(`${resource.resource}/*`)}` : ''
+  const wildcardHint = hasWholeResource(form) ? `, or use ${code(`${resource.resource}/*`)}` : ''
   return paragraphs(
     `${code(resource.resource)} · ${kind} (${escapeMarkdown(owner)}), ${namespaced ? 'namespaced' : 'cluster-scoped'}`,
     `Verbs: ${verbs.join(', ')}.`,
     subresources &&
       (subresources.includes(', ')
-        ? `Does not include its subresources ${subresources}. List them${all}.`
-        : `Does not include its subresource ${subresources}. List it${all}.`),
+        ? `Does not include its subresources ${subresources}. List them${wildcardHint}.`
+        : `Does not include its subresource ${subresources}. List it${wildcardHint}.`),
     alsoInWords(resource),
     timesInWords(resource, version),
   )
@@ -106,10 +106,10 @@ function timesInWords({ introduced, removed, movedTo, replacedBy }: Times, versi
 }
 
 function virtualInWords(group: string, name: string): string | undefined {
-  const found = virtualResource(group, name)
+  const definition = virtualResource(group, name)
   return (
-    found &&
-    `${escapeMarkdown(found.what)}. Verbs: ${found.verbs.join(', ')}. Used only in authorization, not listed by discovery.`
+    definition &&
+    `${escapeMarkdown(definition.what)}. Verbs: ${definition.verbs.join(', ')}. Used only in authorization, not listed by discovery.`
   )
 }
 

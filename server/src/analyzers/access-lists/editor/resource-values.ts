@@ -21,11 +21,11 @@ export const resourceWords = (
     .flatMap(resource => {
       const { resource: plural, kind } = resource
       const names = subresourcesOf(resource, version)
-      const all = { value: `${plural}/*`, detail: `${plural} and all subresources` }
+      const wildcardSuggestion = { value: `${plural}/*`, detail: `${plural} and all subresources` }
       return [
         { value: plural, detail: kind },
         ...names.map(name => ({ value: `${plural}/${name}`, detail: 'subresource' })),
-        ...(names.length > 0 && live.test(all.value) ? [all] : []),
+        ...(names.length > 0 && live.test(wildcardSuggestion.value) ? [wildcardSuggestion] : []),
       ]
     })
 
@@ -40,4 +40,4 @@ export function patternWords(resources: readonly ApiResource[], version: Minor):
 }
 
 const subresourcesOf = ({ subresources }: ApiResource, version: Minor): string[] =>
-  [...subresources.values()].filter(one => servedAt(one, version)).map(({ name }) => name)
+  [...subresources.values()].filter(subresource => servedAt(subresource, version)).map(({ name }) => name)

@@ -71,19 +71,19 @@ export const verbsOf = (requests: RequestKind): string[] => [
 ]
 
 /** `own` is the meaning of other verbs, which only this kind of object supports. */
-export function verbHover(verb: string, requests: RequestKind, own?: string): string {
+export function verbHover(verb: string, requests: RequestKind, specialMeaning?: string): string {
   const [ofResources, ofUrls] = wordsFor(verb, requests)
   return paragraphs(
     `${code(verb)} · verb`,
     ofResources && verbInWords(ofResources, requests === 'both' ? 'For resources: ' : ''),
     ofUrls && verbInWords(ofUrls, requests === 'both' ? 'For other URLs: ' : ''),
-    ofResources || ofUrls ? undefined : (own ?? unknownInWords(verb, requests)),
+    ofResources || ofUrls ? undefined : (specialMeaning ?? unknownInWords(verb, requests)),
   )
 }
 
-export function verbSuggestion(value: string, requests: RequestKind, own?: string): ValueSuggestion {
+export function verbSuggestion(value: string, requests: RequestKind, specialMeaning?: string): ValueSuggestion {
   const detail = wordsFor(value, requests).find(words => words !== undefined)?.http
-  return { value, ...(detail && { detail }), documentation: () => verbHover(value, requests, own) }
+  return { value, ...(detail && { detail }), documentation: () => verbHover(value, requests, specialMeaning) }
 }
 
 const wordsFor = (verb: string, requests: RequestKind): (VerbWords | undefined)[] => [

@@ -74,22 +74,22 @@ export function* choicesOf(part: Part, state: SearchState, preferred: readonly s
 function valuesOf(part: Exclude<Part, 'groups'>, boxes: readonly MatchBox[], request: RequestAttributes): string[] {
   const listed = listedIn(boxes, part)
   const taken = new Set(listed)
-  const other = (example: string) => unlisted(example, taken)
+  const unlistedLike = (example: string) => unlisted(example, taken)
   switch (part) {
     case 'user':
-      return [other('alice'), ...usersWithGroups(boxes).map(other), ...listed, ANONYMOUS]
+      return [unlistedLike('alice'), ...usersWithGroups(boxes).map(unlistedLike), ...listed, ANONYMOUS]
     case 'apiGroup':
-      return [...listed, other('example.com')]
+      return [...listed, unlistedLike('example.com')]
     case 'resource':
-      return [...listed, other('widgets')]
+      return [...listed, unlistedLike('widgets')]
     case 'subresource':
-      return ['', ...listed, 'exec', other('status')]
+      return ['', ...listed, 'exec', unlistedLike('status')]
     case 'verb':
       return request.resourceRequest ? VERBS : METHODS
     case 'namespace':
-      return [...listed, other('elsewhere'), ...(isNamespace(request) ? ['', ...listedIn(boxes, 'name')] : [])]
+      return [...listed, unlistedLike('elsewhere'), ...(isNamespace(request) ? ['', ...listedIn(boxes, 'name')] : [])]
     case 'name':
-      return ['', ...listed, other('other'), request.namespace]
+      return ['', ...listed, unlistedLike('other'), request.namespace]
     case 'path':
       return [...listed, '/*', '/debug/pprof/*'].flatMap(url => pathsOf(url, taken))
   }
@@ -138,9 +138,10 @@ function* withGroups({ request, alive, wanted }: SearchState): Generator<Request
     ]
     return [...new Set(groups)].filter(group => !request.groups.includes(group))
   }
-  const all = groupsIn(alive.flat())
+  const listedGroups = groupsIn(alive.flat())
   const adding = (...groups: string[]) => ({ ...request, groups: [...groups, ...request.groups] })
-  for (const group of all) yield adding(group)
+  for (const group of listedGroups) yield adding(group)
   if (alive.length < 2) return
-  for (const group of groupsIn(wanted)) for (const other of all) if (other !== group) yield adding(group, other)
+  for (const group of groupsIn(wanted))
+    for (const otherGroup of listedGroups) if (otherGroup !== group) yield adding(group, otherGroup)
 }

@@ -49,7 +49,7 @@ export function outcomeChanges(before: AuditPolicy, after: AuditPolicy, version:
 /** The same changes for people: lost events first, and with an operation that matters or a common request if there is one. */
 export function withExamples(changes: readonly OutcomeChange[], policies: Policies, version: Minor): OutcomeChange[] {
   const open = new Map(changes.map(change => [pairOf(change), change]))
-  const found: OutcomeChange[] = []
+  const typicalChanges: OutcomeChange[] = []
   const changed = changedRules(policies)
   const rulesOfOpen = () => new Set([...open.values()].flatMap(({ rules }) => rules))
   let wanted = rulesOfOpen()
@@ -58,7 +58,7 @@ export function withExamples(changes: readonly OutcomeChange[], policies: Polici
     visit(request, rules) {
       const change = changeOf(policies, request, rules)
       if (!change || !open.delete(pairOf(change))) return
-      found.push(change)
+      typicalChanges.push(change)
       wanted = rulesOfOpen()
     },
   }
@@ -70,7 +70,7 @@ export function withExamples(changes: readonly OutcomeChange[], policies: Polici
     const boxes = policies.map(({ rules }) => boxesOf(rules, kind, version))
     distinctRequests(boxes, commonRequests(kind, version), visitor)
   }
-  return [...found, ...open.values()].sort((a, b) => lossOf(b) - lossOf(a))
+  return [...typicalChanges, ...open.values()].sort((a, b) => lossOf(b) - lossOf(a))
 }
 
 /**

@@ -8,15 +8,18 @@ import { listedIn, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 import { NO_NAMES, type OwnNames } from './own-names.ts'
 
-export function commonRequests(kind: RequestKind, version: Minor, own: OwnNames = NO_NAMES): RequestSpace {
-  const all = allRequests(kind)
+export function commonRequests(kind: RequestKind, version: Minor, clusterNames: OwnNames = NO_NAMES): RequestSpace {
+  const fullSpace = allRequests(kind)
   return {
-    ...all,
-    choices: (part, state) => choicesOf(part, state, [...ownValues(part, state), ...common(part, state, version, own)]),
-    contains: (part, request) => all.contains(part, request) && isPlain(part, request) && isSent(part, request),
+    ...fullSpace,
+    choices: (part, state) =>
+      choicesOf(part, state, [...ownValues(part, state), ...common(part, state, version, clusterNames)]),
+    contains: (part, request) => fullSpace.contains(part, request) && isPlain(part, request) && isSent(part, request),
     keyOf: request => {
       const { apiGroup, resource, subresource, verb, namespace } = request
-      return [all.keyOf(request), apiGroup, resource, subresource, verb, isNamespace(request) && namespace].join(' ')
+      return [fullSpace.keyOf(request), apiGroup, resource, subresource, verb, isNamespace(request) && namespace].join(
+        ' ',
+      )
     },
   }
 }
@@ -28,23 +31,35 @@ function ownValues(part: Part, { wanted }: SearchState): string[] {
   return part === 'path' ? listed.flatMap(url => (/^\/?\*+$/.test(url) ? [] : pathsOf(url))) : listed
 }
 
-function common(part: Part, { request, alive }: SearchState, version: Minor, own: OwnNames): readonly string[] {
+function common(
+  part: Part,
+  { request, alive }: SearchState,
+  version: Minor,
+  clusterNames: OwnNames,
+): readonly string[] {
   const { apiGroup, resource, verb, namespace } = request
   switch (part) {
     case 'user':
-      return [...own.users, ...USERS]
+      return [...clusterNames.users, ...USERS]
     case 'apiGroup':
       return GROUPS
     case 'resource': {
-      const served = resourcesInGroup(apiGroup).flatMap(one => (servedAt(one, version) ? [one.resource] : []))
+      const served = resourcesInGroup(apiGroup).flatMap(apiResource =>
+        servedAt(apiResource, version) ? [apiResource.resource] : [],
+      )
       return served.length === 0 ? ['widgets'] : [...RESOURCES.filter(name => served.includes(name)), ...served]
     }
     case 'subresource': {
       const subresources = [...(resourceIn(apiGroup, resource)?.subresources.values() ?? [])]
-      return ['', ...subresources.flatMap(one => (servedAt(one, version) ? [one.name] : []))]
+      return ['', ...subresources.flatMap(subresource => (servedAt(subresource, version) ? [subresource.name] : []))]
     }
     case 'namespace':
-      return [...own.namespaces, ...NAMESPACES, ...(isNamespace(request) ? listedIn(alive.flat(), 'name') : []), '']
+      return [
+        ...clusterNames.namespaces,
+        ...NAMESPACES,
+        ...(isNamespace(request) ? listedIn(alive.flat(), 'name') : []),
+        '',
+      ]
     case 'name':
       if (isNamespace(request)) return [namespace]
       return verb === 'list' || verb === 'watch' ? [''] : [NAMES.get(resource) ?? 'web']

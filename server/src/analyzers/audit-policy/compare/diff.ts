@@ -17,35 +17,37 @@ export function auditChanges({ changes, except, ...compared }: Compared): DiffDr
   const objects = forVersions(version => compared[version].objects[0])
   const version = objects.after ? 'after' : 'before'
   const [object, minor] = [objects[version], compared[version].context.version]
-  const isTemplate = VERSIONS.some(one => objects[one]?.document.template)
+  const isTemplate = VERSIONS.some(side => objects[side]?.document.template)
   const isSameText = objects.before?.document.text === objects.after?.document.text
   if (!object || (isTemplate ? isSameText : !changes.isChanged(version, object))) return {}
   const whole: Suspect = { version, object, path: object.path }
   const gap = (reason: string) => ({ notCompared: [{ reason, cause: changes.causes([whole])[0] }] })
   const template = isTemplate && gap('the template code of an audit policy')
-  const [before, after] = VERSIONS.map(one =>
-    objects[one] ? acceptedPolicy(objects[one], minor) : readPolicy({ ...object.root, entries: [] }, NO_FILE),
+  const [before, after] = VERSIONS.map(side =>
+    objects[side] ? acceptedPolicy(objects[side], minor) : readPolicy({ ...object.root, entries: [] }, NO_FILE),
   )
   if (!before || !after) return template || gap(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
   // No rule matches only failed logins, so these cannot be left out.
-  const excepted = except.flatMap(one => ('verb' in one && one.user !== null ? exactRule(one, 'None') : []))
+  const excepted = except.flatMap(request =>
+    'verb' in request && request.user !== null ? exactRule(request, 'None') : [],
+  )
   const masked = (policy: AuditPolicy) => ({ ...policy, rules: [...excepted, ...policy.rules] })
   const policies = [masked(before), masked(after)] as const
-  const found = outcomeChanges(...policies, minor)
-  if (!found) return gap('an audit policy that is too different to find all requests that are logged differently')
+  const differences = outcomeChanges(...policies, minor)
+  if (!differences) return gap('an audit policy that is too different to find all requests that are logged differently')
   const suspects = (paths: readonly (Suspect['path'] | undefined)[]) =>
-    VERSIONS.flatMap((one, i) =>
-      objects[one] && paths[i] ? { version: one, object: objects[one], path: paths[i] } : [],
+    VERSIONS.flatMap((side, i) =>
+      objects[side] && paths[i] ? { version: side, object: objects[side], path: paths[i] } : [],
     )
   const settings = ['omitStages', 'omitManagedFields'].flatMap(key =>
-    suspects([before, after].map(one => [...one.path, key])).reverse(),
+    suspects([before, after].map(policy => [...policy.path, key])).reverse(),
   )
-  const audit = withExamples(found, policies, minor).map(change => {
+  const audit = withExamples(differences, policies, minor).map(change => {
     const [first = whole, ...others] = suspects(change.rules.map(rule => rule?.path)).reverse()
     const detail = changeDetail(change)
     return {
       request: toApiRequest(change.request),
-      ...forVersions(one => recordingOf(change[one])),
+      ...forVersions(side => recordingOf(change[side])),
       logs: directionOf(change),
       ...(detail && { detail }),
       ...(isTemplate && { dependsOn: [FILLED_IN.on] }),

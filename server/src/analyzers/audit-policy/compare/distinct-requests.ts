@@ -70,8 +70,8 @@ export function distinctRequests(
       if (!isOfInterest || !space.contains(part, next)) continue
       const left = alive.map(boxes => remainingBoxes(boxes, part, later, next))
       // The possible groups depend on the user.
-      const own = part === 'user' ? next.user : space.keyOf(next)
-      const key = JSON.stringify([depth, own, left.map(boxes => boxes.map(box => numbers.get(box)))])
+      const requestKey = part === 'user' ? next.user : space.keyOf(next)
+      const key = JSON.stringify([depth, requestKey, left.map(boxes => boxes.map(box => numbers.get(box)))])
       if (seen.has(key)) continue
       seen.add(key)
       if (!search(depth + 1, next, left)) return false
@@ -88,7 +88,7 @@ function remainingBoxes(boxes: readonly MatchBox[], part: Part, later: readonly 
   for (const box of boxes) {
     if (!matchesPart(box, part, request)) continue
     left.push(box)
-    if (later.every(one => box[one] === undefined)) break
+    if (later.every(laterPart => box[laterPart] === undefined)) break
   }
   return left
 }

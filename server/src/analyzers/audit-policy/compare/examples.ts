@@ -25,19 +25,19 @@ export function exampleFor(
   policy: AuditPolicy,
   ruleIndex: number,
   version: Minor,
-  own?: OwnNames,
+  clusterNames?: OwnNames,
 ): { request?: ApiRequest; isComplete: boolean } {
   const rule = policy.rules[ruleIndex]
   const rules = policy.rules.slice(0, ruleIndex + 1)
   if (rule === undefined || policy.incomplete || rules.some(isUncertain)) return { isComplete: true }
-  const resources = commonRequests('resource', version, own)
+  const resources = commonRequests('resource', version, clusterNames)
   // Unless the rule names subresources, any plain resource is a better example than pods/attach.
   const namesSubresource = rule.resources.some(entry => entry.resources.some(pattern => pattern.includes('/')))
   const plain: RequestSpace = {
     ...resources,
     contains: (part, request) => request.subresource === '' && resources.contains(part, request),
   }
-  for (const space of [...(namesSubresource ? [] : [plain]), resources, commonRequests('url', version, own)]) {
+  for (const space of [...(namesSubresource ? [] : [plain]), resources, commonRequests('url', version, clusterNames)]) {
     const kind = space.start.resourceRequest ? 'resource' : 'url'
     const boxes = boxesOf(rules, kind, version)
     const { requests, isComplete } = findExamples(boxes, space, new Set([rule]))

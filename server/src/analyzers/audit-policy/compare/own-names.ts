@@ -12,7 +12,7 @@ export const NO_NAMES: OwnNames = { users: [], namespaces: [] }
 
 /** Without those of Kubernetes itself, because users rarely ask about them. */
 export function ownNamesIn({ access, workloads, namespaces }: ManifestCluster): OwnNames {
-  const users = access.flatMap(one => ('users' in one ? one.users : []))
+  const users = access.flatMap(accessObject => ('users' in accessObject ? accessObject.users : []))
   const places = [...[...workloads, ...access].map(({ namespace }) => namespace), ...namespaces.keys()]
   return {
     users: distinct(users.filter(name => /^(?!system:)[^*]+$/.test(name))),

@@ -26,8 +26,9 @@ export function firstCoveringRule(policy: AuditPolicy, rule: AuditRule, version:
   const request = policy.incomplete ? undefined : uncoveredRequest(rule, version)
   if (request === undefined) return undefined
   const first = policy.rules.findIndex(
-    other =>
-      other.index >= rule.index || (ruleMatches(other, request, version) && auditRuleCovers(other, rule, version)),
+    otherRule =>
+      otherRule.index >= rule.index ||
+      (ruleMatches(otherRule, request, version) && auditRuleCovers(otherRule, rule, version)),
   )
   return first >= 0 && first < rule.index ? first : undefined
 }

@@ -65,15 +65,15 @@ function keysFor(reach: ResourceCoverage, group: string, anyGroup: boolean): str
   }
   const groups = hasPlaceholder(group) ? [] : [group]
   if (anyGroup && group !== '*') groups.push('*')
-  return groups.flatMap(one => ways.map(way => coverageKey(one, way)))
+  return groups.flatMap(apiGroup => ways.map(way => coverageKey(apiGroup, way)))
 }
 
 function coversNames(coverage: CoveredNames, keys: readonly string[], names: readonly string[]): boolean {
   const named = keys.map(key => coverage.get(key) ?? [])
-  const some = (isIn: (listed: ReadonlySet<string>) => boolean) =>
+  const hasEntryWith = (isIn: (listed: ReadonlySet<string>) => boolean) =>
     named.some(entries => entries.some(entry => isIn(entry.names)))
-  if (some(({ size }) => size === 0)) return true
-  return names.length > 0 && names.every(name => !hasPlaceholder(name) && some(listed => listed.has(name)))
+  if (hasEntryWith(({ size }) => size === 0)) return true
+  return names.length > 0 && names.every(name => !hasPlaceholder(name) && hasEntryWith(listed => listed.has(name)))
 }
 
 /** What one item of `resources` matches; a pattern such as star-slash-star has several forms. */

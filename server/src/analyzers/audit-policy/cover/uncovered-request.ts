@@ -54,8 +54,8 @@ function resourceTarget(rule: AuditRule, version: Minor): KnownAttributes | unde
     return { apiGroup: UNHEARD_OF, resource: UNHEARD_OF, namespace, name: UNHEARD_OF }
   }
   for (const entry of rule.resources) {
-    const found = entryTarget(entry, version)
-    if (found !== undefined) return { ...found, namespace }
+    const target = entryTarget(entry, version)
+    if (target !== undefined) return { ...target, namespace }
   }
   return undefined
 }

@@ -24,6 +24,8 @@ export function equivalentActions(action: string, request: RequestAttributes): s
   const [, target] = action.split(' ')
   const scope = known?.namespaced ? ` -n ${namespace}` : ''
   return [...(SAME_EFFECT[verb] ?? []), ...(verb === 'create' && isCreatedByUpdate(request) ? ['update'] : [])]
-    .filter(other => served.includes(other))
-    .map(other => `${other} ${target}${other === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`)
+    .filter(otherVerb => served.includes(otherVerb))
+    .map(
+      otherVerb => `${otherVerb} ${target}${otherVerb === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`,
+    )
 }

@@ -46,8 +46,9 @@ const actionsOfPerson = once(() =>
 
 const actionsInOneNamespace = once(() =>
   actionsOfPerson().filter(
-    ({ operation, words }, i, all) =>
-      all.findIndex(one => one.operation === operation && `${one.words}` === `${words}`) === i,
+    ({ operation, words }, i, actions) =>
+      actions.findIndex(otherAction => otherAction.operation === operation && `${otherAction.words}` === `${words}`) ===
+      i,
   ),
 )
 
@@ -56,10 +57,13 @@ export function requestsIn({ flags, namespace }: NamedScope): { operation: Opera
   const [sample] = typicalRequest('list pods', 'person', flags)
   if (!sample) return []
   const { user, groups } = sample.request
-  return (namespace ? actionsInOneNamespace() : actionsOfPerson()).map(one => {
-    const moved = one.words.length > 1 ? namespace : undefined
-    const action = moved ? one.words.join(moved) : one.action
-    const request = { ...one.request, user, groups, namespace: moved ?? one.request.namespace }
-    return { operation: one.operation, request: { text: `${action} ${flags}`, action, sender: 'person', request } }
+  return (namespace ? actionsInOneNamespace() : actionsOfPerson()).map(typicalAction => {
+    const moved = typicalAction.words.length > 1 ? namespace : undefined
+    const action = moved ? typicalAction.words.join(moved) : typicalAction.action
+    const request = { ...typicalAction.request, user, groups, namespace: moved ?? typicalAction.request.namespace }
+    return {
+      operation: typicalAction.operation,
+      request: { text: `${action} ${flags}`, action, sender: 'person', request },
+    }
   })
 }

@@ -51,14 +51,16 @@ export const operations = once((): readonly Operation[] =>
 /** The typical requests, and then those that have the same effect with another verb. */
 export const withEquivalents = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
   const derived = requests.flatMap(({ action, sender, request }) =>
-    equivalentActions(action, request).flatMap(other => typicalRequest(other, sender)),
+    equivalentActions(action, request).flatMap(equivalentAction => typicalRequest(equivalentAction, sender)),
   )
   const keyOf = ({ sender, request: { verb, resource, subresource, namespace, path } }: TypicalRequest) =>
     [sender, verb, resource, subresource, namespace, resource ? '' : path].join()
   const listed = new Set(requests.map(keyOf))
   return [
     ...requests,
-    ...new Map(derived.filter(one => !listed.has(keyOf(one))).map(one => [keyOf(one), one])).values(),
+    ...new Map(
+      derived.filter(request => !listed.has(keyOf(request))).map(request => [keyOf(request), request]),
+    ).values(),
   ]
 })
 

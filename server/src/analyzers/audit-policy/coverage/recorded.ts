@@ -61,14 +61,16 @@ export function droppedInScopes(policy: AuditPolicy, version: Minor) {
     const [sample] = matching
     const namespaces = new Set(matching.map(({ request }) => request.request.namespace))
     const rivals = policy.rules.filter(
-      other =>
+      earlierRule =>
         sample !== undefined &&
-        other.index < rule.index &&
-        senderMatches(other, sample.request.request) &&
-        (other.namespaces.length === 0 || other.namespaces.some(name => namespaces.has(name))),
+        earlierRule.index < rule.index &&
+        senderMatches(earlierRule, sample.request.request) &&
+        (earlierRule.namespaces.length === 0 || earlierRule.namespaces.some(name => namespaces.has(name))),
     )
-    const dropped = matching.filter(({ request }) => !rivals.some(one => ruleMatches(one, request.request, version)))
-    return { ...scope, dropped: dropped.map((one): RecordedOperation => ({ ...one, outcome })) }
+    const dropped = matching.filter(
+      ({ request }) => !rivals.some(rival => ruleMatches(rival, request.request, version)),
+    )
+    return { ...scope, dropped: dropped.map((scopeRequest): RecordedOperation => ({ ...scopeRequest, outcome })) }
   })
 }
 
@@ -104,5 +106,5 @@ export function droppedSystemChanges(policy: AuditPolicy, version: Minor) {
     const rule = isCertain(policy, outcome) ? policy.rules[outcome.ruleIndex] : undefined
     return rule?.level === 'None' && !isMistaken(rule, policy.rules.length - 1) ? [{ ...change, rule }] : []
   })
-  return dropped.filter(({ rule }, i) => dropped.findIndex(other => other.rule === rule) === i)
+  return dropped.filter(({ rule }, i) => dropped.findIndex(otherChange => otherChange.rule === rule) === i)
 }

@@ -21,12 +21,12 @@ function answer(explanation: ExplanationDraft): string {
   const policy = policyOf(object)
   const count = policy.rules.length
   const rule = policy.rules[outcome.ruleIndex]
-  const found = rule
+  const outcomeText = rule
     ? `${levelInWords(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
     : 'not logged · no rule matches'
-  if (outcome.dependsOn.includes(CAVEATS.rejected)) return `rejected policy; otherwise ${found}`
-  if (isLevelOpen(outcome)) return `depends; otherwise ${found}`
-  return policy.incomplete ? `${found}, as written` : found
+  if (outcome.dependsOn.includes(CAVEATS.rejected)) return `rejected policy; otherwise ${outcomeText}`
+  if (isLevelOpen(outcome)) return `depends; otherwise ${outcomeText}`
+  return policy.incomplete ? `${outcomeText}, as written` : outcomeText
 }
 
 /** An invalid level counts as None in an outcome. */
@@ -35,8 +35,8 @@ const levelInWords = (written: string, level: string): string => (written === le
 /** An example request for each of the first rules that a request can reach. */
 function examples(object: KubernetesObject, { version, deployed }: CheckContext): ApiRequest[] {
   const policy = policyOf(object, DISPLAY_LIMITS.items)
-  const own = deployed?.().cluster.memo(ownNamesIn)
-  return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, own).request ?? [])
+  const clusterNames = deployed?.().cluster.memo(ownNamesIn)
+  return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, clusterNames).request ?? [])
 }
 
 /**
@@ -68,8 +68,10 @@ function conditions(rule: AuditRule): string[] {
 
 /** Plural names as written; a whole group by its name. */
 function resourceNames({ group, resources }: AuditRule['resources'][number]): string[] {
-  const all = `all of ${group === '' ? 'core' : group === '*' ? 'any group' : quoteIfNeeded(group)}`
-  return resources.length === 0 ? [all] : resources.map(resource => (resource === '*' ? all : quoteIfNeeded(resource)))
+  const wholeGroupText = `all of ${group === '' ? 'core' : group === '*' ? 'any group' : quoteIfNeeded(group)}`
+  return resources.length === 0
+    ? [wholeGroupText]
+    : resources.map(resource => (resource === '*' ? wholeGroupText : quoteIfNeeded(resource)))
 }
 
 const LEVEL = `\${1|Metadata,None,Request,RequestResponse|}`

@@ -43,6 +43,6 @@ function literalInWords(name: string): string {
 export function verbOfRuleHover(verb: string, rule: AuditRule): string {
   const requests = requestKind(rule)
   const rare = isSent(verb, requests) ? '' : undefined
-  const own = verb === '' ? 'Requests whose HTTP method has no API verb, such as OPTIONS.' : rare
-  return verbHover(verb, requests, own)
+  const specialMeaning = verb === '' ? 'Requests whose HTTP method has no API verb, such as OPTIONS.' : rare
+  return verbHover(verb, requests, specialMeaning)
 }

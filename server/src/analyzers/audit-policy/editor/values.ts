@@ -33,59 +33,69 @@ export const values: Editing['values'] = (object, { path, mark }, { version }) =
   return (place && SUGGESTIONS[place.field]?.(place, ownValues(object, mark), version)) ?? []
 }
 
-type Suggest = (place: RulePlace, own: OwnValues, version: Minor) => ValueSuggestion[]
+type Suggest = (place: RulePlace, policyValues: OwnValues, version: Minor) => ValueSuggestion[]
 
 const SUGGESTIONS: Partial<Record<RuleField, Suggest>> = {
-  users: (_, own) => [
+  users: (_, policyValues) => [
     ...identities(
-      own(rule => rule.users),
+      policyValues(rule => rule.users),
       'user',
       knownUsers(),
     ),
     ...knownUsers(),
   ],
-  userGroups: (_, own) => [
+  userGroups: (_, policyValues) => [
     ...identities(
-      own(rule => rule.userGroups),
+      policyValues(rule => rule.userGroups),
       'group',
       userGroupSuggestions(),
     ),
     ...userGroupSuggestions(),
-    ...identities(accountGroups(own), 'group'),
+    ...identities(accountGroups(policyValues), 'group'),
   ],
   verbs: ({ rule }) => verbsOf(requestKind(rule)).map(verb => verbSuggestion(verb, requestKind(rule))),
-  namespaces: (_, own) =>
-    [...own(rule => rule.namespaces), 'kube-system', 'default', 'kube-public', 'kube-node-lease', ''].map(value => ({
-      value,
-      ...(value === '' && { detail: 'no namespace' }),
-      documentation: () => namespaceHover(value),
-    })),
-  nonResourceURLs: (_, own, version) => urlSuggestions([...own(rule => rule.nonResourceURLs), ...USUAL_URLS], version),
-  group: (_, own, version) => groups(own, version).map(group => groupSuggestion(group, version, POLICY_FORM)),
+  namespaces: (_, policyValues) =>
+    [...policyValues(rule => rule.namespaces), 'kube-system', 'default', 'kube-public', 'kube-node-lease', ''].map(
+      value => ({
+        value,
+        ...(value === '' && { detail: 'no namespace' }),
+        documentation: () => namespaceHover(value),
+      }),
+    ),
+  nonResourceURLs: (_, policyValues, version) =>
+    urlSuggestions([...policyValues(rule => rule.nonResourceURLs), ...USUAL_URLS], version),
+  group: (_, policyValues, version) =>
+    groups(policyValues, version).map(group => groupSuggestion(group, version, POLICY_FORM)),
   resources: ({ entry }, _, version) => (entry ? resources(entry, version) : []),
-  resourceNames: (_, own) => plain(own(rule => rule.resources.flatMap(entry => entry.resourceNames))),
+  resourceNames: (_, policyValues) => plain(policyValues(rule => rule.resources.flatMap(entry => entry.resourceNames))),
 }
 
 const plain = (words: readonly string[]): ValueSuggestion[] => words.map(value => ({ value }))
 
 const identities = (names: string[], sort: 'user' | 'group', known: readonly ValueSuggestion[] = []) =>
   names.map(
-    value => known.find(one => one.value === value) ?? { value, documentation: () => identityHover(value, sort) },
+    value =>
+      known.find(suggestion => suggestion.value === value) ?? {
+        value,
+        documentation: () => identityHover(value, sort),
+      },
   )
 
 const USUAL_URLS = ['/healthz*', '/livez*', '/readyz*', '/version', '/api*', '/apis*', '/openapi*', '/metrics', '*']
 
 /** The service account group of each namespace in the policy. */
-function accountGroups(own: OwnValues): string[] {
-  const accounts = own(rule => rule.users).flatMap(user => serviceAccountOf(user)?.namespace ?? [])
-  const namespaces = [...own(rule => rule.namespaces), ...accounts, 'kube-system'].filter(name => !name.includes('*'))
+function accountGroups(policyValues: OwnValues): string[] {
+  const accounts = policyValues(rule => rule.users).flatMap(user => serviceAccountOf(user)?.namespace ?? [])
+  const namespaces = [...policyValues(rule => rule.namespaces), ...accounts, 'kube-system'].filter(
+    name => !name.includes('*'),
+  )
   return namespaces.map(namespace => `system:serviceaccounts:${namespace}`)
 }
 
 /** The core group, the policy's groups, those that the version serves, and well-known ones of other vendors. */
-const groups = (own: OwnValues, version: Minor): string[] => [
+const groups = (policyValues: OwnValues, version: Minor): string[] => [
   '',
-  ...own(rule => rule.resources.map(({ group }) => group)),
+  ...policyValues(rule => rule.resources.map(({ group }) => group)),
   ...groupsServedAt(version),
   ...(version >= POLICY_FORM.anyGroupSince ? ['*'] : []),
   ...knownApiGroups.filter(group => !isBuiltInGroup(group)),

@@ -98,10 +98,14 @@ function namespacesInWords({ namespaces, resources }: AuditRule): string {
 }
 
 function isClusterScoped(entries: readonly GroupResources[]): boolean {
-  const all = entries.flatMap(({ group, resources }) =>
+  const namespacedFlags = entries.flatMap(({ group, resources }) =>
     resources.map(resource => resourceIn(group, resource.split('/', 1)[0] ?? '')?.namespaced ?? true),
   )
-  return all.length > 0 && !all.includes(true) && entries.every(({ resources }) => resources.length > 0)
+  return (
+    namespacedFlags.length > 0 &&
+    !namespacedFlags.includes(true) &&
+    entries.every(({ resources }) => resources.length > 0)
+  )
 }
 
 function usersInWords({ users, userGroups }: AuditRule): string {

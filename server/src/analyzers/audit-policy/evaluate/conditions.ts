@@ -62,10 +62,10 @@ function userGroupsHold({ userGroups }: AuditRule, request: RequestAttributes): 
 }
 
 /** Two long lists are compared through a set, so that the work stays in proportion to their lengths. */
-function sharesOne(some: readonly string[], others: readonly string[]): boolean {
-  if (Math.min(some.length, others.length) <= 8) return some.some(one => others.includes(one))
-  const known = new Set(some)
-  return others.some(other => known.has(other))
+function sharesOne(values: readonly string[], others: readonly string[]): boolean {
+  if (Math.min(values.length, others.length) <= 8) return values.some(value => others.includes(value))
+  const known = new Set(values)
+  return others.some(value => known.has(value))
 }
 
 function verbsHold(rule: AuditRule, request: RequestAttributes): boolean {

@@ -85,8 +85,8 @@ const RESPONSE_BODY: Bodies = { request: false, response: true }
 
 /** Of the non-resource requests, only discovery answers with an API object. */
 function isDiscovery({ verb, path }: RequestAttributes): boolean {
-  const found = /^\/(?:api|apis(?:\/([^/]+)(\/[^/]+)?)?|api\/v1)\/?$/.exec(path)
-  return verb === 'get' && found !== null && !(found[2] && AGGREGATED_GROUPS.has(found[1] ?? ''))
+  const match = /^\/(?:api|apis(?:\/([^/]+)(\/[^/]+)?)?|api\/v1)\/?$/.exec(path)
+  return verb === 'get' && match !== null && !(match[2] && AGGREGATED_GROUPS.has(match[1] ?? ''))
 }
 
 /** The bodies that level RequestResponse logs for a request that succeeds. A failed login is answered with a Status. */

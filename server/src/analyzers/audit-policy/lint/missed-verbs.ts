@@ -28,9 +28,9 @@ export function addMissedVerbs(policy: AuditPolicy, missing: readonly RecordedOp
     return rule && isBefore && level !== 'None' ? [{ rule, verb: request.verb }] : []
   })
   if (additions.length < missing.length) return []
-  const added = [...groupBy(additions, ({ rule }) => rule)].map(([rule, some]) => ({
+  const added = [...groupBy(additions, ({ rule }) => rule)].map(([rule, ruleAdditions]) => ({
     rule,
-    verbs: [...new Set(some.map(({ verb }) => verb))],
+    verbs: [...new Set(ruleAdditions.map(({ verb }) => verb))],
   }))
   return [
     {

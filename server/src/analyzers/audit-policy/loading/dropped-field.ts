@@ -97,8 +97,8 @@ function meaning(owner: Owner, key: string): Meaning {
   if (hasPlaceholder(key) || owner.in === 'metadata') return { field: undefined, misplaced: false }
   if (owner.in === 'policy') return { field: pick(key, POLICY_FIELDS), misplaced: false }
   if (owner.in === 'rule') return { field: pick(key, RULE_FIELDS), misplaced: false }
-  const own = pick(key, ENTRY_FIELDS)
-  if (own) return { field: own, misplaced: false }
+  const entryField = pick(key, ENTRY_FIELDS)
+  if (entryField) return { field: entryField, misplaced: false }
   const ofRule = RULE_FIELDS.includes(key) ? key : pick(key, RULE_FIELDS)
   return { field: ofRule, misplaced: ofRule !== undefined }
 }

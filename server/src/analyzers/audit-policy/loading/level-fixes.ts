@@ -22,8 +22,8 @@ export function stageFixes(list: TextList, index: number): FixPlan[] {
   const { level, stage } = levelOrStage(word)
   if (level) return [{ title: `Remove "${word}"`, changes: removeItem(list, index) }]
   if (stage) return correctItemFix(list, index, [stage])
-  return STAGES.filter(one => !isListed(list, one))
-    .flatMap(one => correctItemFix(list, index, [one]))
+  return STAGES.filter(validStage => !isListed(list, validStage))
+    .flatMap(validStage => correctItemFix(list, index, [validStage]))
     .map(fix => ({ ...fix, preferred: false }))
 }
 

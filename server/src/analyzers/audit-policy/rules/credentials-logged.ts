@@ -71,11 +71,11 @@ function withoutLaterRules(policy: AuditPolicy, leaks: readonly Leak[][]): Audit
   return { ...policy, rules: policy.rules.filter(({ index }) => index <= firstIndex) }
 }
 
-const namesOf = (found: readonly Leak[]): string => listAnd(found.map(({ credential }) => credential.name))
+const namesOf = (leaks: readonly Leak[]): string => listAnd(leaks.map(({ credential }) => credential.name))
 
 const levelOf = ({ rule }: Leak): Place => atValue([...rule.path, 'level'])
 
-const alsoLogged = (found: readonly Leak[]): RelatedPath[] =>
-  found
+const alsoLogged = (leaks: readonly Leak[]): RelatedPath[] =>
+  leaks
     .slice(0, 1)
-    .map(leak => ({ at: levelOf(leak), message: `This rule also logs the bodies of ${namesOf(found)}.` }))
+    .map(leak => ({ at: levelOf(leak), message: `This rule also logs the bodies of ${namesOf(leaks)}.` }))

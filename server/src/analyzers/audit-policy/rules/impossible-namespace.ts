@@ -50,8 +50,8 @@ const clusterScopedResource = defineCheck<AuditPolicy>()({
   check(policy, { report }) {
     for (const rule of policy.rules.filter(isLimited)) {
       const namespaces = [...rule.path, 'namespaces']
-      const found = rule.resources.map(entry => ({ entry, numbers: clusterScoped(entry) }))
-      if (found.every(({ numbers }) => numbers === 'all')) {
+      const scopedEntries = rule.resources.map(entry => ({ entry, numbers: clusterScoped(entry) }))
+      if (scopedEntries.every(({ numbers }) => numbers === 'all')) {
         const title = 'Remove "namespaces" (the rule then matches every such request)'
         const fixes = [{ title, changes: [{ op: 'remove' as const, path: namespaces }] }]
         report('all', atKey(namespaces), { what: listAnd(rule.resources.map(nameOf)) }, { fixes })
@@ -59,7 +59,7 @@ const clusterScopedResource = defineCheck<AuditPolicy>()({
       }
       const title = 'Add "" to "namespaces" (requests without a namespace)'
       const fixes = [{ title, changes: [{ op: 'append' as const, path: namespaces, value: '' }] }]
-      for (const { entry, numbers } of found) {
+      for (const { entry, numbers } of scopedEntries) {
         for (const [at, what] of placesOf(entry, numbers)) {
           report('some', at, { what }, { severity: 'information', fixes })
         }
@@ -86,8 +86,8 @@ function placesOf(entry: GroupResources, numbers: number[] | 'all') {
 /** The items of an entry whose requests have no namespace, by index; 'all' for a group with only such resources. */
 function clusterScoped({ group, resources }: GroupResources): number[] | 'all' {
   if (resources.length > 0) {
-    const found = resources.flatMap((pattern, index) => (isClusterScoped(group, pattern) ? [index] : []))
-    return found.length === resources.length ? 'all' : found
+    const clusterScopedIndexes = resources.flatMap((pattern, index) => (isClusterScoped(group, pattern) ? [index] : []))
+    return clusterScopedIndexes.length === resources.length ? 'all' : clusterScopedIndexes
   }
   const known = isBuiltInGroup(group) ? resourcesInGroup(group) : []
   return known.length > 0 && known.every(resource => !resource.namespaced) ? 'all' : []

@@ -47,9 +47,9 @@ resources:
     for (const { verbs, resources } of policy.rules.filter(isCertain)) {
       const never = verbs.filter(verb => NEVER_NAMED.includes(verb))
       const rarely = verbs.filter(verb => RARELY_NAMED.includes(verb))
-      const found = finding(verbs.length, never, rarely)
-      if (!found) continue
-      const { message, severity } = found
+      const problem = finding(verbs.length, never, rarely)
+      if (!problem) continue
+      const { message, severity } = problem
       for (const entry of resources.filter(isNamedOnly)) {
         const data = { verbs: quotedOr(never.length > 0 ? never : rarely) }
         report(message, atKey([...entry.path, 'resourceNames']), data, { severity, fixes: fixes(entry) })

@@ -109,7 +109,7 @@ function removedUrls(urls: readonly SurprisingUrl[]): Leftover[] {
   const gone = urls.filter(({ surprise }) => surprise.what === 'gone')
   return gone.map(({ rule, list, index }) => {
     // A rule without URLs would match every request.
-    const isAnyLeft = list.items.length > gone.filter(other => other.rule === rule).length
+    const isAnyLeft = list.items.length > gone.filter(otherUrl => otherUrl.rule === rule).length
     const path = [...list.path, index]
     return { rule, path, names: [list.items[index] ?? ''], changes: isAnyLeft ? [{ op: 'remove', path }] : [] }
   })

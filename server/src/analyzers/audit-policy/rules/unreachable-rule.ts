@@ -60,7 +60,7 @@ resources:
       )
       for (const rule of dead) {
         const how = rule.level === by.level || by.level === '' ? '' : `, at level ${by.level}`
-        const own = movable.has(rule) ? [moveBefore([rule], by)] : []
+        const moveFixes = movable.has(rule) ? [moveBefore([rule], by)] : []
         report(
           'faded',
           atEntry(rule.path),
@@ -69,7 +69,7 @@ resources:
             severity: 'hint',
             tags: ['unnecessary', 'consequence'],
             related: [{ at: atEntry(by.path), message: 'This rule matches them.' }],
-            fixes: [...own, { ...removal([rule], by), preferred: false }],
+            fixes: [...moveFixes, { ...removal([rule], by), preferred: false }],
           },
         )
       }

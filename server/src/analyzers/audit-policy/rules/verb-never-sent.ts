@@ -64,14 +64,14 @@ resources:
           },
         )
       }
-      for (const found of unsentVerbs(rule)) {
-        const { index, verb, why, verbs, on, dead } = found
+      for (const unsentVerb of unsentVerbs(rule)) {
+        const { index, verb, why, verbs, on, dead } = unsentVerb
         const effect = dead ? 'this rule matches nothing' : 'this entry matches nothing'
         report(
           why,
           atValue([...rule.path, 'verbs', index]),
           { verb, effect, suggestion: quotedOr(verbs) + (on === undefined ? '' : ` on ${on}`) },
-          { fixes: fixes(rule, found), ...(why === 'object-verb' && !dead && { severity: 'information' }) },
+          { fixes: fixes(rule, unsentVerb), ...(why === 'object-verb' && !dead && { severity: 'information' }) },
         )
       }
     }
@@ -86,12 +86,12 @@ const VERB_OF_METHOD: ReadonlyMap<string, string> = new Map([
 /** HTTP methods in a rule for both kinds of requests, each with the equivalent verb for resources. */
 function methodsForObjects(rule: AuditRule): [number, string, string][] {
   if (rule.incomplete || requestKind(rule) !== 'both') return []
-  const found = rule.verbs.flatMap((verb, index): [number, string, string][] => {
+  const methodVerbs = rule.verbs.flatMap((verb, index): [number, string, string][] => {
     const instead = VERB_OF_METHOD.get(verb)
     return instead === undefined ? [] : [[index, verb, instead]]
   })
-  const named = new Set(found.length > 0 ? rule.verbs : [])
-  return found.filter(([, , instead]) => !named.has(instead))
+  const named = new Set(methodVerbs.length > 0 ? rule.verbs : [])
+  return methodVerbs.filter(([, , instead]) => !named.has(instead))
 }
 
 function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dead }: UnsentVerb): FixPlan[] {

@@ -40,7 +40,7 @@ function textMatches(name: Exclude<ConditionName, 'resources'>, text: string, re
 
 function resourceMatch(rule: AuditRule, request: RequestAttributes, version: Minor): PlacedMatch {
   const { resource, subresource, name } = request
-  const entry = rule.resources.find(one => entryMatches(one, request, version))
+  const entry = rule.resources.find(resourceEntry => entryMatches(resourceEntry, request, version))
   if (entry === undefined) return { at: [...rule.path, 'resources'], matched: { text: '' } }
   const index = entry.resources.findIndex(pattern => resourceMatches(pattern, resource, subresource))
   const matched = {

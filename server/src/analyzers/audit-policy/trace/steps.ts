@@ -24,7 +24,7 @@ export function otherStep(rule: AuditRule, request: RequestAttributes, version: 
   const answer = ruleAnswer(rule, request, version)
   const evaluations = evaluateConditions(rule, request, version)
   const failures = evaluations.filter(isFailed)
-  const failed = failures.find(one => one.answer === false) ?? failures[0]
+  const failed = failures.find(failure => failure.answer === false) ?? failures[0]
   if (failed === undefined || (hasConditions(answer) && rule.incomplete)) {
     return {
       role: 'rule',
@@ -103,12 +103,16 @@ function conditionStep(evaluation: ConditionResult): StepDraft {
 const isFailed = (evaluation: ConditionResult): evaluation is Failed => evaluation.answer !== true
 
 /** Only one condition keeps the rule from matching, and a request of the same kind could meet it. */
-function isNearMiss(failures: readonly Failed[], all: readonly ConditionResult[], request: RequestAttributes): boolean {
+function isNearMiss(
+  failures: readonly Failed[],
+  results: readonly ConditionResult[],
+  request: RequestAttributes,
+): boolean {
   const [only, ...others] = failures
   if (only?.answer !== false || others.length > 0 || isScopeMismatch(only.condition, request)) return false
   // A rule for other resources or URLs is about something else, even if its verbs and users match.
   const isTarget = only.condition === 'resources' || only.condition === 'nonResourceURLs'
-  return isNear(only) || (all.length > 1 && !isTarget)
+  return isNear(only) || (results.length > 1 && !isTarget)
 }
 
 /** Only the subresource, the group or the name of the resource differs, or the end of the URL. */

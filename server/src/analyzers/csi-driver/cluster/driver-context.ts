@@ -50,7 +50,14 @@ export function pluginsOf(
   const named = hasPlaceholder(name) || name === '' ? [] : plugins.of(name)
   const registrarsWith = (isNear: AreTogether): Plugin[] => {
     const near = plugins.registrars.filter(({ workload }) => isNear(object, workload.object))
-    return near.length > 0 && objects.every(one => isSameObject(one, object) || !isNear(object, one)) ? near : []
+    return near.length > 0 &&
+      objects.every(driverObject => isSameObject(driverObject, object) || !isNear(object, driverObject))
+      ? near
+      : []
   }
-  return [named, registrarsWith(areInOneFile), registrarsWith(areTogether)].find(some => some.length > 0) ?? []
+  return (
+    [named, registrarsWith(areInOneFile), registrarsWith(areTogether)].find(
+      matchingPlugins => matchingPlugins.length > 0,
+    ) ?? []
+  )
 }

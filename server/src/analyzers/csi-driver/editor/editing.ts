@@ -60,7 +60,7 @@ const hasTokens = (values: Record<string, PublishValue> = {}): boolean =>
 
 /** The mounts of the volumes in the files, by driver; for `cluster.memo`. Versions do not change the driver of a volume. */
 function mountsByDriver(cluster: ManifestCluster) {
-  const all = cluster.workloads.flatMap(workload =>
+  const driverMounts = cluster.workloads.flatMap(workload =>
     podStorage(workload).volumes.flatMap(({ source, name }) => {
       if (source === 'other') return []
       const mount: Mount = { pod: { namespace: workload.namespace, name: workload.name }, volume: { name } }
@@ -68,7 +68,7 @@ function mountsByDriver(cluster: ManifestCluster) {
       return 'volume' in facts ? [{ driver: facts.volume.driver, mount }] : []
     }),
   )
-  return groupBy(all, ({ driver }) => driver)
+  return groupBy(driverMounts, ({ driver }) => driver)
 }
 
 const mountsOf = (object: KubernetesObject, { deployed }: CheckContext): Mount[] =>
@@ -107,16 +107,16 @@ function hints(object: KubernetesObject, context: CheckContext): Hint[] {
 
 /** The fields that are set, each with its value: "tokenRequests" (vault, sts · in secrets). */
 function outline(object: KubernetesObject, context: CheckContext): Outline[] {
-  const found = driverOf(object, context)
-  return [...found.driver.given].map((field): Outline => {
-    const path = fieldPath(found.driver, field)
-    const detail = detailOf(field, found)
+  const resolvedDriver = driverOf(object, context)
+  return [...resolvedDriver.driver.given].map((field): Outline => {
+    const path = fieldPath(resolvedDriver.driver, field)
+    const detail = detailOf(field, resolvedDriver)
     return {
       name: field,
       ...(detail !== undefined && { detail }),
       at: atEntry(path),
       selection: atKey(path),
-      children: field === 'tokenRequests' ? requestsOf(found) : [],
+      children: field === 'tokenRequests' ? requestsOf(resolvedDriver) : [],
     }
   })
 }

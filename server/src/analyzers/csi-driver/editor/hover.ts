@@ -19,9 +19,9 @@ export function hover(
   { path, part }: Omit<Spot, 'span'>,
   context: CheckContext,
 ): string | undefined {
-  const own = path.slice(object.path.length)
-  if (WHOLE.has(own.join('.'))) return driverHover(object, context)
-  const [spec, field, index, inner] = own
+  const relativePath = path.slice(object.path.length)
+  if (WHOLE.has(relativePath.join('.'))) return driverHover(object, context)
+  const [spec, field, index, inner] = relativePath
   if (spec !== 'spec' || typeof field !== 'string') return undefined
   if (field === 'tokenRequests' && typeof index === 'number') return tokenHover(object, index, inner, context)
   // The schema describes listed values.
@@ -33,16 +33,16 @@ const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'm
 
 /** What the whole CSIDriver does. */
 function driverHover(object: KubernetesObject, context: CheckContext): string {
-  const found = driverOf(object, context)
-  const { name } = found.driver.metadata
+  const resolvedDriver = driverOf(object, context)
+  const { name } = resolvedDriver.driver.metadata
   const title = `**CSIDriver${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`
-  const effects = effectsOf(found, context.version).map(({ words }) => `- ${escapeMarkdown(words)}`)
+  const effects = effectsOf(resolvedDriver, context.version).map(({ words }) => `- ${escapeMarkdown(words)}`)
   const open = object.document.template ? 'A template may add or change fields' : 'Part of it cannot be read'
   return paragraphs(
     title,
     effects.join('\n'),
     escapeMarkdown(aroundInWords(object, context)),
-    found.driver.incomplete ? `${open}. This is what is written here.` : '',
+    resolvedDriver.driver.incomplete ? `${open}. This is what is written here.` : '',
   )
 }
 
@@ -50,9 +50,9 @@ function fieldHover(object: KubernetesObject, field: string, context: CheckConte
   const { version } = context
   const schema = schemaAt(schemaOf('csi-driver', version), ['spec', field])
   if (!schema) return undefined
-  const found = driverOf(object, context)
-  const effect = effectsOf(found, version).find(({ fields }) => fields.includes(field))
-  const isCleared = found.cleared.has(field) && found.driver.given.has(field)
+  const resolvedDriver = driverOf(object, context)
+  const effect = effectsOf(resolvedDriver, version).find(({ fields }) => fields.includes(field))
+  const isCleared = resolvedDriver.cleared.has(field) && resolvedDriver.driver.given.has(field)
   return paragraphs(
     fieldDocs(field, schema),
     isCleared ? `Here: kube-apiserver ${formatMinor(version)} drops it, because its feature gate is off.` : '',

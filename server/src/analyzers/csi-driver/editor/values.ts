@@ -5,8 +5,8 @@ import { DEFAULT_TOKEN, SHORTEST_TOKEN } from '../words.ts'
 
 /** Suggested values for a field of the CSIDriver. */
 export const values: Editing['values'] = (object, { path, mark }, context) => {
-  const own = path.slice(object.path.length)
-  const place = own.filter(step => typeof step === 'string').join('.')
+  const relativePath = path.slice(object.path.length)
+  const place = relativePath.filter(step => typeof step === 'string').join('.')
   switch (place) {
     case 'metadata.name':
       return names(mark, context)

@@ -52,7 +52,9 @@ export function admitDriver(
 /** The server stops at the first stage that fails; unknown fields are errors only with strict validation. */
 function errorsOf(verdicts: readonly ApiServerVerdict[], validation: Validation): string[] {
   const fatal = verdicts.filter(({ fatal, stage }) => fatal && (stage !== 'strict' || validation === 'Strict'))
-  const [first] = STAGES.map(stage => fatal.filter(verdict => verdict.stage === stage)).filter(some => some.length > 0)
+  const [first] = STAGES.map(stage => fatal.filter(verdict => verdict.stage === stage)).filter(
+    stageVerdicts => stageVerdicts.length > 0,
+  )
   if (!first) return []
   const texts = first.map(({ message = '' }) => message)
   if (first[0]?.stage === 'strict') return [`strict decoding error: ${texts.join(', ')}`]

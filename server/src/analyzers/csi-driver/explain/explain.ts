@@ -47,15 +47,15 @@ function explanationsOf(
 
 function explanationOf(facts: MountFacts, object: KubernetesObject | undefined): ExplanationDraft {
   const taken = object ? admitDriver(object, facts.versions) : { ...NOTHING_TAKEN, stored: undefined }
-  const found = taken.accepted ? preview(taken.stored, facts) : undefined
+  const mountPreview = taken.accepted ? preview(taken.stored, facts) : undefined
   const table = versionTable(object, facts)
-  const shown = { object, facts, taken, preview: found, table }
+  const shown = { object, facts, taken, preview: mountPreview, table }
   return {
     kind: 'csi-driver',
     object: object ?? facts.volume.at?.object ?? missingDriver(),
     reason: () => reasonOf(shown),
     outcome: {
-      ...outcomeOf(taken, found, facts),
+      ...outcomeOf(taken, mountPreview, facts),
       versions: table.map(({ apiserver, kubelet, says }) => ({ apiserver, kubelet, says })),
     },
     trace: () => traceOf(shown),

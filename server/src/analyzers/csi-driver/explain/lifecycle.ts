@@ -15,7 +15,7 @@ export function lifecycleOf(driver: StoredDriver | undefined, { volume }: MountF
   if (!driver)
     return { mode, error: volume.inline ? unsupported(mode, volume.driver, 'no CSIDriver object') : undefined }
   if (driver.volumeLifecycleModes.includes(mode)) return { mode, error: undefined }
-  const modes = driver.volumeLifecycleModes.map(one => `"${one}"`).join(' ')
+  const modes = driver.volumeLifecycleModes.map(supportedMode => `"${supportedMode}"`).join(' ')
   return { mode, error: unsupported(mode, volume.driver, `only supports [${modes}]`) }
 }
 

@@ -16,23 +16,27 @@ export function claimedVolume(
 ): VolumeFacts | Unresolved {
   const name = claimName(volume, pod.name)
   const claim = `${pod.namespace}/${name}`
-  const written = storage.claims.find(one => one.namespace === pod.namespace && one.name === name)
+  const written = storage.claims.find(
+    volumeClaim => volumeClaim.namespace === pod.namespace && volumeClaim.name === name,
+  )
   const spec = written?.spec ?? (volume.source === 'template' ? volume.spec : undefined)
   const bound =
-    storage.volumes.find(one => one.claim === claim) ??
-    storage.volumes.find(one => spec !== undefined && spec.volumeName !== '' && one.name === spec.volumeName)
+    storage.volumes.find(persistentVolume => persistentVolume.claim === claim) ??
+    storage.volumes.find(
+      persistentVolume => spec !== undefined && spec.volumeName !== '' && persistentVolume.name === spec.volumeName,
+    )
   if (bound) return boundFacts(volume, bound)
   if (!spec)
     return { problem: missingClaim(claim, storage), missing: `PersistentVolumeClaim ${quoteIfNeeded(claim)}`, at }
   const claimAt = written ? { object: written.object, place: atEntry(written.spec.path) } : at
-  const found = classOf(spec, storage)
-  if (!found)
+  const storageClass = classOf(spec, storage)
+  if (!storageClass)
     return {
       problem: missingClass(claim, spec, storage),
       missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claim)}`,
       at: claimAt,
     }
-  return madeFacts(volume, spec, found)
+  return madeFacts(volume, spec, storageClass)
 }
 
 /** Claims for generic ephemeral volumes are named POD-VOLUME, those of a StatefulSet VOLUME-POD. */
@@ -70,11 +74,11 @@ const isFsType = (key: string): boolean => key === 'csi.storage.k8s.io/fstype' |
 const isSecret = (key: string): boolean =>
   key === 'csi.storage.k8s.io/node-publish-secret-name' || key === 'csiNodePublishSecretName'
 
-function madeFacts({ name, readOnly }: ClaimedVolume, spec: ClaimSpec, found: StorageClass): VolumeFacts {
-  const parameter = (is: (key: string) => boolean) => [...found.parameters].find(([key]) => is(key))?.[1] ?? ''
+function madeFacts({ name, readOnly }: ClaimedVolume, spec: ClaimSpec, storageClass: StorageClass): VolumeFacts {
+  const parameter = (is: (key: string) => boolean) => [...storageClass.parameters].find(([key]) => is(key))?.[1] ?? ''
   const secret = parameter(isSecret)
   return {
-    driver: found.provisioner,
+    driver: storageClass.provisioner,
     name,
     inline: false,
     pvName: undefined,
@@ -84,15 +88,17 @@ function madeFacts({ name, readOnly }: ClaimedVolume, spec: ClaimSpec, found: St
     isBlock: spec.isBlock,
     readOnly,
     attributes: new Map(),
-    mountOptions: found.mountOptions,
+    mountOptions: storageClass.mountOptions,
     secret: secret === '' ? undefined : { name: secret, data: new Map() },
     dynamic: true,
-    at: { object: found.object, place: atValue([...found.path, 'provisioner']) },
+    at: { object: storageClass.object, place: atValue([...storageClass.path, 'provisioner']) },
   }
 }
 
 const classOf = ({ className }: ClaimSpec, { classes }: Storage): StorageClass | undefined =>
-  className === undefined ? classes.find(one => one.isDefault) : classes.find(one => one.name === className)
+  className === undefined
+    ? classes.find(storageClass => storageClass.isDefault)
+    : classes.find(storageClass => storageClass.name === className)
 
 function missingClaim(claim: string, { claims }: Storage): string {
   const near = nearest(

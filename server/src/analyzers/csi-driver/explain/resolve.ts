@@ -16,13 +16,13 @@ import { claimedVolume } from './resolve-claim.ts'
 /** Finds the pod and the volume of a mount in the files; what is not there stays unknown. */
 export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainContext): MountFacts | Unresolved {
   const { namespace, name } = mount.pod
-  const found = workloadAt(cluster.workloadsIn(namespace), name)
-  if (!found)
+  const pod = workloadAt(cluster.workloadsIn(namespace), name)
+  if (!pod)
     return { problem: missingPod(namespace, name, cluster), missing: `pod ${quoteIfNeeded(`${namespace}/${name}`)}` }
-  const storage = podStorage(found.workload)
-  const volume = storage.volumes.find(one => one.name === mount.volume.name)
+  const storage = podStorage(pod.workload)
+  const volume = storage.volumes.find(podVolume => podVolume.name === mount.volume.name)
   if (!volume) return missingVolume(mount, storage)
-  const named = found.isWholeWorkload ? { ...mount, pod: { ...mount.pod, name: podOf(found.workload) } } : mount
+  const named = pod.isWholeWorkload ? { ...mount, pod: { ...mount.pod, name: podOf(pod.workload) } } : mount
   const facts = volumeFacts(volume, storage, named, cluster)
   if ('problem' in facts) return facts
   return {
@@ -44,7 +44,7 @@ function podOf({ kind, name, object }: Workload): string {
 function missingPod(namespace: string, name: string, cluster: ManifestCluster): string {
   const asked = `${namespace}/${name}`
   const names = cluster.workloads.map(podTitle)
-  const near = nearest(asked, names) ?? names.find(one => one.endsWith(`/${name}`))
+  const near = nearest(asked, names) ?? names.find(title => title.endsWith(`/${name}`))
   if (near !== undefined)
     return `There is no pod ${quoteIfNeeded(asked)} in these files. Did you mean ${quoteIfNeeded(near)}?`
   const withVolumes = cluster.workloads.filter(workload => podStorage(workload).volumes.length > 0).map(podTitle)

@@ -80,23 +80,23 @@ function aspectsOf(taken: AdmissionResult | undefined, facts: MountFacts): strin
 
 /** Joins consecutive versions with the same answer. */
 function spans(isSame: (a: Minor, b: Minor) => boolean): VersionRange[] {
-  const found: VersionRange[] = []
+  const ranges: VersionRange[] = []
   for (const minor of minors(OLDEST, NEWEST)) {
-    const last = found.at(-1)
+    const last = ranges.at(-1)
     if (last && isSame(last.to, minor)) last.to = minor
-    else found.push({ from: minor, to: minor })
+    else ranges.push({ from: minor, to: minor })
   }
-  return found
+  return ranges
 }
 
 function joined(cells: readonly { kubelet: VersionRange; says: string }[]): { kubelet: VersionRange; says: string }[] {
-  const found: { kubelet: VersionRange; says: string }[] = []
+  const mergedCells: { kubelet: VersionRange; says: string }[] = []
   for (const { kubelet, says } of cells) {
-    const last = found.at(-1)
+    const last = mergedCells.at(-1)
     if (last?.says === says) last.kubelet = { from: last.kubelet.from, to: kubelet.to }
-    else found.push({ kubelet, says })
+    else mergedCells.push({ kubelet, says })
   }
-  return found
+  return mergedCells
 }
 
 const minors = (from: Minor, to: Minor): Minor[] =>

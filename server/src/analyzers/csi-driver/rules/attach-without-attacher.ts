@@ -62,10 +62,10 @@ export default defineRule<DriverRuleContext>()({
     if (attachRequired !== true && !isUnset(driver, 'attachRequired')) return
     if (!clusterContext || !modesOf(driver)?.includes('Persistent')) return
     const plugins = pluginsOf(object, clusterContext, areTogether)
-    const found = plugins.find(isController)
-    if (!found || found.workload.incomplete || plugins.some(({ workload }) => mayAttach(workload))) return
-    if (clusterContext.cluster.workloadsIn(found.workload.namespace).some(mayAttach)) return
-    const { workload } = found
+    const controller = plugins.find(isController)
+    if (!controller || controller.workload.incomplete || plugins.some(({ workload }) => mayAttach(workload))) return
+    if (clusterContext.cluster.workloadsIn(controller.workload.namespace).some(mayAttach)) return
+    const { workload } = controller
     const related = [
       { at: atEntry(workload.object.path), object: workload.object, message: "The driver's controller." },
     ]

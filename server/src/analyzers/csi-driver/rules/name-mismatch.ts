@@ -39,7 +39,7 @@ export default defineRule<DriverRuleContext>()({
     const { uses, plugins, drivers } = clusterContext
     if (uses.has(name) || plugins.of(name).length > 0) return
     const others = [...uses.keys(), ...plugins.registered].filter(
-      other => !drivers.has(other) && isDns1123Subdomain(other),
+      otherName => !drivers.has(otherName) && isDns1123Subdomain(otherName),
     )
     const suggestion = nearest(name, others)
     if (suggestion === undefined) return
@@ -47,13 +47,15 @@ export default defineRule<DriverRuleContext>()({
     const [plugin] = plugins.of(suggestion)
     const by =
       use?.title ?? (plugin ? `${plugin.workload.kind} ${quoteIfNeeded(plugin.workload.name)}` : 'another object')
-    const other = use ?? (plugin && { object: plugin.workload.object, at: atValue(plugin.path) })
+    const relatedPlace = use ?? (plugin && { object: plugin.workload.object, at: atValue(plugin.path) })
     const at = atValue([...path, 'name'])
     const fix = {
       title: `Change to ${quoteIfNeeded(suggestion)}`,
       changes: [{ op: 'set', path: at.path, value: suggestion } as const],
     }
-    const related = other ? [{ at: other.at, object: other.object, message: 'The name in use.' }] : []
+    const related = relatedPlace
+      ? [{ at: relatedPlace.at, object: relatedPlace.object, message: 'The name in use.' }]
+      : []
     report(
       'near',
       at,

@@ -56,10 +56,10 @@ export default defineRule<DriverRuleContext>()({
     for (const { workload, texts } of pluginsOf(object, clusterContext, areTogether)) {
       if (workload.kind !== 'DaemonSet') continue
       const account = `${workload.namespace}/${texts.serviceAccountName}`
-      for (const { rules, kind, name, object: other } of rolesOf(account, clusterContext.cluster.access)) {
+      for (const { rules, kind, name, object: roleObject } of rolesOf(account, clusterContext.cluster.access)) {
         const rule = rules.find(makesTokens)
         if (!rule) continue
-        const related = [{ at: atEntry(rule.path), object: other, message: 'The rule that grants it.' }]
+        const related = [{ at: atEntry(rule.path), object: roleObject, message: 'The rule that grants it.' }]
         report(
           'allowed',
           atKey(fieldPath(driver, 'tokenRequests')),

@@ -58,8 +58,9 @@ export const credentials = defineCheck<ServerContext>()({
   check({ webhook }, { report }) {
     if (!webhook?.cluster) return
     const { cluster, user } = webhook
-    const checkPair = (owner: StructReader | undefined, key: string, other: string) => {
-      if (owner?.text(key) && owner.text(other)) report('both', atKey([...owner.path, key]), { key, other })
+    const checkPair = (owner: StructReader | undefined, key: string, otherKey: string) => {
+      if (owner?.text(key) && owner.text(otherKey))
+        report('both', atKey([...owner.path, key]), { key, other: otherKey })
     }
     checkPair(user, user?.text('username') ? 'username' : 'password', 'token')
     const hasCertificate = Boolean(user?.text('client-certificate') || user?.text('client-certificate-data'))

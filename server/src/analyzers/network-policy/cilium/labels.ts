@@ -3,7 +3,7 @@ import { memoizeByObject } from '../../../base/memoize.ts'
 import { podTexts } from '../../../cluster/read-containers.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
-import { all, onlyIf, type Truth } from '../../truth.ts'
+import { allHold, onlyIf, type Truth } from '../../truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { equalTo } from '../evaluate/selector.ts'
 
@@ -54,7 +54,7 @@ export function splitSelector(written: LabelSelector): EndpointSelector {
     podSelector: conditionsOn(written, key => (isOwn(key) ? key : undefined)),
     namespaceSelector: allOf(namespaceSelector).length > 0 ? namespaceSelector : undefined,
     entity,
-    when: all(allOf(ofCluster).map(isOfCluster)),
+    when: allHold(allOf(ofCluster).map(isOfCluster)),
   }
 }
 

@@ -7,7 +7,7 @@ import { readSelector, selects } from '../../../objects/selectors.ts'
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { all, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
+import { allHold, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
 import { everything, type Peer, peerOf } from '../model.ts'
 import { splitSelector } from './labels.ts'
 
@@ -123,7 +123,7 @@ function readServices(item: StructReader, place: Place, { cluster, isDeny }: Rul
 function podsOf({ namespace, selector, incomplete }: Service, place: Place, when: Truth): Peer {
   const podSelector = { ...everything(place.path), matchLabels: selector }
   const namespaceSelector = { ...everything(place.path), matchLabels: withNameLabel(namespace) }
-  return peerOf({ ...place, podSelector, namespaceSelector, when: all([when, !incomplete || IF_FILLED_IN]) })
+  return peerOf({ ...place, podSelector, namespaceSelector, when: allHold([when, !incomplete || IF_FILLED_IN]) })
 }
 
 export const needsAuthentication = (rule: StructReader): Truth =>

@@ -5,7 +5,7 @@ import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { type LabelSelector, readSelector } from '../../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
 import { quoteValue } from '../../quoting.ts'
-import { all, filledIn, onlyIf } from '../../truth.ts'
+import { allHold, filledIn, onlyIf } from '../../truth.ts'
 import {
   type Direction,
   everything,
@@ -61,7 +61,7 @@ function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
     extension: {
       tier: 'NetworkPolicy' as const,
       namespaceSelector: subject.namespaceSelector,
-      when: all([subject.when, selectsPods]),
+      when: allHold([subject.when, selectsPods]),
       isolates,
       isForNodes: ofNodes !== undefined,
     },
@@ -104,7 +104,7 @@ function readRules(
     incomplete: open || [...peers, ...ports].some(part => part.incomplete),
     ...(isDeny && { action: 'Deny', label: `deny rule ${index + 1}` }),
     noMatch: unknown === undefined ? failures.find(failure => failure !== false) : undefined,
-    when: all([
+    when: allHold([
       needsAuthentication(reader),
       unknown === undefined || onlyIf(`the unknown field ${quoteValue(unknown)}`, `${quoteValue(unknown)} matches`),
     ]),

@@ -1,4 +1,4 @@
-import { all, type Truth } from '../../truth.ts'
+import { allHold, type Truth } from '../../truth.ts'
 import type { Action, NetworkPolicyRule } from '../model.ts'
 import { includesPort, intersectionOf, type Port, type PortSet, unionOf } from './port-set.ts'
 import type { SelectedPolicy } from './selection.ts'
@@ -13,7 +13,7 @@ export interface Reason extends SelectedPolicy {
   matches: Truth
 }
 
-export const truthOf = ({ selects, matches }: Reason): Truth => all([selects, matches])
+export const truthOf = ({ selects, matches }: Reason): Truth => allHold([selects, matches])
 
 /** Each port is in at least one set. If it is in both, the answer depends on the conditions of its reasons. */
 export interface PortDecision {

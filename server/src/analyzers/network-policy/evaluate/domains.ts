@@ -1,5 +1,5 @@
 import { canBecome, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
-import { all, any, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
+import { allHold, any, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
 import type { Endpoint } from './endpoint.ts'
 import { isAt, WORLD } from './locations.ts'
 
@@ -33,9 +33,9 @@ export interface Lookups {
 export function matchDomain(pattern: string, end: Endpoint, lookups: Lookups | undefined): Truth {
   if (end.type === 'pod' || end.hostName === false || lookups?.all.length === 0) return false
   const { title, hostName } = end
-  if (hostName !== undefined) return all([matchesName(pattern, hostName), !lookups || isLearned(hostName, lookups)])
+  if (hostName !== undefined) return allHold([matchesName(pattern, hostName), !lookups || isLearned(hostName, lookups)])
   const isNamed = onlyIf(`the DNS names of ${title}`, `an allowed name resolves to ${title}`)
-  return all([isAt(end, WORLD), isNamed])
+  return allHold([isAt(end, WORLD), isNamed])
 }
 
 function isLearned(name: string, lookups: Lookups): Truth {

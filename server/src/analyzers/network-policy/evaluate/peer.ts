@@ -2,7 +2,7 @@ import { memoizeByObject } from '../../../base/memoize.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
-import { all, any, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
+import { allHold, any, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
 import { isApiServer, isOnlyClusterIp } from '../api-server.ts'
 import { asCiliumSees } from '../cilium/labels.ts'
 import type { PolicyApi } from '../kinds.ts'
@@ -26,7 +26,7 @@ export interface PeerContext {
 export function matchPeers(rule: NetworkPolicyRule, end: Endpoint, context: PeerContext): Truth {
   if (rule.noMatch !== undefined) return rule.open && context.isTemplate === true && [FILLED_IN]
   const matches = matchList(rule, end, context)
-  return rule.when === undefined || matches === false ? matches : all([matches, rule.when])
+  return rule.when === undefined || matches === false ? matches : allHold([matches, rule.when])
 }
 
 function matchList({ peers, open }: NetworkPolicyRule, end: Endpoint, context: PeerContext): Truth {
@@ -49,7 +49,7 @@ export function matchPeer(peer: Peer, end: Endpoint, context: PeerContext): Trut
     : ipBlock
       ? matchNetwork(ipBlock, end, context)
       : matchPods(peer, end, context)
-  return when === undefined || matches === false ? matches : all([matches, when])
+  return when === undefined || matches === false ? matches : allHold([matches, when])
 }
 
 /** Only a NetworkPolicy may see a pod with hostNetwork as a pod. */
@@ -66,7 +66,7 @@ function matchPods(peer: Peer, end: Endpoint, { namespace, isTemplate = false, a
   if (!isSelectable(end, api) || (!namespaceSelector && end.namespace !== namespace)) return false
   const hasLabels = !podSelector || matchSelector(podSelector, labeledFor(end, api), isTemplate)
   if (hasLabels === false || !namespaceSelector) return hasLabels
-  return all([matchSelector(namespaceSelector, namespaceOfPod(end), isTemplate), hasLabels])
+  return allHold([matchSelector(namespaceSelector, namespaceOfPod(end), isTemplate), hasLabels])
 }
 
 function matchTarget(target: PeerTarget, end: Endpoint, { lookups }: PeerContext): Truth {
@@ -88,7 +88,7 @@ function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }
   const isName = api === 'cilium' && end.type === 'address' && !!end.hostName
   if (isOutside === false || (isName && parseBlock(block).cidr?.family === 6)) return false
   const matches = matchBlock(block, end, isTemplate && block.incomplete)
-  return isOutside === true ? matches : all([isOutside, matches])
+  return isOutside === true ? matches : allHold([isOutside, matches])
 }
 
 /** A pod whose address is unknown is assumed to match no block. */

@@ -1,5 +1,5 @@
 import { memoize, once } from '../../../base/memoize.ts'
-import { all, FILLED_IN, holdsAsWritten, type Truth } from '../../truth.ts'
+import { allHold, FILLED_IN, holdsAsWritten, type Truth } from '../../truth.ts'
 import { type Action, actionOf, rulesForDirection } from '../model.ts'
 import type { Reason } from './decision.ts'
 import type { Endpoint } from './endpoint.ts'
@@ -95,8 +95,8 @@ function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly
 function portsFor(reason: Reason, destination: Endpoint): readonly PortRange<Reason>[] {
   if (!reason.rule) return everyPort(reason)
   return portsOfRule(reason.rule, destination, reason.indexed.isTemplate).map(range => {
-    const when = all(range.reasons)
-    return { ...range, reasons: [when === true ? reason : { ...reason, matches: all([reason.matches, when]) }] }
+    const when = allHold(range.reasons)
+    return { ...range, reasons: [when === true ? reason : { ...reason, matches: allHold([reason.matches, when]) }] }
   })
 }
 
@@ -110,7 +110,7 @@ function literally({ policies, matched }: TierInput): TierInput {
   return {
     policies: policies.flatMap(selected => (holdsAsWritten(selected.selects) ? [{ ...selected, selects: true }] : [])),
     matched: matched
-      .filter(({ reasons }) => reasons.every(({ selects, matches }) => holdsAsWritten(all([selects, matches]))))
+      .filter(({ reasons }) => reasons.every(({ selects, matches }) => holdsAsWritten(allHold([selects, matches]))))
       .map(range => ({ ...range, reasons: range.reasons.map(certain) })),
   }
 }

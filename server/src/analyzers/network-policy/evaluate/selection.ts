@@ -1,6 +1,6 @@
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { all, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
+import { allHold, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
 import { isolates } from '../defaults.ts'
 import { type Direction, rulesForDirection, TIERS } from '../model.ts'
 import type { Lookups } from './domains.ts'
@@ -41,7 +41,7 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
     const isSubject = applies !== false && matchSubject(indexed, pod)
     if (isSubject === false) continue
     const isolating = !extension || !side || isolates(indexed.policy, directionOf(side)) || mayIsolate(indexed)
-    selected.push({ indexed, selects: all([isSubject, applies]), isolates: isolating })
+    selected.push({ indexed, selects: allHold([isSubject, applies]), isolates: isolating })
   }
   if (index.ofOtherKinds.length === 0) return selected
   const lookups = { own: selected.flatMap(({ indexed }) => lookupsOf(indexed)), all: index.lookups }
@@ -73,7 +73,7 @@ export function matchSubject({ policy, api, namespace, isTemplate }: IndexedPoli
   if (hasLabels === false) return false
   const { namespaceSelector, when = true } = policy.extension ?? {}
   const isThere = !namespaceSelector || matchSelector(namespaceSelector, namespaceOfPod(pod), isTemplate)
-  return all([hasLabels, isThere, when, !hasPlaceholder(namespace) || filledIn(true)])
+  return allHold([hasLabels, isThere, when, !hasPlaceholder(namespace) || filledIn(true)])
 }
 
 export const peerContextOf = (

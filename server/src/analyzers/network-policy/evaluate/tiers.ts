@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
-import { all, type Condition, onlyIf } from '../../truth.ts'
+import { allHold, type Condition, onlyIf } from '../../truth.ts'
 import { adminKindOf, USUAL_VERSIONS } from '../admin/schema.ts'
 import { type Action, TIERS, type Tier } from '../model.ts'
 import { combineCases, type PortDecision, type Reason, uncertainPorts } from './decision.ts'
@@ -109,7 +109,7 @@ function withCondition(
 ): PortSet<Reason> {
   const weaken = memoize((reason: Reason) =>
     reason.indexed.api === 'admin'
-      ? { ...reason, matches: all([reason.matches, conditionOf(reason.indexed)]) }
+      ? { ...reason, matches: allHold([reason.matches, conditionOf(reason.indexed)]) }
       : reason,
   )
   const others = differenceOf(ports, part)

@@ -1,5 +1,5 @@
 /** Which part of the policies causes the evaluator's result for one side and one port. */
-import { all, any, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
+import { allHold, any, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
 import { type Port, reasonsAt } from '../evaluate/port-set.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
@@ -73,7 +73,7 @@ function findConditions(
   port: Port,
   policies: readonly PolicyResult[],
 ): Omit<Cause, 'why'> {
-  const allowing = policies.map(({ selects, allows }) => all([selects, allows]))
+  const allowing = policies.map(({ selects, allows }) => allHold([selects, allows]))
   const denying = policies.map(({ selects, allows, isolates }) => isolates && allows === false && selects)
   const [isAllowed, isDenied] = [any(allowing), any(denying)]
   const isIsolated = reasonsAt(byPolicies.mayDeny, port).some(reason => truthOf(reason) === true)

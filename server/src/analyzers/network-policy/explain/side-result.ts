@@ -1,5 +1,5 @@
 import type { Connection } from '../../../api/request.ts'
-import { all, any, holdsAsWritten } from '../../truth.ts'
+import { allHold, any, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { seenFrom } from '../evaluate/locations.ts'
@@ -105,6 +105,6 @@ function describeRule(
     ports: rule.ports.map(port => describePort(port, connection, to, context.isTemplate)),
     peerMatches,
     portMatches,
-    matches: all([peerMatches, portMatches]),
+    matches: allHold([peerMatches, portMatches]),
   }
 }

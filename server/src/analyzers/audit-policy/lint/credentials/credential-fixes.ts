@@ -7,8 +7,11 @@ import { CREDENTIALS, type Credential } from './credentials.ts'
 /** Fixes for all leaks of a policy, which are in the order of the rules: without and with ConfigMaps. */
 export function leakFixes(policy: AuditPolicy, leaks: readonly Leak[][]): FixPlan[] {
   const sure = fixFor(policy, leaks, isCertain)
-  const all = fixFor(policy, leaks, () => true)
-  return [...(sure ? [{ ...sure, preferred: true }] : []), ...(all && all.title !== sure?.title ? [all] : [])]
+  const completeFix = fixFor(policy, leaks, () => true)
+  return [
+    ...(sure ? [{ ...sure, preferred: true }] : []),
+    ...(completeFix && completeFix.title !== sure?.title ? [completeFix] : []),
+  ]
 }
 
 /** Lowers the level of rules for nothing else. One guard before the first other rule that leaks protects all of these. */
@@ -18,7 +21,9 @@ function fixFor(
   isSuggested: (leak: Leak) => boolean,
 ): FixPlan | undefined {
   const lowered = leaks.filter(isMadeForThem)
-  const guarded = leaks.filter(found => !isMadeForThem(found)).flatMap(found => found.filter(isSuggested))
+  const guarded = leaks
+    .filter(ruleLeaks => !isMadeForThem(ruleLeaks))
+    .flatMap(ruleLeaks => ruleLeaks.filter(isSuggested))
   const fixes = [...lowered.map(loweredLevel), ...guardAgainst(policy, guarded)]
   if (fixes.length < 2) return fixes[0]
   const names = credentialsInWords(credentialsOf([...lowered.flat(), ...guarded]))
@@ -26,24 +31,24 @@ function fixFor(
 }
 
 const credentialsOf = (leaks: readonly Leak[]): Credential[] =>
-  CREDENTIALS.filter(one => leaks.some(({ credential }) => credential === one))
+  CREDENTIALS.filter(knownCredential => leaks.some(({ credential }) => credential === knownCredential))
 
 export const isCertain = ({ credential }: Leak): boolean => credential.always
 
 /** The rule names these credentials and nothing else. */
-function isMadeForThem(found: readonly Leak[]): boolean {
-  const entries = found[0]?.rule.resources ?? []
+function isMadeForThem(leaks: readonly Leak[]): boolean {
+  const entries = leaks[0]?.rule.resources ?? []
   const names = (group: string, name: string) =>
-    found.some(({ credential }) => credential.group === group && credential.name === name)
+    leaks.some(({ credential }) => credential.group === group && credential.name === name)
   return (
     entries.length > 0 &&
     entries.every(({ group, resources }) => resources.length > 0 && resources.every(name => names(group, name)))
   )
 }
 
-function loweredLevel(found: readonly Leak[]): FixPlan {
-  const path = [...(found[0]?.rule.path ?? []), 'level']
-  const names = listAnd(found.map(({ credential }) => credential.name))
+function loweredLevel(leaks: readonly Leak[]): FixPlan {
+  const path = [...(leaks[0]?.rule.path ?? []), 'level']
+  const names = listAnd(leaks.map(({ credential }) => credential.name))
   return { title: `Log ${names} at level Metadata only`, changes: [{ op: 'set', path, value: 'Metadata' }] }
 }
 
@@ -56,7 +61,7 @@ function guardAgainst(policy: AuditPolicy, leaks: readonly Leak[]): FixPlan[] {
 function guardFix(policy: AuditPolicy, before: AuditRule, credentials: readonly Credential[]): FixPlan {
   const guards = policy.rules.filter(isGuard)
   const late = guards.find(
-    rule => rule.index > before.index && credentials.every(one => ruleNamesCredential(rule, one)),
+    rule => rule.index > before.index && credentials.every(credential => ruleNamesCredential(rule, credential)),
   )
   const early = guards.find(rule => rule.index < before.index)
   if (early) return extended(early, credentials)
@@ -83,7 +88,7 @@ const isOpenList = ({ resources, resourceNames }: GroupResources): boolean =>
 
 function extended(guard: AuditRule, credentials: readonly Credential[]): FixPlan {
   const changes = [...byGroup(credentials)].flatMap(([group, names]): Change[] => {
-    const entry = guard.resources.find(one => one.group === group && isOpenList(one))
+    const entry = guard.resources.find(resourceEntry => resourceEntry.group === group && isOpenList(resourceEntry))
     if (entry) return names.map(value => ({ op: 'append', path: [...entry.path, 'resources'], value }))
     return [{ op: 'append', path: [...guard.path, 'resources'], value: { group, resources: names } }]
   })

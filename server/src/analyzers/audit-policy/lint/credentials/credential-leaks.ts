@@ -31,8 +31,11 @@ export function credentialLeaks(policy: AuditPolicy, version: Minor): Credential
   // Groups of custom resources count only in policies that name them: other clusters do not have them.
   const possible = CREDENTIALS.filter(({ group }) => isBuiltInGroup(group) || groups.has(group))
   const results = possible.map(credential => leaksOf(policy, credential, version))
-  const all = results.flatMap(({ leaks }) => leaks).sort((a, b) => a.rule.index - b.rule.index)
-  return { leaks: [...groupBy(all, ({ rule }) => rule).values()], isComplete: results.every(one => one.isComplete) }
+  const sortedLeaks = results.flatMap(({ leaks }) => leaks).sort((a, b) => a.rule.index - b.rule.index)
+  return {
+    leaks: [...groupBy(sortedLeaks, ({ rule }) => rule).values()],
+    isComplete: results.every(result => result.isComplete),
+  }
 }
 
 /** Tries verb by verb, so that a rule that leaks is not tried again. */
@@ -69,7 +72,8 @@ function answersAll(rule: AuditRule, { group, resource, subresource }: Credentia
     resources.length === 0 ||
     (resourceNames.length === 0 && resources.some(pattern => resourceMatches(pattern, resource, subresource)))
   return (
-    rule.resources.length === 0 || rule.resources.some(one => groupMatches(one.group, group, version) && takes(one))
+    rule.resources.length === 0 ||
+    rule.resources.some(entry => groupMatches(entry.group, group, version) && takes(entry))
   )
 }
 
@@ -82,8 +86,9 @@ const names = ({ resources }: AuditRule, { group, name }: Credential): boolean =
 /** The credential that the events of a request contain for certain. */
 export const leakedBy = ({ apiGroup, resource, subresource, verb }: RequestAttributes, outcome: AuditOutcome) =>
   CREDENTIALS.filter(
-    one => one.group === apiGroup && one.resource === resource && one.subresource === subresource,
-  ).find(one => one.always && leakingPart(verb, outcome, one))
+    credential =>
+      credential.group === apiGroup && credential.resource === resource && credential.subresource === subresource,
+  ).find(credential => credential.always && leakingPart(verb, outcome, credential))
 
 /** The events show whether a body is logged at all: not if its stage is omitted. */
 function leakingPart(verb: string, { events = [] }: AuditOutcome, credential: Credential): Leak['part'] | undefined {

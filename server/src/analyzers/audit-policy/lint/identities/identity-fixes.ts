@@ -15,8 +15,10 @@ export interface IdentityEntry {
 export function correctIdentityFix(entry: IdentityEntry, suggestion: Suggestion, preferred: boolean): FixPlan[] {
   const changes = suggestion.list === entry.list ? inPlace(entry, suggestion) : inOtherList(entry, suggestion)
   if (changes) return [{ title: identityFixTitle(suggestion), preferred, changes }]
-  const own = suggestion.list === entry.list ? undefined : inOwnRule(entry, suggestion)
-  return own ? [{ title: `Add a rule for the ${sortOf(suggestion)} ${suggestion.name}`, preferred, changes: own }] : []
+  const newRuleChanges = suggestion.list === entry.list ? undefined : inOwnRule(entry, suggestion)
+  return newRuleChanges
+    ? [{ title: `Add a rule for the ${sortOf(suggestion)} ${suggestion.name}`, preferred, changes: newRuleChanges }]
+    : []
 }
 
 const sortOf = (suggestion: Suggestion): string => (suggestion.list === 'users' ? 'user' : 'group')

@@ -18,7 +18,7 @@ export interface LostOutcome {
  * response code.
  */
 export function lostOutcomes(policy: AuditPolicy): LostOutcome[] {
-  const found = new Map<AuditPolicy | AuditRule, LostOutcome>()
+  const outcomeByOwner = new Map<AuditPolicy | AuditRule, LostOutcome>()
   for (const rule of policy.rules) {
     if (rule.incomplete || !isLogged(rule)) continue
     const at = omissionPath(policy, rule, 'ResponseComplete')
@@ -26,9 +26,9 @@ export function lostOutcomes(policy: AuditPolicy): LostOutcome[] {
     const owner = rule.omitStages.includes('ResponseComplete') ? rule : policy
     const { omitStages } = ruleOutcome(policy, rule)
     if (longRunningShare(rule) === 'all' && !omitStages.includes('ResponseStarted')) continue
-    const nothingLeft = omitStages.includes('RequestReceived') && (found.get(owner)?.nothingLeft ?? true)
-    found.set(owner, { owner, at, nothingLeft })
+    const nothingLeft = omitStages.includes('RequestReceived') && (outcomeByOwner.get(owner)?.nothingLeft ?? true)
+    outcomeByOwner.set(owner, { owner, at, nothingLeft })
   }
-  if (policy.incomplete) found.delete(policy)
-  return [...found.values()]
+  if (policy.incomplete) outcomeByOwner.delete(policy)
+  return [...outcomeByOwner.values()]
 }

@@ -11,17 +11,17 @@ export function isLogged(rule: AuditRule): boolean {
 
 /** Where `stage` is omitted: in the list of the rule, or else in that of the policy. */
 export function omissionPath(policy: AuditPolicy, rule: AuditRule | undefined, stage: string): Path | undefined {
-  const owner = [rule, policy].find(one => one?.omitStages.includes(stage))
+  const owner = [rule, policy].find(ruleOrPolicy => ruleOrPolicy?.omitStages.includes(stage))
   return owner && [...owner.path, 'omitStages', owner.omitStages.indexOf(stage)]
 }
 
 /** Removes a stage from the list that contains the item `at`; a list with only that stage is removed. */
 export function writeStage(owner: { path: Path; omitStages: string[] }, stage: string, preferred: boolean): FixPlan {
   const list = [...owner.path, 'omitStages']
-  const found = owner.omitStages.flatMap((name, i) => (name === stage ? [i] : []))
-  const whole = found.length === owner.omitStages.length
+  const stageIndexes = owner.omitStages.flatMap((name, i) => (name === stage ? [i] : []))
+  const whole = stageIndexes.length === owner.omitStages.length
   const changes = whole
     ? [{ op: 'remove' as const, path: list }]
-    : found.reverse().map(i => ({ op: 'remove' as const, path: [...list, i] }))
+    : stageIndexes.reverse().map(i => ({ op: 'remove' as const, path: [...list, i] }))
   return { title: `Remove ${stage} from omitStages`, preferred, changes }
 }

@@ -74,7 +74,7 @@ function operationsInWords(missing: readonly RecordedOperation[], typical: reado
       ({ isBlindSpot, title, requests }) =>
         !isBlindSpot ||
         typical.some(({ operation }) => operation.title === title) ||
-        requests.every(one => one.sender === 'anonymous'),
+        requests.every(request => request.sender === 'anonymous'),
     )
   const isEveryone = ['person', 'workload'].every(sender => typical.some(({ request }) => request.sender === sender))
   if (isEveryone && isEverything()) return 'requests of authenticated users'
@@ -91,9 +91,9 @@ function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: Aud
   const { index } = rule
   const kept = Object.fromEntries(KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]))
   const byGroup = groupBy(missing, ({ request: { request } }) => request.apiGroup)
-  const resources = Array.from(byGroup, ([group, some]) => ({
+  const resources = Array.from(byGroup, ([group, groupOperations]) => ({
     group,
-    resources: [...new Set(some.map(({ request: { request } }) => patternFor(request)))],
+    resources: [...new Set(groupOperations.map(({ request: { request } }) => patternFor(request)))],
   }))
   return {
     title: `Log them at level Metadata (new rule before rule ${index + 1})`,

@@ -20,20 +20,20 @@ export const subresources = defineCheck<AuditPolicy>()({
   },
   check(policy, { report, version, memo }) {
     if (policy.incomplete) return
-    const expected = EXPECTED.filter(one => canBeLost(policy.rules, one, version))
+    const expected = EXPECTED.filter(subresource => canBeLost(policy.rules, subresource, version))
     const spots = memo(blindSpots)
     const evaluate = compile(policy, version)
     const reported = new Set<ExpectedSubresource>()
     for (const { rule, entry, resource, index } of policy.rules.filter(isLogged).flatMap(itemsOf)) {
       const missing = expected.filter(
-        one =>
-          one.group === entry.group &&
-          one.resource === resource &&
-          !reported.has(one) &&
-          isLost(policy, evaluate, { rule, entry }, one, spots),
+        subresource =>
+          subresource.group === entry.group &&
+          subresource.resource === resource &&
+          !reported.has(subresource) &&
+          isLost(policy, evaluate, { rule, entry }, subresource, spots),
       )
       if (missing.length === 0) continue
-      for (const one of missing) reported.add(one)
+      for (const subresource of missing) reported.add(subresource)
       const names = missing.map(({ subresource }) => `${resource}/${subresource}`)
       const path = [...entry.path, 'resources']
       const changes = names.map(value => ({ op: 'append' as const, path, value }))
@@ -62,13 +62,13 @@ function itemsOf(rule: AuditRule) {
 }
 
 /** Nothing is lost if a rule logs all requests, and no rule at level None matches the subresource. This is fast to find out. */
-function canBeLost(rules: readonly AuditRule[], one: ExpectedSubresource, version: Minor): boolean {
+function canBeLost(rules: readonly AuditRule[], expected: ExpectedSubresource, version: Minor): boolean {
   const request = normalizeRequest({
     user: '',
     verb: '',
-    apiGroup: one.group,
-    resource: one.resource,
-    subresource: one.subresource,
+    apiGroup: expected.group,
+    resource: expected.resource,
+    subresource: expected.subresource,
   })
   const isAbout = ({ resources }: AuditRule) =>
     resources.length === 0 || resources.some(entry => entryMatches({ ...entry, resourceNames: [] }, request, version))
@@ -89,7 +89,7 @@ function isLost(
   expected: ExpectedSubresource,
   spots: ReadonlyMap<number, unknown>,
 ): boolean {
-  const verb = expected.verbs.find(one => rule.verbs.length === 0 || rule.verbs.includes(one))
+  const verb = expected.verbs.find(expectedVerb => rule.verbs.length === 0 || rule.verbs.includes(expectedVerb))
   if (verb === undefined) return false
   const request = witness(rule, entry, expected, verb)
   const { resource, subresource } = expected
@@ -98,7 +98,7 @@ function isLost(
     return false
   const silencer = policy.rules[outcome.ruleIndex]
   const names = [`${resource}/${subresource}`, `*/${subresource}`, `${resource}/*`]
-  return !silencer?.resources.some(other => names.some(name => other.resources.includes(name)))
+  return !silencer?.resources.some(silencerEntry => names.some(name => silencerEntry.resources.includes(name)))
 }
 
 /** A request for the resource that matches the conditions of the rule. */

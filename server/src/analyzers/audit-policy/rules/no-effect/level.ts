@@ -15,8 +15,8 @@ export const levelWithoutBody = defineCheck<AuditPolicy>()({
   check(policy, { report }) {
     for (const rule of policy.rules) {
       if (rule.incomplete || (rule.level !== 'Request' && rule.level !== 'RequestResponse')) continue
-      const found = bodiless(rule)
-      if (!found) continue
+      const problem = bodiless(rule)
+      if (!problem) continue
       const path = [...rule.path, 'level']
       const fixes = [
         {
@@ -24,7 +24,7 @@ export const levelWithoutBody = defineCheck<AuditPolicy>()({
           changes: [{ op: 'set' as const, path, value: 'Metadata' }],
         },
       ]
-      report(found.message, atValue(path), { what: found.what }, { fixes })
+      report(problem.message, atValue(path), { what: problem.what }, { fixes })
     }
   },
 })

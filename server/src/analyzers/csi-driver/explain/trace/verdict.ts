@@ -66,11 +66,15 @@ function tokensInWords({ handover: { tokens, noTokens } }: Mounted): string {
 const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
 
 /** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
-export function unresolved(found: Unresolved, other: KubernetesObject, cluster: ManifestCluster): ExplanationDraft {
-  const { missing, at } = found
+export function unresolved(
+  failure: Unresolved,
+  fallbackObject: KubernetesObject,
+  cluster: ManifestCluster,
+): ExplanationDraft {
+  const { missing, at } = failure
   const source = searchedIn(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
-  const problem = withSource(found.problem, source)
-  const object = at?.object ?? other
+  const problem = withSource(failure.problem, source)
+  const object = at?.object ?? fallbackObject
   const place = at?.place ?? atEntry(object.path)
   const result = missing === undefined ? 'no-match' : 'depends'
   return {
