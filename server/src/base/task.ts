@@ -17,22 +17,22 @@ export function* taskOf<T>(value: T): Task<T> {
 
 /** `flatMap`, a step for each item. */
 export function* flatMapTask<T, U>(items: Iterable<T>, work: (item: T) => readonly U[]): Task<U[]> {
-  const found: U[] = []
+  const results: U[] = []
   for (const item of items) {
-    for (const one of work(item)) found.push(one)
+    for (const result of work(item)) results.push(result)
     yield
   }
-  return found
+  return results
 }
 
 /** `map` for work that has steps of its own. */
 export function* mapTask<T, U>(items: Iterable<T>, work: (item: T) => Task<U>): Task<U[]> {
-  const found: U[] = []
+  const results: U[] = []
   for (const item of items) {
-    found.push(yield* work(item))
+    results.push(yield* work(item))
     yield
   }
-  return found
+  return results
 }
 
 /** Does the work once for all callers. If one is canceled, the next one continues where it stopped. */

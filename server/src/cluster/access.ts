@@ -40,8 +40,8 @@ export function rolesOf(account: string, access: readonly AccessObject[]): Acces
     .filter(({ serviceAccounts }) => serviceAccounts.includes(account))
     .flatMap(({ role, namespace }) =>
       roles.filter(
-        ({ kind, name, namespace: own }) =>
-          kind === role.kind && name === role.name && (kind === 'ClusterRole' || own === namespace),
+        ({ kind, name, namespace: roleNamespace }) =>
+          kind === role.kind && name === role.name && (kind === 'ClusterRole' || roleNamespace === namespace),
       ),
     )
 }

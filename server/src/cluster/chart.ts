@@ -10,6 +10,6 @@ export interface Chart {
 }
 
 export function readChart(object: KubernetesObject): Chart {
-  const own = readerOf(object.root, object.path)
-  return { object, name: own.text('name'), kubeVersion: own.text('kubeVersion') }
+  const reader = readerOf(object.root, object.path)
+  return { object, name: reader.text('name'), kubeVersion: reader.text('kubeVersion') }
 }

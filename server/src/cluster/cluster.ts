@@ -92,8 +92,8 @@ export const EMPTY_PART: ClusterPart = {
 }
 
 /** Documents in strings of other objects are not objects of the cluster. */
-export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
-  const objects = all.filter(({ outerPath }) => outerPath.length === 0)
+export function clusterPart(objectsWithEmbedded: readonly KubernetesObject[]): ClusterPart {
+  const objects = objectsWithEmbedded.filter(({ outerPath }) => outerPath.length === 0)
   const part = {
     workloads: objects.flatMap(object => readWorkload(object) ?? []),
     namespaces: objects.flatMap(object => readNamespace(object) ?? []),
@@ -108,28 +108,28 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     definitions: objects.flatMap(object => readDefinition(object) ?? []),
   }
   const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
-  const isStored = objects.some(one => one.isStored)
+  const isStored = objects.some(object => object.isStored)
   if (!isUsed && !isStored) return EMPTY_PART
   return { open: objects.some(dependsOnTargetNamespace) ? objects : [], isStored, ...part }
 }
 
 /** The variants of a project have most of their parts in common. */
 const partIn = memoizeByObject(({ open }: ClusterPart) =>
-  memoizeLast(namespace => clusterPart(open.map(one => appliedTo(one, namespace)))),
+  memoizeLast(namespace => clusterPart(open.map(object => appliedTo(object, namespace)))),
 )
 
 export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
   const parts = given.filter(part => part !== EMPTY_PART)
   const writtenWorkloads = parts.flatMap(part => part.workloads)
-  const all = latest(writtenWorkloads)
-  const makers = groupByNamespace(all.filter(({ kind }) => kind !== 'Pod'))
+  const latestWorkloads = latest(writtenWorkloads)
+  const makers = groupByNamespace(latestWorkloads.filter(({ kind }) => kind !== 'Pod'))
   const isReplica = (pod: Workload): boolean => {
     const isOwned = pod.kind === 'Pod' && pod.metadata.ownerReferences.length > 0
     const owner = isOwned ? workloadAt(makers.get(pod.namespace) ?? [], pod.name) : undefined
     return owner !== undefined && hasTemplateLabels(pod, owner.workload)
   }
-  const replicas = all.filter(isReplica)
-  const workloads = replicas.length === 0 ? all : all.filter(one => !isReplica(one))
+  const replicas = latestWorkloads.filter(isReplica)
+  const workloads = replicas.length === 0 ? latestWorkloads : latestWorkloads.filter(workload => !isReplica(workload))
   const services = latest(parts.flatMap(part => part.services.map(service => ({ ...service, kind: 'Service' }))))
   const namespaces = new Map(parts.flatMap(part => part.namespaces.map(namespace => [namespace.name, namespace])))
   const workloadsByNamespace = groupByNamespace(workloads)
@@ -172,17 +172,17 @@ export const EMPTY_CLUSTER: ManifestCluster = clusterOf([])
 
 /** Objects whose name the server generates or a template fills in are all different. */
 function latest<T extends { kind: string; namespace: string; name: string; incomplete: boolean }>(
-  all: readonly T[],
+  objects: readonly T[],
 ): T[] {
   const named = new Map<string, T>()
   const others: T[] = []
-  for (const one of all) {
-    if (one.name === '' || one.incomplete) others.push(one)
-    else named.set(`${one.kind}/${one.namespace}/${one.name}`, one)
+  for (const object of objects) {
+    if (object.name === '' || object.incomplete) others.push(object)
+    else named.set(`${object.kind}/${object.namespace}/${object.name}`, object)
   }
   return [...named.values(), ...others]
 }
 
-function groupByNamespace<T extends { namespace: string }>(all: readonly T[]): Map<string, T[]> {
-  return groupBy(all, ({ namespace }) => namespace)
+function groupByNamespace<T extends { namespace: string }>(objects: readonly T[]): Map<string, T[]> {
+  return groupBy(objects, ({ namespace }) => namespace)
 }

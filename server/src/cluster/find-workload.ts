@@ -55,7 +55,7 @@ export function likeWorkload(workloads: readonly Workload[], labels: Labels): Wo
   return carrying.find(workload => workload.labels.size === labels.size) ?? carrying[0]
 }
 
-function hasLabels(all: Labels, some: Labels): boolean {
-  for (const [key, value] of some) if (all.get(key) !== value) return false
+function hasLabels(labels: Labels, requiredLabels: Labels): boolean {
+  for (const [key, value] of requiredLabels) if (labels.get(key) !== value) return false
   return true
 }

@@ -10,9 +10,9 @@ export const isOpenShiftRole = ({ apiVersion, kind }: KubernetesObject): boolean
 export function readAccess(object: KubernetesObject): AccessObject | undefined {
   const { kind, apiVersion, root, path } = object
   if (apiVersion !== 'rbac.authorization.k8s.io/v1' && !isOpenShiftRole(object)) return undefined
-  const own = readerOf(root, path)
-  if (kind === 'Role' || kind === 'ClusterRole') return readRole(object, kind, own)
-  return kind === 'RoleBinding' || kind === 'ClusterRoleBinding' ? readBinding(object, kind, own) : undefined
+  const reader = readerOf(root, path)
+  if (kind === 'Role' || kind === 'ClusterRole') return readRole(object, kind, reader)
+  return kind === 'RoleBinding' || kind === 'ClusterRoleBinding' ? readBinding(object, kind, reader) : undefined
 }
 
 /** "shop/web", if it is a ServiceAccount whose token is not mounted automatically. */
@@ -23,24 +23,24 @@ export function readAccountWithoutToken({ apiVersion, kind, root, path }: Kubern
   return account.bool('automountServiceAccountToken') === false ? `${namespace}/${name}` : undefined
 }
 
-function nameIn(own: StructReader, isNamespaced: boolean): { name: string; namespace: string } {
-  const metadata = own.struct('metadata')
+function nameIn(reader: StructReader, isNamespaced: boolean): { name: string; namespace: string } {
+  const metadata = reader.struct('metadata')
   const namespace = isNamespaced ? metadata?.text('namespace') || 'default' : ''
   return { name: metadata?.text('name') ?? '', namespace }
 }
 
-function readRole(object: KubernetesObject, kind: AccessRole['kind'], own: StructReader): AccessRole {
-  const rules = own.items('rules').map(({ node, path }) => {
+function readRole(object: KubernetesObject, kind: AccessRole['kind'], reader: StructReader): AccessRole {
+  const rules = reader.items('rules').map(({ node, path }) => {
     const rule = readerOf(node, path)
     return { path, apiGroups: rule.texts('apiGroups'), resources: rule.texts('resources'), verbs: rule.texts('verbs') }
   })
-  return { kind, object, ...nameIn(own, kind === 'Role'), rules }
+  return { kind, object, ...nameIn(reader, kind === 'Role'), rules }
 }
 
-function readBinding(object: KubernetesObject, kind: AccessBinding['kind'], own: StructReader): AccessBinding {
-  const named = nameIn(own, kind === 'RoleBinding')
-  const role = own.struct('roleRef')
-  const subjects = own.items('subjects').map(({ node, path }) => readerOf(node, path))
+function readBinding(object: KubernetesObject, kind: AccessBinding['kind'], reader: StructReader): AccessBinding {
+  const named = nameIn(reader, kind === 'RoleBinding')
+  const role = reader.struct('roleRef')
+  const subjects = reader.items('subjects').map(({ node, path }) => readerOf(node, path))
   const accounts = subjects.flatMap(subject => {
     const isAccount = subject.text('kind') === 'ServiceAccount'
     return isAccount ? [`${subject.text('namespace') || named.namespace}/${subject.text('name')}`] : []

@@ -24,12 +24,12 @@ export interface CidrGroup {
 export function readNode(object: KubernetesObject): ClusterNode | undefined {
   const { kind, apiVersion, root, path } = object
   if (kind !== 'Node' || apiVersion !== 'v1') return undefined
-  const own = readerOf(root, path)
-  const addresses = own.struct('status')?.structs('addresses') ?? []
+  const reader = readerOf(root, path)
+  const addresses = reader.struct('status')?.structs('addresses') ?? []
   return {
     object,
-    labels: readObjectMeta(own).labels,
-    addresses: addresses.flatMap(one => parseIp(one.text('address')) ?? []),
+    labels: readObjectMeta(reader).labels,
+    addresses: addresses.flatMap(address => parseIp(address.text('address')) ?? []),
   }
 }
 
@@ -37,7 +37,7 @@ export function readNode(object: KubernetesObject): ClusterNode | undefined {
 export function readCidrGroup(object: KubernetesObject): CidrGroup | undefined {
   const { kind, apiVersion, root, path } = object
   if (kind !== 'CiliumCIDRGroup' || !apiVersion?.startsWith('cilium.io/')) return undefined
-  const own = readerOf(root, path)
-  const [{ name, labels }, spec] = [readObjectMeta(own), own.struct('spec')]
+  const reader = readerOf(root, path)
+  const [{ name, labels }, spec] = [readObjectMeta(reader), reader.struct('spec')]
   return { object, name, labels, cidrs: spec?.texts('externalCIDRs') ?? [], incomplete: spec?.incomplete() ?? false }
 }

@@ -6,13 +6,14 @@ import { groupOf } from './pod-places.ts'
 import { structs } from './read-route.ts'
 import type { Route } from './workload.ts'
 
-type ReadTargets = (own: StructReader, namespace: string) => Pick<Route, 'caller' | 'backends'> | undefined
+type ReadTargets = (reader: StructReader, namespace: string) => Pick<Route, 'caller' | 'backends'> | undefined
 
-const webhooks: ReadTargets = own => calledByApiServer(structs(own, 'webhooks').map(one => one.struct('clientConfig')))
-const conversion: ReadTargets = own => {
-  const client = own.struct('spec')?.struct('conversion')?.struct('webhook')?.struct('clientConfig')
+const webhooks: ReadTargets = reader =>
+  calledByApiServer(structs(reader, 'webhooks').map(webhook => webhook.struct('clientConfig')))
+const conversion: ReadTargets = reader => {
+  const client = reader.struct('spec')?.struct('conversion')?.struct('webhook')?.struct('clientConfig')
   // With only one version, there is nothing to convert.
-  return client && structs(own.struct('spec'), 'versions').length > 1 ? calledByApiServer([client]) : undefined
+  return client && structs(reader.struct('spec'), 'versions').length > 1 ? calledByApiServer([client]) : undefined
 }
 /** Only its namespace matters, because the operator starts its pods there. */
 const prometheus: ReadTargets = () => ({ caller: 'prometheus', backends: [] })
@@ -21,7 +22,7 @@ const READERS: Partial<Record<string, ReadTargets>> = {
   'admissionregistration.k8s.io ValidatingWebhookConfiguration': webhooks,
   'admissionregistration.k8s.io MutatingWebhookConfiguration': webhooks,
   'apiextensions.k8s.io CustomResourceDefinition': conversion,
-  'apiregistration.k8s.io APIService': own => calledByApiServer([own.struct('spec')]),
+  'apiregistration.k8s.io APIService': reader => calledByApiServer([reader.struct('spec')]),
   'monitoring.coreos.com ServiceMonitor': monitor('endpoints', 'services'),
   'monitoring.coreos.com PodMonitor': monitor('podMetricsEndpoints', 'pods'),
   'monitoring.coreos.com Prometheus': prometheus,
@@ -33,10 +34,10 @@ export function readCaller(object: KubernetesObject): Route | undefined {
   const { kind = '', apiVersion = '' } = object
   const read = READERS[`${groupOf(apiVersion)} ${kind}`]
   if (!read) return undefined
-  const own = readerOf(object.root, object.path)
-  const { name, namespace: written, incomplete } = readObjectMeta(own)
+  const reader = readerOf(object.root, object.path)
+  const { name, namespace: written, incomplete } = readObjectMeta(reader)
   const namespace = written || 'default'
-  const targets = read(own, namespace)
+  const targets = read(reader, namespace)
   return targets && { object, kind, name, namespace, incomplete, gateways: undefined, ...targets }
 }
 
@@ -44,11 +45,11 @@ const calledByApiServer = (clients: readonly (StructReader | undefined)[]): Retu
   caller: 'apiServer',
   backends: clients
     .flatMap(client => client?.struct('service') ?? [])
-    .map(one => ({
-      path: one.path,
-      namespace: one.text('namespace'),
-      service: one.text('name'),
-      port: one.int32('port') ?? 443,
+    .map(service => ({
+      path: service.path,
+      namespace: service.text('namespace'),
+      service: service.text('name'),
+      port: service.int32('port') ?? 443,
     })),
 })
 
@@ -56,8 +57,8 @@ const calledByApiServer = (clients: readonly (StructReader | undefined)[]): Retu
 export const ANY_NAMESPACE = '*'
 
 function monitor(key: string, selected: 'services' | 'pods'): ReadTargets {
-  return (own, home) => {
-    const spec = own.struct('spec')
+  return (reader, home) => {
+    const spec = reader.struct('spec')
     const written = spec?.struct('selector')
     const scope = spec?.struct('namespaceSelector')
     const named = scope?.bool('any') ? [ANY_NAMESPACE] : (scope?.texts('matchNames') ?? [])

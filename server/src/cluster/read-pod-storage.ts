@@ -8,11 +8,11 @@ import type { Workload } from './workload.ts'
 /** Read only when needed, because most checks do not need volumes. */
 export function podStorage(workload: Workload): PodStorage {
   const { object, kind } = workload
-  const own = readerOf(object.root, object.path)
+  const reader = readerOf(object.root, object.path)
   const spec = podSpecOf(workload)
   const security = spec.struct('securityContext')
   const volumes = spec.items('volumes').map(({ node, path }) => readVolume(readerOf(node, path)))
-  const templates = kind === 'StatefulSet' ? readTemplates(own.struct('spec')) : []
+  const templates = kind === 'StatefulSet' ? readTemplates(reader.struct('spec')) : []
   return {
     workload,
     path: spec.path,
@@ -22,7 +22,7 @@ export function podStorage(workload: Workload): PodStorage {
     seLinuxOptionsFor: labelOptions(spec, security),
     seLinuxChangePolicy: security?.text('seLinuxChangePolicy') ?? '',
     // updateStorage of the StatefulSet controller: a claim replaces a volume with the same name.
-    volumes: [...volumes.filter(({ name }) => !templates.some(one => one.name === name)), ...templates],
+    volumes: [...volumes.filter(({ name }) => !templates.some(template => template.name === name)), ...templates],
     incomplete: spec.incomplete() || (security?.incomplete() ?? false),
   }
 }
@@ -81,7 +81,9 @@ function labelOptions(spec: StructReader, security: StructReader | undefined): P
   })
   return volume => {
     const mounting = containers.find(({ mounts }) => mounts.includes(volume))
-    return mounting ? (mounting.own ?? ofPod) : (ofPod ?? containers.find(({ own }) => own !== undefined)?.own)
+    return mounting
+      ? (mounting.own ?? ofPod)
+      : (ofPod ?? containers.find(({ own: containerOptions }) => containerOptions !== undefined)?.own)
   }
 }
 

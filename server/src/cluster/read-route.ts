@@ -28,10 +28,10 @@ export function readRoute(object: KubernetesObject): Route | undefined {
     kind === 'Ingress' && Object.hasOwn(INGRESS_VERSIONS, apiVersion) ? INGRESS_VERSIONS[apiVersion] : undefined
   const isGatewayRoute = GATEWAY_ROUTES.includes(kind) && apiVersion.startsWith(`${GATEWAY_GROUP}/`)
   if (!ingress && !isGatewayRoute) return undefined
-  const own = readerOf(object.root, object.path)
-  const { name, namespace: written, incomplete } = readObjectMeta(own)
+  const reader = readerOf(object.root, object.path)
+  const { name, namespace: written, incomplete } = readObjectMeta(reader)
   const namespace = written || 'default'
-  const spec = own.struct('spec')
+  const spec = reader.struct('spec')
   const route = { object, kind, name, namespace, incomplete, caller: 'controller' as const }
   if (!spec) return { ...route, gateways: [], backends: [] }
   return ingress
@@ -41,8 +41,8 @@ export function readRoute(object: KubernetesObject): Route | undefined {
 
 function ingressBackends(spec: StructReader, { defaultKey, read }: IngressReader, namespace: string): Backend[] {
   const paths = structs(spec, 'rules').flatMap(rule => structs(rule.struct('http'), 'paths'))
-  const all = [spec.struct(defaultKey), ...paths.map(path => path.struct('backend'))]
-  return all.flatMap(backend => {
+  const backends = [spec.struct(defaultKey), ...paths.map(path => path.struct('backend'))]
+  return backends.flatMap(backend => {
     const named = backend && read(backend)
     return named ? [{ ...named, namespace }] : []
   })

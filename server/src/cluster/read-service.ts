@@ -7,9 +7,9 @@ import type { Service, ServicePort } from './workload.ts'
 /** undefined if it is not a core Service. */
 export function readService(object: KubernetesObject): Service | undefined {
   if (object.kind !== 'Service' || object.apiVersion !== 'v1') return undefined
-  const own = readerOf(object.root, object.path)
-  const metadata = readObjectMeta(own)
-  const spec = own.struct('spec')
+  const reader = readerOf(object.root, object.path)
+  const metadata = readObjectMeta(reader)
+  const spec = reader.struct('spec')
   const entries = (spec?.items('ports') ?? []).map(({ node, path }) => readerOf(node, path))
   const ports = entries.map(
     (reader): ServicePort => ({
@@ -21,7 +21,7 @@ export function readService(object: KubernetesObject): Service | undefined {
     }),
   )
   const addresses = [...new Set([spec?.text('clusterIP') ?? '', ...(spec?.texts('clusterIPs') ?? [])])]
-  const balancers = own.struct('status')?.struct('loadBalancer')?.items('ingress') ?? []
+  const balancers = reader.struct('status')?.struct('loadBalancer')?.items('ingress') ?? []
   const external = [
     spec?.text('loadBalancerIP') ?? '',
     ...(spec?.texts('externalIPs') ?? []),
@@ -37,6 +37,6 @@ export function readService(object: KubernetesObject): Service | undefined {
     ports,
     clusterIPs: addresses.flatMap(text => parseIp(text) ?? []),
     addresses: [...addresses, ...external].flatMap(text => parseIp(text) ?? []),
-    incomplete: metadata.incomplete || [own, spec, ...entries].some(reader => reader?.incomplete()),
+    incomplete: metadata.incomplete || [reader, spec, ...entries].some(reader => reader?.incomplete()),
   }
 }

@@ -14,11 +14,11 @@ import type {
 export function readStorage(object: KubernetesObject): StorageObject | undefined {
   const read = READERS[`${object.apiVersion} ${object.kind}`]
   if (!read) return undefined
-  const own = readerOf(object.root, object.path)
-  return read(object, own, readObjectMeta(own))
+  const reader = readerOf(object.root, object.path)
+  return read(object, reader, readObjectMeta(reader))
 }
 
-type StorageReader = (object: KubernetesObject, own: StructReader, metadata: ObjectMeta) => StorageObject
+type StorageReader = (object: KubernetesObject, reader: StructReader, metadata: ObjectMeta) => StorageObject
 
 const READERS: Partial<Record<string, StorageReader>> = {
   'v1 PersistentVolume': readVolume,
@@ -26,24 +26,24 @@ const READERS: Partial<Record<string, StorageReader>> = {
   'storage.k8s.io/v1 StorageClass': readClass,
 }
 
-function readVolume(object: KubernetesObject, own: StructReader, metadata: ObjectMeta): PersistentVolume {
-  const spec = own.struct('spec')
+function readVolume(object: KubernetesObject, reader: StructReader, metadata: ObjectMeta): PersistentVolume {
+  const spec = reader.struct('spec')
   const csi = spec?.struct('csi')
   const claim = spec?.struct('claimRef')
   const claimName = claim?.text('name') ?? ''
-  const found = csi && readCsi(csi)
+  const csiSource = csi && readCsi(csi)
   return {
     object,
     kind: 'PersistentVolume',
     name: metadata.name,
     namespace: '',
-    csi: found,
+    csi: csiSource,
     accessModes: spec?.texts('accessModes') ?? [],
     isBlock: spec?.text('volumeMode') === 'Block',
     mountOptions: spec?.texts('mountOptions') ?? [],
     className: spec?.text('storageClassName') ?? '',
     claim: claimName === '' ? '' : `${claim?.text('namespace') || 'default'}/${claimName}`,
-    incomplete: metadata.incomplete || [own, spec, csi].some(reader => reader?.incomplete()),
+    incomplete: metadata.incomplete || [reader, spec, csi].some(reader => reader?.incomplete()),
   }
 }
 
@@ -59,15 +59,15 @@ function readCsi(csi: StructReader): PersistentCsi {
   }
 }
 
-function readClaim(object: KubernetesObject, own: StructReader, metadata: ObjectMeta): PersistentVolumeClaim {
-  const spec = own.struct('spec') ?? readerOf(undefined, [...object.path, 'spec'])
+function readClaim(object: KubernetesObject, reader: StructReader, metadata: ObjectMeta): PersistentVolumeClaim {
+  const spec = reader.struct('spec') ?? readerOf(undefined, [...object.path, 'spec'])
   return {
     object,
     kind: 'PersistentVolumeClaim',
     name: metadata.name,
     namespace: metadata.namespace || 'default',
     spec: readClaimSpec(spec),
-    incomplete: metadata.incomplete || own.incomplete() || spec.incomplete(),
+    incomplete: metadata.incomplete || reader.incomplete() || spec.incomplete(),
   }
 }
 
@@ -82,17 +82,17 @@ export const readClaimSpec = (spec: StructReader): ClaimSpec => ({
 
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class'
 
-function readClass(object: KubernetesObject, own: StructReader, metadata: ObjectMeta): StorageClass {
+function readClass(object: KubernetesObject, reader: StructReader, metadata: ObjectMeta): StorageClass {
   return {
     object,
     kind: 'StorageClass',
     name: metadata.name,
     namespace: '',
     path: object.path,
-    provisioner: own.text('provisioner'),
-    parameters: own.textMap('parameters'),
-    mountOptions: own.texts('mountOptions'),
+    provisioner: reader.text('provisioner'),
+    parameters: reader.textMap('parameters'),
+    mountOptions: reader.texts('mountOptions'),
     isDefault: metadata.annotations.get(IS_DEFAULT) === 'true',
-    incomplete: metadata.incomplete || own.incomplete(),
+    incomplete: metadata.incomplete || reader.incomplete(),
   }
 }

@@ -11,13 +11,13 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
   const { kind = '' } = object
   const place = podPlaceOf(object)
   if (!place) return undefined
-  const own = readerOf(object.root, object.path)
-  const metadata = readObjectMeta(own)
-  const pod = inner(own, place)
-  const podMetadata = pod === own ? metadata : pod && readObjectMeta(pod)
+  const reader = readerOf(object.root, object.path)
+  const metadata = readObjectMeta(reader)
+  const pod = inner(reader, place)
+  const podMetadata = pod === reader ? metadata : pod && readObjectMeta(pod)
   const spec = pod?.struct('spec')
   const containers = spec ? readContainers(spec) : { ports: [], incomplete: false }
-  const addresses = pod === own ? readAddresses(own.struct('status')) : { podIPs: [], hostIPs: [] }
+  const addresses = pod === reader ? readAddresses(reader.struct('status')) : { podIPs: [], hostIPs: [] }
   return {
     object,
     kind,
@@ -31,14 +31,14 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
     mayUseHostNetwork: isOutputAt(object.root, ...place, 'spec', 'hostNetwork'),
     ...addresses,
     incomplete:
-      [own, pod, spec].some(reader => reader?.incomplete()) ||
+      [reader, pod, spec].some(reader => reader?.incomplete()) ||
       (podMetadata?.incomplete ?? false) ||
       containers.incomplete,
   }
 }
 
-function inner(own: StructReader, path: readonly string[]): StructReader | undefined {
-  let reader: StructReader | undefined = own
+function inner(objectReader: StructReader, path: readonly string[]): StructReader | undefined {
+  let reader: StructReader | undefined = objectReader
   for (const key of path) reader = reader?.struct(key)
   return reader
 }

@@ -70,17 +70,17 @@ export interface Storage {
   classes: readonly StorageClass[]
 }
 
-export function storageOf(all: readonly StorageObject[]): Storage {
+export function storageOf(writtenObjects: readonly StorageObject[]): Storage {
   const named = new Map<string, StorageObject>()
   const others: StorageObject[] = []
-  for (const one of all) {
-    if (one.name === '' || one.incomplete) others.push(one)
-    else named.set(`${one.kind}/${one.namespace}/${one.name}`, one)
+  for (const object of writtenObjects) {
+    if (object.name === '' || object.incomplete) others.push(object)
+    else named.set(`${object.kind}/${object.namespace}/${object.name}`, object)
   }
   const objects = [...named.values(), ...others]
   return {
-    volumes: objects.filter(one => one.kind === 'PersistentVolume'),
-    claims: objects.filter(one => one.kind === 'PersistentVolumeClaim'),
-    classes: objects.filter(one => one.kind === 'StorageClass'),
+    volumes: objects.filter(object => object.kind === 'PersistentVolume'),
+    claims: objects.filter(object => object.kind === 'PersistentVolumeClaim'),
+    classes: objects.filter(object => object.kind === 'StorageClass'),
   }
 }

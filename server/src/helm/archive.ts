@@ -20,12 +20,12 @@ function gunzip(packed: Uint8Array, budget: RepositoryBudget): Uint8Array | unde
     stream.push(packed.subarray(at, at + 8192), at + 8192 >= packed.length)
     if (!budget.charge('unpackedBytes', length - before)) return undefined
   }
-  const all = new Uint8Array(length)
+  const bytes = new Uint8Array(length)
   for (const chunk of chunks.reverse()) {
     length -= chunk.length
-    all.set(chunk, length)
+    bytes.set(chunk, length)
   }
-  return all
+  return bytes
 }
 
 const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)

@@ -28,11 +28,11 @@ export function loadChart(folder: string, files: ChartFiles): Chart | undefined 
   const loader = createLoader(files)
   const loaded = loadFolder(loader, folder, { parents: [], isBorrowed: false })
   if (typeof loaded === 'string') return undefined
-  const all = [loaded]
-  for (const { subcharts } of all) all.push(...subcharts)
-  const subcharts = all.slice(1)
+  const charts = [loaded]
+  for (const { subcharts } of charts) charts.push(...subcharts)
+  const subcharts = charts.slice(1)
   const names = [
-    ...all.flatMap(chart => chart.dependencies.flatMap(({ name, key }) => [name, key])),
+    ...charts.flatMap(chart => chart.dependencies.flatMap(({ name, key }) => [name, key])),
     ...subcharts.map(({ name }) => name),
   ]
   return {
@@ -43,7 +43,7 @@ export function loadChart(folder: string, files: ChartFiles): Chart | undefined 
       ...new Set(subcharts.flatMap(chart => (chart.isBorrowed || chart.isArchived ? [] : chart.folder))),
     ],
     dependencies: [...new Set(names)],
-    missingSources: all.flatMap(({ missing }) => [...missing.values()].flatMap(({ remote }) => remote ?? [])),
+    missingSources: charts.flatMap(({ missing }) => [...missing.values()].flatMap(({ remote }) => remote ?? [])),
     files: [...loader.read],
     loaded,
     budget: files.budget,

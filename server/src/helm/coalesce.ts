@@ -38,11 +38,11 @@ function userValuesOf({ values: layers }: Release): Dict {
   for (const layer of layers) {
     if ('set' in layer) applySet(values, layer.set, layer.isString === true)
     else {
-      const own =
+      const layerValues =
         'file' in layer
           ? copyDict(valuesOf(layer.file))
           : readNode(layer.root, path => ({ locate: () => layer.originOf(path()) }))
-      if (isDict(own)) values = mergeLayers(values, own)
+      if (isDict(layerValues)) values = mergeLayers(values, layerValues)
     }
   }
   return values
@@ -72,45 +72,45 @@ function removeNulls(dict: Dict): void {
 /** Adds what `target` lacks. Unless nulls are kept, one in `target` deletes a key that `source` has. */
 function fillIn(target: Dict, source: Dict, keepsNulls: boolean): Dict {
   for (const [key, item] of source) {
-    const own = target.get(key)?.value
-    if (own === undefined) target.set(key, item)
-    else if (own === null && item.value !== null && !keepsNulls) target.delete(key)
-    else if (isDict(own) && isDict(item.value)) fillIn(own, item.value, keepsNulls)
+    const targetValue = target.get(key)?.value
+    if (targetValue === undefined) target.set(key, item)
+    else if (targetValue === null && item.value !== null && !keepsNulls) target.delete(key)
+    else if (isDict(targetValue) && isDict(item.value)) fillIn(targetValue, item.value, keepsNulls)
   }
   return target
 }
 
 function passGlobals(child: Dict, parent: Dict): void {
-  const [own, inherited] = [child, parent].map(values => (values.get('global') ?? { value: new Map() }).value)
-  if (!isDict(own) || !isDict(inherited)) return
+  const [childGlobals, inherited] = [child, parent].map(values => (values.get('global') ?? { value: new Map() }).value)
+  if (!isDict(childGlobals) || !isDict(inherited)) return
   for (const [key, item] of inherited) {
-    const known = own.get(key)?.value
+    const known = childGlobals.get(key)?.value
     if (!isDict(item.value)) {
-      if (!isDict(known)) own.set(key, item)
+      if (!isDict(known)) childGlobals.set(key, item)
     } else if (known === undefined || isDict(known))
-      own.set(key, { ...item, value: fillIn(new Map(item.value), known ?? new Map(), true) })
+      childGlobals.set(key, { ...item, value: fillIn(new Map(item.value), known ?? new Map(), true) })
   }
-  child.set('global', { ...child.get('global'), value: own })
+  child.set('global', { ...child.get('global'), value: childGlobals })
 }
 
 /** Fills in the defaults of a chart and of its subcharts. */
 function coalesce({ defaults, children }: Instance, values: Dict, keepsNulls: boolean): Dict {
   for (const [key, shared] of defaults) {
     const item = copyItem(shared)
-    const own = values.get(key)?.value
+    const givenValue = values.get(key)?.value
     // A subchart needs the nulls that delete its own defaults.
-    const keepsInner = keepsNulls || (own !== undefined && children.some(({ name }) => name === key))
+    const keepsInner = keepsNulls || (givenValue !== undefined && children.some(({ name }) => name === key))
     if (isDict(item.value) && !keepsInner) removeNulls(item.value)
-    if (own === undefined && (keepsNulls || item.value !== null)) values.set(key, item)
-    else if (own === null && !keepsNulls) values.delete(key)
-    else if (isDict(own) && isDict(item.value)) fillIn(own, item.value, keepsInner)
+    if (givenValue === undefined && (keepsNulls || item.value !== null)) values.set(key, item)
+    else if (givenValue === null && !keepsNulls) values.delete(key)
+    else if (isDict(givenValue) && isDict(item.value)) fillIn(givenValue, item.value, keepsInner)
   }
   for (const child of children) {
     if (!values.has(child.name)) values.set(child.name, { value: new Map() })
-    const own = values.get(child.name)?.value
-    if (!isDict(own)) fail(`the value "${child.name}" must be a mapping, because it is for a subchart`)
-    passGlobals(own, values)
-    coalesce(child, own, keepsNulls)
+    const childValues = values.get(child.name)?.value
+    if (!isDict(childValues)) fail(`the value "${child.name}" must be a mapping, because it is for a subchart`)
+    passGlobals(childValues, values)
+    coalesce(child, childValues, keepsNulls)
   }
   return values
 }
@@ -127,7 +127,9 @@ function isEnabled({ fields }: Dependency, values: Dict, path: readonly string[]
 function removeDisabled(instance: Instance, given: Dict, path: readonly string[]): void {
   if (instance.dependencies.length === 0) return
   const values = coalesce(instance, copyDict(given), false)
-  const disabled = new Set(instance.dependencies.filter(one => !isEnabled(one, values, path)).map(({ key }) => key))
+  const disabled = new Set(
+    instance.dependencies.filter(dependency => !isEnabled(dependency, values, path)).map(({ key }) => key),
+  )
   instance.dependencies = instance.dependencies.filter(({ key }) => !disabled.has(key))
   instance.children = instance.children.filter(({ name }) => !disabled.has(name))
   for (const child of instance.children) removeDisabled(child, values, [...path, child.name])

@@ -111,13 +111,18 @@ function findElsewhere(
   parents: readonly string[],
 ): string | undefined {
   const near = parents.at(-1) ?? ''
-  const found = repository.charts().flatMap(file => {
+  const matchingCharts = repository.charts().flatMap(file => {
     const [chart, folder] = [metadataOf(file), folderOf(file)]
     const parsed = chart.name === name && hasVersion(chart, version || '*') && parseVersion(chart.version)
-    if (!parsed || parents.includes(folder) || chart.dependencies.some(other => other.name === name)) return []
+    if (
+      !parsed ||
+      parents.includes(folder) ||
+      chart.dependencies.some(otherDependency => otherDependency.name === name)
+    )
+      return []
     return { folder, parsed, shared: [...`${folder}\0`].findIndex((char, i) => char !== near[i]) }
   })
-  return found.sort(
+  return matchingCharts.sort(
     (a, b) => compareVersions(b.parsed, a.parsed) || b.shared - a.shared || (a.folder < b.folder ? -1 : 1),
   )[0]?.folder
 }
@@ -137,8 +142,8 @@ function loadDependency(
     const chart = loadFolder(loader, target, { parents, isBorrowed })
     return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${target} is not named ${name}`
   }
-  const other = findElsewhere(loader, dependency, parents)
-  if (other !== undefined) return loadFolder(loader, other, { parents, isBorrowed: true })
+  const borrowedFolder = findElsewhere(loader, dependency, parents)
+  if (borrowedFolder !== undefined) return loadFolder(loader, borrowedFolder, { parents, isBorrowed: true })
   const downloaded = remote && loader.repository.downloaded?.(remote)
   if (downloaded === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
   return loadFolder(loader, downloaded, { parents, isBorrowed: false })
@@ -154,10 +159,10 @@ function sourceOf({ name, version, repository }: Dependency, files: LoadedChart[
 }
 
 /** A chart's own files, and those of each folder or archive in its charts/. */
-function groupFiles(folder: string, all: readonly ChartFile[]) {
+function groupFiles(folder: string, folderFiles: readonly ChartFile[]) {
   const files = new Map<string, ChartFile>()
   const packed = new Map<string, ChartFile[]>()
-  for (const file of all) {
+  for (const file of folderFiles) {
     const path = file.path.slice(inFolder(folder, '').length)
     const entry = /^charts\/([^/]+)/.exec(path)?.[1]
     if (entry === undefined) files.set(path, file)
@@ -166,10 +171,15 @@ function groupFiles(folder: string, all: readonly ChartFile[]) {
   return { files, packed }
 }
 
-function loadFiles(loader: Loader, folder: string, all: readonly ChartFile[], context: Context): LoadedChart | string {
+function loadFiles(
+  loader: Loader,
+  folder: string,
+  folderFiles: readonly ChartFile[],
+  context: Context,
+): LoadedChart | string {
   if (++loader.charts > INPUT_LIMITS.chart.subcharts)
     return `the chart has more than ${INPUT_LIMITS.chart.subcharts} subcharts`
-  const { files, packed } = groupFiles(folder, all)
+  const { files, packed } = groupFiles(folder, folderFiles)
   const [chartFile, requirements] = [files.get('Chart.yaml'), files.get('requirements.yaml')]
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
   const metadata = metadataOf(chartFile)
@@ -183,16 +193,16 @@ function loadFiles(loader: Loader, folder: string, all: readonly ChartFile[], co
   const inner = { ...context, parents: [...context.parents, folder] }
   const subcharts: LoadedChart[] = []
   const missing = new Map<string, MissingChart>()
-  for (const [entry, own] of packed) {
+  for (const [entry, subchartFiles] of packed) {
     const path = inFolder(folder, `charts/${entry}`)
-    const file = own.find(file => file.path === path)
-    if (file ? !entry.endsWith('.tgz') : !own.some(file => file.path === `${path}/Chart.yaml`)) continue
+    const file = subchartFiles.find(file => file.path === path)
+    if (file ? !entry.endsWith('.tgz') : !subchartFiles.some(file => file.path === `${path}/Chart.yaml`)) continue
     const dependency = dependencies.find(
       ({ name }) => entry.startsWith(name) && /^(?:-v?\d|\.tgz$|$)/.test(entry.slice(name.length)),
     )
     const chart = file
       ? loadArchive(loader, file, { ...inner, archive: originOf(dependency) })
-      : loadFiles(loader, path, own, inner)
+      : loadFiles(loader, path, subchartFiles, inner)
     if (typeof chart === 'string')
       missing.set(dependency?.key ?? entry, { reason: chart, origin: originOf(dependency) })
     else subcharts.push(chart)

@@ -17,7 +17,7 @@ const servedApis = memoize((minor: Minor): string[] => {
   const apis = builtInResources.flatMap(({ group, kind, versions, origin }) => {
     const hasOldBeta = versions.some(({ version, introduced }) => version.includes('beta') && introduced < 24)
     return versions
-      .filter(one => origin !== 'metrics-server' && servedAt(one, minor))
+      .filter(version => origin !== 'metrics-server' && servedAt(version, minor))
       .filter(({ version }) => !version.includes('alpha') && (hasOldBeta || !version.includes('beta')))
       .map(({ version }) => (group ? `${group}/${version}` : version))
       .flatMap(api => [api, `${api}/${kind}`])
@@ -75,7 +75,7 @@ export function chartObjectOf({ chart: { fields }, name, dependencies }: Instanc
     ),
     Keywords: listOf(listAt(fields, 'keywords')),
     Sources: listOf(listAt(fields, 'sources')),
-    Maintainers: listOf(listAt(fields, 'maintainers').map(one => dictOf(textsOf(one, 'Name Email URL')))),
+    Maintainers: listOf(listAt(fields, 'maintainers').map(maintainer => dictOf(textsOf(maintainer, 'Name Email URL')))),
     Dependencies: listOf(
       dependencies.map(({ fields, key }) =>
         dictOf({

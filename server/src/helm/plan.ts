@@ -39,19 +39,21 @@ export function planOf(chart: LoadedChart, release: Release): Plan {
   const { root, values } = install(chart, release)
   const plan: Plan = { instances: [], templates: [], values, asked: [] }
   const shared = sharedObjectsOf(release, plan.asked)
-  const add = (instance: Instance, path: string, own: Dict): Dict => {
+  const add = (instance: Instance, path: string, instanceValues: Dict): Dict => {
     const { chart, children } = instance
     spend(10 * chart.files.size)
     plan.instances.push(instance)
     const Subcharts: Dict = new Map()
     for (const child of children) {
-      const inner = own.get(child.name)?.value
+      const inner = instanceValues.get(child.name)?.value
       Subcharts.set(child.name, {
         value: add(child, `${path}/charts/${child.name}`, isDict(inner) ? inner : new Map()),
       })
     }
     // The values of a subchart are also an ordinary map in those of its parent.
-    const Values = Object.assign(own, { type: instance === root ? 'common.Values' : 'map[string]interface {}' })
+    const Values = Object.assign(instanceValues, {
+      type: instance === root ? 'common.Values' : 'map[string]interface {}',
+    })
     const scope = dictOf(
       { ...shared, Values, Subcharts, Chart: chartObjectOf(instance, instance === root), Files: filesObjectOf(chart) },
       'common.Values',
@@ -71,15 +73,16 @@ export function planOf(chart: LoadedChart, release: Release): Plan {
 
 /** Definitions are global, and the last one that is not empty wins. */
 export function definitionsOf({ templates }: Plan): Definitions {
-  const all = new Map<string, Template>()
+  const templatesByName = new Map<string, Template>()
   for (const { file, chart, name } of templates) {
     const { body, definitions, error } = parsedOf(file)
     const source = sourceIn(chart, file)
     spend(definitions.size)
-    if (!error) all.set(name, { body, source })
-    for (const [name, body] of definitions) if (!all.has(name) || !isBlank(body)) all.set(name, { body, source })
+    if (!error) templatesByName.set(name, { body, source })
+    for (const [name, body] of definitions)
+      if (!templatesByName.has(name) || !isBlank(body)) templatesByName.set(name, { body, source })
   }
-  return all
+  return templatesByName
 }
 
 export function runTemplate(

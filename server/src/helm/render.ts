@@ -57,8 +57,8 @@ function outputOf(printed: Traced, origin: Origin): Output {
     text: result.text,
     originOf(span) {
       // A loop can derive a text from another one more often than the stack has room for.
-      const found = attempt(createBudget(), () => result.locate(span))
-      return found instanceof RenderError ? origin : (found ?? origin)
+      const locatedOrigin = attempt(createBudget(), () => result.locate(span))
+      return locatedOrigin instanceof RenderError ? origin : (locatedOrigin ?? origin)
     },
     get files() {
       return files()
@@ -79,7 +79,7 @@ function gapOf({ message, kind, origin }: RenderError, fallback: Origin): Render
 
 function gapsOfCharts({ instances }: Plan): RenderingGap[] {
   return instances.flatMap(({ chart, dependencies }) => {
-    const isListed = (key: string, list: LoadedChart['dependencies']) => list.some(one => one.key === key)
+    const isListed = (key: string, list: LoadedChart['dependencies']) => list.some(dependency => dependency.key === key)
     const missing = [...chart.missing].filter(
       ([key]) => isListed(key, dependencies) || !isListed(key, chart.dependencies),
     )

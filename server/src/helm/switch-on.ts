@@ -39,23 +39,25 @@ function trySwitches(
 ): true | Switch[] {
   const plan = planOf(chart, {
     ...release,
-    values: [...release.values, ...switches.map(one => ({ set: formatSwitch(one) }))],
+    values: [...release.values, ...switches.map(valueSwitch => ({ set: formatSwitch(valueSwitch) }))],
   })
   const [prefixes, definitions] = [prefixesOf(plan.values), definitionsOf(plan)]
-  const found = new Map<string, Switch>()
+  const nextSwitches = new Map<string, Switch>()
   const usedAsValue = new Set<string>()
   const onRead = (dict: Dict, key: string, isCondition: boolean) => {
     if (!prefixes.has(dict)) return
     const [path, value] = [prefixes.get(dict) + escapeKey(key), dict.get(key)?.value ?? null]
     if (!isCondition) usedAsValue.add(path)
     if (typeof value === 'boolean' || (value === null && isCondition))
-      found.set(path, { path, value: !value, isNew: value === null })
+      nextSwitches.set(path, { path, value: !value, isNew: value === null })
   }
-  const prints = plan.templates.some(one => one.file === file && hasContent(runTemplate(one, definitions, onRead).text))
+  const prints = plan.templates.some(
+    template => template.file === file && hasContent(runTemplate(template, definitions, onRead).text),
+  )
   if (switches.some(({ path, isNew }) => isNew && usedAsValue.has(path))) return []
-  for (const { path } of switches) found.delete(path)
+  for (const { path } of switches) nextSwitches.delete(path)
   const rank = ({ value, isNew }: Switch) => (isNew ? 2 : value ? 0 : 1)
-  return prints || [...found.values()].sort((a, b) => rank(a) - rank(b))
+  return prints || [...nextSwitches.values()].sort((a, b) => rank(a) - rank(b))
 }
 
 /** A breadth-first search, so the first result has the fewest switches. */

@@ -79,10 +79,11 @@ const PLAIN_GROUPS = builtInGroups.filter(name => name !== '' && !name.includes(
 function nearGroup(group: string): string | undefined {
   if (group.endsWith('x-k8s.io')) return undefined
   const dotted = group.includes('.')
-  const found = nearest(group, dotted ? DOTTED_GROUPS : PLAIN_GROUPS)
+  const similarGroup = nearest(group, dotted ? DOTTED_GROUPS : PLAIN_GROUPS)
   // Early add-ons also used k8s.io, and two letters turn keda into node.
-  if (found === undefined || !dotted || /^.{6,}\.k8s\.io$/.test(group) || `${group}.io` === found) return found
-  return distance(group, found, 1) === undefined ? undefined : found
+  if (similarGroup === undefined || !dotted || /^.{6,}\.k8s\.io$/.test(group) || `${group}.io` === similarGroup)
+    return similarGroup
+  return distance(group, similarGroup, 1) === undefined ? undefined : similarGroup
 }
 
 /** The group that serves all of these resources; undefined if there is none. */

@@ -11,9 +11,9 @@ export interface CidrSet {
 /** Two networks only overlap if one contains the other, so the outermost ones are enough. */
 export function cidrSet(networks: readonly Cidr[]): CidrSet {
   const outermost: Cidr[] = []
-  for (const one of networks.toSorted(byStart)) {
+  for (const network of networks.toSorted(byStart)) {
     const last = outermost.at(-1)
-    if (!last || !contains(last, one)) outermost.push(one)
+    if (!last || !contains(last, network)) outermost.push(network)
   }
   /** The last network that starts at or before the address. */
   const before = ({ family }: Cidr, address: bigint): Cidr | undefined => {
@@ -21,20 +21,20 @@ export function cidrSet(networks: readonly Cidr[]): CidrSet {
     let high = outermost.length
     while (low < high) {
       const middle = (low + high) >> 1
-      const one = outermost[middle] as Cidr
-      if (one.family < family || (one.family === family && one.first <= address)) low = middle + 1
+      const network = outermost[middle] as Cidr
+      if (network.family < family || (network.family === family && network.first <= address)) low = middle + 1
       else high = middle
     }
     return outermost[low - 1]
   }
   return {
     containsCidr(range) {
-      const one = before(range, range.first)
-      return one !== undefined && contains(one, range)
+      const network = before(range, range.first)
+      return network !== undefined && contains(network, range)
     },
     overlaps(range) {
-      const one = before(range, range.last)
-      return one !== undefined && one.family === range.family && range.first <= one.last
+      const network = before(range, range.last)
+      return network !== undefined && network.family === range.family && range.first <= network.last
     },
   }
 }

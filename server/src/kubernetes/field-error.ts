@@ -36,7 +36,7 @@ export const invalidValue = (
 export const notSupported = (path: string, at: Place, value: string, supported: readonly string[]): FieldError => ({
   type: 'NotSupported',
   path,
-  message: `Unsupported value: ${goQuote(value)}: supported values: ${supported.map(one => goJson(one)).join(', ')}`,
+  message: `Unsupported value: ${goQuote(value)}: supported values: ${supported.map(supportedValue => goJson(supportedValue)).join(', ')}`,
   at,
 })
 

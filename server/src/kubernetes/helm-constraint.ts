@@ -85,12 +85,15 @@ export function satisfies(version: SemanticVersion, constraint: string): boolean
       .replace(/([<>=~^!])\s+/g, '$1')
       .split(/[\s,]+/)
       .filter(Boolean)
-    const all = words.flatMap((word, i) =>
+    const comparators = words.flatMap((word, i) =>
       word === '-' ? [] : [parseComparator((words[i + 1] === '-' ? '>=' : words[i - 1] === '-' ? '<=' : '') + word)],
     )
-    if (all.length === 0 || !all.every(one => one !== undefined)) return undefined
+    if (comparators.length === 0 || !comparators.every(comparator => comparator !== undefined)) return undefined
     // A pre-release only meets a constraint that names one.
-    return (!version.prerelease || all.some(one => one.prerelease)) && all.every(one => holds(version, one))
+    return (
+      (!version.prerelease || comparators.some(comparator => comparator.prerelease)) &&
+      comparators.every(comparator => holds(version, comparator))
+    )
   })
   return alternatives.includes(undefined) ? undefined : alternatives.includes(true)
 }

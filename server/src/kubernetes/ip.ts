@@ -34,11 +34,11 @@ export function parseIpSloppy(text: string): ParsedIp | undefined {
 }
 
 function parseIpv4(text: string): { value: bigint; strict: boolean } | undefined {
-  const found = /^(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(text)
-  if (!found) return undefined
+  const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(text)
+  if (!match) return undefined
   let value = 0
   for (let i = 1; i <= 4; i++) {
-    const octet = Number(found[i])
+    const octet = Number(match[i])
     if (octet > 255) return undefined
     value = value * 256 + octet
   }

@@ -16,11 +16,11 @@ export function nearestOf<T>(word: string, candidates: Iterable<T>, nameOf: (can
     if (Math.abs(name.length - written.length) >= least) continue
     const right = name.toLowerCase()
     if (hasMoreOthers(right, letters, least - 1)) continue
-    const found = distance(written, right, least - 1)
-    if (found === undefined) continue
-    if (found === 0) return candidate
+    const editCount = distance(written, right, least - 1)
+    if (editCount === undefined) continue
+    if (editCount === 0) return candidate
     best = candidate
-    least = found
+    least = editCount
   }
   return best
 }

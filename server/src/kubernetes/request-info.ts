@@ -31,13 +31,13 @@ export function requestInfo(method: string, url: string): RequestInfo | { error:
   const parsed = parseRequestUrl(url)
   if ('error' in parsed) return parsed
   const { target, ...prefix } = splitPrefix(segmentsOf(parsed.path))
-  const other = { ...NOTHING, ...prefix, path: parsed.path, verb: method.toLowerCase() }
-  if (!target) return other
+  const nonResourceInfo = { ...NOTHING, ...prefix, path: parsed.path, verb: method.toLowerCase() }
+  if (!target) return nonResourceInfo
   const viaPath = target[0] === 'watch' || target[0] === 'proxy'
   if (viaPath && target.length < 2) return { error: `unable to determine kind and namespace from url, ${url}` }
   const verb = viaPath ? (target[0] ?? '') : (VERBS.get(method) ?? '')
   const place = splitTarget(viaPath ? target.slice(1) : target, verb !== 'proxy')
-  const info = { ...other, isResourceRequest: true, verb, ...place }
+  const info = { ...nonResourceInfo, isResourceRequest: true, verb, ...place }
   const named = place.name === '' ? collectionVerb(info, parsed.query) : info
   return viaPath ? named : withSelectors(named, parsed.query)
 }

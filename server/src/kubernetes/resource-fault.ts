@@ -138,13 +138,15 @@ const kindKey = (word: string): string => word.toLowerCase().replace(/s$/, '')
 const KINDS: ReadonlyMap<string, GroupResource> = kindsOfSubresources()
 
 function kindsOfSubresources(): Map<string, GroupResource> {
-  const all = builtInResources.flatMap(({ group, resource, subresources }) =>
+  const subresourceKinds = builtInResources.flatMap(({ group, resource, subresources }) =>
     [...subresources.values()].map(({ name, kind }) => ({
       key: kindKey(kind),
       group,
       resource: `${resource}/${name}`,
     })),
   )
-  const once = all.filter(({ key }) => all.filter(other => other.key === key).length === 1)
+  const once = subresourceKinds.filter(
+    ({ key }) => subresourceKinds.filter(otherKind => otherKind.key === key).length === 1,
+  )
   return new Map(once.map(({ key, group, resource }) => [key, { group, resource }]))
 }

@@ -97,17 +97,17 @@ export interface NamedResource {
 }
 
 export function resourceTable(rows: readonly ResourceRow[], origin: string): ResourceTable {
-  const all = rows.map(row => resourceOf(row, origin))
+  const resources = rows.map(row => resourceOf(row, origin))
   const byGroup = new Map<string, Map<string, ApiResource>>()
   const byPlural = new Map<string, ApiResource[]>()
   const byWord = new Map<string, NamedResource[]>()
-  for (const resource of all) {
+  for (const resource of resources) {
     const ofGroup = byGroup.get(resource.group) ?? new Map<string, ApiResource>()
     byGroup.set(resource.group, ofGroup.set(resource.resource, resource))
     add(byPlural, resource.resource, resource)
     for (const [word, as] of wordsFor(resource)) if (word !== '') add(byWord, word, { resource, as })
   }
-  return { all, byGroup, byPlural, byWord }
+  return { all: resources, byGroup, byPlural, byWord }
 }
 
 function add<T>(index: Map<string, T[]>, key: string, value: T): void {

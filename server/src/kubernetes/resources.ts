@@ -52,9 +52,9 @@ function joined<T>(
   key: string,
 ): readonly T[] {
   const more = second.get(key)
-  const some = first.get(key)
-  if (some && more) return [...some, ...more]
-  return some ?? more ?? []
+  const firstItems = first.get(key)
+  if (firstItems && more) return [...firstItems, ...more]
+  return firstItems ?? more ?? []
 }
 
 /** A known resource or subresource: "pods", "pods/log". */

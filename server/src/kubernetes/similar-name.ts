@@ -19,11 +19,13 @@ function hasPartsOf(longer: string, shorter: string): boolean {
 /** The object that a name which does not exist probably means: one with a similar name, or in a similar namespace. */
 export function similarName<T extends Required<Named>>(asked: Named, known: readonly T[]): T | undefined {
   const { namespace, name } = asked
-  const own = known.filter(one => one.name !== '' && (namespace === undefined || one.namespace === namespace))
-  const [affixed] = own
-    .filter(one => isAffixed(one.name, name))
+  const objectsInNamespace = known.filter(
+    object => object.name !== '' && (namespace === undefined || object.namespace === namespace),
+  )
+  const [affixed] = objectsInNamespace
+    .filter(object => isAffixed(object.name, name))
     .sort((a, b) => Math.abs(a.name.length - name.length) - Math.abs(b.name.length - name.length))
-  const found = nearestOf(name, own, one => one.name) ?? affixed
-  if (found || own.length > 0 || namespace === undefined) return found
-  return known.find(one => one.name === name && nearest(namespace, [one.namespace ?? '']) !== undefined)
+  const similarObject = nearestOf(name, objectsInNamespace, object => object.name) ?? affixed
+  if (similarObject || objectsInNamespace.length > 0 || namespace === undefined) return similarObject
+  return known.find(object => object.name === name && nearest(namespace, [object.namespace ?? '']) !== undefined)
 }

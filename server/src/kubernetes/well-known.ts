@@ -85,8 +85,8 @@ export const isOpenGroup = (group: string): boolean => openGroups.has(group)
 
 /** "nodes/metrics", "signers", "userextras/scopes", "<anything>/finalizers". */
 export function virtualResource(group: string, name: string): VirtualResource | undefined {
-  const found = virtual.get(`${group}/${name}`)
-  if (found) return found
+  const resource = virtual.get(`${group}/${name}`)
+  if (resource) return resource
   if (name.startsWith('userextras/')) return virtual.get(`${group}/userextras/<key>`)
   return name.endsWith('/finalizers') ? virtual.get('*/<any>/finalizers') : undefined
 }

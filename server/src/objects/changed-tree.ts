@@ -14,7 +14,7 @@ export function changedAt(root: MappingNode, [key = '', ...rest]: readonly strin
   const value = rest.length === 0 ? change(old) : old && changedBelow(old, rest, change)
   if (value === undefined || value === old) return root
   if (field && !field.merged) {
-    return { ...root, entries: root.entries.map(one => (one === field.entry ? { ...one, value } : one)) }
+    return { ...root, entries: root.entries.map(entry => (entry === field.entry ? { ...entry, value } : entry)) }
   }
   return { ...root, entries: [...root.entries, { ...NOWHERE, key: scalar(key), value }] }
 }
@@ -50,7 +50,7 @@ export function withTexts(old: MappingNode | undefined, texts: readonly (readonl
     if (field && !field.merged) changed.set(field.entry, { ...field.entry, value })
     else added.push({ ...NOWHERE, key: scalar(key), value })
   }
-  return { ...mapping, entries: [...mapping.entries.map(one => changed.get(one) ?? one), ...added] }
+  return { ...mapping, entries: [...mapping.entries.map(entry => changed.get(entry) ?? entry), ...added] }
 }
 
 /** Changes each item of a list. */

@@ -60,38 +60,48 @@ export function createObjectChanges(
   identityOf: (object: KubernetesObject) => string = objectTitle,
 ): ObjectChanges {
   const byIdentity = forVersions(version =>
-    once(() => new Map(objects[version].map(one => [one.memo(identityOf), one]))),
+    once(() => new Map(objects[version].map(object => [object.memo(identityOf), object]))),
   )
   const counterpart: ObjectChanges['counterpart'] = (version, object) =>
     byIdentity[otherVersion(version)]().get(object.memo(identityOf))
   const causeIn = forVersions(version =>
     memoizeByObject((object: KubernetesObject) =>
       memoize((steps: string): Cause => {
-        const own: Path = JSON.parse(steps)
+        const relativePath: Path = JSON.parse(steps)
         // A single value can come from the values of a chart.
-        const at = nodeAt(object.root, own)?.type === 'scalar' ? atValue : atEntry
-        return { version, object, at: at([...object.path, ...own]) }
+        const at = nodeAt(object.root, relativePath)?.type === 'scalar' ? atValue : atEntry
+        return { version, object, at: at([...object.path, ...relativePath]) }
       }),
     ),
   )
   const causeAt = (version: Version, object: KubernetesObject, path: Path) =>
     causeIn[version](object)(JSON.stringify(path))
   const find = ({ version, object, path }: Suspect): Cause | undefined => {
-    const [own, other] = [path.slice(object.path.length), counterpart(version, object)]
-    if (!other) return causeAt(version, object, own)
-    const found = other.root === object.root ? undefined : follow(contentOf(object), contentOf(other), own)
-    return found && (version === 'after' ? causeAt(version, object, found.own) : causeAt('after', other, found.other))
+    const [relativePath, otherObject] = [path.slice(object.path.length), counterpart(version, object)]
+    if (!otherObject) return causeAt(version, object, relativePath)
+    const differingPaths =
+      otherObject.root === object.root ? undefined : follow(contentOf(object), contentOf(otherObject), relativePath)
+    return (
+      differingPaths &&
+      (version === 'after'
+        ? causeAt(version, object, differingPaths.own)
+        : causeAt('after', otherObject, differingPaths.other))
+    )
   }
   return {
     counterpart,
     isChanged(version, object) {
-      const other = counterpart(version, object)
-      return !other || (other.root !== object.root && keyOf(contentOf(object)) !== keyOf(contentOf(other)))
+      const otherObject = counterpart(version, object)
+      return (
+        !otherObject || (otherObject.root !== object.root && keyOf(contentOf(object)) !== keyOf(contentOf(otherObject)))
+      )
     },
     differs: suspect => find(suspect) !== undefined,
     causes(suspects) {
-      const found = suspects.flatMap(one => find(one) ?? [])
-      const [first, ...others] = found.filter((one, i) => found.findIndex(({ object }) => object === one.object) === i)
+      const causes = suspects.flatMap(suspect => find(suspect) ?? [])
+      const [first, ...others] = causes.filter(
+        (cause, i) => causes.findIndex(({ object }) => object === cause.object) === i,
+      )
       const { version, object, path } = suspects[0]
       return [first ?? causeAt(version, object, path.slice(object.path.length)), ...others]
     },
@@ -123,9 +133,9 @@ const keyOf = (value: unknown): string | undefined =>
  * Follows a path in two values, and goes on as long as only one part is new. Returns how far each has it; undefined if they are
  * equal there.
  */
-function follow(own: unknown, other: unknown, path: Path): { own: Path; other: Path } | undefined {
+function follow(value: unknown, otherValue: unknown, path: Path): { own: Path; other: Path } | undefined {
   const steps: Record<'own' | 'other', Path[number][]> = { own: [], other: [] }
-  for (let [a, b] = [own, other]; keyOf(a) !== keyOf(b); ) {
+  for (let [a, b] = [value, otherValue]; keyOf(a) !== keyOf(b); ) {
     if (!isCollection(a) || !isCollection(b)) return steps
     const pairs = differingParts(a)(b)
     const step = path[steps.own.length] ?? (pairs.size === 1 ? [...pairs.keys()][0] : undefined)
@@ -146,9 +156,9 @@ const differingParts = memoizeByObject((a: object) => memoizeByObject((b: object
 /** The keys or items of `a` that `b` does not have like this, each with the one that takes its place. Items can move. */
 function findDifferingParts(a: object, b: object): Map<Path[number], Path[number] | undefined> {
   if (Array.isArray(a) && Array.isArray(b)) {
-    const onlyIn = (own: unknown[], other: unknown[]) => {
-      const known = new Set(other.map(keyOf))
-      return own.flatMap((item, i) => (known.has(keyOf(item)) ? [] : i))
+    const onlyIn = (items: unknown[], otherItems: unknown[]) => {
+      const known = new Set(otherItems.map(keyOf))
+      return items.flatMap((item, i) => (known.has(keyOf(item)) ? [] : i))
     }
     const twins = onlyIn(b, a)
     return new Map(onlyIn(a, b).map((index, i) => [index, twins[i]]))

@@ -71,9 +71,10 @@ export interface WrittenSpan {
 
 /** Where a place of an object is written: in its own file, in a patch, or in a template or its values. */
 export function sourceOf(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
-  const own = at.path.slice(object.path.length)
-  const patch = object.patches?.findLast(({ path }) => isSamePath(path, own.slice(0, path.length)))
-  if (patch) return sourceOf(patch.object, { part: at.part, path: [...patch.at, ...own.slice(patch.path.length)] })
+  const relativePath = at.path.slice(object.path.length)
+  const patch = object.patches?.findLast(({ path }) => isSamePath(path, relativePath.slice(0, path.length)))
+  if (patch)
+    return sourceOf(patch.object, { part: at.part, path: [...patch.at, ...relativePath.slice(patch.path.length)] })
   const written = object.rendered?.sourceOf(at.span ?? spanOf(object.document.root, at))
   return written ? { object: written.object, at: { ...at, span: written.span } } : { object, at }
 }

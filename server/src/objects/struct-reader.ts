@@ -106,9 +106,9 @@ class NodeReader implements StructReader {
   }
 
   struct(key: string): StructReader | undefined {
-    const found = this.#at(key)
-    if (!found) return undefined
-    return found.type === 'mapping' ? readerOf(found, [...this.path, key]) : this.#lost(undefined)
+    const node = this.#at(key)
+    if (!node) return undefined
+    return node.type === 'mapping' ? readerOf(node, [...this.path, key]) : this.#lost(undefined)
   }
 
   incomplete(): boolean {
@@ -121,23 +121,23 @@ class NodeReader implements StructReader {
   }
 
   #at(key: string): ValueNode {
-    const found = this.#mapping && deref(fieldOf(this.#mapping, key)?.value)
-    return isNothing(found) ? undefined : found
+    const node = this.#mapping && deref(fieldOf(this.#mapping, key)?.value)
+    return isNothing(node) ? undefined : node
   }
 
   #scalar<T>(key: string, take: (value: unknown, text: string) => T | undefined): T | undefined {
-    const found = this.#at(key)
-    if (!found) return undefined
-    const taken = found.type === 'scalar' ? take(found.value, found.text) : undefined
-    return taken === undefined || (found.type === 'scalar' && hasPlaceholder(found.text)) ? this.#lost(taken) : taken
+    const node = this.#at(key)
+    if (!node) return undefined
+    const taken = node.type === 'scalar' ? take(node.value, node.text) : undefined
+    return taken === undefined || (node.type === 'scalar' && hasPlaceholder(node.text)) ? this.#lost(taken) : taken
   }
 
   #list(key: string): readonly Item[] {
-    const found = this.#at(key)
-    if (!found) return NO_ITEMS
-    if (found.type !== 'sequence') return this.#lost(NO_ITEMS)
-    if (found.open) this.#incomplete = true
-    return found.items
+    const node = this.#at(key)
+    if (!node) return NO_ITEMS
+    if (node.type !== 'sequence') return this.#lost(NO_ITEMS)
+    if (node.open) this.#incomplete = true
+    return node.items
   }
 }
 
@@ -155,20 +155,20 @@ const int32Value = (value: unknown): number | undefined =>
   typeof value === 'number' && value === (value | 0) ? value : undefined
 
 /** A list item or map value: null is ""; template placeholders are kept. undefined: the wrong type. */
-function decodeString(found: ValueNode): string | undefined {
-  if (isNothing(found)) return ''
-  return found?.type === 'scalar' ? textValue(found.value, found.text) : undefined
+function decodeString(node: ValueNode): string | undefined {
+  if (isNothing(node)) return ''
+  return node?.type === 'scalar' ? textValue(node.value, node.text) : undefined
 }
 
 /** undefined for a mapping or a list. */
-const writtenScalar = (found: ValueNode): string | undefined => (found?.type === 'scalar' ? found.text : undefined)
+const writtenScalar = (node: ValueNode): string | undefined => (node?.type === 'scalar' ? node.text : undefined)
 
-function readTextMap(found: ValueNode, lost: <T>(value: T) => T): Map<string, string> {
+function readTextMap(node: ValueNode, lost: <T>(value: T) => T): Map<string, string> {
   const map = new Map<string, string>()
-  if (!found) return map
-  if (found.type !== 'mapping') return lost(map)
-  if (found.open) lost(map)
-  for (const { key, value } of fieldsOf(found).all) {
+  if (!node) return map
+  if (node.type !== 'mapping') return lost(map)
+  if (node.open) lost(map)
+  for (const { key, value } of fieldsOf(node).all) {
     const target = deref(value)
     const text = decodeString(target) ?? lost(writtenScalar(target))
     if (text === undefined || hasPlaceholder(key)) lost(map)

@@ -26,11 +26,11 @@ export function validateSelector(
   return [
     ...labelErrors(selector.matchLabels, [...selector.path, 'matchLabels'], `${path}.matchLabels`),
     ...selector.matchExpressions.flatMap((requirement, i) => {
-      const own = `${path}.matchExpressions[${i}]`
+      const requirementPath = `${path}.matchExpressions[${i}]`
       return [
-        ...operatorErrors(requirement, own),
-        ...keyErrors(requirement, own),
-        ...(values ? valueErrors(requirement, own) : []),
+        ...operatorErrors(requirement, requirementPath),
+        ...keyErrors(requirement, requirementPath),
+        ...(values ? valueErrors(requirement, requirementPath) : []),
       ]
     }),
   ]

@@ -129,7 +129,7 @@ export function decodeAliases({ root, suspicious }: Builder): SyntaxProblem[] {
  */
 export function decodeProblems(builder: Builder): SyntaxProblem[] {
   if (!builder.suspicious || builder.root === undefined) return []
-  const found = [...builder.decodeProblems, ...decodeAliases(builder)]
-  const problems = found.length > 0 ? found : jsonProblems(builder.root)
+  const decoderProblems = [...builder.decodeProblems, ...decodeAliases(builder)]
+  const problems = decoderProblems.length > 0 ? decoderProblems : jsonProblems(builder.root)
   return problems.sort((a, b) => a.start - b.start)
 }

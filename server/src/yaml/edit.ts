@@ -73,19 +73,24 @@ const holdsPlaceholder = (value: Json): boolean => hasPlaceholder(JSON.stringify
 function settled(document: YamlDocument, change: Change): Change {
   const { root } = document
   if (!root) return change
-  const own = { ...change, path: canonical(root, change.path) }
-  switch (own.op) {
+  const canonicalChange = { ...change, path: canonical(root, change.path) }
+  switch (canonicalChange.op) {
     case 'moveEntry':
     case 'join':
-      return { ...own, to: canonical(root, own.to) }
+      return { ...canonicalChange, to: canonical(root, canonicalChange.to) }
     case 'insert':
-      return own.before === '' ? { ...own, before: firstKey(root, own.path) } : own
+      return canonicalChange.before === ''
+        ? { ...canonicalChange, before: firstKey(root, canonicalChange.path) }
+        : canonicalChange
     case 'append':
-      return { ...own, index: numberOf(root, own.path, own.index) }
+      return { ...canonicalChange, index: numberOf(root, canonicalChange.path, canonicalChange.index) }
     case 'move':
-      return { ...own, before: numberOf(root, own.path.slice(0, -1), own.before) ?? Number.POSITIVE_INFINITY }
+      return {
+        ...canonicalChange,
+        before: numberOf(root, canonicalChange.path.slice(0, -1), canonicalChange.before) ?? Number.POSITIVE_INFINITY,
+      }
     default:
-      return own
+      return canonicalChange
   }
 }
 

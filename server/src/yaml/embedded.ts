@@ -44,8 +44,8 @@ export function embeddedRange({ scalar, offset, toRange }: Embedding, span: Span
  * it.
  */
 export function offsetInEmbedded({ scalar, offset }: Embedding, host: number): number | undefined {
-  const own = offsetInScalar(scalar, host)
-  return own === undefined || own < offset ? undefined : own - offset
+  const scalarOffset = offsetInScalar(scalar, host)
+  return scalarOffset === undefined || scalarOffset < offset ? undefined : scalarOffset - offset
 }
 
 /** A part of a document, embedded or not: a KubernetesObject. */

@@ -97,10 +97,11 @@ export function fieldsOf(mapping: MappingNode): Fields {
 }
 
 /** One of two values, which the template chooses. */
-function eitherOf(one: Node, other: Node): Node {
-  if (other.type === 'mapping' || other.type === 'sequence') return { ...other, open: true }
-  if (other.type !== 'scalar' || (one.type === 'scalar' && one.value === other.value)) return other
-  return { ...other, text: PLACEHOLDER, value: PLACEHOLDER }
+function eitherOf(earlierValue: Node, laterValue: Node): Node {
+  if (laterValue.type === 'mapping' || laterValue.type === 'sequence') return { ...laterValue, open: true }
+  if (laterValue.type !== 'scalar' || (earlierValue.type === 'scalar' && earlierValue.value === laterValue.value))
+    return laterValue
+  return { ...laterValue, text: PLACEHOLDER, value: PLACEHOLDER }
 }
 
 const hasMerge = ({ entries }: MappingNode): boolean => entries.some(({ key }) => isMergeKey(key))

@@ -24,8 +24,8 @@ export function lineAt(lineStarts: readonly number[], offset: number): number {
 }
 
 function positionOf({ document, line }: StreamDocument, offset: number): Position {
-  const own = lineAt(document.lineStarts, offset)
-  return { line: line + own, character: offset - (document.lineStarts[own] ?? 0) }
+  const documentLine = lineAt(document.lineStarts, offset)
+  return { line: line + documentLine, character: offset - (document.lineStarts[documentLine] ?? 0) }
 }
 
 /** Converts a span of a document to a range of its stream. */

@@ -20,9 +20,9 @@ export function canBecome(text: string, filled: string): boolean {
   if (end === undefined) return text === filled
   let from = start.length
   for (const part of others) {
-    const found = filled.indexOf(part, from)
-    if (found < 0) return false
-    from = found + part.length
+    const partOffset = filled.indexOf(part, from)
+    if (partOffset < 0) return false
+    from = partOffset + part.length
   }
   return filled.startsWith(start) && filled.endsWith(end) && from + end.length <= filled.length
 }

@@ -24,10 +24,10 @@ export const documentsIn = ({ documents }: YamlStream, { start, end }: Range): r
 /** The offset in the document's own text, limited to the line. */
 export function offsetAt({ document, line }: StreamDocument, position: Position): number {
   const { lineStarts, text } = document
-  const own = position.line - line
-  const start = lineStarts[own]
-  if (start === undefined) return own < 0 ? 0 : text.length
-  let end = lineStarts[own + 1] ?? text.length
+  const documentLine = position.line - line
+  const start = lineStarts[documentLine]
+  if (start === undefined) return documentLine < 0 ? 0 : text.length
+  let end = lineStarts[documentLine + 1] ?? text.length
   while (end > start && (text[end - 1] === '\n' || text[end - 1] === '\r')) end--
   return Math.min(start + Math.max(position.character, 0), end)
 }

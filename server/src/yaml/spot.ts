@@ -16,12 +16,12 @@ export function spotAt(root: Node | undefined, offset: number): Spot | undefined
   let node = root
   while (node?.type === 'mapping' || node?.type === 'sequence') {
     if (isEmptyFlow(node)) break
-    const found: PathStep | undefined =
+    const step: PathStep | undefined =
       node.type === 'mapping' ? stepIntoMapping(node, offset) : stepIntoList(node, offset)
-    if (found === undefined) return undefined
-    path.push(found.step)
-    if ('part' in found) return { path, part: found.part, span: found.span }
-    node = found.node
+    if (step === undefined) return undefined
+    path.push(step.step)
+    if ('part' in step) return { path, part: step.part, span: step.span }
+    node = step.node
   }
   return node !== undefined && isOn(node, offset) ? { path, part: 'value', span: spanOf(node) } : undefined
 }

@@ -54,10 +54,10 @@ function readYamlDocuments(text: string, before: readonly StreamDocument[]): Yam
   while (head < texts.length && known(head, head)) head++
   let tail = texts.length
   while (tail > head && tail + shift > head && known(tail - 1, tail - 1 + shift)) tail--
-  return texts.map((own, at) => {
+  return texts.map((documentText, at) => {
     const same = at < head ? known(at, at) : at >= tail ? known(at, at + shift) : undefined
     if (same) return same
-    const document = parseDocument(own, { templates: true })
+    const document = parseDocument(documentText, { templates: true })
     return lacksMarker(at) ? withoutMarker(document) : document
   })
 }
@@ -126,8 +126,14 @@ export function editStream(before: YamlStream, { lines, head, tail }: EditedLine
   const text = lines.slice(first?.line, end && end.line - count).join('')
   if (!first && !end) return parseStream(text, before)
   const [from, to] = [first?.index ?? 0, end?.index ?? documents.length]
-  const all = documents.map(({ document }) => document)
-  return { documents: place(all.slice(0, from).concat(readDocuments(text, documents.slice(from, to)), all.slice(to))) }
+  const previousDocuments = documents.map(({ document }) => document)
+  return {
+    documents: place(
+      previousDocuments
+        .slice(0, from)
+        .concat(readDocuments(text, documents.slice(from, to)), previousDocuments.slice(to)),
+    ),
+  }
 }
 
 /** The characters of a stream that become a tree when it is parsed: all but its large schemas. */

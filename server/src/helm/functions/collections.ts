@@ -50,9 +50,9 @@ function slice(list: List, [start = 0n, end = BigInt(list.length)]: readonly big
 function merge(target: Dict, source: Dict, overwrite: boolean): Dict {
   spendEntries(source)
   for (const [key, item] of source) {
-    const own = target.get(key)?.value ?? null
-    if (isDict(own) && isDict(item.value) && merge(own, item.value, overwrite).size > 0) continue
-    if (overwrite || (item.value !== null && !isTrue(own))) target.set(key, item)
+    const targetValue = target.get(key)?.value ?? null
+    if (isDict(targetValue) && isDict(item.value) && merge(targetValue, item.value, overwrite).size > 0) continue
+    if (overwrite || (item.value !== null && !isTrue(targetValue))) target.set(key, item)
   }
   return target
 }
@@ -129,8 +129,10 @@ export const COLLECTION_FUNCTIONS: Functions = {
   pick: define('ds*', (dict, keys) => filterKeys(dict, keys, true)),
   omit: define('ds*', (dict, keys) => filterKeys(dict, keys, false)),
   dig: define('a*', dig),
-  merge: define('dd*', (target, sources) => sources.reduce((all, source) => merge(all, source, false), target)),
-  mergeOverwrite: define('dd*', (target, sources) => sources.reduce((all, source) => merge(all, source, true), target)),
+  merge: define('dd*', (target, sources) => sources.reduce((merged, source) => merge(merged, source, false), target)),
+  mergeOverwrite: define('dd*', (target, sources) =>
+    sources.reduce((merged, source) => merge(merged, source, true), target),
+  ),
   deepCopy: define('a', value => (value === null ? fail('deepCopy cannot copy nil') : copyItem({ value }).value)),
   deepEqual: define('aa', isEqual),
 }

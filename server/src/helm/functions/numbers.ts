@@ -65,7 +65,7 @@ const extreme = (sign: bigint) =>
 
 export const NUMBER_FUNCTIONS: Functions = {
   not: define('a', value => !isTrue(value)),
-  eq: define('aaa*', (a, b, others) => equals(a, b) || others.some(other => equals(a, other))),
+  eq: define('aaa*', (a, b, others) => equals(a, b) || others.some(otherValue => equals(a, otherValue))),
   ne: define('aa', (a, b) => !equals(a, b)),
   lt: define('aa', isLess),
   le: define('aa', (a, b) => isLess(a, b) || equals(a, b)),

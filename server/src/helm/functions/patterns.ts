@@ -27,9 +27,10 @@ function expand(template: string, { group }: Match): string {
 }
 
 function findAll(pattern: string, text: string, count: number): string[] {
-  const found: string[] = []
-  for (const { start, end } of matchesOf(pattern, known(text))) if (found.push(text.slice(start, end)) === count) break
-  return count === 0 ? [] : found
+  const matches: string[] = []
+  for (const { start, end } of matchesOf(pattern, known(text)))
+    if (matches.push(text.slice(start, end)) === count) break
+  return count === 0 ? [] : matches
 }
 
 function splitAtMatches(pattern: string, text: string, count: number): string[] {
@@ -48,8 +49,8 @@ export const PATTERN_FUNCTIONS: Functions = {
   regexMatch: define('ss', (pattern, text) => isValidPattern(pattern) && findAll(pattern, text, 1).length > 0),
   regexFind: define('ss', (pattern, text) => findAll(pattern, text, 1)[0] ?? ''),
   regexFindAll: define('ssi', (pattern, text, count) => {
-    const found = findAll(pattern, text, count)
-    return found.length > 0 ? stringsOf(found) : NIL_LIST
+    const matches = findAll(pattern, text, count)
+    return matches.length > 0 ? stringsOf(matches) : NIL_LIST
   }),
   regexSplit: define('ssi', (pattern, text, count) => stringsOf(splitAtMatches(pattern, text, count))),
   regexReplaceAll: define('sss', (pattern, text, by) => replaceMatches(pattern, text, match => expand(by, match))),

@@ -52,9 +52,9 @@ function indent(count: number, text: string): string {
 
 function trimAll(characters: string, text: string): string {
   const set = new Set(characters)
-  const all = split('', text)
-  const start = all.findIndex(char => !set.has(char))
-  return start < 0 ? '' : all.slice(start, all.findLastIndex(char => !set.has(char)) + 1).join('')
+  const textCharacters = split('', text)
+  const start = textCharacters.findIndex(char => !set.has(char))
+  return start < 0 ? '' : textCharacters.slice(start, textCharacters.findLastIndex(char => !set.has(char)) + 1).join('')
 }
 
 function present(values: readonly Value[]): string[] {
@@ -161,7 +161,7 @@ export const STRING_FUNCTIONS: Functions = {
       .join(''),
   ),
   wrap: define('is', (width, text) => wrap(Math.max(width, 1), text)),
-  plural: define('ssi', (one, many, count) => (count === 1 ? one : many)),
+  plural: define('ssi', (singular, many, count) => (count === 1 ? singular : many)),
   join: define('sa', (separator, list) => join(toStrings(list), separator)),
   sortAlpha: define('a', list => stringsOf(isList(list) ? toStrings(list).sort() : [toText(list)])),
   splitList: define('ss', (separator, text) => stringsOf(split(separator, text))),

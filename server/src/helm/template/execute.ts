@@ -74,8 +74,8 @@ function tpl(frame: Frame, text: string, source: Source, dot: Result): Traced {
   const { body, definitions, error } = parseTemplate(text)
   if (error) fail(`tpl cannot parse its text: ${error.message}`)
   const find = (name: string) => {
-    const own = definitions.get(name)
-    return own ? { body: own, source } : frame.find(name)
+    const localBody = definitions.get(name)
+    return localBody ? { body: localBody, source } : frame.find(name)
   }
   return withoutNoValue(execute({ body, source }, dot ?? undefined, { ...frame, find }))
 }

@@ -48,13 +48,13 @@ function scanAction(text: string, start: number, tokens: Token[]): number {
 /** Comments and trimmed spaces are left out. `position` is kept at the current action, for errors. */
 export function* scan(text: string, position: Span): Generator<Part, undefined> {
   for (let at = text.startsWith('\ufeff') ? 1 : 0; at < text.length; ) {
-    const found = text.indexOf('{{', at)
-    const start = found < 0 ? text.length : found
+    const actionStart = text.indexOf('{{', at)
+    const start = actionStart < 0 ? text.length : actionStart
     const isTrimmed = text[start + 2] === '-' && isSpace(text[start + 3])
     let end = start
     while (isTrimmed && end > at && isSpace(text[end - 1])) end--
     if (end > at) yield { start: at, end }
-    if (found < 0) return
+    if (actionStart < 0) return
     position.start = start
     position.end = start + 2
     const tokens: Token[] = []

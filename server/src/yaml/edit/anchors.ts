@@ -32,7 +32,7 @@ interface Bonds {
 /** The references between `inside`, subtrees of `root`, and the rest of the document. */
 function bondsOf(root: Node, inside: readonly Node[]): Bonds {
   const nodes = new Set<Node>()
-  for (const one of inside) for (const node of nodesOf(one)) nodes.add(node)
+  for (const subtree of inside) for (const node of nodesOf(subtree)) nodes.add(node)
   const outbound = [...nodes].flatMap(node =>
     node.type === 'alias' && node.target && !nodes.has(node.target) ? [node.target] : [],
   )

@@ -7,7 +7,7 @@ const isMap = (value: Json): value is JsonMap => typeof value === 'object' && va
 
 export function isSameJson(a: Json, b: Json): boolean {
   if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((one, i) => isSameJson(one, b[i] ?? null))
+    return Array.isArray(b) && a.length === b.length && a.every((item, i) => isSameJson(item, b[i] ?? null))
   if (!isMap(a)) return a === b
   if (!isMap(b)) return false
   const keys = Object.keys(a)

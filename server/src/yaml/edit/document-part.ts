@@ -40,7 +40,7 @@ export function cutOut(document: YamlDocument, changes: readonly Change[]): Sepa
   if (lineEnd(text, 0) === text.length) return undefined
   const part = parseDocument(text, { format: document.format })
   if (part.problems.length > 0 || part.root?.type !== 'sequence' || part.root.items.length !== 1) return undefined
-  const inside = (one: Path): Path => [0, ...one.slice(path.length)]
+  const inside = (fullPath: Path): Path => [0, ...fullPath.slice(path.length)]
   return {
     part: { ...part, around: { text: document.text, above: target.above } },
     offset: unit.start,

@@ -58,14 +58,14 @@ function followPath(path: Path, done: Change): Path | undefined {
 
 /** The new number of an item that was number `index` in the same list as the place of `done`. */
 function newIndex(index: number, done: Change): number {
-  const own = done.path.at(-1)
+  const changedIndex = done.path.at(-1)
   if (done.op === 'append') return done.index !== undefined && index >= done.index ? index + 1 : index
-  if (typeof own !== 'number') return index
-  if (done.op === 'remove' || done.op === 'join') return index > own ? index - 1 : index
+  if (typeof changedIndex !== 'number') return index
+  if (done.op === 'remove' || done.op === 'join') return index > changedIndex ? index - 1 : index
   if (done.op !== 'move') return index
-  const to = done.before > own ? done.before - 1 : done.before
-  if (index === own) return to
-  const without = index > own ? index - 1 : index
+  const to = done.before > changedIndex ? done.before - 1 : done.before
+  if (index === changedIndex) return to
+  const without = index > changedIndex ? index - 1 : index
   return without >= to ? without + 1 : without
 }
 

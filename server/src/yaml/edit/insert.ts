@@ -13,9 +13,9 @@ import { collectionAt, isEntry, lastKeyOf, targetAt } from './target.ts'
 /** Adds `key: value` to the mapping at `path`, or replaces a null. Does nothing if the key already has a value. */
 export function insert(document: YamlDocument, change: Extract<Change, { op: 'insert' }>): SpanEdit[] | undefined {
   const { path, key, value, before } = change
-  const found = collectionAt(document.root, path)
-  if (found?.node.type !== 'mapping') return undefined
-  const { node, above } = found
+  const collection = collectionAt(document.root, path)
+  if (collection?.node.type !== 'mapping') return undefined
+  const { node, above } = collection
   const there = targetAt(document.root, [...path, key])
   if (there)
     return there.parent === node && isNull(there.value) ? replaceValue(document, [...path, key], value) : undefined
@@ -36,9 +36,9 @@ function indexOf(document: YamlDocument, node: Collection, path: Path, key: stri
 
 /** Adds an item to the sequence at `path`, before item `index` or at the end. */
 export function appendValue(document: YamlDocument, path: Path, value: Json, index?: number): SpanEdit[] | undefined {
-  const found = collectionAt(document.root, path)
-  if (found?.node.type !== 'sequence') return undefined
-  const { node, above } = found
+  const collection = collectionAt(document.root, path)
+  if (collection?.node.type !== 'sequence') return undefined
+  const { node, above } = collection
   const style = styleAround(document, node, lastKeyOf(path), above)
   const key = lastKeyOf(path)
   const at = index ?? node.items.length

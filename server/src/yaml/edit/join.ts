@@ -55,15 +55,15 @@ function joinBlock(document: YamlDocument, item: ChangeTarget, into: MappingNode
   const { text } = document
   const unit = unitOf(document, item.parent, item.index)
   const first = into.entries[0]
-  const own = item.value.type === 'mapping' ? item.value.entries[0] : undefined
-  if (!first || !own) return undefined
-  const [from, column] = [columnOf(text, own.start), columnOf(text, first.start)]
+  const firstItemEntry = item.value.type === 'mapping' ? item.value.entries[0] : undefined
+  if (!first || !firstItemEntry) return undefined
+  const [from, column] = [columnOf(text, firstItemEntry.start), columnOf(text, first.start)]
   const pad = ' '.repeat(column)
   const above = text.slice(unit.start, lineStart(text, unit.head)).replaceAll(/^[ \t]+/gm, pad)
   // There can only be comments between the dash and a first key on its own line.
-  const behindDash = text.slice(unit.head + 1, own.start).split(/\r\n|\n|\r/)
+  const behindDash = text.slice(unit.head + 1, firstItemEntry.start).split(/\r\n|\n|\r/)
   const comments = behindDash.map(line => line.trim()).filter(line => line !== '')
-  const lines = text.slice(own.start, unit.end).split(/\r\n|\n|\r/)
+  const lines = text.slice(firstItemEntry.start, unit.end).split(/\r\n|\n|\r/)
   const shifted = lines.map((line, i) => (i === 0 ? pad + line : shift(line, from, pad)))
   const eol = breakOf(text)
   const body = above + [...comments.map(comment => pad + comment), ...shifted].join(eol)

@@ -12,8 +12,8 @@ export function lineStart(text: string, offset: number): number {
 
 /** The offset of the line's break, or of the end of the text. */
 export function lineEnd(text: string, offset: number): number {
-  const found = text.indexOf('\n', offset)
-  const end = found < 0 ? text.length : found
+  const breakOffset = text.indexOf('\n', offset)
+  const end = breakOffset < 0 ? text.length : breakOffset
   const before = text.slice(offset, end).indexOf('\r')
   return before < 0 ? end : offset + before
 }

@@ -115,8 +115,8 @@ function editEmbeddedText(
   const node = deref(valueAt(document.root, path))
   if (node?.type !== 'scalar' || typeof node.value !== 'string') return undefined
   const scalar = scalarText(document, node)
-  const own = scalar ? editsOfHost(document, node, scalar, edits) : []
-  return own.length > 0 ? done(own) : rewrite(applyEdits(node.text, edits))
+  const documentEdits = scalar ? editsOfHost(document, node, scalar, edits) : []
+  return documentEdits.length > 0 ? done(documentEdits) : rewrite(applyEdits(node.text, edits))
 }
 
 /**
@@ -131,7 +131,7 @@ function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | un
   const { key } = target.child
   const isMore = key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
   if (isMore || key.start === key.end || targetAt(root, [...path.slice(0, -1), to])) return undefined
-  if (target.parent.type === 'mapping' && target.parent.entries.some(other => isSameKey(other.key, key)))
+  if (target.parent.type === 'mapping' && target.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key)))
     return undefined
   const wanted = key.style === 'single' || key.style === 'double' ? key.style : 'plain'
   return [
@@ -142,5 +142,5 @@ function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | un
   ]
 }
 
-const isSameKey = (one: Node, other: ScalarNode): boolean =>
-  one !== other && one.type === 'scalar' && one.text === other.text
+const isSameKey = (node: Node, otherNode: ScalarNode): boolean =>
+  node !== otherNode && node.type === 'scalar' && node.text === otherNode.text

@@ -33,17 +33,17 @@ export function applyChanges(draft: EditedDocument, changes: readonly Change[]):
       waiting = waiting.slice(items.length)
       // Starts with the last item, so that the numbers of those before it stay the same.
       for (const item of items.toReversed()) {
-        const next = waiting.map(one => follow(one, item))
+        const next = waiting.map(waitingChange => follow(waitingChange, item))
         if (next.includes('lost')) return undefined
-        waiting = next.filter(one => typeof one === 'object')
+        waiting = next.filter(rebasedChange => typeof rebasedChange === 'object')
       }
       continue
     }
     const change = withLast(current.document(), first)
     current = carryOutOne(current, change)
-    const next = rest.map(one => follow(one, change))
+    const next = rest.map(waitingChange => follow(waitingChange, change))
     if (next.includes('lost')) return undefined
-    waiting = next.filter(one => typeof one === 'object')
+    waiting = next.filter(rebasedChange => typeof rebasedChange === 'object')
   }
   return undefined
 }
@@ -74,9 +74,9 @@ function removeTogether(draft: EditedDocument, items: readonly Change[]): Edited
   const document = draft.document()
   const edits: SpanEdit[] = []
   for (const { path, count } of runsOf(document, items)) {
-    const own = remove(document, path, count)
-    if (!own || !canMake(document, own)) return undefined
-    edits.push(...own)
+    const removalEdits = remove(document, path, count)
+    if (!removalEdits || !canMake(document, removalEdits)) return undefined
+    edits.push(...removalEdits)
   }
   const pieces = rewrite(draft.pieces, edits)
   return pieces && { document: once(() => edited(document, edits)), pieces }

@@ -59,7 +59,7 @@ const inBrackets = (value: Json, key: string, isItem: boolean, style: DocumentSt
 /** A collection in block style. */
 export function blockLines(value: Json, key: string, style: DocumentStyle): TextLines {
   if (isList(value)) return value.flatMap(item => itemLines(item, key, style))
-  if (isMap(value)) return Object.entries(value).flatMap(([name, one]) => entryLines(name, one, style))
+  if (isMap(value)) return Object.entries(value).flatMap(([name, entryValue]) => entryLines(name, entryValue, style))
   return []
 }
 
@@ -91,7 +91,7 @@ export function flowLines(value: Json, key: string, isItem: boolean, style: Docu
     : collect(
         '{',
         '}',
-        Object.entries(value).map(([name, one]) => flowEntryLines(name, one, inner)),
+        Object.entries(value).map(([name, entryValue]) => flowEntryLines(name, entryValue, inner)),
         isTall,
         style,
       )

@@ -110,7 +110,7 @@ function lookAtBlock(text: string, first: Child, { holder }: Seen, sample: Sampl
 }
 
 function keep<T>(map: Map<string, T>, key: string, value: T): void {
-  for (const one of [key, '']) if (!map.has(one)) map.set(one, value)
+  for (const sampleKey of [key, '']) if (!map.has(sampleKey)) map.set(sampleKey, value)
 }
 
 const quoteIn = (node: ScalarNode): Quote => (node.style === 'single' || node.style === 'double' ? node.style : 'plain')

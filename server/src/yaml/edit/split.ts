@@ -64,11 +64,11 @@ function bracedLines(document: YamlDocument, { parent, index }: ChangeTarget, en
   const isOutside = (at: number) => at < entry.start || at >= end
   if (!unit.inline && comments.some(({ start }) => start >= unit.start && start < unit.end && isOutside(start)))
     return undefined
-  const own = indentOf(text, lineStart(text, entry.start))
+  const entryIndent = indentOf(text, lineStart(text, entry.start))
   const lines = text
     .slice(entry.start, end)
     .split(/\r\n|\n|\r/)
-    .map((line, i) => (i === 0 ? line : line.slice(Math.min(own, indentOf(line, 0)))))
+    .map((line, i) => (i === 0 ? line : line.slice(Math.min(entryIndent, indentOf(line, 0)))))
   if (unit.inline) return `{${lines.join('\n')}}`.split('\n')
   const step = Math.max(unit.column - indentOf(text, lineStart(text, parent.start)), 0)
   return ['{', ...indentAll(lines, step), '}']

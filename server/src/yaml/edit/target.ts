@@ -26,11 +26,11 @@ export function targetAt(root: Node | undefined, path: Path): ChangeTarget | und
   const above: Collection[] = []
   for (const step of path) {
     const collection = deref(node)
-    const found = collection && childAt(collection, step)
-    if (!found) return undefined
-    above.push(found.parent)
-    target = { ...found, above: [...above] }
-    node = found.value
+    const child = collection && childAt(collection, step)
+    if (!child) return undefined
+    above.push(child.parent)
+    target = { ...child, above: [...above] }
+    node = child.value
   }
   return target
 }
@@ -73,9 +73,9 @@ function holderOf(mapping: MappingNode, entry: Entry, depth: number): MappingNod
     if (!isMergeKey(key)) continue
     const source = deref(value)
     const sources = source?.type === 'sequence' ? source.items.map(item => deref(item.value)) : [source]
-    for (const one of sources) {
-      const found = one?.type === 'mapping' ? holderOf(one, entry, depth + 1) : undefined
-      if (found) return found
+    for (const mergedNode of sources) {
+      const holder = mergedNode?.type === 'mapping' ? holderOf(mergedNode, entry, depth + 1) : undefined
+      if (holder) return holder
     }
   }
   return undefined

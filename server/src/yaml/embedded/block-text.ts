@@ -14,11 +14,11 @@ function linesBetween(text: string, start: number, end: number): TextLine[] {
   const break_ = /\r\n|\n|\r|$/g
   for (let at = start; at < end || lines.length === 0; ) {
     break_.lastIndex = at
-    const found = break_.exec(text)
-    const stop = found?.index ?? text.length
-    lines.push({ start: at, end: stop, next: stop + (found?.[0].length ?? 0) })
+    const match = break_.exec(text)
+    const stop = match?.index ?? text.length
+    lines.push({ start: at, end: stop, next: stop + (match?.[0].length ?? 0) })
     if (stop >= text.length) break
-    at = stop + (found?.[0].length ?? 0)
+    at = stop + (match?.[0].length ?? 0)
   }
   return lines
 }

@@ -18,20 +18,20 @@ export function editsOfHost(
   edits: readonly SpanEdit[],
 ): SpanEdit[] {
   const { indent } = scalar
-  const found = edits.map(edit =>
+  const attemptedEdits = edits.map(edit =>
     indent === undefined ? quotedEdit(node, scalar, edit) : blockEdit(host.text, scalar, indent, edit),
   )
-  const own = found.filter(edit => edit !== undefined)
-  if (own.length < edits.length) return []
-  return reads(host, node, scalar, own) === applyEdits(scalar.text, edits) ? own : []
+  const convertedEdits = attemptedEdits.filter(edit => edit !== undefined)
+  if (convertedEdits.length < edits.length) return []
+  return reads(host, node, scalar, convertedEdits) === applyEdits(scalar.text, edits) ? convertedEdits : []
 }
 
 /** A string in single quotes cannot get line breaks. For a plain one, this depends on its context. */
 function quotedEdit(node: ScalarNode, scalar: ScalarText, { span, newText }: SpanEdit): SpanEdit | undefined {
   if (node.style === 'plain') return undefined
-  const own = hostSpan(scalar, span)
-  if (node.style === 'double') return { span: own, newText: doubleQuoted(newText).slice(1, -1) }
-  return newText.includes('\n') ? undefined : { span: own, newText: newText.replaceAll("'", "''") }
+  const spanInHost = hostSpan(scalar, span)
+  if (node.style === 'double') return { span: spanInHost, newText: doubleQuoted(newText).slice(1, -1) }
+  return newText.includes('\n') ? undefined : { span: spanInHost, newText: newText.replaceAll("'", "''") }
 }
 
 /** If whole lines are added or removed, this includes their indentation. */
@@ -76,8 +76,8 @@ function reads(
   if (ENDS_LINE.test(before) && !ENDS_LINE.test(raw) && end < host.text.length) return undefined
   if (scalar.indent === undefined) return flowText(raw, { ...node, start: 0, end: raw.length })?.text
   // With its own key in column 0, an indentation indicator counts from there.
-  const own = raw.replace(/^(.[-+]?)[1-9]/, `$1${scalar.indent}`)
-  const { root } = parseDocument(`x: ${own}`)
+  const reindentedText = raw.replace(/^(.[-+]?)[1-9]/, `$1${scalar.indent}`)
+  const { root } = parseDocument(`x: ${reindentedText}`)
   const value = root?.type === 'mapping' && root.entries.length === 1 ? root.entries[0]?.value : undefined
   return value?.type === 'scalar' && value.style === node.style ? value.text : undefined
 }

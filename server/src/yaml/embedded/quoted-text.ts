@@ -64,9 +64,9 @@ function singlePiece(host: string, at: number, stop: number): Piece {
 
 /** Literal characters: as many as possible at once, because a string can be as long as the file. */
 function verbatim(host: string, at: number, stop: number): Piece {
-  const found = isBlank(host[at]) ? /[ \t]+/y : /[^\s'\\]+/y
-  found.lastIndex = at
-  const end = found.test(host) ? Math.min(found.lastIndex, stop) : at + 1
+  const pattern = isBlank(host[at]) ? /[ \t]+/y : /[^\s'\\]+/y
+  pattern.lastIndex = at
+  const end = pattern.test(host) ? Math.min(pattern.lastIndex, stop) : at + 1
   return { text: host.slice(at, end), end, verbatim: true }
 }
 
@@ -75,8 +75,8 @@ const isBlank = (char: string | undefined): boolean => char === ' ' || char === 
 function doublePiece(host: string, at: number, stop: number): Piece | undefined {
   if (host[at] !== '\\') return verbatim(host, at, stop)
   const char = host.charAt(at + 1)
-  const one = ESCAPES.get(char)
-  if (one !== undefined) return { text: one, end: at + 2, verbatim: false }
+  const unescapedCharacter = ESCAPES.get(char)
+  if (unescapedCharacter !== undefined) return { text: unescapedCharacter, end: at + 2, verbatim: false }
   const digits = DIGITS.get(char)
   if (digits === undefined) return joinedLine(host, at + 1)
   const code = Number.parseInt(host.slice(at + 2, at + 2 + digits), 16)
@@ -86,8 +86,8 @@ function doublePiece(host: string, at: number, stop: number): Piece | undefined 
 
 /** A backslash at the end of a line: nothing, up to the first character of the next line. */
 function joinedLine(host: string, at: number): Piece | undefined {
-  const found = /(?:\r\n|\n|\r)[ \t]*/y
-  found.lastIndex = at
-  const break_ = found.exec(host)
+  const breakPattern = /(?:\r\n|\n|\r)[ \t]*/y
+  breakPattern.lastIndex = at
+  const break_ = breakPattern.exec(host)
   return break_ ? { text: '', end: at + break_[0].length, verbatim: false } : undefined
 }

@@ -19,7 +19,7 @@ export function scanTagHandle(s: Scanner, directive: boolean): string {
 /** The rest of a tag after the part in `head`. */
 export function scanTagUri(s: Scanner, head: string): string {
   let uri = head.slice(1)
-  let found = head !== ''
+  let hasUri = head !== ''
   for (;;) {
     const code = codeAt(s, s.pos)
     if (!isWord(code) && !URI_PUNCTUATION.has(code)) break
@@ -28,9 +28,9 @@ export function scanTagUri(s: Scanner, head: string): string {
       uri += s.text[s.pos]
       s.pos++
     }
-    found = true
+    hasUri = true
   }
-  if (!found) scanError(s, 'did not find expected tag URI')
+  if (!hasUri) scanError(s, 'did not find expected tag URI')
   return uri
 }
 

@@ -16,10 +16,10 @@ interface Literal {
 export function createExclusionTest(): (a: Branch, b: Branch) => boolean {
   const read = memoize((branch: Branch) => groupBy(branch.flatMap(readCondition), ({ expression }) => expression))
   return (a, b) =>
-    [...read(a)].some(([expression, own]) =>
+    [...read(a)].some(([expression, literals]) =>
       read(b)
         .get(expression)
-        ?.some(other => own.some(one => contradict(one, other))),
+        ?.some(otherLiteral => literals.some(literal => contradict(literal, otherLiteral))),
     )
 }
 
@@ -45,10 +45,10 @@ function readLiterals(expression: string, isTrue: boolean): Literal[] {
   const operator = isTrue ? 'and' : 'or'
   if (expression.startsWith(`${operator} `) && !/\([^)]*\(/.test(expression)) {
     const operands = [...expression.matchAll(OPERANDS)].slice(1).map(([whole, inner = whole]) => inner)
-    return [...new Set([expression, ...operands])].map(one => readLiteral(one, isTrue))
+    return [...new Set([expression, ...operands])].map(operand => readLiteral(operand, isTrue))
   }
   const operands = expression.includes(isTrue ? ' or ' : ' and ') ? [] : expression.split(` ${operator} `)
-  return [...new Set([expression, ...operands])].map(one => readLiteral(one, isTrue))
+  return [...new Set([expression, ...operands])].map(operand => readLiteral(operand, isTrue))
 }
 
 function readLiteral(expression: string, isTrue: boolean): Literal {

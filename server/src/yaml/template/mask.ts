@@ -85,9 +85,14 @@ function isOfLines(text: string, { parts, start, end }: PartGroup, lineStart: nu
  * An include can write a key such as "labels:", to which the next lines add entries. That is certain if they are deeper
  * than its output, and the line before it is a complete entry in the column of the output.
  */
-function asKey(text: string, { parts: [part, other], start, end }: PartGroup, lineStart: number): string | undefined {
+function asKey(
+  text: string,
+  { parts: [part, otherPart], start, end }: PartGroup,
+  lineStart: number,
+): string | undefined {
   const spaces = (part?.indent ?? -1) - (start - lineStart)
-  if (!part || other || spaces < 0 || spaces + 2 > end - start || skipBlanks(text, lineStart) < start) return undefined
+  if (!part || otherPart || spaces < 0 || spaces + 2 > end - start || skipBlanks(text, lineStart) < start)
+    return undefined
   const before =
     text
       .slice(Math.max(0, lineStart - MAX_LINE), lineStart)

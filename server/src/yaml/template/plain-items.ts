@@ -26,7 +26,9 @@ export function plainItemLists(text: string, { key, value }: Entry): number[][] 
   const excludes = createExclusionTest()
   const lists = branches.map(taken => {
     const assumed = assumeOthersFalse(taken, conditions, excludes)
-    const printed = new Set(branches.filter(branch => !assumed.some(other => excludes(other, branch))).map(String))
+    const printed = new Set(
+      branches.filter(branch => !assumed.some(otherBranch => excludes(otherBranch, branch))).map(String),
+    )
     return indexesBeforeOutput(pieces.filter(({ branch }) => printed.has(branch.join())))
   })
   return [...new Map(lists.map(list => [list.join(), list])).values()]
