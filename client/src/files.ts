@@ -29,8 +29,8 @@ export const openFiles = (access: FileAccess, patience = 3000): Files => ({
     const searched = await search(access, patience)
     const uris =
       searched.length > 0 ? searched : await walk(access, access.folders(), uri => isManifest(uri) || isGoFile(uri))
-    const { all, chartFileOf } = chartFoldersIn(uris)
-    const charts = [...all].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
+    const { all: chartUris, chartFileOf } = chartFoldersIn(uris)
+    const charts = [...chartUris].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
     return [...new Set([...uris, ...(await walk(access, charts, () => true))])]
   },
   async read(uri) {

@@ -15,10 +15,10 @@ export function showStatus(context: ExtensionContext, policies: Policies): void 
       return
     }
     const { document, info } = active
-    const own = languages.getDiagnostics(document.uri).filter(({ source }) => source === 'whichrule')
+    const whichruleDiagnostics = languages.getDiagnostics(document.uri).filter(({ source }) => source === 'whichrule')
     item.selector = { language: document.languageId, scheme: document.uri.scheme }
     item.text = statusText(info)
-    item.detail = problemCount(own.length)
+    item.detail = problemCount(whichruleDiagnostics.length)
   }
   context.subscriptions.push(
     item,

@@ -7,15 +7,15 @@ import { OPEN_SUGGESTIONS } from './open-suggestions.ts'
 export const suggestions = (isSupported: (document: TextDocument) => boolean): Middleware => ({
   async provideCompletionItem(document, position, context, token, next) {
     const line = lineAt(document, position)
-    const found = await next(document, position, context, token)
-    const items = (found && 'items' in found ? found.items : found) ?? []
+    const completions = await next(document, position, context, token)
+    const items = (completions && 'items' in completions ? completions.items : completions) ?? []
     for (const item of items) {
       const text = item.insertText instanceof SnippetString ? beforeChoice(item.insertText.value) : undefined
       if (text !== undefined) item.insertText = text
       // Opens the next suggestions after a key was accepted. The command belongs to VS Code, so the server cannot name it.
       if (text !== undefined || hasNext(item)) item.command = OPEN_SUGGESTIONS
     }
-    return items.length === 0 && isSupported(document) ? placeholder(document, position, line) : found
+    return items.length === 0 && isSupported(document) ? placeholder(document, position, line) : completions
   },
 })
 

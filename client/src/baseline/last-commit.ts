@@ -45,7 +45,9 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
       const isOwn = (uri: Uri) => String(git?.getRepository(uri)?.rootUri) === root
       await readCommit(commit, repository, openFiles().filter(isOwn))
     }
-    const files = [...commits.values()].flatMap(one => [...one.files]).filter(([uri]) => isCompared(Uri.parse(uri)))
+    const files = [...commits.values()]
+      .flatMap(commit => [...commit.files])
+      .filter(([uri]) => isCompared(Uri.parse(uri)))
     files.push(...(await walkthrough.readOriginals()))
     const state = JSON.stringify([Array.from(commits.values(), ({ id }) => id), files.map(([uri]) => uri)])
     if (state === told) return
@@ -73,7 +75,7 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
     workspace.onDidChangeConfiguration(event => event.affectsConfiguration('whichrule.baseline') && tell()),
   )
   return {
-    refresh: () => Promise.allSettled(git?.repositories.map(one => one.status()) ?? []),
+    refresh: () => Promise.allSettled(git?.repositories.map(repository => repository.status()) ?? []),
     whenSent: () => tell().then(() => Array.from(commits.keys(), root => Uri.parse(root))),
     uriOf(uri) {
       const commit = git?.getRepository(Uri.parse(uri))?.state.HEAD?.commit
@@ -86,11 +88,14 @@ export const isCompared = (uri: Uri): boolean =>
   workspace.getConfiguration('whichrule', uri).get('baseline', 'head') === 'head'
 
 const openFiles = (): Uri[] =>
-  workspace.textDocuments.filter(one => one.uri.scheme === 'file' && isSentToServer(one)).map(({ uri }) => uri)
+  workspace.textDocuments
+    .filter(document => document.uri.scheme === 'file' && isSentToServer(document))
+    .map(({ uri }) => uri)
 
 async function readCommit({ id, files, seen }: Commit, repository: Repository, open: readonly Uri[]): Promise<void> {
   const changes = CHANGE_LISTS.flatMap(list => repository.state[list])
-  const urisOf = (some: typeof changes) => some.flatMap(({ uri, originalUri }) => [String(uri), String(originalUri)])
+  const urisOf = (gitChanges: typeof changes) =>
+    gitChanges.flatMap(({ uri, originalUri }) => [String(uri), String(originalUri)])
   const isNew = (key: string) => !seen.has(key) && seen.add(key)
   const changed = await thoseThatMatter(urisOf(changes).filter(uri => isNew(`changed ${uri}`)))
   const tracked = new Set(urisOf(changes.filter(({ status }) => status !== UNTRACKED)))
@@ -107,8 +112,8 @@ async function readCommit({ id, files, seen }: Commit, repository: Repository, o
 /** A template can read any file of its chart. */
 async function thoseThatMatter(uris: readonly string[]): Promise<readonly string[]> {
   if (uris.every(isManifest)) return uris
-  const found = await workspace.findFiles('**/Chart.yaml', '**/node_modules/**').then(undefined, () => [])
-  const { chartFileOf } = chartFoldersIn([...found.map(String), ...uris])
+  const chartUris = await workspace.findFiles('**/Chart.yaml', '**/node_modules/**').then(undefined, () => [])
+  const { chartFileOf } = chartFoldersIn([...chartUris.map(String), ...uris])
   return uris.filter(uri => isManifest(uri) || chartFileOf(uri) !== undefined)
 }
 

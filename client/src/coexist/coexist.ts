@@ -113,10 +113,10 @@ const SCHEMA = JSON.stringify({ title: 'Kubernetes audit policy, checked by Whic
 function lendSchema(extension: string): () => void {
   let lent = false
   return () => {
-    const other = extensions.getExtension<Partial<SchemaApi> | undefined>(extension)
-    if (lent || !other?.isActive || typeof other.exports?.registerContributor !== 'function') return
+    const yamlExtension = extensions.getExtension<Partial<SchemaApi> | undefined>(extension)
+    if (lent || !yamlExtension?.isActive || typeof yamlExtension.exports?.registerContributor !== 'function') return
     lent = true
-    other.exports.registerContributor(SCHEME, addressFor, () => SCHEMA)
+    yamlExtension.exports.registerContributor(SCHEME, addressFor, () => SCHEMA)
   }
 }
 

@@ -6,7 +6,7 @@ export interface FilteredCollection extends DiagnosticCollection {
   filterAgain(uris?: readonly Uri[]): void
 }
 
-type Shown = (uri: Uri, all: readonly Diagnostic[]) => Diagnostic[]
+type Shown = (uri: Uri, diagnostics: readonly Diagnostic[]) => Diagnostic[]
 
 /** `onChanged` is called after the diagnostics of a file were set or deleted. */
 export function openCollection(
@@ -14,10 +14,10 @@ export function openCollection(
   shown: Shown,
   onChanged: (uri: Uri) => void,
 ): FilteredCollection {
-  const all = new Map<string, { uri: Uri; diagnostics: readonly Diagnostic[] }>()
+  const diagnosticsByUri = new Map<string, { uri: Uri; diagnostics: readonly Diagnostic[] }>()
   const setOne = (uri: Uri, diagnostics: readonly Diagnostic[] | undefined): void => {
-    if (diagnostics) all.set(String(uri), { uri, diagnostics })
-    else all.delete(String(uri))
+    if (diagnostics) diagnosticsByUri.set(String(uri), { uri, diagnostics })
+    else diagnosticsByUri.delete(String(uri))
     target.set(uri, diagnostics && shown(uri, diagnostics))
     onChanged(uri)
   }
@@ -32,20 +32,20 @@ export function openCollection(
     },
     delete: uri => setOne(uri, undefined),
     clear() {
-      all.clear()
+      diagnosticsByUri.clear()
       target.clear()
     },
     dispose() {
-      all.clear()
+      diagnosticsByUri.clear()
       target.dispose()
     },
     forEach: (callback, thisArg) => target.forEach(callback, thisArg),
     get: uri => target.get(uri),
-    has: uri => all.has(String(uri)),
+    has: uri => diagnosticsByUri.has(String(uri)),
     [Symbol.iterator]: () => target[Symbol.iterator](),
-    filterAgain(uris = Array.from(all.values(), ({ uri }) => uri)) {
+    filterAgain(uris = Array.from(diagnosticsByUri.values(), ({ uri }) => uri)) {
       for (const uri of uris) {
-        const known = all.get(String(uri))
+        const known = diagnosticsByUri.get(String(uri))
         if (!known) continue
         const next = shown(uri, known.diagnostics)
         // set() triggers the event that leads here, so only differences are set.

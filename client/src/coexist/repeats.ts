@@ -37,8 +37,9 @@ export function withoutRepeats<D>(
   const isNear = ({ range }: DiagnosticKey): boolean =>
     places.some(({ start, end }) => range.start.line <= end.line + 1 && start.line <= range.end.line + 1)
   const isSame = ({ range: { start } }: DiagnosticKey): boolean =>
-    places.some(other => other.start.line === start.line && other.start.character === start.character)
-  const isRepeat = (one: DiagnosticKey): boolean =>
-    (ABOUT_YAML.has(one.code) && isNear(one)) || (ABOUT_STRUCTURE.has(one.code) && isSame(one))
+    places.some(place => place.start.line === start.line && place.start.character === start.character)
+  const isRepeat = (diagnosticKey: DiagnosticKey): boolean =>
+    (ABOUT_YAML.has(diagnosticKey.code) && isNear(diagnosticKey)) ||
+    (ABOUT_STRUCTURE.has(diagnosticKey.code) && isSame(diagnosticKey))
   return supported.filter(diagnostic => !isRepeat(read(diagnostic)))
 }

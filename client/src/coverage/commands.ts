@@ -14,9 +14,9 @@ export function openCoverage(context: ExtensionContext, server: Server, policies
     viewType: 'whichrule.coverage',
     commands: [READ_LOG],
     async html(uri, nonce, token) {
-      const found = await server.ask<CoverageResult | null>('whichrule/coverage', { textDocument: { uri } }, token)
+      const coverage = await server.ask<CoverageResult | null>('whichrule/coverage', { textDocument: { uri } }, token)
       // While the policy is invalid, the old page stays.
-      return found ? coveragePage(title, found, nonce, readsLogs ? uri : undefined) : undefined
+      return coverage ? coveragePage(title, coverage, nonce, readsLogs ? uri : undefined) : undefined
     },
   })
   context.subscriptions.push(

@@ -26,8 +26,8 @@ export function auditLogPage(title: string, log: LogResult, nonce: string): stri
  * What an audit policy records of the operations that matter, beginning with what it does not log. With the URI of the
  * policy, the page offers to read audit logs.
  */
-export function coveragePage(title: string, found: CoverageResult, nonce: string, uri?: string): string {
-  const { summary = title, groups, note } = found
+export function coveragePage(title: string, coverage: CoverageResult, nonce: string, uri?: string): string {
+  const { summary = title, groups, note } = coverage
   const notes = note === undefined ? [] : [`<p>${escapeHtml(note)}</p>`]
   const missing = { title: 'Not logged', rows: groups.flatMap(({ rows }) => rows.filter(row => !row.isLogged)) }
   const tables = [missing, ...groups.map(group => ({ ...group, rows: group.rows.filter(row => row.isLogged) }))]

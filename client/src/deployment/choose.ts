@@ -59,7 +59,7 @@ function itemsOf(choosing: Choosing, current: CurrentDeployment, offers: readonl
     automatic,
     ...section(current.names.join(), settingsOf(choosing, current)),
     ...Object.entries(HEADINGS).flatMap(([source, heading]) =>
-      section(heading, offers.filter(one => one.source === source).map(toItem)),
+      section(heading, offers.filter(offer => offer.source === source).map(toItem)),
     ),
   ]
 }
@@ -71,23 +71,29 @@ function settingsOf(choosing: Choosing, { choice, configuration, objectsUri }: C
     iconPath: new ThemeIcon(icon),
   })
   // After a change, it is no longer what the configuration has under this name.
-  const { name, ...own } = choice
+  const { name, ...unnamedChoice } = choice
   const open = l10n.t('as the question tells')
-  const values = ['values.yaml', ...(own.values ?? []).map(lastStep)].join(' + ')
+  const values = ['values.yaml', ...(unnamedChoice.values ?? []).map(lastStep)].join(' + ')
   const ofChart = [
-    item('files', l10n.t('Values Files...'), values, () => chooseValues(choosing, own, 'always')),
-    item('tag', l10n.t('Release Name...'), own.release ?? open, () => chooseName(choosing, own, 'release')),
-    item('symbol-namespace', l10n.t('Namespace...'), own.namespace ?? open, () =>
-      chooseName(choosing, own, 'namespace'),
+    item('files', l10n.t('Values Files...'), values, () => chooseValues(choosing, unnamedChoice, 'always')),
+    item('tag', l10n.t('Release Name...'), unnamedChoice.release ?? open, () =>
+      chooseName(choosing, unnamedChoice, 'release'),
+    ),
+    item('symbol-namespace', l10n.t('Namespace...'), unnamedChoice.namespace ?? open, () =>
+      chooseName(choosing, unnamedChoice, 'namespace'),
     ),
   ]
   return [
-    ...(own.helm === undefined ? [] : ofChart),
+    ...(unnamedChoice.helm === undefined ? [] : ofChart),
     ...(objectsUri === undefined
       ? []
       : [item('go-to-file', l10n.t('Open Its Objects'), '', () => window.showTextDocument(Uri.parse(objectsUri)))]),
     ...(name === undefined
-      ? [item('save', l10n.t('Save to .whichrule.yaml...'), '', () => save(choosing, own, Uri.parse(configuration)))]
+      ? [
+          item('save', l10n.t('Save to .whichrule.yaml...'), '', () =>
+            save(choosing, unnamedChoice, Uri.parse(configuration)),
+          ),
+        ]
       : []),
   ]
 }

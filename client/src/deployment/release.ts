@@ -19,9 +19,9 @@ export async function chooseValues(
   when: 'always' | 'if found',
 ): Promise<void> {
   const { helm = '', values: before = [] } = choice
-  const found = (await server.ask<string[]>('whichrule/valuesFiles', { textDocument, helm })) ?? []
-  if (found.length === 0 && when === 'if found') return
-  const items: (QuickPickItem & { uri?: string })[] = [...new Set([...before, ...found])].map(uri => ({
+  const valuesFiles = (await server.ask<string[]>('whichrule/valuesFiles', { textDocument, helm })) ?? []
+  if (valuesFiles.length === 0 && when === 'if found') return
+  const items: (QuickPickItem & { uri?: string })[] = [...new Set([...before, ...valuesFiles])].map(uri => ({
     uri,
     label: lastStep(uri),
     description: workspace.asRelativePath(Uri.parse(uri)),
@@ -41,7 +41,7 @@ export async function chooseValues(
         canSelectMany: true,
       })
     : undefined
-  const values = items.flatMap(one => (picked.includes(one) && one.uri) || [])
+  const values = items.flatMap(item => (picked.includes(item) && item.uri) || [])
   await select({ ...choice, values: [...new Set([...values, ...(others ?? []).map(String)])] })
 }
 

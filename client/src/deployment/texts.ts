@@ -18,8 +18,8 @@ export function titleOf({ names, choice }: CurrentDeployment): string {
   return [name, ...values.map(lastStep), ...set].join(' + ')
 }
 
-const shortList = (all: readonly string[], most = DISPLAY_LIMITS.names): readonly string[] =>
-  all.length > most + 1 ? [...all.slice(0, most), `${all.length - most} more`] : all
+const shortList = (texts: readonly string[], most = DISPLAY_LIMITS.names): readonly string[] =>
+  texts.length > most + 1 ? [...texts.slice(0, most), `${texts.length - most} more`] : texts
 
 /** A pin shows that the user has selected it, and a warning that a part of it is not known. */
 export function statusOf(current: CurrentDeployment): { text: string; tooltip: string } {
@@ -38,6 +38,6 @@ export function statusOf(current: CurrentDeployment): { text: string; tooltip: s
 
 /** For the configuration: "shop-prod" for the chart shop with values-prod.yaml. */
 export function suggestName({ kustomize, helm, context, release, values = [] }: DeploymentChoice): string {
-  const variants = values.map(one => lastStep(one).replace(/[-._]?values[-._]?|\.?ya?ml$/g, ''))
+  const variants = values.map(valuesUri => lastStep(valuesUri).replace(/[-._]?values[-._]?|\.?ya?ml$/g, ''))
   return [release ?? context ?? lastStep(kustomize ?? helm ?? ''), ...variants].filter(Boolean).join('-')
 }

@@ -120,11 +120,13 @@ function typedChoice(text: string, said: ParsedInput | undefined): RequestChoice
 
 /** "✗ Denied · No role allows it"; of several requests, the one that the command is for. */
 function verdicts(answers: readonly ExplainedVerdicts[], deciding = 0): string {
-  const all =
-    answers[deciding]?.explanations.map(one =>
-      'word' in one ? `${SIGNS[RESULT_OF_WORD[one.word]]} ${headlineOf(one)} · ${one.reason}` : one.verdict,
+  const verdictTexts =
+    answers[deciding]?.explanations.map(explanation =>
+      'word' in explanation
+        ? `${SIGNS[RESULT_OF_WORD[explanation.word]]} ${headlineOf(explanation)} · ${explanation.reason}`
+        : explanation.verdict,
     ) ?? []
-  const text = all.join(' · ') || 'no policy in this file applies'
+  const text = verdictTexts.join(' · ') || 'no policy in this file applies'
   return answers.length > 1 ? `${text} (request ${deciding + 1} of ${answers.length})` : text
 }
 

@@ -101,7 +101,8 @@ function setContexts(explained: Explained | undefined): void {
 async function pin({ uri, request, kind, document }: Explained, server: Server): Promise<void> {
   const info = await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri } })
   const object = info?.objects.find(
-    one => (kind ?? one.kind) === one.kind && (document ?? one.document) === one.document,
+    objectInfo =>
+      (kind ?? objectInfo.kind) === objectInfo.kind && (document ?? objectInfo.document) === objectInfo.document,
   )
   // Comments are only answered in the documents of policies, roles and drivers.
   if (!object)

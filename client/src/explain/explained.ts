@@ -43,7 +43,11 @@ export function withUris(said: Answers, rewritten: (uri: string) => string): Ans
     uri: rewritten(uri),
     ...(steps && { steps: steps.map(step) }),
   })
-  const explanation = (one: TitledExplanation) => ({ ...one, uri: rewritten(one.uri), trace: one.trace.map(step) })
+  const explanation = (titledExplanation: TitledExplanation) => ({
+    ...titledExplanation,
+    uri: rewritten(titledExplanation.uri),
+    trace: titledExplanation.trace.map(step),
+  })
   const answers = said.answers.map(({ title, explanations, others }) => ({
     title,
     explanations: explanations.map(explanation),

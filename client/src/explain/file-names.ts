@@ -1,14 +1,15 @@
 /** The shortest unique name of each file: the last part of its path, with as many parent folders as needed. */
 export function fileNames(uris: readonly string[]): Map<string, string> {
-  const all = [...new Set(uris)]
+  const distinctUris = [...new Set(uris)]
   const nameOf = (uri: string): string => {
-    const paths = all.filter(other => other !== uri).map(uriSegments)
-    const own = uriSegments(uri)
-    const isTaken = (length: number) => paths.some(path => lastSegments(path, length) === lastSegments(own, length))
-    const lengths = own.map((_, index) => index + 1)
-    return lastSegments(own, lengths.find(length => !isTaken(length)) ?? own.length)
+    const paths = distinctUris.filter(otherUri => otherUri !== uri).map(uriSegments)
+    const segments = uriSegments(uri)
+    const isTaken = (length: number) =>
+      paths.some(path => lastSegments(path, length) === lastSegments(segments, length))
+    const lengths = segments.map((_, index) => index + 1)
+    return lastSegments(segments, lengths.find(length => !isTaken(length)) ?? segments.length)
   }
-  return new Map(all.map(uri => [uri, nameOf(uri)]))
+  return new Map(distinctUris.map(uri => [uri, nameOf(uri)]))
 }
 
 /** The last part of a URI's path, decoded. */

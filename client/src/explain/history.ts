@@ -2,4 +2,4 @@ import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 
 /** Earlier requests without repetition, the latest first. */
 export const withRequest = (history: readonly string[], request: string): string[] =>
-  [request, ...history.filter(other => other !== request)].slice(0, DISPLAY_LIMITS.items)
+  [request, ...history.filter(earlierRequest => earlierRequest !== request)].slice(0, DISPLAY_LIMITS.items)

@@ -92,10 +92,10 @@ const ANY: KindTexts = {
 
 /** For a file with several kinds: all their forms, without repetition. */
 export function textsFor(kinds: readonly string[]): KindTexts {
-  const all = [...new Set(kinds)].flatMap(kind => BY_KIND[kind] ?? [])
-  const [first = ANY, ...others] = all
+  const textsPerKind = [...new Set(kinds)].flatMap(kind => BY_KIND[kind] ?? [])
+  const [first = ANY, ...others] = textsPerKind
   if (others.length === 0) return first
-  const forms = new Map(all.flatMap(texts => texts.forms.map(one => [one.label, one])))
+  const forms = new Map(textsPerKind.flatMap(texts => texts.forms.map(form => [form.label, form])))
   return { ...ANY, forms: [...forms.values()] }
 }
 

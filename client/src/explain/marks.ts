@@ -55,8 +55,12 @@ type TonedStep = TraceStep & { brief: string; tone: Tone }
 
 /** The decorations for each file, by URI. */
 export function marksOf(explanations: readonly Explanation[]): Map<string, Marks> {
-  const steps = explanations.flatMap(one =>
-    findMarkedSteps(one).map(step => ({ ...step, brief: briefOf(step, one), tone: toneOf(step, one) })),
+  const steps = explanations.flatMap(explanation =>
+    findMarkedSteps(explanation).map(step => ({
+      ...step,
+      brief: briefOf(step, explanation),
+      tone: toneOf(step, explanation),
+    })),
   )
   const uris = new Set(steps.map(({ uri }) => uri))
   return new Map(Array.from(uris, uri => [uri, marksOfText(steps.filter(step => step.uri === uri))]))
@@ -91,9 +95,9 @@ const isMatch = ({ role, result }: TraceStep): boolean => role === 'rule' && res
 /** Each line once, because overlapping backgrounds would be darker. */
 const outermost = (lines: readonly LineRange[]): LineRange[] =>
   lines.filter(({ first, last }, index) =>
-    lines.every((other, at) => {
-      const isAround = other.first <= first && last <= other.last
-      const isSame = other.first === first && last === other.last
+    lines.every((otherRange, at) => {
+      const isAround = otherRange.first <= first && last <= otherRange.last
+      const isSame = otherRange.first === first && last === otherRange.last
       return at === index || !isAround || (isSame && at > index)
     }),
   )

@@ -47,7 +47,7 @@ export function treeRowsOf({ request, result }: Explained, canDownload = false):
     verdictRow(verdict, title),
     ...reasonRows(verdict, canDownload),
     ...followUps.map(followUp => ({ ...leaf(followUp.title, 'fix'), followUp })),
-    ...(answers.length > 1 ? answers.map((one, i) => requestRow(one, i, i === deciding)) : stepRows(first)),
+    ...(answers.length > 1 ? answers.map((answer, i) => requestRow(answer, i, i === deciding)) : stepRows(first)),
     ...[...more, ...others].map(explanation => ({
       ...verdictRow(explanation, explanation.engine),
       children: [...reasonRows(explanation, canDownload), ...stepRows(explanation)],

@@ -39,7 +39,7 @@ export async function reveal(uri: string, place: PlainRange): Promise<void> {
 
 /** After a click in a page, the page stays visible. It may only become active after its link has run. */
 function besidePages(): ViewColumn {
-  const { activeTabGroup, all } = window.tabGroups
+  const { activeTabGroup, all: tabGroups } = window.tabGroups
   if (!(activeTabGroup.activeTab?.input instanceof TabInputWebview)) return activeTabGroup.viewColumn
-  return all.find(group => group !== activeTabGroup)?.viewColumn ?? ViewColumn.Beside
+  return tabGroups.find(group => group !== activeTabGroup)?.viewColumn ?? ViewColumn.Beside
 }

@@ -84,7 +84,7 @@ export function createSession(context: ExtensionContext, server: Server, policie
 /** The server only answers for open files, so a file whose tab was closed is loaded again, without a tab. */
 async function isLoaded(uri: string): Promise<boolean> {
   if (isConfigurationUri(uri)) return true
-  if (workspace.textDocuments.some(one => one.uri.toString() === uri)) return true
+  if (workspace.textDocuments.some(document => document.uri.toString() === uri)) return true
   if (uri.startsWith('untitled:')) return false
   return await workspace.openTextDocument(Uri.parse(uri)).then(
     () => true,

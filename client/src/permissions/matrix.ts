@@ -15,11 +15,13 @@ const COLUMNS: readonly string[] = [...USUAL_VERBS, 'other']
 /** A row for each resource in each namespace, and a column for each verb that occurs. */
 export function matrixHtml(permissions: readonly Permission[]): string {
   const entries = permissions.flatMap(permission => permission.actions.map(action => ({ ...action, permission })))
-  const columns = COLUMNS.filter(column => entries.some(one => columnOf(one) === column))
+  const columns = COLUMNS.filter(column => entries.some(entry => columnOf(entry) === column))
   const parts = Array.from(
     groupBy(entries, ({ permission }) => namespaceInWords(permission.namespace)),
-    ([where, own]) => {
-      const rows = [...groupBy(own, titleOf)].sort(([a, x], [b, y]) => rankOf(x) - rankOf(y) || a.localeCompare(b))
+    ([where, namespaceEntries]) => {
+      const rows = [...groupBy(namespaceEntries, titleOf)].sort(
+        ([a, x], [b, y]) => rankOf(x) - rankOf(y) || a.localeCompare(b),
+      )
       const head = `<tr><th scope="rowgroup" colspan="${columns.length + 1}">${escapeHtml(where)}</th></tr>`
       return `<tbody>${[head, ...rows.map(([title, row]) => rowHtml(title, row, columns))].join('\n')}</tbody>`
     },
@@ -38,8 +40,8 @@ function rowHtml(title: string, row: readonly Entry[], columns: readonly string[
   const limits = [...new Set(row.flatMap(({ permission }) => permission.limits ?? []))].map(limit => ` (${limit})`)
   const head = escapeHtml(title + limits.join('')).replaceAll(/\(.*?\)+/g, '<span class="notes">$&</span>')
   const cells = columns.map(column => {
-    const own = row.filter(one => columnOf(one) === column)
-    return `<td>${Array.from(groupBy(own, ({ verb }) => verb).values(), cellHtml).join(' ')}</td>`
+    const cellEntries = row.filter(entry => columnOf(entry) === column)
+    return `<td>${Array.from(groupBy(cellEntries, ({ verb }) => verb).values(), cellHtml).join(' ')}</td>`
   })
   return `<tr><th scope="row">${head}</th>${cells.join('')}</tr>`
 }
@@ -54,7 +56,9 @@ function cellHtml(same: readonly Entry[]): string {
     `${first.verb === '*' ? 'every verb' : verb} on ${target} ${namespaceInWords(permission.namespace)}`,
     ...(danger ? [`Dangerous: can ${danger}`] : []),
     ...new Set(
-      same.map(({ permission: one }) => `${countRuleFromOne(one.by)}, ${bindingInWords(one)}, ${one.subject}`),
+      same.map(
+        ({ permission }) => `${countRuleFromOne(permission.by)}, ${bindingInWords(permission)}, ${permission.subject}`,
+      ),
     ),
   ]
   const sign = danger ? DANGER : '✓'

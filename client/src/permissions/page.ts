@@ -20,7 +20,7 @@ export function permissionsPage(
   nonce: string,
   canDownload = false,
 ): string {
-  const actions = permissions.flatMap(one => one.actions)
+  const actions = permissions.flatMap(permission => permission.actions)
   const dangers = [...new Set(actions.flatMap(({ danger }) => danger ?? []))]
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
@@ -39,8 +39,13 @@ export function permissionsPage(
 }
 
 /** Who can send a request: one row for each subject, with a link to each of its bindings. */
-export function holdersPage(title: string, found: Limited<Holders>, nonce: string, canDownload = false): string {
-  const { holders, byOtherVerbs = [], ...notes } = found
+export function holdersPage(
+  title: string,
+  holdersResult: Limited<Holders>,
+  nonce: string,
+  canDownload = false,
+): string {
+  const { holders, byOtherVerbs = [], ...notes } = holdersResult
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
@@ -52,17 +57,24 @@ export function holdersPage(title: string, found: Limited<Holders>, nonce: strin
 }
 
 function holdersHtml(holders: readonly Holder[]): string {
-  const rows = Array.from(groupBy(holders, holderName), ([name, own]) => ({
-    cells: [escapeHtml(name).replace(/^\w+/, '<span class="notes">$&</span>'), own.map(grantHtml).join('<br>')],
+  const rows = Array.from(groupBy(holders, holderName), ([name, subjectHolders]) => ({
+    cells: [
+      escapeHtml(name).replace(/^\w+/, '<span class="notes">$&</span>'),
+      subjectHolders.map(grantHtml).join('<br>'),
+    ],
   }))
   return tableHtml(['Who', 'Where'], rows, 'names')
 }
 
-function grantHtml(one: Holder): string {
-  const where = [one.verb, namespaceInWords(one.grantedIn), one.onlyIn && `(only in ${one.onlyIn.join(' and ')})`]
-  const rule = countRuleFromOne(one.by)
+function grantHtml(holder: Holder): string {
+  const where = [
+    holder.verb,
+    namespaceInWords(holder.grantedIn),
+    holder.onlyIn && `(only in ${holder.onlyIn.join(' and ')})`,
+  ]
+  const rule = countRuleFromOne(holder.by)
   const text = where.filter(Boolean).join(' ')
-  const link = linkHtml(escapeHtml(text), one, `${text}: ${rule}, ${bindingInWords(one)}`)
+  const link = linkHtml(escapeHtml(text), holder, `${text}: ${rule}, ${bindingInWords(holder)}`)
   return `${link} <span class="notes wide">${escapeHtml(rule)}</span>`
 }
 

@@ -15,14 +15,15 @@ export function createReaching(context: ExtensionContext, server: Server): void 
   // "Explain" passes the file's URI, and the workload if the cursor is in one.
   const show = async (uri?: unknown, workload?: string) => {
     const editors = [window.activeTextEditor, ...window.visibleTextEditors]
-    const editor = editors.find(one => one?.document.uri.toString() === uri) ?? window.activeTextEditor
+    const editor =
+      editors.find(candidateEditor => candidateEditor?.document.uri.toString() === uri) ?? window.activeTextEditor
     if (!editor || !isManifest(editor.document))
       return tell(l10n.t('Open a manifest first. It determines which files are read.'))
-    const found = await workloadsAt(editor, server)
+    const workloadsResult = await workloadsAt(editor, server)
     // If remote charts have the workloads, the page offers their download.
-    if (!found || (found.workloads.length === 0 && !found.needsDownload))
+    if (!workloadsResult || (workloadsResult.workloads.length === 0 && !workloadsResult.needsDownload))
       return tell(l10n.t('These files have no workloads, such as Pods or Deployments.'))
-    const scope = workload && found.workloads.includes(workload) ? { workload } : found.here
+    const scope = workload && workloadsResult.workloads.includes(workload) ? { workload } : workloadsResult.here
     await focus(editor.document.uri.toString(), scope)
   }
   context.subscriptions.push(
@@ -55,9 +56,12 @@ function openPanel(context: ExtensionContext, server: Server): (uri: string, sco
       const textDocument = { uri }
       const params: ReachParams = { textDocument, ...scope, nonce, revealCommand: REVEAL }
       const result = await server.ask<ReachResult | null>('whichrule/reach', params, token)
-      const found = result && (await server.ask<WorkloadsResult | null>('whichrule/workloads', { textDocument }, token))
+      const workloadsResult =
+        result && (await server.ask<WorkloadsResult | null>('whichrule/workloads', { textDocument }, token))
       // If the file is closed, the old page stays.
-      return found ? pageOf(result, { uri, scope, found }, nonce, server.canDownload()) : undefined
+      return workloadsResult
+        ? pageOf(result, { uri, scope, found: workloadsResult }, nonce, server.canDownload())
+        : undefined
     },
   })
   return (uri, scope) => {

@@ -26,8 +26,8 @@ export function pageOf(result: ReachResult, focus: Focus, nonce: string, canDown
   return pageHtml({ title, nonce, body: [top(''), picture, notes, ...result.lists.map(listHtml)].join('\n') })
 }
 
-function focusHtml({ uri, scope: shown, found }: Focus): string {
-  const links = scopeChoices(found).map(({ label, scope }) => {
+function focusHtml({ uri, scope: shown, found: workloadsResult }: Focus): string {
+  const links = scopeChoices(workloadsResult).map(({ label, scope }) => {
     const href = linkToCommand(FOCUS, uri, scope)
     return `<li><a href="${escapeHtml(href)}">${escapeHtml(label)}</a></li>`
   })

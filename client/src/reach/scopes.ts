@@ -16,8 +16,11 @@ export function scopeChoices({ namespaces, workloads }: WorkloadsResult): { labe
   return [
     { label: 'All workloads', scope: {} },
     ...namespaces.map(namespace => ({ label: `Namespace ${namespace}`, scope: { namespace } })),
-    ...[...namesakes].flatMap(([name, all]) =>
-      all.map(workload => ({ label: all.length > 1 ? workload : name, scope: { workload } })),
+    ...[...namesakes].flatMap(([name, sameNameWorkloads]) =>
+      sameNameWorkloads.map(workload => ({
+        label: sameNameWorkloads.length > 1 ? workload : name,
+        scope: { workload },
+      })),
     ),
   ]
 }

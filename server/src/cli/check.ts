@@ -138,9 +138,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
       values.unsafe === true,
       terminal,
     )
-  const all = toReport(workload, written, given, terminal)
+  const fullReport = toReport(workload, written, given, terminal)
   // Programs get all problems, people only the first of those with the same cause.
-  const report = format === 'json' ? all : { ...all, problems: all.problems.filter(isCause) }
+  const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isCause) }
   await terminal.out(
     checkFormats[format](withSeverity(report, least), { ...terminal, nameObject: objectNames(workload.groups) }),
     format,
@@ -245,9 +245,9 @@ function toReport(
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)
   const versions = groups.map(group => optionsOf(group, given).kubernetesVersion ?? formatMinor(NEWEST))
-  const found = results.flatMap(result => result.problems)
-  const problems = [...configs.flatMap(config => config.problems), ...found]
-  const withProblems = new Set(found.map(({ uri }) => uri))
+  const fileProblems = results.flatMap(result => result.problems)
+  const problems = [...configs.flatMap(config => config.problems), ...fileProblems]
+  const withProblems = new Set(fileProblems.map(({ uri }) => uri))
   const led = groups
     .flatMap(({ around }) => around.filter(({ uri }) => withProblems.has(uri)))
     .map(file => ({ uri: file.uri, text: file.text() }))

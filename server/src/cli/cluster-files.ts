@@ -21,8 +21,8 @@ import { userCache } from './cache.ts'
 /** The nearest folder with .git, up to the current one. Outside of the current folder, there has to be one. */
 function repositoryAround(folder: string, cwd: string): string {
   const isOutside = folder.split('/')[0] === '..' || posix.isAbsolute(folder)
-  const around = foldersAround(`${folder}/.`).filter(one => !isOutside || one !== '')
-  return around.find(one => existsSync(resolve(cwd, one, '.git'))) ?? (isOutside ? folder : '')
+  const around = foldersAround(`${folder}/.`).filter(ancestor => !isOutside || ancestor !== '')
+  return around.find(ancestor => existsSync(resolve(cwd, ancestor, '.git'))) ?? (isOutside ? folder : '')
 }
 
 const withObjects = memoizeByObject((file: SourceFile) =>
@@ -31,9 +31,11 @@ const withObjects = memoizeByObject((file: SourceFile) =>
 
 /** undefined if no entry point starts in the folder. The `others` have no objects, and only show which paths exist. */
 export function clusterFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string) {
-  const all = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
-  const charts = new Set(all.flatMap(({ path }) => (isChartFile(path) ? pathOf(path, '..') : [])))
-  const files = all.filter(({ path }) => isManifest(path) || foldersAround(path).some(one => charts.has(one)))
+  const repositoryFiles = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
+  const charts = new Set(repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? pathOf(path, '..') : [])))
+  const files = repositoryFiles.filter(
+    ({ path }) => isManifest(path) || foldersAround(path).some(folder => charts.has(folder)),
+  )
   const project = readProject(
     files.map(file => (isManifest(file.path) ? withObjects(file) : file)),
     downloadsOf(userCache()),

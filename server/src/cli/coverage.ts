@@ -56,9 +56,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   }
   if (policy === '-' && logs?.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
   const { file, kubernetesVersion, operations } = await readPolicy(policy, values['kubernetes-version'], terminal)
-  const found = coverageOf(file, { kubernetesVersion, operations })
+  const coverage = coverageOf(file, { kubernetesVersion, operations })
   const accepted = acceptedPolicyOf(policyIn(file), { kubernetesVersion, operations })
-  if (!found || !accepted) {
+  if (!coverage || !accepted) {
     terminal.err(
       policyIn(file)
         ? `whichrule: kube-apiserver rejects the audit policy in ${file.uri}. whichrule check shows why.`
@@ -66,22 +66,22 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     )
     return 1
   }
-  const note = limitsInWords(found)
+  const note = limitsInWords(coverage)
   if (note) terminal.err(`whichrule: ${note}`)
   if (engine) {
     await terminal.out(auditLogQuery(engine, accepted))
     return 0
   }
   const log = logs && (await readLogs(logs, accepted, terminal))
-  await terminal.out(formatCoverage({ ...found, ...(log && { log }) }, format, terminal), format)
+  await terminal.out(formatCoverage({ ...coverage, ...(log && { log }) }, format, terminal), format)
   return 0
 }
 
 async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {
   const given = { kubernetesVersion: oneVersion(version, 'coverage') }
   const { groups } = await readFilesToCheck([path], terminal, {}, given)
-  const all = groups.flatMap(group => group.files.map(file => ({ group, file })))
-  const policies = all.length > 1 ? all.filter(({ file }) => policyIn(file)) : all
+  const groupedFiles = groups.flatMap(group => group.files.map(file => ({ group, file })))
+  const policies = groupedFiles.length > 1 ? groupedFiles.filter(({ file }) => policyIn(file)) : groupedFiles
   if (!policies[0]) throw new CommandError(`${path}: no audit policy in these files.`)
   if (policies.length > 1) {
     const names = formatShortList(policies.map(({ file }) => file.uri))

@@ -51,8 +51,8 @@ export function deploymentFiles(
     throw new MissingError(`--values ${uri}: no such file.`)
   }
   const values = given.values?.flatMap(uri => unlessMissing(uri, () => readValues(uri), onMissing))
-  const own = new Set([helm, ...loaded.chart.subchartFolders])
-  const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => own.has(folder))
+  const chartFolders = new Set([helm, ...loaded.chart.subchartFolders])
+  const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => chartFolders.has(folder))
   const manifests = loaded.files.filter(file => isOwn(file) && isManifest(file.uri) && isRead(file))
   return {
     definition: { ...given, ...(values && { values: values.map(({ uri }) => uri) }) },

@@ -98,8 +98,8 @@ export function withDeployment<V extends DeploymentValues>(values: V, terminal: 
   if (values.deployment === undefined) return values
   if (definesDeployment(values))
     throw new CommandError('--deployment cannot be used with --kustomize, --helm or --context.')
-  const all = deploymentsIn(findConfigurations(terminal)({ path: undefined }), terminal.cwd)
-  const { kustomize, name, ...defined } = all.find(({ name }) => name === values.deployment) ?? {}
+  const deployments = deploymentsIn(findConfigurations(terminal)({ path: undefined }), terminal.cwd)
+  const { kustomize, name, ...defined } = deployments.find(({ name }) => name === values.deployment) ?? {}
   return { ...defined, ...(kustomize !== undefined && { kustomize: [kustomize] }), ...values }
 }
 
@@ -125,17 +125,17 @@ function namesIn(snapshot: Snapshot): Map<string, string> {
 
 /** The snapshots that have the deployment of --deployment, each with its name for it. Without this option, all of them. */
 export function chooseDeployment<T extends { snapshot: Snapshot }>(
-  all: readonly T[],
+  groups: readonly T[],
   typed: string | undefined,
 ): (T & { deployment?: string })[] {
-  if (typed === undefined) return [...all]
-  const chosen = all.flatMap(one => {
-    const names = namesIn(one.snapshot)
+  if (typed === undefined) return [...groups]
+  const chosen = groups.flatMap(group => {
+    const names = namesIn(group.snapshot)
     const deployment = [...names.values()].includes(typed) ? typed : names.get(folderPath(typed))
-    return deployment === undefined ? [] : { ...one, deployment }
+    return deployment === undefined ? [] : { ...group, deployment }
   })
   if (chosen.length > 0) return chosen
-  const names = all.flatMap(({ snapshot }) => [...namesIn(snapshot).values()])
+  const names = groups.flatMap(({ snapshot }) => [...namesIn(snapshot).values()])
   const [only, ...others] = names.filter(name => name.split('/').includes(typed))
   const guess = nearest(typed, names) ?? (others.length === 0 ? only : undefined)
   const hint = guess === undefined ? '"whichrule deployments" lists them.' : `Did you mean ${guess}?`

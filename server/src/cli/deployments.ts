@@ -70,7 +70,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     ),
   )
   if (deployments.length === 0) terminal.err('whichrule: no deployments in these files.')
-  const text = deployments.map(one => deploymentText(one, terminal)).join('')
+  const text = deployments.map(deployment => deploymentText(deployment, terminal)).join('')
   await terminal.out(format === 'json' ? `${JSON.stringify({ deployments })}\n` : text, format)
   if (format === 'text' && deployments.some(({ needsDownload }) => needsDownload)) adviseDownload(terminal)
   return deployments.length > 0 ? 0 : 1

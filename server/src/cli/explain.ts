@@ -62,8 +62,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   let status: ExitStatus = 0
   let between = ''
   for await (const { requests, main } of lines) {
-    const all = requests.map(request => ({ request, explanations: answer(request) }))
-    const { answers, main: mainIndex } = underSentRequests(all, main)
+    const answeredRequests = requests.map(request => ({ request, explanations: answer(request) }))
+    const { answers, main: mainIndex } = underSentRequests(answeredRequests, main)
     for (const part of answersAs(format, answers, mainIndex, view)) {
       await terminal.out(between + part, format)
       between = format === 'text' ? '\n' : ''

@@ -55,8 +55,8 @@ export async function readFilesToCheck(
   onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
   const { cwd, tree } = terminal
-  const all = deploymentsOf(values, cwd)
-  const typed = [...words, ...all.flatMap(deployment => (deployment.outside ? [] : pathsNamedBy(deployment)))]
+  const deployments = deploymentsOf(values, cwd)
+  const typed = [...words, ...deployments.flatMap(deployment => (deployment.outside ? [] : pathsNamedBy(deployment)))]
   const userPaths = typed.map(path => resolve(cwd, path))
   const checkPath = createPathCheck(tree, { cwd, named: userPaths })
   const configOf = findConfigurations(terminal, userPaths)
@@ -66,10 +66,12 @@ export async function readFilesToCheck(
     if (!reported.has(uri)) reportUnread(uri, error, terminal)
     reported.add(uri)
   })
-  const external = all.filter(({ context }) => values.external || context !== undefined)
-  const named = all
-    .filter(one => !external.includes(one))
-    .flatMap(one => unlessMissing(optionOf(one), () => [deploymentFiles(one, reader, cwd, onMissing)], onMissing))
+  const external = deployments.filter(({ context }) => values.external || context !== undefined)
+  const named = deployments
+    .filter(deployment => !external.includes(deployment))
+    .flatMap(deployment =>
+      unlessMissing(optionOf(deployment), () => [deploymentFiles(deployment, reader, cwd, onMissing)], onMissing),
+    )
   const listed = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
   const isOfOtherTool = ({ uri, depth }: InputFile) =>
     Boolean(depth) && !isManifest(uri) && otherToolOf(uri) !== undefined
@@ -91,8 +93,8 @@ export async function readFilesToCheck(
   // All files of a deployment are in one group, even if a base has a configuration of its own.
   const namedBy = groupBy(named, ({ definition }) => configIn(definition.helm ?? definition.kustomize))
   const owners = new Map(
-    [...namedBy].flatMap(([config, some]) =>
-      some.flatMap(one => one.manifests.map(uri => [resolve(cwd, uri), config])),
+    [...namedBy].flatMap(([config, configDeployments]) =>
+      configDeployments.flatMap(deployment => deployment.manifests.map(uri => [resolve(cwd, uri), config])),
     ),
   )
   const groupOf = ({ path = '' }: { path: string | undefined }) =>
@@ -111,7 +113,7 @@ export async function readFilesToCheck(
   for (const config of new Set([...texts.keys(), ...namedBy.keys(), ...skipped.keys()])) {
     const files = texts.get(config) ?? []
     const group =
-      all.length > external.length || values.external
+      deployments.length > external.length || values.external
         ? withNamed({ config, files }, namedBy.get(config) ?? [])
         : await withConfigured(
             withFound({ config, files }, inputs.get(config) ?? [], reader, cwd),
@@ -119,7 +121,7 @@ export async function readFilesToCheck(
             terminal,
             onMissing,
           )
-    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, all) })
+    groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, deployments) })
   }
   noteNewerVersions(
     groups.map(group => versionOf(group, given)),
@@ -150,8 +152,10 @@ const folderOf = ({ helm, kustomize }: NamedDeployment): string => helm ?? kusto
 type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
 
 /** A template can have any extension. Manifests that are not among the files are ignored or too large. */
-function otherTemplatesIn(files: readonly SourceFile[], all: readonly { uri: string }[]): Set<SourceFile> {
-  const folders = all.flatMap(({ uri }) => (isChartFile(uri) ? `${uri.slice(0, -CHART_FILE.length)}templates/` : []))
+function otherTemplatesIn(files: readonly SourceFile[], knownFiles: readonly { uri: string }[]): Set<SourceFile> {
+  const folders = knownFiles.flatMap(({ uri }) =>
+    isChartFile(uri) ? `${uri.slice(0, -CHART_FILE.length)}templates/` : [],
+  )
   return new Set(files.filter(({ uri }) => !isManifest(uri) && folders.some(folder => uri.startsWith(folder))))
 }
 
@@ -181,19 +185,19 @@ function withFound(group: Files, inputs: readonly InputFile[], reader: ChartRead
 
 /** With those deployments of the configuration that are built from one of the files. If there are none, the search remains. */
 async function withConfigured(
-  found: FileGroup,
+  searchedGroup: FileGroup,
   reader: ChartReader,
   terminal: Terminal,
   onMissing?: OnMissing,
 ): Promise<FileGroup> {
-  const { config, files } = found
+  const { config, files } = searchedGroup
   const { cwd } = terminal
   const deployments = deploymentsIn(config, cwd)
   const unread = deployments.flatMap(deployment => {
     const problem = deployment.outside?.get(folderOf(deployment))
     return problem ? reader.skip(folderOf(deployment), problem) : []
   })
-  const group = withUnread(found, unread)
+  const group = withUnread(searchedGroup, unread)
   const paths = new Set(files.map(({ path }) => path))
   const inside = deployments.filter(deployment => !deployment.outside?.has(folderOf(deployment)))
   const used = inside.flatMap(deployment => {

@@ -50,8 +50,8 @@ const DESCRIPTOR = /^(?:-|\/dev\/stdin|\/(?:dev|proc\/self)\/fd\/(\d+))$/
 
 /** The open descriptor that an argument means: standard input, or a shell pipe as in `check <(helm template .)`. */
 export function descriptorOf(word: string): number | undefined {
-  const found = DESCRIPTOR.exec(word)
-  return found ? Number(found[1] ?? 0) : undefined
+  const match = DESCRIPTOR.exec(word)
+  return match ? Number(match[1] ?? 0) : undefined
 }
 
 function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
@@ -101,14 +101,14 @@ function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] 
 function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   const path = resolve(cwd, word)
   const prefix = withSlashes(word).replace(/\/+$/, '')
-  const all = filesInNamed(tree, path, cwd)
+  const files = filesInNamed(tree, path, cwd)
   // One file of each other tool is enough to say that its files are not read.
-  const samples = new Set(new Map(all.map(file => [otherToolOf(file.path), file])).values())
-  const wanted = all.filter(
+  const samples = new Set(new Map(files.map(file => [otherToolOf(file.path), file])).values())
+  const wanted = files.filter(
     file => !file.isFile || isManifest(file.path) || (samples.has(file) && otherToolOf(file.path)),
   )
   if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
-  const goFiles = all.filter(file => file.isFile && isGoFile(file.path) && isGoSource(pathBelow(path, file.path)))
+  const goFiles = files.filter(file => file.isFile && isGoFile(file.path) && isGoSource(pathBelow(path, file.path)))
   return [...wanted, ...goFiles].map(file => {
     const below = withSlashes(pathBelow(path, file.path))
     if (below === '') return inputOf(withSlashes(word), file, 0)
@@ -123,11 +123,11 @@ function ofGlob(tree: FileTree, word: string, cwd: string): InputFile[] {
   const folder = resolve(cwd, prefix)
   const matches = compileGlob(segments.slice(prefix === '' ? 0 : fixed.split('/').length).join('/'))
   const below = typeOf(tree, folder) === 'folder' ? filesInNamed(tree, folder, cwd) : []
-  const found = below
+  const matchingFiles = below
     .map(file => ({ file, name: withSlashes(relative(folder, file.path)) }))
     .filter(({ file, name }) => !file.isFile || matches(name))
-  if (found.length === 0) throw new MissingError(`${word}: no matching files.`)
-  return found.map(({ file, name }) => inputOf(prefix + name, file, 0))
+  if (matchingFiles.length === 0) throw new MissingError(`${word}: no matching files.`)
+  return matchingFiles.map(({ file, name }) => inputOf(prefix + name, file, 0))
 }
 
 const inputOf = (uri: string, { path, problem }: FoundFile, depth: number): InputFile => ({

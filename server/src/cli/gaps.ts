@@ -34,29 +34,29 @@ export const deploymentsFor = (opened: OpenGroup, terminal: Terminal): Deploymen
  */
 export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isNew = (_: Gap) => true): void {
   const { cwd, err } = terminal
-  const found = groups.flatMap(opened =>
+  const deploymentGaps = groups.flatMap(opened =>
     deploymentsFor(opened, terminal).map(deployment => ({
       opened,
       deployment,
       gaps: gapsToReport(deployment, opened).filter(isNew),
     })),
   )
-  const unlisted = found.flatMap(({ gaps }) => gaps.flatMap(gap => gap.unlisted ?? []))
+  const unlisted = deploymentGaps.flatMap(({ gaps }) => gaps.flatMap(gap => gap.unlisted ?? []))
   if (unlisted.length > 0) err(`whichrule: ${describeUnlisted(unlisted).note}.`)
-  const all = found.filter(({ gaps }) => !gaps.some(gap => gap.unlisted))
-  const shown = all
+  const listedDeploymentGaps = deploymentGaps.filter(({ gaps }) => !gaps.some(gap => gap.unlisted))
+  const shown = listedDeploymentGaps
     .flatMap(({ gaps, ...of }) =>
       gaps.filter(({ object, isError }) => isError || !object).map((gap, rank) => ({ ...of, gap, rank })),
     )
     .sort((a, b) => a.rank - b.rank || Number(!a.gap.isError) - Number(!b.gap.isError))
     .slice(0, DISPLAY_LIMITS.names)
   for (const { gap, deployment, opened } of shown) err(describe(gap, deployment, opened, cwd))
-  const count = all.flatMap(({ gaps }) => gaps).length
+  const count = listedDeploymentGaps.flatMap(({ gaps }) => gaps).length
   if (count > shown.length)
     err(
       `whichrule: the deployments have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule deployments".`,
     )
-  if (all.some(({ gaps }) => gaps.some(gap => gap.remote))) adviseDownload(terminal)
+  if (listedDeploymentGaps.some(({ gaps }) => gaps.some(gap => gap.remote))) adviseDownload(terminal)
 }
 
 export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOWNLOAD_ADVICE}.`)
@@ -91,8 +91,8 @@ const isOnDisk = ({ missing }: Gap, cwd: string): boolean => missing !== undefin
 function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): Gap[] {
   const { kustomizationAt, fileAt } = snapshot.project()
   const isAround = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
-  const own = deployment.source === 'kustomization' ? kustomizationAt(deployment.path) : undefined
-  if (own && isAround(snapshot.files.get(own.object.uri))) return []
+  const kustomization = deployment.source === 'kustomization' ? kustomizationAt(deployment.path) : undefined
+  if (kustomization && isAround(snapshot.files.get(kustomization.object.uri))) return []
   const templates = once(() => [...deployment.files].filter(path => path.includes('templates/')).map(fileAt))
   // A file that is skipped was reported when it was found.
   return allGapsOf(deployment, snapshot)

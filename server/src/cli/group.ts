@@ -54,7 +54,7 @@ export function openTogether(groups: readonly FileGroup[], given: CheckOptions, 
   const files = groups.flatMap(group => group.files)
   const around = groups.flatMap(group => group.around)
   const isSearched = groups.every(({ definitions }) => definitions === undefined)
-  const all = {
+  const mergedGroup = {
     config: groups[0]?.config,
     input: groups[0]?.input,
     files,
@@ -62,7 +62,7 @@ export function openTogether(groups: readonly FileGroup[], given: CheckOptions, 
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
     definitions: isSearched ? undefined : groups.flatMap(group => group.definitions ?? foundIn(group, given)),
   }
-  const [opened] = chooseDeployment([openGroup(all, given)], typed) as [OpenGroup]
+  const [opened] = chooseDeployment([openGroup(mergedGroup, given)], typed) as [OpenGroup]
   return { ...opened, options: { ...opened.options, deployment: opened.deployment } }
 }
 

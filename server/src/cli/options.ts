@@ -48,7 +48,7 @@ function bucketPair(text: string): [string, string | string[]] {
   if (value === '') {
     throw new CommandError(`--bucket-permission ${text}: use annotation=, label=, group= or resources= with a value.`)
   }
-  return [key, key === 'resources' ? value.split(',').filter(one => one !== '') : value]
+  return [key, key === 'resources' ? value.split(',').filter(resource => resource !== '') : value]
 }
 
 /** The text itself, if it is a supported version or range of versions. */
@@ -59,7 +59,7 @@ export function versionOption(text: string | undefined): string | undefined {
 
 /** Says once for each version that is newer than the known ones which one is used instead. */
 export function noteNewerVersions(versions: readonly (string | undefined)[], terminal: Terminal): void {
-  for (const note of new Set(versions.flatMap(one => describeNewerVersion(one) ?? [])))
+  for (const note of new Set(versions.flatMap(version => describeNewerVersion(version) ?? [])))
     terminal.err(`whichrule: ${note}`)
 }
 

@@ -42,11 +42,11 @@ export const QUESTION_OPTIONS = {
 } as const
 
 /** `own`: the lines of the command's other options. */
-export const questionHelp = (own: string): string => `Options:
+export const questionHelp = (extraOptions: string): string => `Options:
   --request TEXT             The same as REQUEST: one line in quotes, or a document. Can be repeated.
   --requests FILE|-          A log, or a file with one request per line; - for standard input. Other lines
                              and repeats are skipped.
-${own}
+${extraOptions}
 ${NAMESPACE_HELP}
 ${DEPLOYMENT_HELP}
 ${VERSION_HELP}

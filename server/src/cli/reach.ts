@@ -116,11 +116,13 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
 function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string, source: string): void {
   if (workloads.length === 0) return
   const { namespace, name } = parseScope(workload)
-  const found =
+  const closestWorkload =
     name === undefined
-      ? nearestOf(namespace ?? '', workloads, one => one.namespace)
-      : (workloads.find(one => one.name === name) ?? similarName({ namespace, name }, workloads))
-  const hint = found ? ` Did you mean ${titleIn(found.namespace, name === undefined ? '*' : found.name)}?` : ''
+      ? nearestOf(namespace ?? '', workloads, candidate => candidate.namespace)
+      : (workloads.find(candidate => candidate.name === name) ?? similarName({ namespace, name }, workloads))
+  const hint = closestWorkload
+    ? ` Did you mean ${titleIn(closestWorkload.namespace, name === undefined ? '*' : closestWorkload.name)}?`
+    : ''
   throw new CommandError(`no workload ${workload} in ${source}.${hint}`)
 }
 

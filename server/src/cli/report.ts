@@ -55,7 +55,11 @@ export const isAtLeast =
 /** The report without problems that are less severe. */
 export function withSeverity(report: CheckReport, least: Severity): CheckReport {
   const isShown = isAtLeast(least)
-  return { ...report, problems: report.problems.filter(isShown), minor: report.problems.filter(one => !isShown(one)) }
+  return {
+    ...report,
+    problems: report.problems.filter(isShown),
+    minor: report.problems.filter(problem => !isShown(problem)),
+  }
 }
 
 /** Why a problem needs --unsafe; undefined if it has a safe fix, or none that --fix applies. */

@@ -30,21 +30,24 @@ export function openRepository(folder: string, failure: Failure): Repository {
   ]
   /** Git prints "ID blob SIZE" or "ID missing". With --batch, the content and a line break follow. */
   function load(id: string, limit: number): void {
-    const ids = [id, ...[...expected].flatMap(([other, isNeeded]) => (other !== id && isNeeded() ? other : []))]
+    const ids = [
+      id,
+      ...[...expected].flatMap(([expectedId, isNeeded]) => (expectedId !== id && isNeeded() ? expectedId : [])),
+    ]
     expected.clear()
-    for (const [, one = '', size] of ask('--batch-check', ids)
+    for (const [, blobId = '', size] of ask('--batch-check', ids)
       .toString()
       .matchAll(/^(\w+) blob (\d+)$/gm))
-      sizes.set(one, Number(size))
+      sizes.set(blobId, Number(size))
     const wanted = ids.filter(
-      other => (sizes.get(other) ?? Infinity) <= (other === id ? limit : INPUT_LIMITS.smallFileBytes),
+      blobId => (sizes.get(blobId) ?? Infinity) <= (blobId === id ? limit : INPUT_LIMITS.smallFileBytes),
     )
     const output = ask('--batch', wanted)
     let at = 0
-    for (const one of wanted) {
+    for (const blobId of wanted) {
       const start = output.indexOf('\n', at) + 1
-      at = start + (sizes.get(one) ?? 0) + 1
-      blobs.set(one, output.subarray(start, at - 1))
+      at = start + (sizes.get(blobId) ?? 0) + 1
+      blobs.set(blobId, output.subarray(start, at - 1))
     }
   }
   return {

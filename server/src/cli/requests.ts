@@ -46,10 +46,10 @@ export async function* distinctRequests(
   let skipped = 0
   let example = { text: '', isError: false }
   // A pod can log its own traffic, such as "GET /login".
-  const all: { number: number; text: string }[] = []
-  if (prefersErrors) for await (const line of textLines(source, terminal)) all.push(line)
-  const hasErrors = all.some(({ text }) => isErrorText(text))
-  for await (const { number, text } of prefersErrors ? all : textLines(source, terminal)) {
+  const bufferedLines: { number: number; text: string }[] = []
+  if (prefersErrors) for await (const line of textLines(source, terminal)) bufferedLines.push(line)
+  const hasErrors = bufferedLines.some(({ text }) => isErrorText(text))
+  for await (const { number, text } of prefersErrors ? bufferedLines : textLines(source, terminal)) {
     const parsed = parseLogLine(text, context, hasErrors)
     if ('problem' in parsed) {
       // An error that cannot be answered matters more than the first line of a log.

@@ -41,9 +41,9 @@ function named(word: string, paint: Paint): string {
   throw new CommandError(`unknown rule ${word}. ${hint}`)
 }
 
-function list(some: readonly RulePage[], paint: Paint): string {
-  const width = Math.max(...some.map(({ id }) => id.length))
-  return some
+function list(pages: readonly RulePage[], paint: Paint): string {
+  const width = Math.max(...pages.map(({ id }) => id.length))
+  return pages
     .map(rule => {
       const { id, severity, docs } = rule
       const word = paint.severity(severity, severity.padEnd(11))

@@ -118,7 +118,7 @@ function serveDeployments(
   return chosen.flatMap(opened =>
     deploymentsFor(opened, terminal).map(({ source, path, files, resources }) => {
       const { fileAt } = opened.snapshot.project()
-      if ([...files].some(one => isKustomization(one) && NOT_BUILT.test(fileAt(one)?.text() ?? '')))
+      if ([...files].some(filePath => isKustomization(filePath) && NOT_BUILT.test(fileAt(filePath)?.text() ?? '')))
         terminal.err(
           `whichrule: "images", "replicas" and generators are not applied in ${opened.snapshot.nameOf(path)}.${source === 'entry point' ? '' : ' --external applies them.'}`,
         )

@@ -82,7 +82,10 @@ async function compareFiles(comparison: Comparison, terminal: Terminal): Promise
   const { groups } = await read(comparison, terminal)
   if (others.length > 0 || groups.flatMap(({ files }) => files).length > 1)
     throw new CommandError(`--baseline ${comparison.baseline}: a file can only be compared with one file.`)
-  const before = groups.map(group => ({ ...group, files: group.files.map(one => ({ ...one, text: old?.text ?? '' })) }))
+  const before = groups.map(group => ({
+    ...group,
+    files: group.files.map(file => ({ ...file, text: old?.text ?? '' })),
+  }))
   return compare({ before, after: groups }, comparison, terminal)
 }
 

@@ -11,12 +11,12 @@ export function addDeployment(given: string, name: string, deployment: Deploymen
   const text = parseDocument(given).root ? given : `${given.replace(/[^\n]$/, '$&\n')}deployments:\n`
   const document = parseDocument(text)
   const value: Json = JSON.parse(JSON.stringify(deployment))
-  const all = deref(nodeAt(document.root, ['deployments']))
-  const change: Change = !all
+  const deploymentsNode = deref(nodeAt(document.root, ['deployments']))
+  const change: Change = !deploymentsNode
     ? { op: 'insert', path: [], key: 'deployments', value: { [name]: value } }
-    : all.type !== 'mapping'
+    : deploymentsNode.type !== 'mapping'
       ? { op: 'set', path: ['deployments'], value: { [name]: value } }
-      : nodeAt(all, [name])
+      : nodeAt(deploymentsNode, [name])
         ? { op: 'set', path: ['deployments', name], value }
         : { op: 'insert', path: ['deployments'], key: name, value }
   const edits = document.problems.length > 0 ? [] : editsFor(document, [change])

@@ -60,8 +60,8 @@ function expandBraces(pattern: string): string[] | undefined {
   const tails = expandBraces(brace.after)
   const heads = brace.choices.map(expandBraces)
   if (!tails || !heads.every(head => head !== undefined)) return undefined
-  const all = heads.flat().flatMap(head => tails.map(tail => brace.before + head + tail))
-  return all.length > INPUT_LIMITS.globAlternatives ? undefined : all
+  const alternatives = heads.flat().flatMap(head => tails.map(tail => brace.before + head + tail))
+  return alternatives.length > INPUT_LIMITS.globAlternatives ? undefined : alternatives
 }
 
 interface Brace {

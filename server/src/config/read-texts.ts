@@ -14,8 +14,8 @@ export function readTexts<T>(
     reading.report(invalidSetting(value, `This must be a mapping. Its keys: ${Object.keys(examples).join(', ')}.`))
     return undefined
   }
-  const found = fieldsOf(value.node).all.map(field => [field.key, readText(field, value, reading, examples)] as const)
-  return Object.fromEntries(found.filter(([, one]) => one !== undefined)) as Partial<T>
+  const entries = fieldsOf(value.node).all.map(field => [field.key, readText(field, value, reading, examples)] as const)
+  return Object.fromEntries(entries.filter(([, text]) => text !== undefined)) as Partial<T>
 }
 
 function readText(
@@ -24,10 +24,10 @@ function readText(
   reading: SettingContext,
   examples: Readonly<Record<string, string | readonly string[]>>,
 ): string | string[] | undefined {
-  const own = [...path, key]
+  const keyPath = [...path, key]
   const example = Object.hasOwn(examples, key) ? examples[key] : undefined
   if (example === undefined) {
-    reading.report(unknown({ text: key, path: own, span: entry.key }, Object.keys(examples)))
+    reading.report(unknown({ text: key, path: keyPath, span: entry.key }, Object.keys(examples)))
     return undefined
   }
   const node = deref(value)
@@ -38,7 +38,7 @@ function readText(
   const isRight = texts.every(text => text !== undefined) && isList === (node.type === 'sequence')
   if (isRight) return isList ? (texts as string[]) : texts[0]
   const form = isList ? `a list, such as [${example.join(', ')}]` : `a string, such as ${example}`
-  reading.report(invalidSetting({ node, path: own }, `This must be ${form}.`))
+  reading.report(invalidSetting({ node, path: keyPath }, `This must be ${form}.`))
   return undefined
 }
 

@@ -50,12 +50,12 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
   deployments: {
     description:
       'The deployments that problems and answers are about, by name. They replace the search for kustomizations and charts. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
-    read: (value, reading) => readMap(value, reading, (_, one) => readDeployment(one, reading)),
+    read: (value, reading) => readMap(value, reading, (_, setting) => readDeployment(setting, reading)),
   },
   operations: {
     description:
       'Operations that "whichrule coverage" and "Show Audit Coverage" list in addition: a title with a request, or a list of requests.',
-    read: (value, reading) => readMap(value, reading, (_, one) => readRequests(one, reading)),
+    read: (value, reading) => readMap(value, reading, (_, setting) => readRequests(setting, reading)),
   },
   ignore: {
     description:

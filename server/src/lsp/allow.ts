@@ -23,7 +23,7 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
   const files = requestFilesIn(snapshot, options)
   const parsed = parseRequest(textParam(params, 'request'), files, options.namespace, options.kubernetesVersion)
   if ('problem' in parsed) return { edits: [], reason: parsed.problem.message }
-  const level = AUDIT_LEVELS.find(one => one === optionalTextIn(params, 'level'))
+  const level = AUDIT_LEVELS.find(auditLevel => auditLevel === optionalTextIn(params, 'level'))
   const policy = { uri: text.uri, document: loneObjects(text.uri, text.stream, params)[0]?.object.index ?? 0 }
   const {
     edits,

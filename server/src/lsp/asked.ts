@@ -47,8 +47,8 @@ export function* renderingOf(text: OpenText): Task<OpenDeployment | undefined> {
   if (!isOfChart && asked.options.deployment === undefined) return undefined
   const selected = yield* openDeployment(asked.snapshot, asked.options)
   const isOwn = asked.options.deployment === undefined || selected.chosen.some(({ files }) => files.has(path))
-  const found = isOwn ? selected : yield* openDeployment(snapshot, { ...options, openFile: uri })
-  return snapshot.project().charts.isOfChart(path) || found.chosen.some(isChart) ? found : undefined
+  const deployment = isOwn ? selected : yield* openDeployment(snapshot, { ...options, openFile: uri })
+  return snapshot.project().charts.isOfChart(path) || deployment.chosen.some(isChart) ? deployment : undefined
 }
 
 /** The deployment of a file if kustomize renames its objects, or downloads add some. The text of the files shows neither. */

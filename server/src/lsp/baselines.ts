@@ -23,7 +23,7 @@ export function createBaselines(): Baselines {
   let known = new Map<string, ReturnType<typeof readBefore>>()
   return {
     set(files) {
-      const sent = Object.entries(files).map(([uri, one]) => [uri, contentIn(one)] as const)
+      const sent = Object.entries(files).map(([uri, sentContent]) => [uri, contentIn(sentContent)] as const)
       const kept = (uri: string, content: Content) => (contents?.get(uri) === content ? known.get(uri) : undefined)
       known = new Map(sent.map(([uri, content]) => [uri, kept(uri, content) ?? readBefore(uri, content)]))
       contents = new Map(sent)

@@ -54,10 +54,10 @@ async function hasPaused(document: OpenDocument): Promise<boolean> {
 const SHOW = 'Show what changed'
 
 function titleOf(diff: Diff, isHere: (place: DiffLocation | undefined) => boolean): string {
-  const own = filterDiff(diff, ({ location, relatedLocations }) => [location, ...relatedLocations].some(isHere))
+  const objectDiff = filterDiff(diff, ({ location, relatedLocations }) => [location, ...relatedLocations].some(isHere))
   const notCompared = diff.notCompared.filter(({ location }) => isHere(location))
-  const isEmpty = (one: Diff) => entriesOf(one).length + one.notCompared.length === 0
-  if (!isEmpty({ ...own, notCompared })) return totalsOf({ ...own, notCompared })
+  const isEmpty = (changes: Diff) => entriesOf(changes).length + changes.notCompared.length === 0
+  if (!isEmpty({ ...objectDiff, notCompared })) return totalsOf({ ...objectDiff, notCompared })
   // An entry can be at another object that takes part in it, such as the workload of a new policy.
   return diff.notes.length === 0 && isEmpty(diff) ? 'No change in effect' : SHOW
 }

@@ -63,14 +63,16 @@ export const createChecker = (converter: Converter, writer: DiagnosticWriter): C
     converter,
     function* ({ uri, at, fileContext, toClient, before }) {
       let isDependent = hasExpectations(at.document)
-      const all = yield* problemsOf(uri, at, fileContext, () => {
+      const checkedProblems = yield* problemsOf(uri, at, fileContext, () => {
         isDependent = true
       })
       const revision = isDependent || fileContext.isIncomplete ? fileContext.revisionOf(at.document) : undefined
       const writing = fileContext.writingIn?.(at.document)
-      const problems = writing === undefined ? all : yield* finishedIn(uri, at, fileContext, writing, all)
-      const found = problems.map(problem => toDiagnostic(problem, toClient, writer))
-      const diagnostics = before && isSameDiagnostics(before.diagnostics, found) ? before.diagnostics : found
+      const problems =
+        writing === undefined ? checkedProblems : yield* finishedIn(uri, at, fileContext, writing, checkedProblems)
+      const newDiagnostics = problems.map(problem => toDiagnostic(problem, toClient, writer))
+      const diagnostics =
+        before && isSameDiagnostics(before.diagnostics, newDiagnostics) ? before.diagnostics : newDiagnostics
       return { problems, diagnostics, elsewhere: documentsOfProblems(problems), revision, writing }
     },
     ({ elsewhere, revision, writing }, { snapshot, revisionOf, writingIn }, document) =>
@@ -88,7 +90,7 @@ function* finishedIn(
   at: StreamDocument,
   { options, old, snapshot }: FileContext,
   line: number,
-  all: Problem[],
+  problems: Problem[],
 ): Task<Problem[]> {
   const { text, format } = at.document
   // The related files include the current version of this one, which would look like another object next to the changed
@@ -96,7 +98,7 @@ function* finishedIn(
   const fileContext = { options, old, snapshot, isIncomplete: true }
   const check = (text: string) =>
     problemsOf(uri, { ...at, document: parseDocument(text, { templates: true, format }) }, fileContext)
-  return format === 'json' || isConfiguration(uri) ? all : yield* finishedProblems(text, line, all, check)
+  return format === 'json' || isConfiguration(uri) ? problems : yield* finishedProblems(text, line, problems, check)
 }
 
 const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): boolean =>
@@ -132,8 +134,8 @@ export function fileContextOf(
   uri: string,
   options: CheckOptions,
 ): FileContext {
-  const { snapshot: all, isRead } = workspace.current(uri)
-  const snapshot = snapshotWith(selections.of(uri)?.choice, all, uri)
+  const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
+  const snapshot = snapshotWith(selections.of(uri)?.choice, workspaceSnapshot, uri)
   const { cover, charts } = runSync(snapshot.deployments())
   const { layout } = runSync(cover())
   // A values file looks like a plain one, but has the problems of the objects that print its lines.

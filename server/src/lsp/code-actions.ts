@@ -100,11 +100,11 @@ function wantedKinds({ context }: CodeActionParams): KindFilter {
 }
 
 function* offersFor(text: OpenText, clientRange: Range, wanted: KindFilter): Task<PendingAction[]> {
-  const own = text.session.converter.range(text.stream, clientRange)
-  const fixes = wanted(CodeActionKind.QuickFix) ? yield* quickFixes(text, own) : []
+  const serverRange = text.session.converter.range(text.stream, clientRange)
+  const fixes = wanted(CodeActionKind.QuickFix) ? yield* quickFixes(text, serverRange) : []
   // Next to the fixes of a problem, refactorings look like more of them. They are still offered on request.
   const isFixable = fixes.some(({ problem }) => problem?.problem.fixes.length)
-  const rewritings = wanted(CodeActionKind.RefactorRewrite) && !isFixable ? refactorings(text, own) : []
+  const rewritings = wanted(CodeActionKind.RefactorRewrite) && !isFixable ? refactorings(text, serverRange) : []
   return [...fixes, ...rewritings, ...(wanted(FIX_ALL) ? [fixAll(text)] : [])]
 }
 
@@ -161,7 +161,7 @@ function remedyOf(text: OpenText, problem: LocatedProblem): PendingAction[] {
     range.start.character,
     range.end.character,
   )
-  const level = AUDIT_LEVELS.find(one => one === expected)
+  const level = AUDIT_LEVELS.find(auditLevel => auditLevel === expected)
   if (!level && expected !== 'allowed' && expected !== 'mounted') return []
   const title = level ? `Log this request at level ${level}` : 'Allow this request'
   const asked = { uri: text.uri, request, document: problem.at.index }
@@ -205,8 +205,8 @@ function suppressions(problems: readonly LocatedProblem[]): PendingAction[] {
 
 /** Edits of an open file in its current state. */
 function workspaceEdit({ session, document, uri, stream }: OpenText, edits: readonly TextEdit[]): WorkspaceEdit {
-  const own = edits.map(({ range, newText }) => ({ range: session.converter.toClient(stream, range), newText }))
+  const clientEdits = edits.map(({ range, newText }) => ({ range: session.converter.toClient(stream, range), newText }))
   return session.client.versionedEdits
-    ? { documentChanges: [{ textDocument: { uri, version: document.version }, edits: own }] }
-    : { changes: { [uri]: own } }
+    ? { documentChanges: [{ textDocument: { uri, version: document.version }, edits: clientEdits }] }
+    : { changes: { [uri]: clientEdits } }
 }

@@ -15,7 +15,7 @@ import { moveRange } from './to-diagnostic.ts'
 /** The places of lenses in the client's characters. */
 const createLenses = (converter: Converter): PerDocument<LensPlace[]> =>
   perSettings(converter, ({ uri, stream, fileContext, toClient }) =>
-    lensPlacesOf(uri, stream, fileContext).map(one => ({ ...one, range: toClient(one.range) })),
+    lensPlacesOf(uri, stream, fileContext).map(place => ({ ...place, range: toClient(place.range) })),
   )
 
 /** Only if the setting is on: the commands belong to the client, and most clients do not have them. */
@@ -23,8 +23,8 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
   if (scope.settings.codeLens !== true) return []
   const lenses = session.memo(createLenses)
   return yield* flatMapTask(stream.documents, at => {
-    const places = lenses.of(uri, at, options).map(one => ({ ...one, range: moveRange(one.range, at.line) }))
-    const own = places.flatMap(({ range, summaryLeadsTo }) =>
+    const places = lenses.of(uri, at, options).map(place => ({ ...place, range: moveRange(place.range, at.line) }))
+    const objectLenses = places.flatMap(({ range, summaryLeadsTo }) =>
       (summaryLeadsTo === 'question' ? ['summary'] : ['explain', summaryLeadsTo]).map(shows => ({
         range,
         data: { uri, shows },
@@ -38,7 +38,7 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
         at,
         places.map(({ range }) => range),
       ),
-      ...own,
+      ...objectLenses,
     ]
   })
 }
@@ -62,12 +62,15 @@ export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
     bucketPermission: features.bucketPermission,
     findKustomizeUse: fileContext.snapshot.findKustomizeUse,
   }
-  const found = objectAt(uri, stream, position, settings)
+  const lensObject = objectAt(uri, stream, position, settings)
   const options = { ...features, operations: scope.settings.operations }
-  const deployed = found?.analyzer.relations && !found.object.embedding ? yield* deploymentOfLens(text) : undefined
+  const deployed =
+    lensObject?.analyzer.relations && !lensObject.object.embedding ? yield* deploymentOfLens(text) : undefined
   const at = documentAt(stream, position)
   const summary =
-    deployed && at ? renderedSummaryAt(at, position, { ...options, deployed }) : found && summaryOf(found, options)
+    deployed && at
+      ? renderedSummaryAt(at, position, { ...options, deployed })
+      : lensObject && summaryOf(lensObject, options)
   if (shows === 'bindings')
     return {
       ...lens,

@@ -43,27 +43,27 @@ export function completion(text: OpenText, params: unknown): CompletionList {
   const { client, converter } = session
   const position = positionIn(params)
   const at = { uri, revision: document.revision, position }
-  const own = converter.position(stream, position)
-  if (!isAsked(params, stream, own)) return { isIncomplete: false, items: [] }
-  const all = completionsAt(uri, stream, own, features)
-  if (all.length > 0) document.suggestedAt = position.line
-  const isLong = all.length > DISPLAY_LIMITS.entries
-  const isShown = isLong ? isTyped(lineText(stream, own.line), own) : () => true
-  const shown = all
-    .flatMap((found, index) => (isShown(found) ? [{ found, index }] : []))
+  const serverPosition = converter.position(stream, position)
+  if (!isAsked(params, stream, serverPosition)) return { isIncomplete: false, items: [] }
+  const completions = completionsAt(uri, stream, serverPosition, features)
+  if (completions.length > 0) document.suggestedAt = position.line
+  const isLong = completions.length > DISPLAY_LIMITS.entries
+  const isShown = isLong ? isTyped(lineText(stream, serverPosition.line), serverPosition) : () => true
+  const shown = completions
+    .flatMap((completion, index) => (isShown(completion) ? [{ found: completion, index }] : []))
     .slice(0, DISPLAY_LIMITS.entries)
-  const items = shown.map(({ found, index }) => ({
-    label: found.label,
-    kind: KINDS[found.kind],
-    ...(found.detail !== undefined && { detail: found.detail }),
-    ...(found.filterText !== undefined && { filterText: found.filterText }),
+  const items = shown.map(({ found: completion, index }) => ({
+    label: completion.label,
+    kind: KINDS[completion.kind],
+    ...(completion.detail !== undefined && { detail: completion.detail }),
+    ...(completion.filterText !== undefined && { filterText: completion.filterText }),
     sortText: String(index).padStart(4, '0'),
-    ...insertion(found, text),
+    ...insertion(completion, text),
     ...(client.completion.resolvesDocumentation
-      ? { data: { ...at, index, ...(found.hasNext?.() && { hasNext: true }) } satisfies CompletionData }
-      : documentation(found, client)),
+      ? { data: { ...at, index, ...(completion.hasNext?.() && { hasNext: true }) } satisfies CompletionData }
+      : documentation(completion, client)),
   }))
-  return { isIncomplete: isLong || shown.some(({ found }) => found.kind === 'value'), items }
+  return { isIncomplete: isLong || shown.some(({ found: completion }) => completion.kind === 'value'), items }
 }
 
 /**
@@ -103,8 +103,8 @@ export function resolveCompletion(text: OpenText, item: CompletionItem): Complet
   const data = dataOf(item)
   if (data?.revision !== document.revision) return item
   const position = session.converter.position(stream, data.position)
-  const found = completionsAt(uri, stream, position, features)[data.index]
-  return found?.label === item.label ? { ...item, ...documentation(found, session.client) } : item
+  const completion = completionsAt(uri, stream, position, features)[data.index]
+  return completion?.label === item.label ? { ...item, ...documentation(completion, session.client) } : item
 }
 
 export const completionUri = (item: CompletionItem): string | undefined => dataOf(item)?.uri
@@ -116,20 +116,20 @@ function dataOf(item: unknown): CompletionData | undefined {
   return { uri: data.uri, revision: data.revision, index: data.index, position: positionIn(data) }
 }
 
-function insertion(found: Completion, { session, stream }: OpenText): Partial<CompletionItem> {
+function insertion(completion: Completion, { session, stream }: OpenText): Partial<CompletionItem> {
   const { snippets, adjustsIndentation } = session.client.completion
-  const range = session.converter.toClient(stream, found.range)
-  const removed = found.removes && {
-    additionalTextEdits: [{ range: session.converter.toClient(stream, found.removes), newText: '' }],
+  const range = session.converter.toClient(stream, completion.range)
+  const removed = completion.removes && {
+    additionalTextEdits: [{ range: session.converter.toClient(stream, completion.removes), newText: '' }],
   }
-  if (snippets && found.snippet !== undefined && !ENDS_AT_STOP.test(found.snippet)) {
-    const textEdit = { range, newText: found.snippet }
+  if (snippets && completion.snippet !== undefined && !ENDS_AT_STOP.test(completion.snippet)) {
+    const textEdit = { range, newText: completion.snippet }
     return { ...removed, textEdit, insertTextFormat: InsertTextFormat.Snippet, ...(adjustsIndentation && ADJUSTED) }
   }
-  if (adjustsIndentation) return { ...removed, textEdit: { range, newText: found.newText }, ...ADJUSTED }
-  const { line, character } = found.range.start
+  if (adjustsIndentation) return { ...removed, textEdit: { range, newText: completion.newText }, ...ADJUSTED }
+  const { line, character } = completion.range.start
   const indent = /^ */.exec(lineText(stream, line).slice(0, character))?.[0] ?? ''
-  return { ...removed, textEdit: { range, newText: found.newText.replaceAll('\n', `\n${indent}`) } }
+  return { ...removed, textEdit: { range, newText: completion.newText.replaceAll('\n', `\n${indent}`) } }
 }
 
 /**
@@ -141,8 +141,8 @@ const ENDS_AT_STOP = /^[^$\\]*\$1$/
 /** Lines after the first are indented relative to the completed line. */
 const ADJUSTED = { insertTextMode: InsertTextMode.adjustIndentation }
 
-function documentation(found: Completion, { completion }: Client): Partial<CompletionItem> {
-  if (found.documentation === undefined) return {}
+function documentation(suggestion: Completion, { completion }: Client): Partial<CompletionItem> {
+  if (suggestion.documentation === undefined) return {}
   const kind = completion.markdown ? MarkupKind.Markdown : MarkupKind.PlainText
-  return { documentation: { kind, value: found.documentation } }
+  return { documentation: { kind, value: suggestion.documentation } }
 }

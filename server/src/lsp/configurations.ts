@@ -22,8 +22,8 @@ export async function readConfigurations(
   uris: readonly string[],
   read: (uri: string) => Promise<unknown>,
 ): Promise<FindConfiguration> {
-  const all: (ConfigurationFile & { folder: string })[] = []
-  for (const uri of uris.filter(one => one.endsWith(`/${CONFIG_FILE}`))) {
+  const configurations: (ConfigurationFile & { folder: string })[] = []
+  for (const uri of uris.filter(listedUri => listedUri.endsWith(`/${CONFIG_FILE}`))) {
     const text = await read(uri).catch(() => undefined)
     if (typeof text !== 'string') continue
     const { config } = readConfig({ uri, text }, ruleIds)
@@ -32,8 +32,14 @@ export async function readConfigurations(
     // The client shows neither links nor .git, so the boundary is the folder that is open.
     const top = folders.map(open => open.replace(/\/?$/, '/')).find(open => uri.startsWith(open)) ?? folder
     const whyOutside = (file: string) => (file.startsWith(top) ? undefined : 'it is outside the folder')
-    all.push({ uri, folder, config, whyOutside, ignores: file => isIgnored(pathOf(file.slice(folder.length))) })
+    configurations.push({
+      uri,
+      folder,
+      config,
+      whyOutside,
+      ignores: file => isIgnored(pathOf(file.slice(folder.length))),
+    })
   }
-  all.sort((a, b) => b.folder.length - a.folder.length)
-  return uri => all.find(({ folder }) => uri.startsWith(folder))
+  configurations.sort((a, b) => b.folder.length - a.folder.length)
+  return uri => configurations.find(({ folder }) => uri.startsWith(folder))
 }

@@ -19,17 +19,17 @@ const policiesOf = ({ uri, stream }: OpenText): KubernetesObject[] =>
 /** Answers whichrule/coverage. */
 export function coverageRequest(open: OpenText): CoverageResult | null {
   const { uri, stream, options, session, scope } = open
-  const found = policyOf(open)
-  const recorded = found && coverageOf(policiesOf(open), { ...options, operations: scope.settings.operations })
+  const policy = policyOf(open)
+  const recorded = policy && coverageOf(policiesOf(open), { ...options, operations: scope.settings.operations })
   if (!recorded) return null
-  const rangeOf = rangeFinder(found)
+  const rangeOf = rangeFinder(policy)
   const note = limitsInWords(recorded)
   return {
     summary: coverageInWords(recorded),
     groups: coverageGroups(recorded).map(([title, rows]) => ({
       title,
       rows: rows.map((row, i) => ({
-        title: rows.findLast((one, before) => before <= i && one.title !== '')?.title ?? '',
+        title: rows.findLast((earlierRow, before) => before <= i && earlierRow.title !== '')?.title ?? '',
         ...{ request: row.request, logged: levelInWords(row), isLogged: row.level !== 'None' },
         requests: row.requests,
         rule: {
@@ -37,7 +37,7 @@ export function coverageRequest(open: OpenText): CoverageResult | null {
           ...(row.rule >= 0 && {
             place: {
               uri,
-              range: session.converter.toClient(stream, rangeOf(atEntry([...found.path, 'rules', row.rule]))),
+              range: session.converter.toClient(stream, rangeOf(atEntry([...policy.path, 'rules', row.rule]))),
             },
           }),
         },

@@ -67,7 +67,7 @@ function choiceIn(params: unknown): DeploymentChoice {
   const choice = objectParam(objectParam(params, 'params').choice, 'choice')
   const text = (key: string) => optionalTextIn(choice, key)
   const list = (key: string) => {
-    const texts = [choice[key]].flat().filter(one => typeof one === 'string')
+    const texts = [choice[key]].flat().filter(value => typeof value === 'string')
     return texts.length > 0 ? texts : undefined
   }
   return {
@@ -87,12 +87,12 @@ function* describe({ session, uri }: OpenText, { snapshot, options }: Asked): Ta
   const chosen = (yield* openDeployment(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
   const [only] = chosen.length === 1 ? chosen : []
   const named = only && snapshot.settings.deployments?.find(({ name }) => name === only.path)
-  const found = only && (isChart(only) ? { helm: only.path } : { kustomize: only.path })
+  const detectedChoice = only && (isChart(only) ? { helm: only.path } : { kustomize: only.path })
   return {
     ...common,
     isSelected: options.deployment !== undefined,
     names: chosen.map(({ path }) => titleOf(path, snapshot)),
-    choice: named ?? (options.deployment === undefined ? found : choice),
+    choice: named ?? (options.deployment === undefined ? detectedChoice : choice),
     assumptions: [...new Set(chosen.flatMap(({ assumptions }) => assumptions))],
     gaps: [...new Set(chosen.flatMap(({ gaps }) => gaps.map(({ reason }) => reason)))],
   }
@@ -107,13 +107,13 @@ function titleOf(path: string, snapshot: Snapshot): string {
 /** What the configuration names does not hide the others here, so that more can be saved. */
 function* offersFor({ session, uri }: OpenText, snapshot: Snapshot, contexts?: string[]): Task<DeploymentOffer[]> {
   const search = snapshot.settings.deployments ? snapshot.withDefinitions(undefined) : snapshot
-  const { built: all, charts } = yield* search.deployments()
+  const { built: deployments, charts } = yield* search.deployments()
   const named = definitionsIn(session.workspace.configurationFor(uri)).filter(
-    one => contexts || one.context === undefined,
+    definition => contexts || definition.context === undefined,
   )
   const describeNamed = ({ kustomize, helm, context, values = [] }: DeploymentChoice) =>
-    context ?? [kustomize ?? helm ?? '', ...values].map(one => titleOf(folderPath(one), snapshot)).join(' + ')
-  const built = yield* flatMapTask(all, ({ source, path }): DeploymentOffer[] =>
+    context ?? [kustomize ?? helm ?? '', ...values].map(uri => titleOf(folderPath(uri), snapshot)).join(' + ')
+  const built = yield* flatMapTask(deployments, ({ source, path }): DeploymentOffer[] =>
     source === 'files' || source === 'output' || search.project().kustomizationAt(path)?.isComponent
       ? []
       : [{ source, title: titleOf(path, snapshot), choice: { kustomize: path } }],

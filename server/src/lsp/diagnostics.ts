@@ -55,7 +55,8 @@ export function publisher(connection: Connection, { documents, scopes, reports }
     if (isStale()) return
     const report = await reports.make(document, await scopes.of(uri), isStale)
     if (report) await send(uri, report)
-    for (const other of documents.all()) if (other !== document && !isStale()) await publishIfNew(other, isStale)
+    for (const otherDocument of documents.all())
+      if (otherDocument !== document && !isStale()) await publishIfNew(otherDocument, isStale)
   }
 
   async function publishIfNew(document: OpenDocument, isStale: () => boolean): Promise<void> {

@@ -42,14 +42,15 @@ async function diffFiles(
     () => token.isCancellationRequested,
   )
   if (!diffs) throw cancelled()
-  const all = <List extends keyof Diff>(list: List) => diffs.flatMap<Diff[List][number]>(one => one[list])
+  const mergeLists = <List extends keyof Diff>(list: List) =>
+    diffs.flatMap<Diff[List][number]>(groupDiff => groupDiff[list])
   const diff: Diff = {
-    ...{ permissions: all('permissions'), connections: all('connections'), audit: all('audit') },
+    ...{ permissions: mergeLists('permissions'), connections: mergeLists('connections'), audit: mergeLists('audit') },
     ...{
-      drivers: all('drivers'),
-      notCompared: all('notCompared'),
-      assumptions: all('assumptions'),
-      notes: all('notes'),
+      drivers: mergeLists('drivers'),
+      notCompared: mergeLists('notCompared'),
+      assumptions: mergeLists('assumptions'),
+      notes: mergeLists('notes'),
     },
   }
   return { totals: totalsOf(diff), blocks: blocksOf(diff), notes: notesOf(diff) }
@@ -79,17 +80,19 @@ const ONLY_SELECTED = 'Only the selected deployment is compared.'
 /** It is kept while someone types. Otherwise, the problems in a file of 100 policies take five times as long after a key. */
 function beforeOf({ workspace, baselines, memo }: Session, group: string, after: Snapshot): Snapshot {
   const files = new Map(after.files)
-  for (const one of workspace.versionsOf(baselines.contents() ?? new Map()).filter(one => one.group === group)) {
-    if (one.file) files.set(one.uri, one.file)
-    else files.delete(one.uri)
+  for (const version of workspace
+    .versionsOf(baselines.contents() ?? new Map())
+    .filter(version => version.group === group)) {
+    if (version.file) files.set(version.uri, version.file)
+    else files.delete(version.uri)
   }
   const { befores } = memo(createCache)
-  const [kept, all] = [befores.get(group), [...files.values()]]
+  const [kept, baselineFiles] = [befores.get(group), [...files.values()]]
   const isCurrent =
     kept?.settings === after.settings &&
     kept.files.size === files.size &&
-    all.every(file => isSameFile(file, kept.files.get(file.uri)))
-  const before = isCurrent ? kept : withAllFiles(after, all)
+    baselineFiles.every(file => isSameFile(file, kept.files.get(file.uri)))
+  const before = isCurrent ? kept : withAllFiles(after, baselineFiles)
   befores.set(group, before)
   return before
 }

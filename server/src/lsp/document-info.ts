@@ -34,8 +34,8 @@ export function* documentInfo({ session, uri, stream, options }: OpenText): Task
   const inventory = session.memo(createInventory)
   const minors = new Set<Minor>()
   const objects = yield* flatMapTask(stream.documents, at =>
-    inventory.of(uri, at, options).map(({ start, minors: own, ...object }) => {
-      for (const minor of own) minors.add(minor)
+    inventory.of(uri, at, options).map(({ start, minors: objectMinors, ...object }) => {
+      for (const minor of objectMinors) minors.add(minor)
       return {
         ...object,
         document: at.index,

@@ -22,10 +22,10 @@ export function editText(text: string, units: ToUnits) {
   /** Positions beyond the end of a line or of the text mean its end. */
   function place({ line, character }: Position) {
     const at = Math.min(line, lines.length - 1)
-    const own = lines[at] ?? ''
-    const content = own.replace(/[\r\n]+$/, '')
+    const fullLine = lines[at] ?? ''
+    const content = fullLine.replace(/[\r\n]+$/, '')
     const column = line > at ? content.length : units(content, character)
-    return { line: at, before: own.slice(0, column), after: own.slice(column) }
+    return { line: at, before: fullLine.slice(0, column), after: fullLine.slice(column) }
   }
 
   return {

@@ -47,10 +47,10 @@ function* explainFrom(
   const asked = once(
     () => new Set(objectsIn(uri, documentsAsked(shown, params), params).map(({ analyzer }) => analyzer.id)),
   )
-  const all = yield* mapTask(parsed.requests, function* (request) {
+  const answeredRequests = yield* mapTask(parsed.requests, function* (request) {
     return { request, explanations: yield* explainInSnapshot(request, snapshot, settings) }
   })
-  const command = underSentRequests(all, parsed.main)
+  const command = underSentRequests(answeredRequests, parsed.main)
   const answers = command.answers.map(({ request, explanations }) => ({ request, ...partsOf(explanations, asked) }))
   const main = answers[command.main]
   const followUps = main
@@ -73,11 +73,14 @@ interface Parts {
 }
 
 /** If a kind that was asked answers, the other kinds are set aside. */
-function partsOf(found: readonly Explanation[], asked: () => ReadonlySet<string>): Parts {
-  const all = found.map(explanation => ({ ...explanation, engine: titleOfAnalyzer(explanation.kind) }))
-  const others = all.length > 1 ? all.filter(({ kind }) => !asked().has(kind)) : []
-  if (others.length === 0 || others.length === all.length) return { explanations: all }
-  return { explanations: all.filter(({ kind }) => asked().has(kind)), others }
+function partsOf(explanations: readonly Explanation[], asked: () => ReadonlySet<string>): Parts {
+  const titledExplanations = explanations.map(explanation => ({
+    ...explanation,
+    engine: titleOfAnalyzer(explanation.kind),
+  }))
+  const others = titledExplanations.length > 1 ? titledExplanations.filter(({ kind }) => !asked().has(kind)) : []
+  if (others.length === 0 || others.length === titledExplanations.length) return { explanations: titledExplanations }
+  return { explanations: titledExplanations.filter(({ kind }) => asked().has(kind)), others }
 }
 
 /** Example requests for users who want to ask and do not know the form. */
@@ -92,15 +95,15 @@ function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, 
   if (alone.length > 0 && alone.length === written.length)
     return yield* requestExamplesTask(alone, { ...options, snapshot })
   const deployed = yield* deploymentWithNames(snapshot, options)
-  const own = documents.flatMap(({ document }) => objectsFrom(deployed, document))
+  const fileObjects = documents.flatMap(({ document }) => objectsFrom(deployed, document))
   const isBuilt = !snapshot.project().isPlain(pathOf(uri)) || deployed.chosen.some(({ source }) => source !== 'files')
   const isSameKind = ({ analyzer }: SupportedObject) =>
-    written.length === 0 || written.some(one => one.analyzer === analyzer)
-  const [built = []] = (isBuilt ? [own, deployed.objects()] : [])
-    .map(some =>
-      policiesAmong(deployed, some).filter(one => one.analyzer.relations && isAsked(params)(one) && isSameKind(one)),
+    written.length === 0 || written.some(writtenPolicy => writtenPolicy.analyzer === analyzer)
+  const [built = []] = (isBuilt ? [fileObjects, deployed.objects()] : [])
+    .map(objects =>
+      policiesAmong(deployed, objects).filter(one => one.analyzer.relations && isAsked(params)(one) && isSameKind(one)),
     )
-    .filter(some => some.length > 0)
+    .filter(policies => policies.length > 0)
   const objects = built.length > 0 ? [...alone, ...built] : written
   // The general examples would not be of the kind that is asked.
   if (objects.length === 0 && optionalTextIn(params, 'kind') !== undefined) return []
@@ -123,7 +126,7 @@ function documentsAsked({ documents }: YamlStream, params: unknown): readonly St
 const objectsIn = (uri: string, documents: readonly StreamDocument[], params: unknown): SupportedObject[] =>
   documents.flatMap(at => supportedObjects(uri, at)).filter(isAsked(params))
 
-const isAsked = (params: unknown): ((found: Pick<SupportedObject, 'analyzer'>) => boolean) => {
+const isAsked = (params: unknown): ((object: Pick<SupportedObject, 'analyzer'>) => boolean) => {
   const { kind } = isObject(params) ? params : {}
-  return found => typeof kind !== 'string' || found.analyzer.id === kind
+  return object => typeof kind !== 'string' || object.analyzer.id === kind
 }

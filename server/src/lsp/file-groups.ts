@@ -64,9 +64,9 @@ export function createGroup(configurationUri: string, configuration: Configurati
 export function definitionsIn(configuration: ConfigurationFile | undefined): (DeploymentDefinition & Deployment)[] {
   if (!configuration) return []
   const toUri = (path: string) => uriNextTo(configuration.uri, path)
-  return Object.entries(configuration.config.deployments ?? {}).map(([name, one]) => ({
+  return Object.entries(configuration.config.deployments ?? {}).map(([name, deployment]) => ({
     name,
-    ...mapPaths(one, toUri),
+    ...mapPaths(deployment, toUri),
   }))
 }
 

@@ -24,15 +24,15 @@ export interface ChartFolders {
 }
 
 export function chartFoldersIn(uris: readonly string[]): ChartFolders {
-  const all = new Set(uris.filter(isChartYaml))
+  const chartUris = new Set(uris.filter(isChartYaml))
   const around = (uri: string): string[] =>
-    all.size === 0
+    chartUris.size === 0
       ? []
       : Array.from(uri.matchAll(/\//g), ({ index }) => uri.slice(0, index + 1)).filter(folder =>
-          all.has(`${folder}Chart.yaml`),
+          chartUris.has(`${folder}Chart.yaml`),
         )
   return {
-    all,
+    all: chartUris,
     chartFileOf: uri => around(uri).map(folder => `${folder}Chart.yaml`)[0],
     isForHelm: uri =>
       around(uri).some(folder => /^(?:templates\/|crds\/|values\.yaml$)/.test(uri.slice(folder.length))),

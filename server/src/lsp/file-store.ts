@@ -172,10 +172,10 @@ export function createStore(
     return [...contents].flatMap(([uri, content]) => {
       const naming = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
       const isListed = isInFolders(uri) && isWanted(uri) && (isManifest(uri) || charts.chartFileOf(uri) !== undefined)
-      const own = isListed || groupOf(uri).fileAt(uri) ? [groupNameOf(uri)] : []
+      const homeGroups = isListed || groupOf(uri).fileAt(uri) ? [groupNameOf(uri)] : []
       const file =
         content === undefined ? undefined : unlessIgnored(fileOfContent(uri, content, charts, naming.length > 0).file)
-      return [...own, ...naming].map(group => ({ group, uri, file }))
+      return [...homeGroups, ...naming].map(group => ({ group, uri, file }))
     })
   }
 

@@ -9,8 +9,8 @@ export function* hover(text: OpenText, params: unknown): Task<Hover | null> {
   const { session, uri, stream, features } = text
   const { converter, client } = session
   const position = converter.position(stream, positionIn(params))
-  const found = hoverAt(uri, stream, position, { ...features, deployed: yield* renderingOf(text) })
-  if (!found) return null
+  const hoverInfo = hoverAt(uri, stream, position, { ...features, deployed: yield* renderingOf(text) })
+  if (!hoverInfo) return null
   const kind = client.markdownHover ? MarkupKind.Markdown : MarkupKind.PlainText
-  return { contents: { kind, value: found.markdown }, range: converter.toClient(stream, found.range) }
+  return { contents: { kind, value: hoverInfo.markdown }, range: converter.toClient(stream, hoverInfo.range) }
 }

@@ -23,9 +23,9 @@ export function locatedObject(
   const at = placeOf(object, snapshot)
   if (!at) return object
   const alone: YamlStream = { documents: [{ document: at.document, index: 0, offset: 0, line: 0 }] }
-  const placed = <T extends { toRange: KubernetesObject['toRange'] }>(one: T): T => ({
-    ...one,
-    toRange: span => moveRange(toClient(alone, one.toRange(span)), at.line),
+  const placed = <T extends { toRange: KubernetesObject['toRange'] }>(target: T): T => ({
+    ...target,
+    toRange: span => moveRange(toClient(alone, target.toRange(span)), at.line),
   })
   const { embedding } = object
   return { ...placed(object), index: at.index, ...(embedding && { embedding: placed(embedding) }) }

@@ -40,42 +40,46 @@ const atCursor =
   }
 
 /** On a line of a template with a reference and a value, the cursor decides. */
-export const definition = atCursor(({ found, answering, values, markers, toLocations }): Location[] => {
+export const definition = atCursor(({ found: navigation, answering, values, markers, toLocations }): Location[] => {
   if (markers().length > 0) return markers()
-  const objects = found?.origin ? found.definitions : []
+  const objects = navigation?.origin ? navigation.definitions : []
   const { places = [], isAtCursor = false } = values() ?? {}
-  return toLocations([answering(), isAtCursor ? places : [], objects, places].find(some => some.length > 0) ?? [])
+  return toLocations([answering(), isAtCursor ? places : [], objects, places].find(targets => targets.length > 0) ?? [])
 })
 
-export const references = atCursor(({ found, toLocations }, { context }: ReferenceParams): Location[] =>
-  found ? toLocations([...(context?.includeDeclaration ? found.definitions : []), ...found.references()]) : [],
+export const references = atCursor(({ found: navigation, toLocations }, { context }: ReferenceParams): Location[] =>
+  navigation
+    ? toLocations([...(context?.includeDeclaration ? navigation.definitions : []), ...navigation.references()])
+    : [],
 )
 
 /** null lets the editor highlight equal words, as it does without a server. */
-export const highlights = atCursor(({ uri, found, toLocations }): DocumentHighlight[] | null => {
-  if (!found?.word) return null
-  const isSelector = found.word.at.part === 'entry'
+export const highlights = atCursor(({ uri, found: navigation, toLocations }): DocumentHighlight[] | null => {
+  if (!navigation?.word) return null
+  const isSelector = navigation.word.at.part === 'entry'
   const places = [
-    ...found.definitions.filter(({ object }) => object.uri === uri),
-    ...(isSelector ? [] : found.references(uri)),
+    ...navigation.definitions.filter(({ object }) => object.uri === uri),
+    ...(isSelector ? [] : navigation.references(uri)),
   ]
-  const ranges = toLocations(places).flatMap(one => (one.uri === uri ? { range: one.range } : []))
+  const ranges = toLocations(places).flatMap(location => (location.uri === uri ? { range: location.range } : []))
   return ranges.length === 0 ? null : ranges
 })
 
-export const prepareRename = atCursor(({ found, snapshot, toLocations }) => {
-  const [word] = toLocations(found?.word ? [found.word] : [])
-  return found && word ? { range: word.range, placeholder: orReject(prepareRenaming(found, snapshot)).name } : null
+export const prepareRename = atCursor(({ found: navigation, snapshot, toLocations }) => {
+  const [word] = toLocations(navigation?.word ? [navigation.word] : [])
+  return navigation && word
+    ? { range: word.range, placeholder: orReject(prepareRenaming(navigation, snapshot)).name }
+    : null
 })
 
-export const rename = atCursor(({ found, snapshot, placed }, params): WorkspaceEdit | null => {
-  if (!found) return null
+export const rename = atCursor(({ found: navigation, snapshot, placed }, params): WorkspaceEdit | null => {
+  if (!navigation) return null
   const { edits } = orReject(
-    renameEdits(orReject(prepareRenaming(found, snapshot)), textParam(params, 'newName'), found, placed),
+    renameEdits(orReject(prepareRenaming(navigation, snapshot)), textParam(params, 'newName'), navigation, placed),
   )
   const byFile = Array.from(
     groupBy(edits, ({ uri }) => uri),
-    ([uri, own]) => [uri, own.map(({ range, newText }) => ({ range, newText }))],
+    ([uri, fileEdits]) => [uri, fileEdits.map(({ range, newText }) => ({ range, newText }))],
   )
   return { changes: Object.fromEntries(byFile) }
 })
@@ -115,7 +119,7 @@ function* navigate(text: OpenText, params: unknown) {
     },
     /** A template can print several objects from one line. */
     toLocations: (places: readonly ObjectPlace[]): Location[] => [
-      ...new Map(places.map(toLocation).map(one => [JSON.stringify(one), one])).values(),
+      ...new Map(places.map(toLocation).map(location => [JSON.stringify(location), location])).values(),
     ],
   }
 }

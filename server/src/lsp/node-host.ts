@@ -20,15 +20,15 @@ export function nodeHost(script: string | undefined, report: (problem: string) =
   const base = script === undefined ? undefined : docsBase(script)
   const configurationFor: Environment['configurationFor'] = uri => {
     const file = fileOf(uri)
-    const found = file && find(file)
-    if (!file || !found) return undefined
+    const configFile = file && find(file)
+    if (!file || !configFile) return undefined
     return {
-      uri: uriNextTo(uri, relative(dirname(file.path), found.uri)),
-      config: found.config,
-      ignores: () => found.ignores(file),
+      uri: uriNextTo(uri, relative(dirname(file.path), configFile.uri)),
+      config: configFile.config,
+      ignores: () => configFile.ignores(file),
       whyOutside(named) {
         const path = fileOf(named)?.path
-        return path === undefined ? 'it is not a file' : found.checkPath(path)?.message
+        return path === undefined ? 'it is not a file' : configFile.checkPath(path)?.message
       },
     }
   }

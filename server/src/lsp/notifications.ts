@@ -55,8 +55,8 @@ export function handleNotifications(connection: Connection, session: Session): {
     if (documents.get(uri)?.writing === undefined) workspaceProblems.update()
     // Editors do not ask about the other files of a chart again, at least not for their lenses.
     const chart = workspace.charts().chartFileOf(uri)
-    const isNeighbor = (other: { uri: string }) =>
-      other.uri !== uri && workspace.charts().chartFileOf(other.uri) === chart
+    const isNeighbor = (openDocument: { uri: string }) =>
+      openDocument.uri !== uri && workspace.charts().chartFileOf(openDocument.uri) === chart
     if (chart !== undefined && documents.all().some(isNeighbor)) refresh(connection, session)
   })
   connection.onNotification(DidCloseTextDocumentNotification.type, params => {

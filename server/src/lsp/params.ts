@@ -52,4 +52,4 @@ export const isCount = (value: unknown): value is number => Number.isSafeInteger
 
 /** The URIs of items that have one: files, folders. */
 export const urisIn = (list: unknown): string[] =>
-  Array.isArray(list) ? list.flatMap(one => (isObject(one) && typeof one.uri === 'string' ? [one.uri] : [])) : []
+  Array.isArray(list) ? list.flatMap(item => (isObject(item) && typeof item.uri === 'string' ? [item.uri] : [])) : []

@@ -26,8 +26,16 @@ export const permissions = async (text: OpenText, params: unknown) => permission
 function* permissionsFrom(asked: Asked, text: OpenText, params: unknown): Task<Limited<Permissions>> {
   const user = textParam(params, 'user')
   const groups = groupsIn(params)
-  const found = yield* listPermissions({ user, ...(groups && { groups }) }, asked.snapshot, settingsFor(text, asked))
-  return { ...found, permissions: found.permissions.slice(0, DISPLAY_LIMITS.entries), ...leftOut(found.permissions) }
+  const userPermissions = yield* listPermissions(
+    { user, ...(groups && { groups }) },
+    asked.snapshot,
+    settingsFor(text, asked),
+  )
+  return {
+    ...userPermissions,
+    permissions: userPermissions.permissions.slice(0, DISPLAY_LIMITS.entries),
+    ...leftOut(userPermissions.permissions),
+  }
 }
 
 const leftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
@@ -47,11 +55,17 @@ function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<Holde
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
-  const found = yield* listHolders(request, asked.snapshot, settingsFor(text, asked))
-  const holders = found.holders.slice(0, DISPLAY_LIMITS.entries)
-  const { byOtherVerbs: others = [] } = found
+  const holdersResult = yield* listHolders(request, asked.snapshot, settingsFor(text, asked))
+  const holders = holdersResult.holders.slice(0, DISPLAY_LIMITS.entries)
+  const { byOtherVerbs: others = [] } = holdersResult
   const shown = { holders, byOtherVerbs: others.slice(0, DISPLAY_LIMITS.entries - holders.length) }
-  return { request, title: requestTitle(request), ...found, ...shown, ...leftOut([...found.holders, ...others]) }
+  return {
+    request,
+    title: requestTitle(request),
+    ...holdersResult,
+    ...shown,
+    ...leftOut([...holdersResult.holders, ...others]),
+  }
 }
 
 /** A request, also as "who can get secrets?". Without a verb, it is about "get", whose answer also lists who can list or watch. */

@@ -19,25 +19,29 @@ export interface LocatedProblem {
 export function* problemsAt({ session, uri, stream, fileContext }: OpenText, range: Range): Task<LocatedProblem[]> {
   const from = documentAtLine(stream, range.start.line)?.index ?? 0
   const to = documentAtLine(stream, range.end.line)?.index ?? -1
-  const found: LocatedProblem[] = []
+  const overlappingProblems: LocatedProblem[] = []
   for (const at of stream.documents.slice(from, to + 1)) {
     const { problems, diagnostics } = yield* session.checker.asTask(uri, at, fileContext)
     for (const [i, problem] of problems.entries()) {
       const diagnostic = diagnostics[i]
       if (diagnostic && touches(problem.range, range, at.line))
-        found.push({ at, problem, diagnostic: placeDiagnostic(diagnostic, problem, at.line, fileContext.locate) })
+        overlappingProblems.push({
+          at,
+          problem,
+          diagnostic: placeDiagnostic(diagnostic, problem, at.line, fileContext.locate),
+        })
     }
     yield
   }
-  return found.sort((a, b) => (a.diagnostic.severity ?? 0) - (b.diagnostic.severity ?? 0))
+  return overlappingProblems.sort((a, b) => (a.diagnostic.severity ?? 0) - (b.diagnostic.severity ?? 0))
 }
 
 /** `lines`: the number of lines before the first range's document. */
-function touches({ start, end }: Range, other: Range, lines: number): boolean {
+function touches({ start, end }: Range, otherRange: Range, lines: number): boolean {
   const isAfter = (a: Range['start'], line: number, b: Range['start']) =>
     a.line + line > b.line || (a.line + line === b.line && a.character > b.character)
   const endsBefore =
-    end.line + lines < other.start.line ||
-    (end.line + lines === other.start.line && end.character < other.start.character)
-  return !isAfter(start, lines, other.end) && !endsBefore
+    end.line + lines < otherRange.start.line ||
+    (end.line + lines === otherRange.start.line && end.character < otherRange.start.character)
+  return !isAfter(start, lines, otherRange.end) && !endsBefore
 }

@@ -45,12 +45,12 @@ function toPicture(reach: Reach, params: unknown): ReachPicture {
 /** Lines and boxes link to their places if the client names the command that shows one. */
 function pictureOf(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
   const { revealCommand, nonce } = isObject(params) ? params : {}
-  const own = typeof nonce === 'string' ? { nonce, pageNotes } : {}
-  if (typeof revealCommand !== 'string') return svgOf(reach, own)
+  const pageOptions = typeof nonce === 'string' ? { nonce, pageNotes } : {}
+  if (typeof revealCommand !== 'string') return svgOf(reach, pageOptions)
   const link = (place: FileRange | undefined) =>
     place && `command:${revealCommand}?${encodeURIComponent(JSON.stringify([place.uri, place.range]))}`
   return svgOf(reach, {
-    ...own,
+    ...pageOptions,
     ruleLink: rule => link(placeOfRule(reach, rule)),
     endLink: end => link(placeOfEnd(reach, end)),
   })
@@ -84,7 +84,7 @@ const toRows = (reach: Reach, groups: readonly EndpointGroup[]): ReachRow[] =>
   )
 
 function toPart(reach: Reach, { text, rule, policy }: ReasonPart): ReachPart {
-  const found =
+  const range =
     rule !== undefined ? placeOfRule(reach, rule) : policy !== undefined ? reach.policies[policy] : undefined
-  return found ? { text, place: { uri: found.uri, range: found.range } } : { text }
+  return range ? { text, place: { uri: range.uri, range: range.range } } : { text }
 }

@@ -99,12 +99,12 @@ export function createReports(
     const { uri, revision } = document
     await nextTurn()
     const isOver = () => document.revision !== revision || !last.has(uri)
-    const found = isOver()
+    const checked = isOver()
       ? undefined
       : await runCancellable(partsOf(document, fileContext, Number.POSITIVE_INFINITY), isOver)
     const said = last.get(uri)
-    if (!found || !said) return
-    const items = found.parts.map(part => itemsOf(part, fileContext))
+    if (!checked || !said) return
+    const items = checked.parts.map(part => itemsOf(part, fileContext))
     if (!isSame(said.items, items)) for (const listener of listeners) listener(uri)
   }
 
@@ -117,14 +117,14 @@ export function createReports(
           ...fileContextOf(sources, uri, options),
           ...(tells && { writingIn: writingIn(document) }),
         }
-        const found = silent
+        const checked = silent
           ? { parts: [], isBehind: false }
           : await runCancellable(partsOf(document, fileContext, atOnce), isStale)
-        if (!found) return undefined
+        if (!checked) return undefined
         if (document.revision !== revision) continue
-        const items = found.parts.map(part => itemsOf(part, fileContext))
+        const items = checked.parts.map(part => itemsOf(part, fileContext))
         const report = { version, id: idOf(uri, items), items: mostDiagnostics(items.flat()) }
-        if (found.isBehind) void catchUp(document, fileContext)
+        if (checked.isBehind) void catchUp(document, fileContext)
         return report
       }
     },
@@ -140,4 +140,5 @@ function writingIn({ writing, stream }: OpenDocument): FileContext['writingIn'] 
 
 /** An edited document usually has the same problems as before, and then the client needs no new report. */
 const isSame = (a: readonly Diagnostic[][], b: readonly Diagnostic[][]): boolean =>
-  a.length === b.length && a.every((own, i) => own === b[i] || JSON.stringify(own) === JSON.stringify(b[i]))
+  a.length === b.length &&
+  a.every((diagnostics, i) => diagnostics === b[i] || JSON.stringify(diagnostics) === JSON.stringify(b[i]))

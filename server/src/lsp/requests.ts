@@ -78,10 +78,13 @@ export function createRequests(connection: Connection, session: Session, lifecyc
 }
 
 async function inFull<R>(answer: HandlerResult<R>, { document }: OpenText, token: CancellationToken): Promise<R> {
-  const found = await answer
-  if (!isTask(found)) return found
+  const resultOrTask = await answer
+  if (!isTask(resultOrTask)) return resultOrTask
   const { revision } = document
-  const result = await runCancellable(found, () => token.isCancellationRequested || document.revision !== revision)
+  const result = await runCancellable(
+    resultOrTask,
+    () => token.isCancellationRequested || document.revision !== revision,
+  )
   if (result !== undefined) return result
   throwIfCancelled(token)
   throw modified()

@@ -7,7 +7,7 @@ import { moveRange } from './to-diagnostic.ts'
 
 /** The safe fixes of the whole file. Documents without problems are not checked again. */
 export function* safeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
-  const found: TextEdit[] = []
+  const fileEdits: TextEdit[] = []
   for (const at of stream.documents) {
     const { problems } = yield* session.checker.asTask(uri, at, fileContext)
     yield
@@ -17,7 +17,7 @@ export function* safeEdits({ session, uri, stream, fileContext }: OpenText): Tas
     const edits = yield* fixDocument(at.document, text =>
       text === at.document.text ? problems : problemsIn(uri, text, fileContext.options),
     )
-    for (const { range, newText } of edits) found.push({ range: moveRange(range, at.line), newText })
+    for (const { range, newText } of edits) fileEdits.push({ range: moveRange(range, at.line), newText })
   }
-  return found
+  return fileEdits
 }

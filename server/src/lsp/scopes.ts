@@ -35,9 +35,9 @@ export function createScopes({ workspace, downloadCache, initial, ask }: Setting
   let pushed: EditorSettings = {}
 
   const read = async (uri: string): Promise<FileSettings> => {
-    const own = ask ? readSettings(await ask(uri).catch(() => undefined)) : pushed
+    const editorSettings = ask ? readSettings(await ask(uri).catch(() => undefined)) : pushed
     const file = workspace.configurationFor(uri)
-    const settings = combineSettings(own, base, file?.config)
+    const settings = combineSettings(editorSettings, base, file?.config)
     const silent = settings.enable === false || file?.ignores(uri) === true || downloadCache.contains(uri)
     workspace.setVersion(uri, settings.kubernetesVersion)
     return { settings, options: checkOptions(settings), silent }
@@ -45,9 +45,9 @@ export function createScopes({ workspace, downloadCache, initial, ask }: Setting
 
   return {
     of(uri) {
-      const found = known.get(uri) ?? read(uri)
-      known.set(uri, found)
-      return found
+      const fileSettings = known.get(uri) ?? read(uri)
+      known.set(uri, fileSettings)
+      return fileSettings
     },
     push(settings) {
       pushed = readSettings(settings)

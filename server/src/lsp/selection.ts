@@ -73,13 +73,14 @@ async function readCluster(
 /** The option `deployment` for a choice; undefined if the files do not have it any more. */
 export function deploymentFor(choice: DeploymentChoice, snapshot: Snapshot): ExplainOptions['deployment'] {
   const { name, kustomize, helm } = choice
-  if (name !== undefined) return snapshot.settings.deployments?.some(one => one.name === name) ? name : undefined
+  if (name !== undefined)
+    return snapshot.settings.deployments?.some(deployment => deployment.name === name) ? name : undefined
   if (helm !== undefined) return snapshot.project().charts.folders.has(folderPath(helm)) ? choice : undefined
   const path = folderPath(kustomize ?? '')
   // By its name, it keeps the other deployments of its cluster.
   if (runSync(snapshot.deployments()).built.some(deployment => deployment.path === path)) return snapshot.nameOf(path)
-  const all = runSync(snapshot.withDefinitions(undefined).deployments()).built
-  return all.some(one => one.path === path) ? choice : undefined
+  const deployments = runSync(snapshot.withDefinitions(undefined).deployments()).built
+  return deployments.some(deployment => deployment.path === path) ? choice : undefined
 }
 
 /** The files of a selected chart are also checked with its values and release name. Others keep their own deployments. */

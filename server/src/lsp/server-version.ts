@@ -8,12 +8,12 @@ import { supportedObjects } from '../workspace/supported-objects.ts'
 /** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
 export function optionsFor(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
   const first = snapshot.files.get(uri)?.stream().documents[0]
-  const [found] =
+  const [policy] =
     options.kubernetesVersion === undefined && first && /audit\.k8s\.io|\blevel\b/.test(first.document.text)
       ? supportedObjects(uri, first)
       : []
-  if (!found || found.object.clusterVersion !== undefined) return options
-  const version = withServerVersion(found, () => snapshot.written().policies).object.clusterVersion
+  if (!policy || policy.object.clusterVersion !== undefined) return options
+  const version = withServerVersion(policy, () => snapshot.written().policies).object.clusterVersion
   return version === undefined ? options : withVersion(options)(version)
 }
 

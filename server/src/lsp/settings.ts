@@ -33,7 +33,7 @@ export function readSettings(value: unknown): EditorSettings {
     rules: mapOf(value.rules, ruleSetting),
     bucketPermission: readBucketPermission(value.bucketPermission),
   }
-  return Object.fromEntries(Object.entries(settings).filter(([, one]) => one !== undefined))
+  return Object.fromEntries(Object.entries(settings).filter(([, setting]) => setting !== undefined))
 }
 
 /** The first settings, with missing values from the second. Rules and feature gates are merged one by one. */
@@ -51,8 +51,12 @@ const overlay = (first: EditorSettings, second: EditorSettings): EditorSettings 
  * The editor's settings override the project's configuration, but the presets of both are on. Text without effect only
  * fades in an editor, so that preset is the editor's default.
  */
-export function combineSettings(own: EditorSettings, initial: EditorSettings, config: Config = {}): EditorSettings {
-  const editor = overlay(own, initial)
+export function combineSettings(
+  editorSettings: EditorSettings,
+  initial: EditorSettings,
+  config: Config = {},
+): EditorSettings {
+  const editor = overlay(editorSettings, initial)
   return { ...overlay(editor, config), presets: [...(editor.presets ?? ['tidy']), ...(config.presets ?? [])] }
 }
 
@@ -84,7 +88,9 @@ function otherServer(value: unknown): boolean | undefined {
 function readBucketPermission(value: unknown): Partial<BucketPermission> | undefined {
   if (!isObject(value)) return undefined
   const { annotation, label, group, resources } = value
-  const listed = Array.isArray(resources) ? resources.filter(one => typeof one === 'string' && one !== '') : []
+  const listed = Array.isArray(resources)
+    ? resources.filter(resource => typeof resource === 'string' && resource !== '')
+    : []
   const names = { annotation: text(annotation), label: text(label), group: text(group) }
   const given = Object.entries(names).filter(([, name]) => name !== undefined && name !== '')
   return { ...Object.fromEntries(given), ...(listed.length > 0 && { resources: listed }) }
@@ -94,6 +100,6 @@ const ruleSetting = (value: unknown): RuleSetting | undefined => RULE_SETTINGS.f
 
 function mapOf<T>(value: unknown, read: (value: unknown) => T | undefined): Record<string, T> | undefined {
   if (!isObject(value)) return undefined
-  const entries = Object.entries(value).map(([key, one]) => [key, read(one)] as const)
+  const entries = Object.entries(value).map(([key, entryValue]) => [key, read(entryValue)] as const)
   return Object.fromEntries(entries.filter((entry): entry is readonly [string, T] => entry[1] !== undefined))
 }

@@ -46,10 +46,10 @@ export function* documentSymbols({
   options,
 }: OpenText): Task<DocumentSymbol[] | SymbolInformation[]> {
   const outliner = session.memo(createOutliner)
-  const all = yield* flatMapTask(stream.documents, at =>
+  const fullOutline = yield* flatMapTask(stream.documents, at =>
     outliner.of(uri, at, options).map(symbol => moved(symbol, at.line)),
   )
-  const symbols = [...shorten(all, DISPLAY_LIMITS.entries, OUTLINE)]
+  const symbols = [...shorten(fullOutline, DISPLAY_LIMITS.entries, OUTLINE)]
   return session.client.nestedSymbols ? symbols : symbols.flatMap(flat(uri, undefined))
 }
 

@@ -17,16 +17,16 @@ export const workloads = async (text: OpenText, params: unknown): Promise<Task<W
 function* workloadsIn({ snapshot, options }: Asked, text: OpenText, params: unknown): Task<WorkloadsResult> {
   const { session, uri, stream } = text
   const deployed = yield* deploymentWithNames(snapshot, options)
-  const all = deployed.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
-  const namespaces = [...new Set(all.map(({ namespace }) => namespace))]
-    .filter(one => one !== FILES_NAMESPACE && !hasPlaceholder(one))
+  const workloads = deployed.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+  const namespaces = [...new Set(workloads.map(({ namespace }) => namespace))]
+    .filter(namespace => namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace))
     .sort()
   const position =
     isObject(params) && params.position ? session.converter.position(stream, positionIn(params)) : undefined
   const at = position && documentAt(stream, position)
   const object = position && at && (objectsAt(deployed, at, position)[0] ?? manifestAt(uri, stream, position))
   const { namespace, workload } = scopesOf(object, options.namespace)
-  const titles = all.map(workloadAddress).sort()
+  const titles = workloads.map(workloadAddress).sort()
   const needsDownload = deployed.chosen.some(({ gaps }) => gaps.some(({ remote }) => remote !== undefined))
   return {
     namespaces,

@@ -213,7 +213,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     async addValues(uri, values) {
       await now.listed
       const known = now.store.groupOf(uri).values
-      const added = values.filter(one => !known.has(one) && known.add(one))
+      const added = values.filter(value => !known.has(value) && known.add(value))
       if (added.length > 0) await readAgain(added)
     },
     setVersion: (uri, version) => void versions.set(now.store.groupNameOf(uri), version),

@@ -42,8 +42,10 @@ export function withBody(
 
 /** It is unknown unless all objects with this name agree. */
 function signerOf(about: LineObject, files: RequestFiles | undefined): Partial<RequestBody> {
-  const found = about.body ? [about] : files?.objectsOfKind?.(SIGNING_REQUEST).filter(({ name }) => name === about.name)
-  const [signerName, ...others] = new Set(found?.map(({ body }) => body?.signerName))
+  const signingRequests = about.body
+    ? [about]
+    : files?.objectsOfKind?.(SIGNING_REQUEST).filter(({ name }) => name === about.name)
+  const [signerName, ...others] = new Set(signingRequests?.map(({ body }) => body?.signerName))
   return signerName && others.length === 0 ? { signerName } : {}
 }
 

@@ -146,10 +146,10 @@ export function connectionWords(words: readonly Word[]): Word[] {
 const portAndProtocol = (word: Word): Word[] => cut(word, PORT_AND_PROTOCOL.exec(word.text)?.[0].length, 0)
 
 function atArrow(word: Word): Word[] {
-  const found = ARROW.exec(word.text)
-  if (!found || word.quoted) return [word]
-  const after = found.index + found[0].length
-  return [piece(word, 0, found.index), piece(word, found.index, after), piece(word, after)].filter(
+  const arrowMatch = ARROW.exec(word.text)
+  if (!arrowMatch || word.quoted) return [word]
+  const after = arrowMatch.index + arrowMatch[0].length
+  return [piece(word, 0, arrowMatch.index), piece(word, arrowMatch.index, after), piece(word, after)].filter(
     ({ text }) => text !== '',
   )
 }

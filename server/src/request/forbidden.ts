@@ -53,7 +53,7 @@ const quotedIn = (text = ''): string[] => Array.from(text.matchAll(/"([^"]*)"/g)
  */
 export function escalatingRequests(given: string, namespace: string): ApiRequest[] {
   const text = given.replace(/\\+("?)/g, (_, quote) => quote || '\\')
-  const found = Array.from(text.matchAll(ESCALATION), (match): ApiRequest => {
+  const requests = Array.from(text.matchAll(ESCALATION), (match): ApiRequest => {
     const [, resource = '', name = '', user = '', groups, missing = ''] = match
     const rules = missing
       .split('}')
@@ -68,7 +68,7 @@ export function escalatingRequests(given: string, namespace: string): ApiRequest
       isPasted: true,
     }
   })
-  return withoutRepetition(found)
+  return withoutRepetition(requests)
 }
 
 /** One list of `{APIGroups:[""], Resources:["pods"], Verbs:["get" "list"]}`. */

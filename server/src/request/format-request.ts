@@ -49,6 +49,6 @@ const formatActing = ({ actingAs }: ApiRequest): string =>
 function formatUser({ user, groups }: Pick<RequestAttributes, 'user' | 'groups'>): string | undefined {
   if (user === undefined) return undefined
   const implied = impliedGroups(user)
-  const own = groups.filter(group => !implied.includes(group))
-  return (user || '""') + (own.length > 0 ? ` (${own.join(', ')})` : '')
+  const explicitGroups = groups.filter(group => !implied.includes(group))
+  return (user || '""') + (explicitGroups.length > 0 ? ` (${explicitGroups.join(', ')})` : '')
 }

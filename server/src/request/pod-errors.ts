@@ -65,11 +65,11 @@ function whyNotByPolicy(text: string): string | undefined {
 
 const NO_NETWORK: FileNetwork = { services: [], hasGaps: false, isDenied: () => false }
 
-function readMountError(text: string, volume: string, all: readonly FilePod[], home: string): ParsedRequest {
+function readMountError(text: string, volume: string, filePods: readonly FilePod[], home: string): ParsedRequest {
   const [, namespace, name] = POD.exec(text) ?? []
   const isMeant = (pod: FilePod) =>
     (name === undefined || pod.isNamed(name)) && (namespace === undefined || (pod.namespace ?? namespace) === namespace)
-  const pods = all.filter(pod => isMeant(pod) && pod.volumes().includes(volume))
+  const pods = filePods.filter(pod => isMeant(pod) && pod.volumes().includes(volume))
   if (pods.length === 0) {
     const message = `No such pod in the files has a volume "${volume}". Name the pod and its volume, as in "${EXAMPLES.mount}".`
     return requestProblem(0, message)

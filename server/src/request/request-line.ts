@@ -40,7 +40,7 @@ function says(line: string | undefined, request: ApiRequest): boolean {
   const parsed = parseRequest(line)
   const [read, ...more] = 'requests' in parsed ? parsed.requests : []
   if (!read || !('verb' in read) || more.length > 0) return false
-  const meaningOf = (one: ApiRequest) => JSON.stringify([authorizedRequest(one), one.labels])
+  const meaningOf = (apiRequest: ApiRequest) => JSON.stringify([authorizedRequest(apiRequest), apiRequest.labels])
   return meaningOf(read) === meaningOf(request)
 }
 

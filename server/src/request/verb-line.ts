@@ -39,9 +39,9 @@ export function parseVerbLine(
 ): ParsedRequest {
   const [verb, resource] = words
   if (!verb || !LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
-  const { own, place, who } = splitClauses(words.slice(1))
+  const { own: targetWords, place, who } = splitClauses(words.slice(1))
   if (!resource || resource.text.startsWith('-')) return withoutResource(verb, resource?.offset ?? line.length)
-  const args = readFlags(own, FLAGS, line.length)
+  const args = readFlags(targetWords, FLAGS, line.length)
   if ('problem' in args) return args
   const user = who.length > 0 ? readUserWords(who, line.length) : userOf(args, defaultUser())
   if (place && !place.namespace) return requestProblem(line.length, 'A namespace is missing after "in".')
@@ -76,7 +76,7 @@ export function parseCanI(
   )
   return 'problem' in parsed
     ? parsed
-    : { requests: parsed.requests.map(one => ('verb' in one ? asReviewed(one) : one)) }
+    : { requests: parsed.requests.map(request => ('verb' in request ? asReviewed(request) : request)) }
 }
 
 /** kubectl reads "pods/log" as a pod named log, and has --subresource (pkg/cmd/auth/cani.go). */
@@ -122,12 +122,12 @@ function splitClauses(words: readonly Word[]): Clauses {
   const isWord = (text: string) => (word: Word, i: number) => i > 0 && !word.quoted && word.text === text
   const flagless = words.map((word, i) => (takesValue(words[i - 1]) ? { ...word, quoted: true } : word))
   const as = flagless.findIndex(isWord('as'))
-  const own = as < 0 ? [...words] : words.slice(0, as)
+  const targetWords = as < 0 ? [...words] : words.slice(0, as)
   const who = as < 0 ? [] : words.slice(as)
-  const at = flagless.slice(0, own.length).findIndex(isWord('in'))
-  if (at < 0) return { own, place: undefined, who }
-  const [, namespace] = own.splice(at, 2)
-  return { own, place: { namespace }, who }
+  const at = flagless.slice(0, targetWords.length).findIndex(isWord('in'))
+  if (at < 0) return { own: targetWords, place: undefined, who }
+  const [, namespace] = targetWords.splice(at, 2)
+  return { own: targetWords, place: { namespace }, who }
 }
 
 const takesValue = (word: Word | undefined): boolean => word !== undefined && FLAGS.get(word.text)?.takes === 'value'

@@ -41,7 +41,7 @@ function linesOf({ location, deployments, lines }: Block, paint: Paint): string[
   // The name of a file already shows the folder or chart that it is in.
   const isEvident =
     deployments.length === 1 &&
-    deployments.every(one => ['', '.'].includes(one) || `${location?.uri}/`.startsWith(`${one}/`))
+    deployments.every(deployment => ['', '.'].includes(deployment) || `${location?.uri}/`.startsWith(`${deployment}/`))
   const cause = [place, !isEvident && `for ${formatShortList(deployments, identity)}`].filter(Boolean).join(', ')
   const lineText = ({ sign, text, danger, gap }: Line) =>
     `  ${paint.result(RESULTS[sign], `${sign} ${printable(text)}`)}` +

@@ -10,12 +10,13 @@ interface Placed {
 
 /** In a running cluster, a place has the name of its `object` instead of a range, and a fix has no edits. */
 export function jsonText(value: unknown, { nameObject }: Pick<View, 'nameObject'>, indent?: number): string {
-  const named = (_: string, one: Placed | null | undefined) => {
-    if (Array.isArray(one?.edits)) return { ...one, edits: one.edits.filter(({ uri }) => !nameObject?.(uri)) }
-    const place = one?.range && one.uri && nameObject?.(one.uri, one.range)
-    if (!place) return one
-    const { range, path, ...rest } = one
-    return { ...rest, object: place.slice(`${one.uri}: `.length), path: path && pathInObject(path) }
+  const named = (_: string, property: Placed | null | undefined) => {
+    if (Array.isArray(property?.edits))
+      return { ...property, edits: property.edits.filter(({ uri }) => !nameObject?.(uri)) }
+    const place = property?.range && property.uri && nameObject?.(property.uri, property.range)
+    if (!place) return property
+    const { range, path, ...rest } = property
+    return { ...rest, object: place.slice(`${property.uri}: `.length), path: path && pathInObject(path) }
   }
   return `${JSON.stringify(value, nameObject && named, indent)}\n`
 }

@@ -9,8 +9,11 @@ export function junit({ problems, files }: CheckReport, view: View = { color: fa
   const suites = [...new Set([...files, ...problems.map(({ uri }) => uri)])]
   const byFile = new Map(suites.map(uri => [uri, [] as Problem[]]))
   for (const problem of problems) byFile.get(problem.uri)?.push(problem)
-  const lines = Array.from(byFile, ([uri, own]) => suite(uri, own, view)).flat()
-  const tests = Array.from(byFile.values(), own => Math.max(own.length, 1)).reduce((sum, n) => sum + n, 0)
+  const lines = Array.from(byFile, ([uri, fileProblems]) => suite(uri, fileProblems, view)).flat()
+  const tests = Array.from(byFile.values(), fileProblems => Math.max(fileProblems.length, 1)).reduce(
+    (sum, n) => sum + n,
+    0,
+  )
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     element('testsuites', { name: 'whichrule', tests, failures: failures(problems) }),

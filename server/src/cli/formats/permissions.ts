@@ -38,17 +38,18 @@ export function permissionsText(
 export function holdersText({ holders, byOtherVerbs, ...notes }: Holders, request: ApiRequest, view: View): string {
   const paint = paintFor(view.color)
   const { user, groups, ...asked } = request
-  const rowOf = (one: Holder, index: number) => ({
+  const rowOf = (holder: Holder, index: number) => ({
     cells: [
-      index === 0 ? holderName(one) : '',
-      ...(one.verb ? [one.verb] : []),
-      ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(one.grantedIn)] : []),
-      countRuleFromOne(one.by),
-      bindingInWords(one),
+      index === 0 ? holderName(holder) : '',
+      ...(holder.verb ? [holder.verb] : []),
+      ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(holder.grantedIn)] : []),
+      countRuleFromOne(holder.by),
+      bindingInWords(holder),
     ],
-    where: formatLocation(one, view.nameObject),
+    where: formatLocation(holder, view.nameObject),
   })
-  const rowsOf = (all: Holder[]) => [...groupBy(all, holderName).values()].flatMap(own => own.map(rowOf))
+  const rowsOf = (listedHolders: Holder[]) =>
+    [...groupBy(listedHolders, holderName).values()].flatMap(subjectHolders => subjectHolders.map(rowOf))
   return lines([
     paint.bold(printable(grantTitle(asked))),
     ...(holders.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : table(rowsOf(holders), paint)),
@@ -85,4 +86,4 @@ function table(rows: readonly TableRow[], paint: Paint): string[] {
 const formatLocation = ({ uri, range }: { uri: string; range: Range }, nameObject: View['nameObject']): string =>
   nameObject?.(uri, range) ?? `${uri}:${range.start.line + 1}`
 
-const lines = (all: readonly string[]): string => `${all.join('\n')}\n`
+const lines = (texts: readonly string[]): string => `${texts.join('\n')}\n`

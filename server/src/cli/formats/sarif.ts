@@ -66,7 +66,7 @@ function sarifResult(problem: Problem, view: View) {
       ...location(place.uri, place.range, '', view),
       message: { text: place.message },
     })),
-    fixes: fixes.filter(({ edits }) => !edits.some(one => view.nameObject?.(one.uri))).map(fixOf),
+    fixes: fixes.filter(({ edits }) => !edits.some(edit => view.nameObject?.(edit.uri))).map(fixOf),
     properties: { severity, ...(versions !== undefined && { versions }) },
   }
 }

@@ -13,7 +13,7 @@ export function text(report: CheckReport, { color, nameObject }: View): string {
   const paint = paintFor(color)
   const { problems, texts, minor = [] } = report
   const blocks = problemBlocks(problems, texts, paint, nameObject)
-  const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one))
+  const least = SEVERITIES.findLast(level => minor.some(({ severity }) => severity === level))
   const hasFiles = report.writable.size + report.notUtf8.size > 0
   const advice = [
     ...(least ? [`Not shown: ${bySeverity(minor).join(', ')}. List them with --severity ${least}.`] : []),

@@ -75,10 +75,10 @@ function matchEvent(text: string, start: number): RegExpExecArray | null {
 
 /** undefined if the line has another form, or escapes in a text that is needed. */
 function readQuickly(text: string, start: number, names: ReadonlySet<string>): string | undefined {
-  const found = matchEvent(text, start)
-  if (!found) return undefined
+  const match = matchEvent(text, start)
+  if (!match) return undefined
   const [, level, stage, path = '', verb, user = '', groups = '', resource, namespace, name, apiGroup, subresource] =
-    found
+    match
   if (resource === undefined && path.includes('%')) return undefined
   // The namespace in objectRef can be from the body, which the policy did not see.
   if (namespace && !path.includes('/namespaces/')) return undefined

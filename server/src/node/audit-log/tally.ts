@@ -97,14 +97,14 @@ const canHaveBody = ({ level, events = [] }: AuditOutcome, stage: AuditStage): b
     : events.some(event => event.stage === stage && event.requestObject)
 
 function removedBytes({ request, response }: BodySizes, { level, omitManagedFields }: RuleOutcome): number {
-  const removed = ({ all, managedFields }: BodySizes['request'], isLogged: boolean) =>
-    !isLogged ? all : omitManagedFields ? managedFields : 0
+  const removed = ({ all: bodyBytes, managedFields }: BodySizes['request'], isLogged: boolean) =>
+    !isLogged ? bodyBytes : omitManagedFields ? managedFields : 0
   return removed(request, level !== 'Metadata') + removed(response, level === 'RequestResponse')
 }
 
-function forgetSmallSources({ bytes: all, rows }: Totals): void {
+function forgetSmallSources({ bytes: totalBytes, rows }: Totals): void {
   for (const { sources } of rows.values()) {
-    for (const [key, { bytes }] of sources) if (bytes < all * SMALLEST_SHARE) sources.delete(key)
+    for (const [key, { bytes }] of sources) if (bytes < totalBytes * SMALLEST_SHARE) sources.delete(key)
   }
 }
 
@@ -133,8 +133,8 @@ export const isLoggedSource = ({ level, isStageOmitted }: Pick<LogRule, 'level' 
 
 /** The value of a key, which is created if it is missing. */
 function entryOf<V>(map: Map<string, V>, key: string, create: () => V): V {
-  const found = map.get(key)
-  if (found !== undefined) return found
+  const existingValue = map.get(key)
+  if (existingValue !== undefined) return existingValue
   const created = create()
   map.set(key, created)
   return created

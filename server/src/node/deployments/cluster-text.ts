@@ -48,7 +48,7 @@ const UNUSED: ReadonlySet<string> = new Set(['containerStatuses', 'kubectl.kuber
 
 /** One List as JSON, and the line on which each object starts. */
 export function printObjects(objects: readonly StoredObject[]): { text: string; places: StoredCluster['places'] } {
-  const texts = objects.map(one => JSON.stringify(one, (key, value) => (UNUSED.has(key) ? undefined : value), 1))
+  const texts = objects.map(object => JSON.stringify(object, (key, value) => (UNUSED.has(key) ? undefined : value), 1))
   let next = 1
   const places = objects.map(({ kind, metadata: { namespace, name } = {} }, i) => {
     const line = next

@@ -62,25 +62,31 @@ export async function readCluster(
 ): Promise<ClusterObjects> {
   const kubectl: Kubectl = (...args) => runTool('kubectl', [...args, `--context=${context}`], signal)
   // This call is alone, because it can make the user log in.
-  const all = parseResources(await kubectl('api-resources', '--no-headers').catch(incompleteNames))
-  const served = all.filter(({ isBuiltIn, kind }) => !question.onlyPolicies || (isBuiltIn && POLICY_KINDS.test(kind)))
+  const apiResources = parseResources(await kubectl('api-resources', '--no-headers').catch(incompleteNames))
+  const served = apiResources.filter(
+    ({ isBuiltIn, kind }) => !question.onlyPolicies || (isBuiltIn && POLICY_KINDS.test(kind)),
+  )
   const needed = RESOURCES.flatMap(([users, names]) => {
-    const analyzers = users.filter(one => question.analyzers?.includes(one) ?? true)
-    const own = analyzers.length > 0 ? names.split(/\s+/) : []
-    return own.flatMap(name => served.filter(one => one.name === name).map(resource => ({ ...resource, analyzers })))
+    const analyzers = users.filter(analyzer => question.analyzers?.includes(analyzer) ?? true)
+    const resourceNames = analyzers.length > 0 ? names.split(/\s+/) : []
+    return resourceNames.flatMap(name =>
+      served.filter(servedResource => servedResource.name === name).map(resource => ({ ...resource, analyzers })),
+    )
   })
   const [version, current] = await Promise.all([
     readVersion(kubectl),
     kubectl('config', 'view', '--minify', '--output=jsonpath={..namespace}'),
   ])
-  const tried = [...new Set([...(question.namespaces ?? []), current || 'default'].flatMap(one => one || []))]
+  const tried = [
+    ...new Set([...(question.namespaces ?? []), current || 'default'].flatMap(namespace => namespace || [])),
+  ]
   const lists = await readLists(needed, tried, kubectl)
   // No answer can do without the namespaced resources of Kubernetes itself.
   const failed = lists.flatMap(({ objects, resource }) => (!objects && isEssential(resource) ? resource : []))
-  const lacks = needed.flatMap(one => (failed.includes(one) ? one.analyzers : []))
+  const lacks = needed.flatMap(resource => (failed.includes(resource) ? resource.analyzers : []))
   const where = lists.find(({ namespace }) => namespace)?.namespace ?? listOr(tried)
   const unread = failed[0] ? [`Its user cannot list ${listAnd(failed.map(pluralKind))} in namespace ${where}.`] : []
-  if (failed[0] && needed.every(({ analyzers }) => analyzers.every(one => lacks.includes(one))))
+  if (failed[0] && needed.every(({ analyzers }) => analyzers.every(analyzer => lacks.includes(analyzer))))
     throw new RenderError('the objects for this question cannot be read.', unread[0])
   const { text, places } = printObjects([...lists.flatMap(({ objects = [] }) => objects), ...definitionsOf(served)])
   const gaps = gapsOf(lists, context)
@@ -139,8 +145,12 @@ async function readLists(
         throw error
       },
     )
-  const all = await get(needed.map(({ name }) => name).join(), '--all-namespaces')
-  if (all) return needed.map(resource => ({ resource, objects: all.items?.filter(one => isOf(resource, one)) ?? [] }))
+  const combinedList = await get(needed.map(({ name }) => name).join(), '--all-namespaces')
+  if (combinedList)
+    return needed.map(resource => ({
+      resource,
+      objects: combinedList.items?.filter(object => isOf(resource, object)) ?? [],
+    }))
   const whole: List[] = await Promise.all(
     needed.map(async resource => ({ resource, objects: (await get(resource.name, '--all-namespaces'))?.items })),
   )
@@ -148,12 +158,12 @@ async function readLists(
     const { resource, objects } = list
     // A role in a namespace can allow to get the Namespace itself.
     const args = resource.namespaced ? [resource.name, `--namespace=${namespace}`] : [`namespaces/${namespace}`]
-    const own = !objects && (resource.namespaced || resource.name === 'namespaces') && (await get(...args))
-    return own ? { resource, objects: own.items ?? [own], namespace } : list
+    const namespaceResult = !objects && (resource.namespaced || resource.name === 'namespaces') && (await get(...args))
+    return namespaceResult ? { resource, objects: namespaceResult.items ?? [namespaceResult], namespace } : list
   }
   for (const namespace of namespaces) {
     const lists = await Promise.all(whole.map(list => readIn(namespace, list)))
-    if (lists.some(one => one.namespace !== undefined)) return lists
+    if (lists.some(list => list.namespace !== undefined)) return lists
   }
   return whole
 }
@@ -167,14 +177,14 @@ function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] 
   const missing = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)
   // The labels of other namespaces are unknown like those of any Namespace that is not in the files.
   const kinds = partial.flatMap(({ resource: { kind } }) => (kind === 'Namespace' ? [] : kind))
-  const [one, many] = [`object outside of namespace ${outside}`, `objects outside of namespace ${outside}`]
+  const [singular, many] = [`object outside of namespace ${outside}`, `objects outside of namespace ${outside}`]
   return [
     ...missing.map(resource => ({
       unlisted: { context, one: resource.kind, many: pluralKind(resource) },
       // Like the labels of a Namespace, the policy of a network plugin can change any answer about a connection.
       kinds: [!resource.isBuiltIn && resource.kind.endsWith('NetworkPolicy') ? 'Namespace' : resource.kind],
     })),
-    ...(outside === undefined ? [] : [{ unlisted: { context, one, many }, kinds, outside }]),
+    ...(outside === undefined ? [] : [{ unlisted: { context, one: singular, many }, kinds, outside }]),
   ].map(gap => ({ ...gap, reason: describeUnlisted([gap.unlisted]).reason, isClusterWide: true }))
 }
 

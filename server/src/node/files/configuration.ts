@@ -55,9 +55,9 @@ export function configurationFinder(
   const find = (folder: string): ConfigFile | undefined => {
     if (known.has(folder)) return known.get(folder)
     const above = dirname(folder)
-    const found = read(join(folder, CONFIG_FILE)) ?? (above === folder ? undefined : find(above))
-    known.set(folder, found)
-    return found
+    const configFile = read(join(folder, CONFIG_FILE)) ?? (above === folder ? undefined : find(above))
+    known.set(folder, configFile)
+    return configFile
   }
   return ({ path }) => find(path === undefined ? resolve(cwd) : dirname(path))
 }

@@ -62,8 +62,9 @@ function writeNew(path: string, content: Buffer, { mode, uid, gid }: Stats): voi
   const descriptor = attempt('no file can be created next to it', () => openSync(path, 'wx', 0o600))
   try {
     writeFileSync(descriptor, content)
-    const own = fstatSync(descriptor)
-    if (own.uid !== uid || own.gid !== gid) attempt('it would lose its owner', () => fchownSync(descriptor, uid, gid))
+    const stats = fstatSync(descriptor)
+    if (stats.uid !== uid || stats.gid !== gid)
+      attempt('it would lose its owner', () => fchownSync(descriptor, uid, gid))
     fchmodSync(descriptor, mode & 0o7777)
     fsyncSync(descriptor)
   } finally {

@@ -65,7 +65,7 @@ function listed(
   spaces: Sizes,
   wordsOf: (verdict: number) => VerdictWords,
 ): EndpointGroup[] {
-  const [own = 0] = members
+  const [firstMember = 0] = members
   const lists = new Map<string, { words: VerdictWords; titles: string[]; ends: number[] }>()
   const listOf = memoize((number: number) => {
     const words = wordsOf(number)
@@ -75,10 +75,10 @@ function listed(
     return list
   })
   for (const j of reach.ends.keys()) {
-    const verdict = direction === 'to' ? reach.matrix[own]?.[j] : reach.matrix[j]?.[own]
-    if (verdict !== undefined && (j !== own || isSeveral(reach, own))) listOf(verdict).ends.push(j)
+    const verdict = direction === 'to' ? reach.matrix[firstMember]?.[j] : reach.matrix[j]?.[firstMember]
+    if (verdict !== undefined && (j !== firstMember || isSeveral(reach, firstMember))) listOf(verdict).ends.push(j)
   }
-  for (const { title, verdict } of reachWorkloadAt(reach, own)?.outside[direction] ?? [])
+  for (const { title, verdict } of reachWorkloadAt(reach, firstMember)?.outside[direction] ?? [])
     listOf(verdict).titles.push(title)
   return Array.from(lists.values(), ({ ends, titles, words: { allowed, ports, reason, parts } }) => ({
     allowed,
@@ -101,21 +101,23 @@ const ORDER: readonly ReachVerdict['allowed'][] = ['all', 'some', 'depends', 'no
 
 /** "everything in db" instead of a long list. */
 function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly number[], spaces: Sizes): string[] {
-  const [own = 0, ...alike] = members
-  const found = new Map<string, string[]>()
+  const [firstMember = 0, ...alike] = members
+  const titlesByNamespace = new Map<string, string[]>()
   const others: string[] = []
   for (const i of wanted) {
     const end = reach.ends[i]
     if (end?.type === 'others') others.push(end.title)
     if (end?.type !== 'workload') continue
-    const titles = found.get(end.namespace) ?? []
-    if (titles.length === 0) found.set(end.namespace, titles)
-    titles.push(i === own && alike.length === 0 ? 'its own pods' : end.title)
+    const titles = titlesByNamespace.get(end.namespace) ?? []
+    if (titles.length === 0) titlesByNamespace.set(end.namespace, titles)
+    titles.push(i === firstMember && alike.length === 0 ? 'its own pods' : end.title)
   }
-  const itself = isSeveral(reach, own) ? undefined : reachWorkloadAt(reach, own)?.namespace
-  const named = Array.from(found, ([namespace, titles]) => {
-    const all = (spaces.get(namespace) ?? 0) - (namespace === itself ? 1 : 0)
-    return titles.length === all && all > 2 && namespace !== '' ? [`everything in ${namespace}`] : titles
+  const itself = isSeveral(reach, firstMember) ? undefined : reachWorkloadAt(reach, firstMember)?.namespace
+  const named = Array.from(titlesByNamespace, ([namespace, titles]) => {
+    const workloadCount = (spaces.get(namespace) ?? 0) - (namespace === itself ? 1 : 0)
+    return titles.length === workloadCount && workloadCount > 2 && namespace !== ''
+      ? [`everything in ${namespace}`]
+      : titles
   })
   return [...named.flat(), ...others]
 }

@@ -76,17 +76,19 @@ interface CellLine {
 function tableHeadings(reach: Reach): HeadingCell[] {
   const actors = actorsOf(reach)
   const rest = actors.at(-1)
-  const own = actors.filter(({ inScope }) => inScope)
-  const around = actors.filter(actor => !actor.inScope && actor !== rest && !(rest && isLike(reach, own, actor, rest)))
-  const named = [...own, ...around].map(actor => ({ title: actor.title, actor }))
+  const scopedActors = actors.filter(({ inScope }) => inScope)
+  const around = actors.filter(
+    actor => !actor.inScope && actor !== rest && !(rest && isLike(reach, scopedActors, actor, rest)),
+  )
+  const named = [...scopedActors, ...around].map(actor => ({ title: actor.title, actor }))
   const others = rest && !rest.inScope ? [{ title: rest.title, actor: rest }] : []
   return [...named, ...others, { title: 'addresses', actor: undefined }]
 }
 
 /** Whether both have the same results with everything in the scope. */
-function isLike({ matrix }: Reach, own: readonly DiagramNode[], a: DiagramNode, b: DiagramNode): boolean {
+function isLike({ matrix }: Reach, scopedActors: readonly DiagramNode[], a: DiagramNode, b: DiagramNode): boolean {
   const [rowA, rowB] = [matrix[a.own] ?? [], matrix[b.own] ?? []]
-  return own.every(({ own: i }) => rowA[i] === rowB[i] && matrix[i]?.[a.own] === matrix[i]?.[b.own])
+  return scopedActors.every(({ own: i }) => rowA[i] === rowB[i] && matrix[i]?.[a.own] === matrix[i]?.[b.own])
 }
 
 /** Empty if there is no verdict for the pair. */

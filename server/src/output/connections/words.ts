@@ -51,10 +51,10 @@ export const reasonInWords = (reach: Reach, verdict: ReachVerdict): string =>
     .join('')
 
 /** The reason in parts. If the policies of the `own` side deny the connection, the other side is left out. */
-export function reasonParts(reach: Reach, verdict: ReachVerdict, own?: 'egress' | 'ingress'): ReasonPart[] {
+export function reasonParts(reach: Reach, verdict: ReachVerdict, preferredSide?: 'egress' | 'ingress'): ReasonPart[] {
   const { allowed, ports, egress, ingress } = verdict
   const open = allowed === 'depends' ? dependsOn(verdict) : []
-  if (open.length === 0) return ruleReasonParts(reach, verdict, own)
+  if (open.length === 0) return ruleReasonParts(reach, verdict, preferredSide)
   const unread = [egress, ingress].find(side => side.allowed === 'depends' && side.dependsOn)
   if (unread) return [{ text: `${unread.dependsOn}, which is not evaluated` }]
   const isEvery = egress.allowed === 'all' && ingress.allowed === 'all'
@@ -62,7 +62,7 @@ export function reasonParts(reach: Reach, verdict: ReachVerdict, own?: 'egress' 
   const allows = ports.length === 0 ? '' : `${allowedPortsInWords(written)}, `
   return [
     { text: `${open.join(' and ')}; ${hasOtherKinds(reach) ? '' : 'NetworkPolicies '}as written: ${allows}` },
-    ...ruleReasonParts(reach, written, own),
+    ...ruleReasonParts(reach, written, preferredSide),
   ]
 }
 
@@ -73,10 +73,14 @@ export const dependsOn = ({ egress, ingress }: ReachVerdict): string[] => [
   ...new Set([egress, ingress].flatMap(side => side.dependsOn ?? [])),
 ]
 
-function ruleReasonParts(reach: Reach, verdict: ReachVerdict, own: 'egress' | 'ingress' | undefined): ReasonPart[] {
+function ruleReasonParts(
+  reach: Reach,
+  verdict: ReachVerdict,
+  preferredSide: 'egress' | 'ingress' | undefined,
+): ReasonPart[] {
   const { allowed, egress, ingress } = verdict
   if (allowed === 'depends') return [{ text: 'hostNetwork' }]
-  if (allowed === 'none') return denial(reach, verdict, own)
+  if (allowed === 'none') return denial(reach, verdict, preferredSide)
   if (egress.why === 'loopback' || ingress.why === 'loopback') return [{ text: 'a pod can always reach itself' }]
   const rules = numbersOfAllowingRules(reach, verdict).map(rule => ({ text: ruleTitle(reach, rule), rule }))
   if (rules.length > 0) return fewParts(rules)
@@ -93,11 +97,15 @@ function ruleReasonParts(reach: Reach, verdict: ReachVerdict, own: 'egress' | 'i
   ]
 }
 
-function denial(reach: Reach, { egress, ingress }: ReachVerdict, own: 'egress' | 'ingress' | undefined): ReasonPart[] {
+function denial(
+  reach: Reach,
+  { egress, ingress }: ReachVerdict,
+  preferredSide: 'egress' | 'ingress' | undefined,
+): ReasonPart[] {
   const leaving = deniedBy(reach, egress, 'at egress')
   const arriving = deniedBy(reach, ingress, 'at ingress')
   const sides = [leaving, arriving].filter(parts => parts.length > 0)
-  const ownPart = own === 'egress' ? leaving : own === 'ingress' ? arriving : []
+  const ownPart = preferredSide === 'egress' ? leaving : preferredSide === 'ingress' ? arriving : []
   const [first, second] = ownPart.length > 0 ? [ownPart] : sides
   if (!first) return [{ text: 'egress and ingress allow different ports' }]
   return [{ text: 'denied ' }, ...first, ...(second ? [{ text: ', ' }, ...second] : [])]

@@ -82,18 +82,19 @@ export function totalsOf(given: Diff): string {
   })
   const { permissions, audit, drivers } = diff
   const connections = connectionBlocks(given.connections).flatMap(({ lines }) => lines)
-  const sum = (some: readonly PermissionChange[]) =>
-    some.reduce((all, { rule }) => all + (countPermissions(rule) || 1), 0)
+  const sum = (changes: readonly PermissionChange[]) =>
+    changes.reduce((total, { rule }) => total + (countPermissions(rule) || 1), 0)
   const [gained, lost] = (['gained', 'lost'] as const).map(change =>
-    sum(permissions.filter(one => one.change === change)),
+    sum(permissions.filter(permission => permission.change === change)),
   )
   const subjects = distinct(permissions.map(({ subject }) => subjectName(subject)))
   const whose = subjects.length > 2 ? counted(subjects.length, 'subject') : formatShortList(subjects, identity)
-  const count = <T>(some: readonly T[], passes: (one: T) => unknown) => some.filter(passes).length
+  const count = <T>(items: readonly T[], passes: (item: T) => unknown) => items.filter(passes).length
   const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
   const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]
   const dangerous =
-    sum(permissions.filter(({ danger }) => danger)) + count([...connections, ...audit, ...drivers], one => one.danger)
+    sum(permissions.filter(({ danger }) => danger)) +
+    count([...connections, ...audit, ...drivers], change => change.danger)
   const parts = [
     permissions.length > 0 && `${signed('permission', gained, lost)} for ${whose}`,
     signed('connection', linesThatCount('opened'), linesThatCount('closed')),
@@ -105,7 +106,7 @@ export function totalsOf(given: Diff): string {
     dangerous > 0 && `${dangerous} dangerous`,
     [...permissions, ...connections, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
     given.notCompared.length > 0 &&
-      `${counted(distinct(given.notCompared.map(one => one.reason)).length, 'change')} not compared`,
+      `${counted(distinct(given.notCompared.map(skippedChange => skippedChange.reason)).length, 'change')} not compared`,
   ]
   return parts.filter(Boolean).join(', ') || 'No change'
 }

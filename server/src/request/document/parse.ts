@@ -24,13 +24,13 @@ export const isDocument = (text: string): boolean => /^\s*(?:\{|---|[\w'"-]+:(?:
 
 /** Reads reviews, audit events, lists of them and plain fields; each document of a stream is a request. */
 export function parseRequestDocuments(text: string): ParsedRequest {
-  const found: Request[][] = []
+  const requestsPerDocument: Request[][] = []
   for (const { start, end } of cutDocuments(text)) {
     const read = readDocument(text.slice(start, end), start)
     if ('problem' in read) return read
-    found.push(read.requests)
+    requestsPerDocument.push(read.requests)
   }
-  const requests = found.flat()
+  const requests = requestsPerDocument.flat()
   return requests.length > 0 ? { requests } : requestProblem(0, `No request found. Enter one such as ${EXAMPLES.verb}.`)
 }
 

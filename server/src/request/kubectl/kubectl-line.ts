@@ -28,14 +28,18 @@ export function parseKubectlLine(
   current: string,
   version: Minor,
 ): ParsedRequest {
-  const own = untilPipe(words)
-  const end = own.length < words.length ? (words[own.length]?.offset ?? line.length) : line.length
-  const leading = leadingFlags(own, GLOBAL_FLAGS, end)
+  const commandWords = untilPipe(words)
+  const end = commandWords.length < words.length ? (words[commandWords.length]?.offset ?? line.length) : line.length
+  const leading = leadingFlags(commandWords, GLOBAL_FLAGS, end)
   if (typeof leading !== 'number') return leading
-  const found = findCommand(own.slice(leading), end)
-  if ('problem' in found) return found
-  const { name, count } = found
-  const args = readFlags([...own.slice(0, leading), ...own.slice(leading + count)], flagsOf(name), end)
+  const commandMatch = findCommand(commandWords.slice(leading), end)
+  if ('problem' in commandMatch) return commandMatch
+  const { name, count } = commandMatch
+  const args = readFlags(
+    [...commandWords.slice(0, leading), ...commandWords.slice(leading + count)],
+    flagsOf(name),
+    end,
+  )
   if ('problem' in args) return args
   const user = flagValue(args, '--user')
   const sender = user === undefined ? defaultUser() : userNamed(user)
@@ -47,14 +51,23 @@ export function parseKubectlLine(
     if ('problem' in asked || !review) return asked
     const sentAs = impersonating(review.request, sending)
     const groups = sentAs.actingAs?.groups
-    return { requests: asked.requests.map(one => ({ ...one, ...('groups' in one && groups && { groups }), sentAs })) }
+    return {
+      requests: asked.requests.map(request => ({
+        ...request,
+        ...('groups' in request && groups && { groups }),
+        sentAs,
+      })),
+    }
   }
   const sent = rawRequest(name, sending, end) ?? send(name, sending, end, files)
   if ('problem' in sent) return sent
-  const all = sent.map(one => ({ ...one, request: impersonating(one.request, sending) }))
-  const afterNotFound = withoutRepetition(all.filter(one => one.isAfterNotFound)).requests
+  const sentRequests = sent.map(sentRequest => ({
+    ...sentRequest,
+    request: impersonating(sentRequest.request, sending),
+  }))
+  const afterNotFound = withoutRepetition(sentRequests.filter(sentRequest => sentRequest.isAfterNotFound)).requests
   return {
-    ...withoutRepetition(all.filter(one => !one.isAfterNotFound)),
+    ...withoutRepetition(sentRequests.filter(sentRequest => !sentRequest.isAfterNotFound)),
     ...(afterNotFound.length > 0 && { afterNotFound }),
   }
 }
@@ -118,11 +131,11 @@ function send(name: string, line: CommandLine, end: number, files: RequestFiles 
     const about = object && selected(object, line.args)
     const requests = steps.flatMap(byType => requestsOfSteps(stepsFor(byType, about), about, line))
     const write = isDry ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
-    const own = (write < 0 ? requests : requests.slice(0, write)).map(one => ({
-      ...one,
-      request: withBody(one.request, command, about, line.args, files),
+    const requestsWithBodies = (write < 0 ? requests : requests.slice(0, write)).map(sentRequest => ({
+      ...sentRequest,
+      request: withBody(sentRequest.request, command, about, line.args, files),
     }))
-    return [...own, ...requestsAfterNotFound(command, own, about, line)]
+    return [...requestsWithBodies, ...requestsAfterNotFound(command, requestsWithBodies, about, line)]
   })
   return sent.length > 0 ? sent : requestProblem(end, `${nothing} with these flags.`)
 }

@@ -74,7 +74,7 @@ export interface LineObject extends NamedTarget {
   body?: RequestBody | undefined
 }
 
-const one = (target: NamedTarget, name: string): LineObject => ({ ...target, name, many: false })
+const singleObject = (target: NamedTarget, name: string): LineObject => ({ ...target, name, many: false })
 const manyOf = (target: NamedTarget): LineObject => ({ ...target, name: '', many: true })
 
 /** The objects of a line with the command `words`; `end` is the end of the line. */
@@ -115,7 +115,9 @@ function typed(
   const types = first.text.split(',').flatMap(type => (type === 'all' ? ALL : [type]))
   const targets = types.filter(type => type !== '').map(type => resourceNamed(type, find))
   if (targets.length * more.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
-  return targets.flatMap(target => (more.length === 0 ? [manyOf(target)] : more.map(({ text }) => one(target, text))))
+  return targets.flatMap(target =>
+    more.length === 0 ? [manyOf(target)] : more.map(({ text }) => singleObject(target, text)),
+  )
 }
 
 const TOO_MANY = `The command is about more than ${INPUT_LIMITS.commandObjects} objects. Split it.`
@@ -136,21 +138,21 @@ function slashed(words: readonly Word[], find: FindResource | undefined): LineOb
 /** "deploy/web" */
 export function parseObject(text: string, find?: FindResource): LineObject {
   const slash = text.indexOf('/')
-  return one(resourceNamed(text.slice(0, slash), find), text.slice(slash + 1))
+  return singleObject(resourceNamed(text.slice(0, slash), find), text.slice(slash + 1))
 }
 
 /** All names without a type have the same one; others are TYPE/NAME. */
 function readObjectNames(words: readonly Word[], type: string, find: FindResource | undefined): LineObject[] {
   const usual = resourceNamed(type)
   if (words.length === 0) return [manyOf(usual)]
-  return words.map(({ text }) => (text.includes('/') ? parseObject(text, find) : one(usual, text)))
+  return words.map(({ text }) => (text.includes('/') ? parseObject(text, find) : singleObject(usual, text)))
 }
 
 /** The name of a new object is in the request's body, not in its URL. */
 function created(words: readonly Word[], end: number, find: FindResource | undefined): LineObject[] | Rejected {
   const [type] = words
   return type
-    ? [one(resourceNamed(type.text, find), '')]
+    ? [singleObject(resourceNamed(type.text, find), '')]
     : requestProblem(end, 'A type is missing. Example: kubectl create namespace shop.')
 }
 
@@ -163,7 +165,7 @@ function copied(words: readonly Word[], end: number): LineObject[] | Rejected {
       'One side of kubectl cp must be a pod. Example: kubectl cp web-0:/tmp/x ./x.',
     )
   const [, namespace, pod = ''] = remote
-  return [{ ...one(resourceNamed('pods'), pod), ...(namespace && { namespace }) }]
+  return [{ ...singleObject(resourceNamed('pods'), pod), ...(namespace && { namespace }) }]
 }
 
 /**
@@ -179,10 +181,10 @@ function ofFiles(
   if (names.length > 0) return slashed(names, known?.resource)
   const objects: LineObject[] = []
   for (const file of files) {
-    const found = known?.objectsAt(file.text)
-    const type = found?.length ? undefined : typeInFileName(file.text)
-    if (found?.length) objects.push(...found.map(ofFile))
-    else if (type) objects.push(one(resourceNamed(type), ''))
+    const fileObjects = known?.objectsAt(file.text)
+    const type = fileObjects?.length ? undefined : typeInFileName(file.text)
+    if (fileObjects?.length) objects.push(...fileObjects.map(ofFile))
+    else if (type) objects.push(singleObject(resourceNamed(type), ''))
     else {
       const message = `"${file.text}" is not among these files. Add its object to the command, for example deployment/web.`
       return requestProblem(file.offset, message)
@@ -194,7 +196,7 @@ function ofFiles(
 
 function ofFile({ apiGroup, kind, name, namespace, labels, body }: FileObject): LineObject {
   const target = resourceOfKind(apiGroup, kind)
-  return { ...one(target, name), labels, body, ...(namespace !== '' && { namespace }) }
+  return { ...singleObject(target, name), labels, body, ...(namespace !== '' && { namespace }) }
 }
 
 function typeInFileName(path: string): string | undefined {

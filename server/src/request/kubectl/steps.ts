@@ -54,7 +54,7 @@ export function requestsAfterNotFound(
       request.verb === 'get' && request.resource === about?.resource && !request.subresource && !request.isOptional,
   )
   if (!getsObject || about?.many || afterNotFound === '') return []
-  return requestsOfSteps(afterNotFound, about, line).map(one => ({ ...one, isAfterNotFound: true }))
+  return requestsOfSteps(afterNotFound, about, line).map(sentRequest => ({ ...sentRequest, isAfterNotFound: true }))
 }
 
 const STEP = /^([*?!]*)(.*?)(?: \((?:(before|since) 1\.(\d+)|if (.*))\))?$/

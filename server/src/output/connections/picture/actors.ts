@@ -29,16 +29,16 @@ export function actorsOf(reach: Reach): DiagramNode[] {
 }
 
 function actorOf(reach: Reach, ends: number[]): DiagramNode {
-  const [own = 0] = ends
-  const end = reach.ends[own]
+  const [firstEnd = 0] = ends
+  const end = reach.ends[firstEnd]
   const titles = ends.map(i => reach.ends[i]?.title ?? '')
   return {
     type: end?.type === 'workload' ? 'workload' : 'pods',
     title: formatShortList(titles, identity),
     ends,
-    own,
+    own: firstEnd,
     workload: end?.type === 'workload' ? end : undefined,
-    inScope: own < reach.inScope,
+    inScope: firstEnd < reach.inScope,
   }
 }
 
@@ -57,10 +57,10 @@ export function verdictBetween(
 /** The verdict between two of these ends. */
 export function verdictAmong(
   { matrix, verdicts }: Reach,
-  { ends, workload, own }: DiagramNode,
+  { ends, workload, own: firstEnd }: DiagramNode,
 ): ReachVerdict | undefined {
-  const other = ends[1] ?? (workload?.kind === 'Pod' ? undefined : own)
-  const number = other === undefined ? undefined : matrix[own]?.[other]
+  const secondEnd = ends[1] ?? (workload?.kind === 'Pod' ? undefined : firstEnd)
+  const number = secondEnd === undefined ? undefined : matrix[firstEnd]?.[secondEnd]
   return number === undefined ? undefined : verdicts[number]
 }
 

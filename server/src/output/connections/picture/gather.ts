@@ -23,8 +23,8 @@ export interface Naming {
  * Uses as few lines as possible: if the same rules allow the same to all ends, all pods, or all workloads of a
  * namespace, one line represents all of them.
  */
-export function gathered(all: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
-  const others = all.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
+export function gathered(connectedNodes: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
+  const others = connectedNodes.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
   const rest = new Set(others.filter(({ verdict }) => isDrawn(verdict)))
   if (rest.size < 2) return [...rest]
   const lines: ConnectedNode[] = []
@@ -46,14 +46,19 @@ interface CrowdOf {
 
 function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): CrowdOf[] {
   const pods = others.filter(({ actor }) => actor !== undefined)
-  const open = (some: readonly ConnectedNode[]) =>
-    some.filter(
+  const open = (members: readonly ConnectedNode[]) =>
+    members.filter(
       ({ actor, verdict }) => (actor?.workload && !isIsolated(actor, side)) || verdict[side].why !== 'policies',
     )
-  const crowd = (type: NodeContent['type'], title: string, some: readonly ConnectedNode[], least: number): CrowdOf => {
-    const isSome = partly || open(some).length < some.length
+  const crowd = (
+    type: NodeContent['type'],
+    title: string,
+    members: readonly ConnectedNode[],
+    least: number,
+  ): CrowdOf => {
+    const isSome = partly || open(members).length < members.length
     return {
-      members: open(some),
+      members: open(members),
       least,
       crowd: { type, title: isSome ? `${title} not isolated for ${side}` : title, ends: [] },
     }
@@ -75,8 +80,8 @@ function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }:
 
 const isLike =
   ({ verdict }: ConnectedNode) =>
-  (other: ConnectedNode): boolean =>
-    verdict === other.verdict || signature(verdict) === signature(other.verdict)
+  (otherNode: ConnectedNode): boolean =>
+    verdict === otherNode.verdict || signature(verdict) === signature(otherNode.verdict)
 
 const signature = (verdict: ReachVerdict): string =>
   JSON.stringify([verdict.allowed, verdict.ports, verdict.allowed === 'depends' && dependsOn(verdict)])

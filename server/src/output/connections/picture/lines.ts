@@ -10,36 +10,36 @@ export interface DiagramEdge {
 
 /** All connections that a rule allows, from or to the workloads in the scope. */
 export function diagramEdges(reach: Reach, actors: readonly DiagramNode[]): DiagramEdge[] {
-  const own = actors.filter(({ inScope }) => inScope)
+  const scopedActors = actors.filter(({ inScope }) => inScope)
   return [
-    ...own.filter(actor => isIsolated(actor, 'ingress')).flatMap(to => arriving(reach, actors, to)),
-    ...own.flatMap(from => leaving(reach, actors, from)),
-    ...own.filter(actor => !isIsolated(actor, 'ingress')).flatMap(to => fromIsolated(reach, actors, to)),
+    ...scopedActors.filter(actor => isIsolated(actor, 'ingress')).flatMap(to => arriving(reach, actors, to)),
+    ...scopedActors.flatMap(from => leaving(reach, actors, from)),
+    ...scopedActors.filter(actor => !isIsolated(actor, 'ingress')).flatMap(to => fromIsolated(reach, actors, to)),
   ]
 }
 
 /** Connections that rules of the target allow, and rules of the source if it is isolated. */
 function arriving(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode): DiagramEdge[] {
-  const others = actors.flatMap(actor => other(actor, to, verdictBetween(reach, actor, to)))
-  const found = gathered([...others, ...addresses(reach, to, 'from')], {
+  const others = actors.flatMap(actor => connectedPeer(actor, to, verdictBetween(reach, actor, to)))
+  const sources = gathered([...others, ...addresses(reach, to, 'from')], {
     everybody: 'anyone',
     side: 'egress',
     partly: false,
   })
-  return found.map(({ crowd, verdict }) => ({ from: crowd, to, verdict }))
+  return sources.map(({ crowd, verdict }) => ({ from: crowd, to, verdict }))
 }
 
 /** Connections that rules of the source allow, and rules of targets outside the scope. */
 function leaving(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode): DiagramEdge[] {
   const isDone = (actor: DiagramNode) => actor.inScope && isIsolated(actor, 'ingress')
   const targets = actors.filter(actor => !isDone(actor))
-  const others = targets.flatMap(actor => other(actor, from, verdictBetween(reach, from, actor)))
-  const found = gathered([...others, ...addresses(reach, from, 'to')], {
+  const others = targets.flatMap(actor => connectedPeer(actor, from, verdictBetween(reach, from, actor)))
+  const destinations = gathered([...others, ...addresses(reach, from, 'to')], {
     everybody: 'anywhere',
     side: 'ingress',
     partly: targets.length < actors.length,
   })
-  return found.map(({ crowd, verdict }) => ({ from, to: crowd, verdict }))
+  return destinations.map(({ crowd, verdict }) => ({ from, to: crowd, verdict }))
 }
 
 /** Connections that rules of sources outside the scope allow. */
@@ -49,7 +49,7 @@ const fromIsolated = (reach: Reach, actors: readonly DiagramNode[], to: DiagramN
     return !from.inScope && verdict && isDrawn(verdict) ? [{ from, to, verdict }] : []
   })
 
-const other = (actor: DiagramNode, subject: DiagramNode, verdict: ReachVerdict | undefined): ConnectedNode[] =>
+const connectedPeer = (actor: DiagramNode, subject: DiagramNode, verdict: ReachVerdict | undefined): ConnectedNode[] =>
   actor === subject || !verdict ? [] : [{ actor, crowd: actor, verdict }]
 
 const addresses = ({ verdicts }: Reach, { workload }: DiagramNode, direction: 'from' | 'to'): ConnectedNode[] =>

@@ -54,7 +54,7 @@ const OPEN = [
 /** Counts the workloads that no policy selects, unless templates, other engines or hostNetwork can change that. */
 function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
   if (inScope < 2) return []
-  return OPEN.flatMap(({ direction, side, one, many }) => {
+  return OPEN.flatMap(({ direction, side, one: singular, many }) => {
     const { length } = ends
       .slice(0, inScope)
       .filter(
@@ -64,7 +64,9 @@ function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
             ({ verdict }) => verdicts[verdict]?.allowed === 'all' && verdicts[verdict][side].why === 'unselected',
           ),
       )
-    return length > 0 ? [`${length} of ${inScope} workloads ${length === 1 ? one : many} (no ${side} policy).`] : []
+    return length > 0
+      ? [`${length} of ${inScope} workloads ${length === 1 ? singular : many} (no ${side} policy).`]
+      : []
   })
 }
 

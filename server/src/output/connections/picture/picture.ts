@@ -47,9 +47,9 @@ export function pictureOf(reach: Reach, limits: PictureLimits = DISPLAY_LIMITS.p
     const [source, target] = [sheet.nodeOf(from, 'from'), sheet.nodeOf(to, 'to')]
     if (source !== undefined && target !== undefined) edges.push({ from: source, to: target, verdict })
   }
-  const own = actors.filter(({ inScope }) => inScope)
-  const drawn = own.filter(actor => sheet.nodeOf(actor, 'to') !== undefined)
-  const workloads = own.flatMap(actor => (drawn.includes(actor) ? [] : actor.ends))
+  const scopedActors = actors.filter(({ inScope }) => inScope)
+  const drawn = scopedActors.filter(actor => sheet.nodeOf(actor, 'to') !== undefined)
+  const workloads = scopedActors.flatMap(actor => (drawn.includes(actor) ? [] : actor.ends))
   const missing: Missing = { edges: lines.length - edges.length, workloads: workloads.length + reach.leftOut }
   return { title: reachTitle(reach), nodes: sheet.nodes, edges, notes: notesOf(reach, missing) }
 }
@@ -83,8 +83,8 @@ function marksOf(reach: Reach, actor: DiagramNode): string[] {
   ])
   // Rules can deny traffic without isolating the pod.
   const sides = [
-    ...(arrives ? [] : arriving.map(one => one.ingress)),
-    ...(leaves ? [] : leaving.map(one => one.egress)),
+    ...(arrives ? [] : arriving.map(verdict => verdict.ingress)),
+    ...(leaves ? [] : leaving.map(verdict => verdict.egress)),
   ]
   const denying = [...new Set(sides.flatMap(({ policies }) => policies))].map(i => reach.policies[i]?.title ?? '')
   const isSelected = sides.some(({ why }) => why === 'policies')
@@ -103,8 +103,12 @@ function marksOf(reach: Reach, actor: DiagramNode): string[] {
 }
 
 /** The verdicts about connections with all other ends. */
-function verdictsWith({ matrix, verdicts }: Reach, { own, ends, workload }: DiagramNode, direction: 'from' | 'to') {
-  const numbers = direction === 'to' ? (matrix[own] ?? []) : matrix.map(row => row[own])
+function verdictsWith(
+  { matrix, verdicts }: Reach,
+  { own: firstEnd, ends, workload }: DiagramNode,
+  direction: 'from' | 'to',
+) {
+  const numbers = direction === 'to' ? (matrix[firstEnd] ?? []) : matrix.map(row => row[firstEnd])
   const others = numbers.filter((_, i) => !ends.includes(i))
   const outside = workload?.outside[direction].map(({ verdict }) => verdict) ?? []
   return [...new Set([...others, ...outside])].flatMap(number => verdicts[number ?? -1] ?? [])

@@ -50,8 +50,8 @@ const CORNER = 6
 
 /** Horizontal and vertical parts with round corners, which tell a line that joins another from one that crosses it. */
 function pathData(route: readonly Point[]): string {
-  const near = ({ x, y }: Point, other: Point = { x, y }) =>
-    `${round(x + CORNER * Math.sign(other.x - x))},${round(y + CORNER * Math.sign(other.y - y))}`
+  const near = ({ x, y }: Point, otherPoint: Point = { x, y }) =>
+    `${round(x + CORNER * Math.sign(otherPoint.x - x))},${round(y + CORNER * Math.sign(otherPoint.y - y))}`
   const parts = route.map((point, i) => {
     const [before, next] = [route[i - 1], route[i + 1]]
     if (!before) return `M${near(point)}`

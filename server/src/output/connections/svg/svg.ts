@@ -82,8 +82,9 @@ function drawPicture(reach: Reach, picture: Picture, { ruleLink, endLink }: SvgO
   const layout = diagramLayout(texts, arrows)
   const lines = arrows.map(({ label: words, edges }, i) => {
     const { routes = [], lane = 0, label: box = NOWHERE } = layout.arrows[i] ?? {}
-    const [own = [], ...others] = edges.map(({ verdict }) => numbersOfAllowingRules(reach, verdict))
-    const rule = own.find(one => others.every(rules => rules.includes(one))) ?? own[0]
+    const [firstEdgeRules = [], ...others] = edges.map(({ verdict }) => numbersOfAllowingRules(reach, verdict))
+    const rule =
+      firstEdgeRules.find(ruleNumber => others.every(rules => rules.includes(ruleNumber))) ?? firstEdgeRules[0]
     const description = edges.map(edge => sentence(reach, picture, edge)).join('\n')
     const href = rule === undefined ? undefined : ruleLink?.(rule)
     // A line from most boxes says little about each, so it stays in the background.
@@ -108,7 +109,9 @@ function arrowsOf(reach: Reach, picture: Picture): (Arrow & { edges: PictureEdge
   const arrows = new Map<string, Arrow & { edges: PictureEdge[] }>()
   for (const edge of picture.edges) {
     const ports = allowedPortsInWords(edge.verdict)
-    const rules = numbersOfAllowingRules(reach, edge.verdict).filter(one => reach.rules[one]?.direction === 'ingress')
+    const rules = numbersOfAllowingRules(reach, edge.verdict).filter(
+      ruleNumber => reach.rules[ruleNumber]?.direction === 'ingress',
+    )
     const key = `${edge.to} ${ports} ${rules}`
     const edges = [...(arrows.get(key)?.edges ?? []), edge]
     const label = labelText(ports).split(', ')
@@ -122,7 +125,9 @@ function describePicture(reach: Reach, picture: Picture): string {
   const marked = picture.nodes.flatMap(({ title, marks }) =>
     marks.length > 0 ? [`${title}: ${marks.join(', ')}`] : [],
   )
-  return [...picture.edges.map(edge => sentence(reach, picture, edge)), ...marked].map(one => `${one}.`).join(' ')
+  return [...picture.edges.map(edge => sentence(reach, picture, edge)), ...marked]
+    .map(statement => `${statement}.`)
+    .join(' ')
 }
 
 /** Custom properties, so that the surrounding page can set the colors of its theme. */
