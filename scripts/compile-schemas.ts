@@ -7,7 +7,7 @@ import { _, Ajv } from 'ajv'
 import standaloneCode from 'ajv/dist/standalone/index.js'
 import { schemasByKind } from '../server/src/analyzers/schemas.ts'
 import { NEWEST, OLDEST } from '../server/src/kubernetes/version.ts'
-import { isIn, type Schema } from '../server/src/objects/schema-terms.ts'
+import { isFieldInVersion, type Schema } from '../server/src/objects/schema-terms.ts'
 
 const folder = new URL('../server/src/generated/', import.meta.url)
 
@@ -48,7 +48,9 @@ function compiled(schema: Schema): object {
   }
   const { 'x-since': since, 'x-until': until } = schema
   const versions =
-    isIn(OLDEST, schema) && isIn(NEWEST, schema) ? {} : { versions: { 'x-since': since, 'x-until': until } }
+    isFieldInVersion(OLDEST, schema) && isFieldInVersion(NEWEST, schema)
+      ? {}
+      : { versions: { 'x-since': since, 'x-until': until } }
   const text = JSON.stringify(part)
   if (!items && !properties && !others) return { ...JSON.parse(text), ...versions }
   const name = shared.get(text) ?? `part${shared.size}`

@@ -2,7 +2,7 @@ import type { SourceText } from '../server/src/api/text.ts'
 import { groupBy } from '../server/src/base/group-by.ts'
 import type { SourceDocument } from '../server/src/objects/source-documents.ts'
 import type { RequestFiles } from '../server/src/request/kubectl/objects.ts'
-import { requestFilesOf } from '../server/src/workspace/request-files.ts'
+import { getRequestFiles } from '../server/src/workspace/request-files.ts'
 import { createSnapshot, type Snapshot } from '../server/src/workspace/snapshot.ts'
 import { fileOfStream, fileOfText } from '../server/src/workspace/source-file.ts'
 
@@ -19,4 +19,4 @@ export const snapshotOfTexts = (texts: readonly SourceText[]): Snapshot =>
   createSnapshot(texts.map(text => fileOfText(text)))
 
 /** What a request can refer to in these files. */
-export const filesOf = (texts: readonly SourceText[]): RequestFiles => requestFilesOf(snapshotOfTexts(texts))
+export const filesOf = (texts: readonly SourceText[]): RequestFiles => getRequestFiles(snapshotOfTexts(texts))

@@ -1,8 +1,8 @@
 import { l10n, Range, type TextDocument, Uri, WorkspaceEdit, window, workspace } from 'vscode'
 import type { EditedFile } from '../../server/src/lsp/protocol.ts'
-import { fileName } from './explain/file-names.ts'
-import { isGo } from './languages.ts'
-import { withoutLinks } from './without-links.ts'
+import { fileNameOfUri } from './explain/file-names.ts'
+import { isGoDocument } from './languages.ts'
+import { disableMarkdownLinks } from './without-links.ts'
 
 type FileEdits = Omit<EditedFile, 'after'>
 
@@ -10,10 +10,10 @@ type FileEdits = Omit<EditedFile, 'after'>
  * One edit, so that one undo reverts it. Manifests stay unsaved, and the server gets them as open files. Go files are saved,
  * because the server would otherwise report the markers that were just repaired or added.
  */
-export async function applyFiles(files: readonly FileEdits[]): Promise<boolean> {
+export async function applyEditsInWorkspace(files: readonly FileEdits[]): Promise<boolean> {
   const documents = await Promise.all(files.map(({ uri }) => openIfExists(uri)))
-  const goDocuments = documents.filter(document => document !== undefined).filter(isGo)
-  const isCurrent = files.every(({ before }, index) => hasText(documents[index], before))
+  const goDocuments = documents.filter(document => document !== undefined).filter(isGoDocument)
+  const isCurrent = files.every(({ before }, index) => hasDocumentText(documents[index], before))
   if (!isCurrent || !(await workspace.applyEdit(toWorkspaceEdit(files)))) {
     window.showErrorMessage(whyNotApplied(goDocuments))
     return false
@@ -26,7 +26,7 @@ export async function applyFiles(files: readonly FileEdits[]): Promise<boolean> 
 }
 
 /** VS Code gives all lines of a file the same break. */
-export const hasText = (document: TextDocument | undefined, text: string | undefined): boolean =>
+export const hasDocumentText = (document: TextDocument | undefined, text: string | undefined): boolean =>
   document?.getText().replaceAll('\r', '') === text?.replaceAll('\r', '')
 
 const openIfExists = async (uri: string): Promise<TextDocument | undefined> =>
@@ -48,6 +48,8 @@ function toWorkspaceEdit(files: readonly FileEdits[]): WorkspaceEdit {
 function whyNotApplied(goDocuments: readonly TextDocument[]): string {
   const unsaved = goDocuments.find(({ isDirty }) => isDirty)
   if (!unsaved) return l10n.t('The edit is not applied, because a file has changed. Try again.')
-  const name = fileName(String(unsaved.uri))
-  return withoutLinks(l10n.t('The edit is not applied, because {0} has unsaved changes. Save it, and try again.', name))
+  const name = fileNameOfUri(String(unsaved.uri))
+  return disableMarkdownLinks(
+    l10n.t('The edit is not applied, because {0} has unsaved changes. Save it, and try again.', name),
+  )
 }

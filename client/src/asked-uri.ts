@@ -1,6 +1,6 @@
 import { commands, l10n, type TextDocument, type Uri, type WorkspaceFolder, window, workspace } from 'vscode'
 import { configurationUriIn } from '../../server/src/lsp/shared-uris.ts'
-import { isGo, LANGUAGES } from './languages.ts'
+import { isGoDocument, LANGUAGES } from './languages.ts'
 
 /** Where a command asks its question: in a visible manifest or Go file, or else in a folder of the workspace. */
 export async function findAskedUri(): Promise<string | undefined> {
@@ -12,7 +12,8 @@ export async function findUriNear(origin: Uri | undefined): Promise<string | und
   return workspace.workspaceFolders?.length ? await chooseFolderUri(origin) : await findAskedUri()
 }
 
-export const canAskIn = (document: TextDocument): boolean => LANGUAGES.includes(document.languageId) || isGo(document)
+export const canAskIn = (document: TextDocument): boolean =>
+  LANGUAGES.includes(document.languageId) || isGoDocument(document)
 
 const findVisibleUri = (): string | undefined =>
   [window.activeTextEditor, ...window.visibleTextEditors]

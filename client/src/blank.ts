@@ -2,7 +2,7 @@
 const SAYS_NOTHING = /^\s*(?:#.*|---\s*|\.\.\.\s*|%.*)?$/
 
 /** Whether a YAML document starts at this line, and contains at most the beginning of one of the words. */
-export function isBlankAt(lines: readonly string[], line: number, words: readonly string[]): boolean {
+export function isBlankDocumentAt(lines: readonly string[], line: number, words: readonly string[]): boolean {
   const typed = (lines[line] ?? '').toLowerCase()
   if (!words.some(word => word.startsWith(typed))) return false
   const before = lines.slice(0, line)

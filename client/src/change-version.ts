@@ -9,7 +9,7 @@ interface VersionItem extends QuickPickItem {
 }
 
 /** Asks for a version and writes it to the folder's settings, or to the user settings if no folder is open. */
-export async function changeVersion(policy: Policy | undefined): Promise<void> {
+export async function changeKubernetesVersion(policy: Policy | undefined): Promise<void> {
   const picked = await window.showQuickPick(items(policy?.info.kubernetesVersion), {
     title: l10n.t('Select the target Kubernetes version'),
   })

@@ -16,7 +16,7 @@ const titleOf = ({ command, title, tooltip = title }: Command): string =>
  * Gives each lens a command without arguments. VS Code 1.139 releases the arguments of a lens that is out of view during
  * an edit, and shows it again before it has new ones (codelensController.ts). A click then fails.
  */
-export function codeLenses({ subscriptions }: ExtensionContext): Middleware {
+export function createCodeLensMiddleware({ subscriptions }: ExtensionContext): Middleware {
   const registered = new Set<string>()
   return {
     async resolveCodeLens(unresolved, token, next) {

@@ -2,13 +2,13 @@ import { type ExtensionContext, Range, type TextDocument, type TextEdit, window,
 import { openSuggestions } from './open-suggestions.ts'
 import type { Policies } from './policies.ts'
 import type { Server } from './server.ts'
-import { dashColumn, isTypedOver } from './typing.ts'
+import { correctedDashColumn, isBracketTypedOver } from './typing.ts'
 
 /**
  * In files with supported objects, moves a new item, "---" or a new key to its column while it is typed, and types over the
  * closing bracket of a suggestion.
  */
-export function correctTyping(context: ExtensionContext, server: Server, policies: Policies): void {
+export function registerTypingCorrections(context: ExtensionContext, server: Server, policies: Policies): void {
   context.subscriptions.push(
     workspace.onDidChangeTextDocument(({ document, contentChanges: [change, ...others], reason }) => {
       const isTyped = change?.text.length === 1 && others.length === 0 && reason === undefined
@@ -17,14 +17,16 @@ export function correctTyping(context: ExtensionContext, server: Server, policie
       if (change.text === ':') requestKeyAlignment(server, document, line, character + 1)
       else if (change.text === '-') alignDash(document, line)
       else
-        correct(document, line, text => (isTypedOver(text, character) ? [character + 1, character + 2, ''] : undefined))
+        correct(document, line, text =>
+          isBracketTypedOver(text, character) ? [character + 1, character + 2, ''] : undefined,
+        )
     }),
   )
 }
 
 async function alignDash(document: TextDocument, line: number): Promise<void> {
   await correct(document, line, text => {
-    const column = dashColumn(at => document.lineAt(at).text, line)
+    const column = correctedDashColumn(at => document.lineAt(at).text, line)
     return column === undefined ? undefined : [column, text.search(/\S/), '']
   })
 }

@@ -1,6 +1,6 @@
-import { isGoFile, isManifest } from '../../server/src/base/file-names.ts'
+import { isGoFile, isManifestFileName } from '../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import { chartFoldersIn, isArchive, isSkippedFolder, mostBytesOf } from '../../server/src/lsp/file-kinds.ts'
+import { findChartFolders, isArchive, isSkippedFolder, maxBytesForFile } from '../../server/src/lsp/file-kinds.ts'
 
 /** What the server asks about files that it cannot read itself. Files are named by URI. */
 export interface Files {
@@ -24,19 +24,21 @@ export interface FileAccess {
 }
 
 /** `patience`: how long the search can take, in milliseconds. */
-export const openFiles = (access: FileAccess, patience = 3000): Files => ({
+export const createWorkspaceFiles = (access: FileAccess, patience = 3000): Files => ({
   async list() {
     const searched = await search(access, patience)
     const uris =
-      searched.length > 0 ? searched : await walk(access, access.folders(), uri => isManifest(uri) || isGoFile(uri))
-    const { all: chartUris, chartFileOf } = chartFoldersIn(uris)
+      searched.length > 0
+        ? searched
+        : await walk(access, access.folders(), uri => isManifestFileName(uri) || isGoFile(uri))
+    const { all: chartUris, chartFileOf } = findChartFolders(uris)
     const charts = [...chartUris].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
     return [...new Set([...uris, ...(await walk(access, charts, () => true))])]
   },
   async read(uri) {
     const size = await access.bytes(uri).catch(() => undefined)
     if (size === undefined) return null
-    if (size > mostBytesOf(uri)) throw new Error(`it is larger than ${mostBytesOf(uri) / 1_000_000} MB`)
+    if (size > maxBytesForFile(uri)) throw new Error(`it is larger than ${maxBytesForFile(uri) / 1_000_000} MB`)
     const bytes = await access.read(uri).catch(() => undefined)
     if (!bytes) return null
     return isArchive(uri)

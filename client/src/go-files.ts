@@ -11,8 +11,8 @@ import {
   workspace,
 } from 'vscode'
 import type { MarkerFix } from '../../server/src/lsp/protocol.ts'
-import { applyFiles, hasText } from './apply-files.ts'
-import { isGo } from './languages.ts'
+import { applyEditsInWorkspace, hasDocumentText } from './apply-files.ts'
+import { isGoDocument } from './languages.ts'
 import type { Server } from './server.ts'
 
 /** The protocol's own value for a changed file would load the language client before it is needed. */
@@ -23,13 +23,13 @@ export function reportSavedGoFiles(context: ExtensionContext, server: Server): v
   context.subscriptions.push(
     workspace.onDidSaveTextDocument(document => {
       const changes = [{ uri: String(document.uri), type: CHANGED }]
-      if (isGo(document)) server.tell('workspace/didChangeWatchedFiles', { changes })
+      if (isGoDocument(document)) server.tell('workspace/didChangeWatchedFiles', { changes })
     }),
   )
 }
 
 /** Quick fixes in Go files. They are for the saved text, so a file with unsaved changes has none. */
-export function offerMarkerFixes(context: ExtensionContext, server: Server): void {
+export function registerMarkerFixes(context: ExtensionContext, server: Server): void {
   async function provideCodeActions(
     document: TextDocument,
     { start, end }: Range,
@@ -42,7 +42,7 @@ export function offerMarkerFixes(context: ExtensionContext, server: Server): voi
     const range = { start: { line: start.line, character: 0 }, end: { line: end.line, character: end.character } }
     const fixes = await server.ask<MarkerFix[]>('whichrule/markerFixes', { textDocument: { uri }, range }, token)
     return (fixes ?? [])
-      .filter(({ before }) => hasText(document, before))
+      .filter(({ before }) => hasDocumentText(document, before))
       .map(({ title, before, edits }) => {
         const action = new CodeAction(title, CodeActionKind.QuickFix)
         action.diagnostics = problems
@@ -54,6 +54,6 @@ export function offerMarkerFixes(context: ExtensionContext, server: Server): voi
   const metadata = { providedCodeActionKinds: [CodeActionKind.QuickFix] }
   context.subscriptions.push(
     languages.registerCodeActionsProvider({ language: 'go' }, { provideCodeActions }, metadata),
-    commands.registerCommand('whichrule.fixMarker', applyFiles),
+    commands.registerCommand('whichrule.fixMarker', applyEditsInWorkspace),
   )
 }

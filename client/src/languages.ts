@@ -1,5 +1,5 @@
 import { languages, type TextDocument } from 'vscode'
-import { mayHaveMarkers } from '../../server/src/base/file-names.ts'
+import { mayHaveGoMarkers } from '../../server/src/base/file-names.ts'
 
 /** The languages that policies are written in. */
 export const LANGUAGES: readonly string[] = ['yaml', 'helm', 'json', 'jsonc']
@@ -11,9 +11,10 @@ export const LANGUAGES: readonly string[] = ['yaml', 'helm', 'json', 'jsonc']
 export const selector = [...LANGUAGES.map(language => ({ language })), { pattern: '**/templates/**/*.tpl' }]
 
 /** The server reads Go files itself when they are saved. */
-export const isGo = ({ languageId }: TextDocument): boolean => languageId === 'go'
+export const isGoDocument = ({ languageId }: TextDocument): boolean => languageId === 'go'
 
-export const hasMarkers = (document: TextDocument): boolean => isGo(document) && mayHaveMarkers(document.getText())
+export const hasGoMarkers = (document: TextDocument): boolean =>
+  isGoDocument(document) && mayHaveGoMarkers(document.getText())
 
 /** Whether the server gets the unsaved text of a file. */
 export const isSentToServer = (document: TextDocument): boolean => languages.match(selector, document) > 0

@@ -1,9 +1,9 @@
 import type { ExtensionContext } from 'vscode'
-import { activateWith } from './extension.ts'
+import { activateExtension } from './extension.ts'
 
 /** With Node, the server is a separate process. */
 export function activate(context: ExtensionContext): void {
-  activateWith(context, {
+  activateExtension(context, {
     async open(options) {
       const { LanguageClient, TransportKind } = await import('./language-client.node.ts')
       const module = context.asAbsolutePath('server/dist/lsp/server.js')

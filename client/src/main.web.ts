@@ -1,11 +1,11 @@
 import { type ExtensionContext, Uri } from 'vscode'
-import { activateWith } from './extension.ts'
+import { activateExtension } from './extension.ts'
 
 declare const Worker: new (url: string) => { terminate(): void }
 
 /** In a browser, the server is a worker. */
 export function activate(context: ExtensionContext): void {
-  activateWith(context, {
+  activateExtension(context, {
     async open(options) {
       const { LanguageClient } = await import('vscode-languageclient/browser')
       const worker = new Worker(Uri.joinPath(context.extensionUri, 'server/dist/lsp/server.js').toString(true))

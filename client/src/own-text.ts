@@ -33,7 +33,7 @@ const BEGUN = /(?:^|\n---[^\n]*\n)(?:[ \t]*(?:#[^\n]*)?\n)*apiVersion:[^\r\n]*[\
  * Whether a file may contain a supported object, or belongs to a chart, or is a configuration file. The check is fast and rather too broad
  * than too narrow, because it only decides whether the server starts.
  */
-export const mayContainSupportedObject = (path: string, text: string): boolean =>
+export const shouldStartServer = (path: string, text: string): boolean =>
   /\/(?:\.whichrule|values|Chart)\.yaml$/.test(path) ||
   text.includes('.Values.') ||
   WORDS.some(word => text.includes(word)) ||

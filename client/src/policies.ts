@@ -1,8 +1,8 @@
 import { commands, type Event, EventEmitter, type ExtensionContext, type TextDocument, window, workspace } from 'vscode'
 import type { DocumentInfo } from '../../server/src/lsp/protocol.ts'
 import { DOWNLOAD_SCHEME } from './download/files.ts'
-import { hasMarkers, isSentToServer } from './languages.ts'
-import { serially } from './serially.ts'
+import { hasGoMarkers, isSentToServer } from './languages.ts'
+import { serializeRuns } from './serially.ts'
 import type { Server } from './server.ts'
 
 /** A file with supported objects, as the server describes it. */
@@ -27,14 +27,14 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
   const changed = new EventEmitter<void>()
   let active: Policy | undefined
 
-  const look = serially(async () => {
+  const look = serializeRuns(async () => {
     const document = window.activeTextEditor?.document
     const supported = document !== undefined && isSentToServer(document) && document.uri.scheme !== DOWNLOAD_SCHEME
     const info = supported
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined
     active = document && info && info.objects.length > 0 ? { document, info } : undefined
-    const hasQuestions = supported ? canExplain(document, info) : document !== undefined && hasMarkers(document)
+    const hasQuestions = supported ? canExplain(document, info) : document !== undefined && hasGoMarkers(document)
     commands.executeCommand('setContext', 'whichrule.canExplain', hasQuestions)
     setKinds(new Set(active?.info.objects.map(({ kind }) => kind)))
     changed.fire()

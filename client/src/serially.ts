@@ -1,5 +1,5 @@
 /** Runs work one at a time. If it is requested while it runs, it runs once more afterwards. */
-export function serially(work: () => Promise<void>): () => Promise<void> {
+export function serializeRuns(work: () => Promise<void>): () => Promise<void> {
   let running: Promise<void> | undefined
   let again = false
   const run = async (): Promise<void> => {

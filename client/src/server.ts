@@ -12,7 +12,7 @@ import {
 import type { BaseLanguageClient, LanguageClientOptions, ProgressType } from 'vscode-languageclient'
 import type { DownloadCapabilities } from '../../server/src/lsp/protocol.ts'
 import { toEditorUri } from './download/files.ts'
-import { answerAboutFiles } from './workspace-files.ts'
+import { handleFileRequests } from './workspace-files.ts'
 
 /** The only difference between Node and the web. */
 export interface ServerLauncher {
@@ -55,7 +55,11 @@ export interface Server {
   showOutput(): void
 }
 
-export function openServer(context: ExtensionContext, door: ServerLauncher, options: LanguageClientOptions): Server {
+export function createServerHandle(
+  context: ExtensionContext,
+  door: ServerLauncher,
+  options: LanguageClientOptions,
+): Server {
   const started = new EventEmitter<void>()
   const changed = new EventEmitter<void>()
   let output: LogOutputChannel | undefined
@@ -75,7 +79,7 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
       initializationOptions: { files, commands: true },
     })
     const { client } = running
-    answerAboutFiles(client)
+    handleFileRequests(client)
     client.onNotification('whichrule/answersChanged', () => changed.fire())
     client.onDidChangeState(() => {
       if (!client.isRunning()) return

@@ -3,7 +3,7 @@ import type { Position as PlainPosition, Range as PlainRange } from '../../serve
 import type { Server } from './server.ts'
 
 /** The lens of a role leads to its binding, or lists them if there are several. */
-export function offerBindings(context: ExtensionContext, server: Server): void {
+export function registerShowBindingsCommand(context: ExtensionContext, server: Server): void {
   async function showBindings(uri: string, position: PlainPosition): Promise<void> {
     const params = { textDocument: { uri }, position, context: { includeDeclaration: false } }
     const references = await server.ask<{ uri: string; range: PlainRange }[]>('textDocument/references', params)

@@ -1,7 +1,7 @@
 import { type ExtensionContext, type TextDocument, workspace } from 'vscode'
-import { hasMarkers, LANGUAGES } from './languages.ts'
-import { mayContainSupportedObject } from './own-text.ts'
-import { serially } from './serially.ts'
+import { hasGoMarkers, LANGUAGES } from './languages.ts'
+import { shouldStartServer } from './own-text.ts'
+import { serializeRuns } from './serially.ts'
 import { hasSavedRole } from './workspace-files.ts'
 
 const TYPING_PAUSE = 200
@@ -10,10 +10,10 @@ const TYPING_PAUSE = 200
  * Calls `start` once: when a file with supported objects is opened, or an open one gets its first, or when a Go file with
  * markers is opened or saved in a workspace with roles.
  */
-export function startWhenNeeded(context: ExtensionContext, start: () => void): void {
+export function startServerWhenNeeded(context: ExtensionContext, start: () => void): void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let isStarted = false
-  const lookForRoles = serially(async () => {
+  const lookForRoles = serializeRuns(async () => {
     if (await hasSavedRole()) startOnce()
   })
   const watchers = [
@@ -33,7 +33,7 @@ export function startWhenNeeded(context: ExtensionContext, start: () => void): v
 
   function look(documents: readonly TextDocument[]): void {
     if (documents.some(wantsServer)) startOnce()
-    else if (documents.some(document => hasMarkers(document) && isEnabled(document))) lookForRoles()
+    else if (documents.some(document => hasGoMarkers(document) && isEnabled(document))) lookForRoles()
   }
 
   function startOnce(): void {
@@ -50,4 +50,4 @@ const isEnabled = (document: TextDocument): boolean =>
 const wantsServer = (document: TextDocument): boolean =>
   LANGUAGES.includes(document.languageId) &&
   isEnabled(document) &&
-  mayContainSupportedObject(document.uri.path, document.getText())
+  shouldStartServer(document.uri.path, document.getText())

@@ -1,9 +1,9 @@
 import { type ExtensionContext, l10n, languages } from 'vscode'
 import type { Policies } from './policies.ts'
-import { problemCount, statusText } from './status-text.ts'
+import { formatLanguageStatus, formatProblemCount } from './status-text.ts'
 
 /** Shows the active file's kind and Kubernetes version in the language status. A click changes the version. */
-export function showStatus(context: ExtensionContext, policies: Policies): void {
+export function showLanguageStatus(context: ExtensionContext, policies: Policies): void {
   const item = languages.createLanguageStatusItem('whichrule.status', [])
   item.name = 'Whichrule'
   item.command = { command: 'whichrule.changeVersion', title: l10n.t('Change Version') }
@@ -17,8 +17,8 @@ export function showStatus(context: ExtensionContext, policies: Policies): void 
     const { document, info } = active
     const whichruleDiagnostics = languages.getDiagnostics(document.uri).filter(({ source }) => source === 'whichrule')
     item.selector = { language: document.languageId, scheme: document.uri.scheme }
-    item.text = statusText(info)
-    item.detail = problemCount(whichruleDiagnostics.length)
+    item.text = formatLanguageStatus(info)
+    item.detail = formatProblemCount(whichruleDiagnostics.length)
   }
   context.subscriptions.push(
     item,

@@ -1,16 +1,16 @@
 import { CompletionItem, CompletionList, type Position, Range, SnippetString, type TextDocument } from 'vscode'
 import type { Middleware } from 'vscode-languageclient'
-import { beforeChoice } from './before-choice.ts'
+import { snippetTextBeforeChoice } from './before-choice.ts'
 import { OPEN_SUGGESTIONS } from './open-suggestions.ts'
 
 /** Changes the server's suggestions for VS Code. `isSupported`: whether a document has supported objects. */
-export const suggestions = (isSupported: (document: TextDocument) => boolean): Middleware => ({
+export const createCompletionMiddleware = (isSupported: (document: TextDocument) => boolean): Middleware => ({
   async provideCompletionItem(document, position, context, token, next) {
     const line = lineAt(document, position)
     const completions = await next(document, position, context, token)
     const items = (completions && 'items' in completions ? completions.items : completions) ?? []
     for (const item of items) {
-      const text = item.insertText instanceof SnippetString ? beforeChoice(item.insertText.value) : undefined
+      const text = item.insertText instanceof SnippetString ? snippetTextBeforeChoice(item.insertText.value) : undefined
       if (text !== undefined) item.insertText = text
       // Opens the next suggestions after a key was accepted. The command belongs to VS Code, so the server cannot name it.
       if (text !== undefined || hasNext(item)) item.command = OPEN_SUGGESTIONS

@@ -10,7 +10,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { isBlankAt } from './blank.ts'
+import { isBlankDocumentAt } from './blank.ts'
 import { openSuggestions } from './open-suggestions.ts'
 
 interface Snippet {
@@ -30,7 +30,7 @@ interface SnippetTemplate extends Snippet {
  * snippets have no prefix, because VS Code would offer them at every word of every YAML file, and Enter after
  * "kind: Policy" or "- secrets" would insert one.
  */
-export function offerTemplates(files: SnippetFiles): Disposable {
+export function registerTemplateCompletions(files: SnippetFiles): Disposable {
   let reading: Promise<SnippetTemplate[]> | undefined
   return languages.registerCompletionItemProvider('yaml', {
     async provideCompletionItems(document, { line, character }) {
@@ -39,7 +39,7 @@ export function offerTemplates(files: SnippetFiles): Disposable {
       reading ??= readTemplates(files)
       const offered = (await reading).filter(({ words }) => words.some(word => word.startsWith(typed)))
       const words = [FIRST_KEY.toLowerCase(), ...offered.flatMap(template => template.words)]
-      if (!isBlankAt(document.getText().split(/\r?\n/), line, words)) return undefined
+      if (!isBlankDocumentAt(document.getText().split(/\r?\n/), line, words)) return undefined
       const range = new Range(line, 0, line, character)
       return [
         ...(FIRST_KEY.toLowerCase().startsWith(typed) ? [firstKey(range)] : []),
@@ -89,7 +89,7 @@ export interface SnippetFiles {
 }
 
 /** The snippet files that the extension's package.json lists. */
-export const snippetFilesOf = ({ extensionUri, extension }: ExtensionContext): SnippetFiles => ({
+export const snippetFilesOfExtension = ({ extensionUri, extension }: ExtensionContext): SnippetFiles => ({
   uri: extensionUri,
   paths: (extension.packageJSON as { contributes: { snippets: { path: string }[] } }).contributes.snippets.map(
     ({ path }) => path,

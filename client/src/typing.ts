@@ -2,7 +2,7 @@
  * The column to which the first dashes of a line have to move, if YAML does not allow them where they are: a new line is in
  * the column of the item's keys, but the next item begins below the dash, and "---" in column 0.
  */
-export function dashColumn(lineAt: (line: number) => string, line: number): number | undefined {
+export function correctedDashColumn(lineAt: (line: number) => string, line: number): number | undefined {
   const [, spaces = '', dash] = /^( +)(---|-)(?= |$)/.exec(lineAt(line)) ?? []
   if (dash === undefined) return undefined
   let inner = spaces.length + 1
@@ -29,7 +29,7 @@ const OPENING: Readonly<Record<string, string>> = { ']': '[', '}': '{' }
  * Whether the bracket that was typed at a column repeats the next one. VS Code types over brackets that it has closed itself,
  * but not over those of an accepted suggestion.
  */
-export function isTypedOver(line: string, column: number): boolean {
+export function isBracketTypedOver(line: string, column: number): boolean {
   const closing = line[column] ?? ''
   const opening = OPENING[closing]
   if (opening === undefined || line[column + 1] !== closing) return false

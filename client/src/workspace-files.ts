@@ -1,20 +1,20 @@
 import { FileType, Uri, workspace } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { isManifest } from '../../server/src/base/file-names.ts'
+import { isManifestFileName } from '../../server/src/base/file-names.ts'
 import { mayHaveRole } from '../../server/src/lsp/file-kinds.ts'
-import { type FileAccess, openFiles } from './files.ts'
+import { createWorkspaceFiles, type FileAccess } from './files.ts'
 
 /** Answers the server's questions about files, which it only asks if it cannot read them itself. */
-export function answerAboutFiles(client: BaseLanguageClient): void {
-  const files = openFiles(access)
+export function handleFileRequests(client: BaseLanguageClient): void {
+  const files = createWorkspaceFiles(access)
   client.onRequest('whichrule/files', async () => ({ uris: await files.list() }))
   client.onRequest('whichrule/file', ({ uri }: { uri: string }): Promise<unknown> => files.read(uri))
 }
 
 /** Reads saved manifests until one has a role. */
 export async function hasSavedRole(): Promise<boolean> {
-  const files = openFiles(access)
-  for (const uri of (await files.list()).filter(isManifest)) {
+  const files = createWorkspaceFiles(access)
+  for (const uri of (await files.list()).filter(isManifestFileName)) {
     const content = await files.read(uri).catch(() => null)
     if (content && 'text' in content && mayHaveRole(content.text)) return true
   }

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { configSchema } from '../../server/src/config/json-schema.ts'
+import { buildConfigSchema } from '../../server/src/config/json-schema.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
-import { docsPage } from '../../server/src/rules/rule-page.ts'
+import { ruleDocsPath } from '../../server/src/rules/rule-page.ts'
 import { manifestWithRules } from './manifest.ts'
 import { rulePage } from './rule-page.ts'
 import { rulesIndex } from './rule-table.ts'
@@ -17,9 +17,9 @@ const PAGES = 'docs/rules'
 /** Every generated file with its current content. */
 export function generatedFiles(root: string): GeneratedFile[] {
   return [
-    ...rulePages.map(rule => ({ path: docsPage(rule.id), content: rulePage(rule) })),
+    ...rulePages.map(rule => ({ path: ruleDocsPath(rule.id), content: rulePage(rule) })),
     { path: `${PAGES}/README.md`, content: rulesIndex(rulePages) },
-    { path: 'docs/whichrule.schema.json', content: formatJson(configSchema(rulePages)) },
+    { path: 'docs/whichrule.schema.json', content: formatJson(buildConfigSchema(rulePages)) },
     { path: 'package.json', content: manifestWithRules(readFileSync(`${root}package.json`, 'utf8'), rulePages) },
   ]
 }

@@ -1,4 +1,4 @@
-import { ruleSchemas } from '../../server/src/config/json-schema.ts'
+import { buildRuleSchemas } from '../../server/src/config/json-schema.ts'
 import type { RulePage } from '../../server/src/rules/rule-page.ts'
 
 interface Manifest {
@@ -8,7 +8,7 @@ interface Manifest {
 /** package.json with every rule in the setting `whichrule.rules`, so that VS Code completes and checks the ids. */
 export function manifestWithRules(text: string, rules: readonly RulePage[]): string {
   const manifest = JSON.parse(text) as Manifest
-  const schemas = ruleSchemas(rules.filter(({ exampleFile }) => exampleFile === undefined))
+  const schemas = buildRuleSchemas(rules.filter(({ exampleFile }) => exampleFile === undefined))
   for (const { properties } of manifest.contributes.configuration) {
     const setting = properties['whichrule.rules']
     if (setting) properties['whichrule.rules'] = { ...setting, properties: schemas }

@@ -1,7 +1,7 @@
-import { problemBlocks } from '../../server/src/cli/formats/text.ts'
+import { formatProblemBlocks } from '../../server/src/cli/formats/text.ts'
 import { CONFIG_FILE } from '../../server/src/config/config.ts'
 import { cannotBeDisabled } from '../../server/src/features/check/suppression/comment.ts'
-import { ruleMarkdown } from '../../server/src/rules/markdown.ts'
+import { formatRuleMarkdown } from '../../server/src/rules/markdown.ts'
 import type { RulePage } from '../../server/src/rules/rule-page.ts'
 import { exampleProblems, exampleUri } from './examples.ts'
 
@@ -11,7 +11,7 @@ export function rulePage(rule: RulePage): string {
   const parts = [
     `# ${id}`,
     `Severity: ${severity} · Preset: ${preset ? `${preset}, which is [off by default](../README.md#presets)` : 'recommended'}`,
-    ruleMarkdown(rule),
+    formatRuleMarkdown(rule),
     ...badExample(rule),
     ...goodExample(rule),
     disabling(id),
@@ -22,7 +22,7 @@ export function rulePage(rule: RulePage): string {
 function badExample(rule: RulePage): string[] {
   const { bad, before, version } = rule.docs
   if (bad === undefined) return []
-  const said = problemBlocks(exampleProblems(rule, bad), new Map([[exampleUri(rule), bad]]))
+  const said = formatProblemBlocks(exampleProblems(rule, bad), new Map([[exampleUri(rule), bad]]))
   const saying = `Whichrule says${version === undefined ? '' : ` for Kubernetes ${version}`}:`
   const change = before === undefined ? [] : ['Before the change:', fenced(before, 'yaml'), 'After it:']
   return ['## Reported', ...change, fenced(bad, 'yaml'), saying, fenced(said, 'text')]

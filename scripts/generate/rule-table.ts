@@ -1,13 +1,13 @@
 import { escapeMarkdown } from '../../server/src/base/markdown.ts'
 import { PRESET_DESCRIPTIONS, PRESETS } from '../../server/src/rules/presets.ts'
-import { presetOf, type RulePage } from '../../server/src/rules/rule-page.ts'
+import { presetOfRule, type RulePage } from '../../server/src/rules/rule-page.ts'
 
 /** docs/rules/README.md: the presets, and every rule with its preset and severity. */
 export function rulesIndex(rules: readonly RulePage[]): string {
   const presets = PRESETS.map(preset => [preset, PRESET_DESCRIPTIONS[preset]])
   const rows = rules.map(rule => [
     `[${rule.id}](${rule.id}.md)`,
-    presetOf(rule),
+    presetOfRule(rule),
     rule.severity,
     escapeMarkdown(rule.docs.finds),
   ])

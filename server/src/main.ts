@@ -4,11 +4,11 @@ import type { StreamMessageReader } from 'vscode-languageserver/node'
 import manifest from '../package.json' with { type: 'json' }
 import { connectionOptions } from './lsp/connection-options.ts'
 import { browserEnvironment } from './lsp/environment.ts'
-import { nodeDownloads } from './lsp/node-downloads.ts'
-import { nodeHost } from './lsp/node-host.ts'
-import { nodeLogs } from './lsp/node-logs.ts'
-import { serve } from './lsp/serve.ts'
-import { cacheFolder } from './node/download/cache.ts'
+import { createNodeDownloads } from './lsp/node-downloads.ts'
+import { createNodeEnvironment } from './lsp/node-host.ts'
+import { createNodeLogReader } from './lsp/node-logs.ts'
+import { serveLanguageClient } from './lsp/serve.ts'
+import { downloadCacheFolder } from './node/download/cache.ts'
 
 /** The scope of the Worker. */
 declare const self: ConstructorParameters<typeof BrowserMessageReader>[0]
@@ -26,10 +26,10 @@ async function serveInNode(): Promise<void> {
       'Whichrule cannot read a .whichrule.yaml, so its settings have no effect. The log says which and why.'
     void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
   }
-  serve(connection, {
-    ...nodeHost(process.argv[1], reportConfiguration),
-    logs: nodeLogs(__dirname),
-    downloads: nodeDownloads(cacheFolder()),
+  serveLanguageClient(connection, {
+    ...createNodeEnvironment(process.argv[1], reportConfiguration),
+    logs: createNodeLogReader(__dirname),
+    downloads: createNodeDownloads(downloadCacheFolder()),
   })
 }
 
@@ -50,7 +50,7 @@ function endAtBrokenHeader(Reader: typeof StreamMessageReader): void {
 
 async function serveInWorker(): Promise<void> {
   const { BrowserMessageReader, BrowserMessageWriter, createConnection } = await import('vscode-languageserver/browser')
-  serve(
+  serveLanguageClient(
     createConnection(new BrowserMessageReader(self), new BrowserMessageWriter(self), connectionOptions),
     browserEnvironment,
   )

@@ -1,6 +1,12 @@
-import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS, withPeriod } from '../../server/src/api/answer-notes.ts'
+import {
+  formatDeploymentLines,
+  formatHeadline,
+  RESULT_OF_WORD,
+  SIGNS,
+  withPeriod,
+} from '../../server/src/api/answer-notes.ts'
 import type { FoldedRow, OutlineRow, StepRow } from '../../server/src/api/outline.ts'
-import { overall } from '../../server/src/features/query/overall.ts'
+import { summarizeCommand } from '../../server/src/features/query/overall.ts'
 import {
   type Explanation,
   explain,
@@ -10,8 +16,8 @@ import {
   type SourceText,
   type TraceStep,
 } from '../../server/src/index.ts'
-import { requestTitle } from '../../server/src/request/format-request.ts'
-import { requestFilesOf } from '../../server/src/workspace/request-files.ts'
+import { formatRequestTitle } from '../../server/src/request/format-request.ts'
+import { getRequestFiles } from '../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../server/src/workspace/source-file.ts'
 
@@ -20,11 +26,13 @@ type Reveal = (range: Range) => void
 
 /** A kubectl command can send several requests. Each has its verdicts, and `deciding` is about the one that matters. */
 export function answerTo(request: string, file: SourceText): { verdicts: HTMLElement[]; deciding: Explanation[] } {
-  const parsed = parseRequest(request, requestFilesOf(createSnapshot([fileOfText(file)])))
+  const parsed = parseRequest(request, getRequestFiles(createSnapshot([fileOfText(file)])))
   if ('problem' in parsed) return { verdicts: [element('p', {}, parsed.problem.message)], deciding: [] }
   const answers = parsed.requests.map(one => ({ request: one, explanations: explain([file], one) }))
-  const { deciding, text } = overall(answers, parsed.main)
-  const verdicts = answers.flatMap(one => one.explanations.map(answer => verdictOf(answer, requestTitle(one.request))))
+  const { deciding, text } = summarizeCommand(answers, parsed.main)
+  const verdicts = answers.flatMap(one =>
+    one.explanations.map(answer => verdictOf(answer, formatRequestTitle(one.request))),
+  )
   const summary = verdicts.length > 0 ? text : 'No policy or role in the editor applies to this request.'
   if (summary) verdicts.unshift(element('p', {}, summary))
   return { verdicts, deciding: answers[deciding]?.explanations ?? [] }
@@ -36,9 +44,9 @@ function verdictOf(answer: Explanation, request: string): HTMLElement {
   return element(
     'div',
     { className: `verdict ${result}` },
-    element('p', {}, element('strong', {}, sign, headlineOf(answer)), ' ', element('code', {}, request)),
+    element('p', {}, element('strong', {}, sign, formatHeadline(answer)), ' ', element('code', {}, request)),
     element('p', {}, withPeriod(answer.reason)),
-    ...[...deploymentLines(answer), ...answer.remarks.map(withPeriod)].map(line =>
+    ...[...formatDeploymentLines(answer), ...answer.remarks.map(withPeriod)].map(line =>
       element('p', { className: 'dim' }, line),
     ),
   )

@@ -1,4 +1,4 @@
-import { marksOf } from '../../client/src/explain/marks.ts'
+import { buildMarksByUri } from '../../client/src/explain/marks.ts'
 import audit from '../../examples/audit-policies/documentation-policy.yaml'
 import access from '../../examples/bookstore/access.yaml'
 import network from '../../examples/bookstore/network.yaml'
@@ -41,7 +41,7 @@ function update(): void {
       : problems.length > shown.length
         ? `${problems.length - shown.length} more`
         : ''
-  editor.show(shown, marksOf(deciding).get(file.uri))
+  editor.show(shown, buildMarksByUri(deciding).get(file.uri))
   // A screen reader reads this part whenever it is replaced.
   if (byId('verdict').textContent !== verdicts.map(one => one.textContent).join(''))
     byId('verdict').replaceChildren(...verdicts)

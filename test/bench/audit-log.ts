@@ -2,8 +2,8 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } fro
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { root } from '../../scripts/paths.ts'
-import { acceptedPolicyOf, policyIn } from '../../server/src/features/query/coverage.ts'
-import { auditLogQuery } from '../../server/src/node/audit-log/sql.ts'
+import { acceptAuditPolicy, findAuditPolicy } from '../../server/src/features/query/coverage.ts'
+import { buildAuditLogQuery } from '../../server/src/node/audit-log/sql.ts'
 import { openEngine } from '../install/sql-engines.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { COMMAND, measure, type ProgramFigures } from './programs.ts'
@@ -28,11 +28,11 @@ export async function logFigures(): Promise<ProgramFigures[]> {
 }
 
 async function measureDuckDb(log: string): Promise<ProgramFigures> {
-  const policy = acceptedPolicyOf(policyIn({ uri: POLICY, text: readFileSync(POLICY, 'utf8') }))
+  const policy = acceptAuditPolicy(findAuditPolicy({ uri: POLICY, text: readFileSync(POLICY, 'utf8') }))
   if (!policy) throw new Error(`${POLICY} is invalid`)
   const ask = await openEngine.duckdb(log)
   const [cpu, start] = [process.cpuUsage(), performance.now()]
-  await ask(auditLogQuery('duckdb', policy))
+  await ask(buildAuditLogQuery('duckdb', policy))
   const { user, system } = process.cpuUsage(cpu)
   return { program: 'DuckDB, with the query of --sql', cpu: (user + system) / 1000, elapsed: performance.now() - start }
 }

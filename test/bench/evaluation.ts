@@ -1,4 +1,4 @@
-import { compile, type Evaluate } from '../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
+import { compileAuditPolicy, type Evaluate } from '../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import type { ApiRequest } from '../../server/src/api/request.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { policyOf, type RuleLiteral } from '../unit/audit-policy/policy-of.ts'
@@ -92,7 +92,7 @@ function measure(workload: Workload, rules: number): EvaluationFigures {
   const random = randomFrom(rules)
   const policy = policyOf({ rules: Array.from({ length: rules }, () => workload.rule(random, rules)) })
   const requests = Array.from({ length: 500 }, () => workload.request(random, rules))
-  return { workload: workload.name, rules, request: nanosecondsFor(compile(policy, VERSION), requests) }
+  return { workload: workload.name, rules, request: nanosecondsFor(compileAuditPolicy(policy, VERSION), requests) }
 }
 
 /** The best of five rounds of at least 60 ms. */

@@ -8,8 +8,8 @@ import { text } from 'node:stream/consumers'
 import { beforeEach, describe, test, vi } from 'vitest'
 import { command } from '../../scripts/install/command.ts'
 import type { RemoteSource } from '../../server/src/api/download.ts'
-import { entriesFolder } from '../../server/src/node/download/cache.ts'
-import { downloadAll } from '../../server/src/node/download/download.ts'
+import { cacheEntriesFolder } from '../../server/src/node/download/cache.ts'
+import { downloadRemoteSources } from '../../server/src/node/download/download.ts'
 import { packageChart } from '../chart-archive.ts'
 import { CLI, ENVIRONMENT } from '../cli/run-scenario.ts'
 import { application, documents, grant, helmRelease, kustomization, releaseWithChartRef } from '../remote-manifests.ts'
@@ -63,7 +63,8 @@ async function assertAllowed(cwd: string, request = 'get pods -n shop --as web')
 const publish = (name: string, version = '1.0.0', template = grant(name)) =>
   server.publish(name, version, packageChart(name, version, template))
 
-const entries = (): string[] => (existsSync(entriesFolder(cache)) ? readdirSync(entriesFolder(cache)).sort() : [])
+const entries = (): string[] =>
+  existsSync(cacheEntriesFolder(cache)) ? readdirSync(cacheEntriesFolder(cache)).sort() : []
 
 const leftovers = (): string[] =>
   [temporary, join(cache, 'incomplete')].filter(existsSync).flatMap(folder => readdirSync(folder))
@@ -364,7 +365,11 @@ describe('a server that hangs', () => {
       { type: 'chart', repository: `${server.url}/hang`, name: 'web', version: '' },
       { type: 'resources', url: `${server.url}/hang/bases.git?ref=main` },
     ]
-    const { failed } = await downloadAll({ folder: cache, findMissing: async () => sources, timeoutSeconds: 5 })
+    const { failed } = await downloadRemoteSources({
+      folder: cache,
+      findMissing: async () => sources,
+      timeoutSeconds: 5,
+    })
     assert.deepEqual(failed.map(({ reason }) => reason).sort(), [
       'helm did not finish within 5 seconds.',
       'kubectl did not finish within 5 seconds.',
@@ -396,7 +401,7 @@ test('two runs can share the cache', async () => {
   const repository = folderWith(Object.assign({}, ...names.map(name => release(server.repository, name, '1.x'))))
   await Promise.all([download(repository, '--update'), download(repository, '--update')])
   const templates = entries().map(entry =>
-    readFileSync(join(entriesFolder(cache), entry, 'templates/objects.yaml'), 'utf8'),
+    readFileSync(join(cacheEntriesFolder(cache), entry, 'templates/objects.yaml'), 'utf8'),
   )
   assert.deepEqual(
     templates,

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, test, vi } from 'vitest'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import type { DeploymentOffer, SelectResult } from '../../server/src/lsp/protocol.ts'
 import { startClient, URI } from '../lsp/client.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
@@ -21,7 +21,7 @@ writeFileSync(KUBECONFIG, JSON.stringify({ apiVersion: 'v1', kind: 'Config', clu
 beforeEach(() => void vi.stubEnv('PATH', PATH).stubEnv('KUBECONFIG', KUBECONFIG))
 
 async function start() {
-  const client = await startClient({ host: nodeHost(undefined) })
+  const client = await startClient({ host: createNodeEnvironment(undefined) })
   client.open('')
   return <R>(method: string, params: object) =>
     client.connection.sendRequest<R>(method, { textDocument: { uri: URI }, ...params })

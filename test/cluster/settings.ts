@@ -1,5 +1,5 @@
 /** What can be chosen for `npm run test:cluster`, through the environment. */
-import { formatMinor, type Minor, minorOf } from '../../server/src/kubernetes/version.ts'
+import { formatMinor, type Minor, minorOfVersion } from '../../server/src/kubernetes/version.ts'
 
 /** The releases of Kubernetes that conda-forge has, from the oldest that Whichrule supports. */
 const RELEASES = ['1.24.3', '1.25.3', '1.29.4', '1.30.3', '1.31.4', '1.32.3', '1.33.4', '1.34.3']
@@ -7,7 +7,7 @@ const RELEASES = ['1.24.3', '1.25.3', '1.29.4', '1.30.3', '1.31.4', '1.32.3', '1
 /** It is installed if no version is chosen and no kube-apiserver is found. */
 export const DEFAULT_MINOR: Minor = 34
 
-const minorOfRelease = (release: string): Minor => minorOf(release.split('.', 2).join('.'))
+const minorOfRelease = (release: string): Minor => minorOfVersion(release.split('.', 2).join('.'))
 
 /** The release to install, such as "1.30.3" for 30. Throws if there is none. */
 export function releaseToInstall(minor: Minor): string {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { afterAll, beforeAll } from 'vitest'
 import resources from '../../server/src/kubernetes/data/resources.json' with { type: 'json' }
 import { type DefaultRule, defaultRulesAt, defaultSubjectsOf } from '../../server/src/kubernetes/default-roles.ts'
-import { resourceTable, type Served } from '../../server/src/kubernetes/resource-table.ts'
+import { createResourceTable, type Served } from '../../server/src/kubernetes/resource-table.ts'
 import { type Comparison, compare } from './comparison.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
 import { minor } from './control-plane/programs.ts'
@@ -33,7 +33,9 @@ compare('the table of resources', async () => {
   }
   const isServed = ({ introduced, removed = Number.POSITIVE_INFINITY }: Served) =>
     introduced <= minor && minor < removed
-  const builtIn = resourceTable(resources, 'kube-apiserver').all.filter(({ origin }) => origin !== 'metrics-server')
+  const builtIn = createResourceTable(resources, 'kube-apiserver').all.filter(
+    ({ origin }) => origin !== 'metrics-server',
+  )
   const listed = builtIn.filter(isServed).flatMap(row =>
     row.versions.filter(isServed).flatMap(({ version }) => {
       const { group, resource, kind, namespaced } = row

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
 import { cutDocuments } from '../../server/src/yaml/cut.ts'
 import { parseDocument } from '../../server/src/yaml/parse-document.ts'
-import { toValue } from '../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../server/src/yaml/value.ts'
 import { randomTexts } from './texts.ts'
 
 interface Answer {
@@ -43,7 +43,7 @@ const isComparable = (text: string, { error }: Answer): boolean =>
 function readHere(text: string): unknown {
   const [first] = cutDocuments(text)
   const { root, problems } = parseDocument(text.slice(0, first?.end))
-  return problems[0] ? 'refused' : { value: toValue(root) }
+  return problems[0] ? 'refused' : { value: nodeToValue(root) }
 }
 
 const [seed = 1, count = 20_000] = process.argv.slice(2).map(Number)

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { onTestFinished, test } from 'vitest'
-import { coveragePage } from '../../client/src/coverage/page.ts'
-import { diffPage } from '../../client/src/diff/page.ts'
-import { holdersPage, permissionsPage } from '../../client/src/permissions/page.ts'
-import { pageOf } from '../../client/src/reach/page.ts'
+import { renderCoveragePage } from '../../client/src/coverage/page.ts'
+import { renderDiffPage } from '../../client/src/diff/page.ts'
+import { renderHoldersPage, renderPermissionsPage } from '../../client/src/permissions/page.ts'
+import { renderReachPage } from '../../client/src/reach/page.ts'
 import { findPrograms } from '../install/programs.ts'
 import { startClient, URI } from '../lsp/client.ts'
 import { writeMall } from '../lsp/mall.ts'
@@ -47,12 +47,16 @@ const CUT_OFF = `[...document.querySelectorAll('html, .picture')].some(one => on
 
 test('pages fit an editor of half the width', async () => {
   const pages = {
-    permissions: permissionsPage(user, await ask('permissions', ROLES, { user }), nonce),
-    holders: holdersPage('list pods', await ask('holders', ROLES, { request: 'list pods' }), nonce),
-    coverage: coveragePage('Coverage', await ask('coverage', example('audit-policies/documentation-policy')), nonce),
-    diff: diffPage('Diff', await ask('diff', ROLES), nonce, place => ({ text: place.uri, place })),
-    reach: pageOf(await ask('reach', example('network-policies/mistakes'), { nonce }), focus, nonce),
-    matrix: pageOf(await ask('reach', writeMall('mall', 'a-release-with-a-long-name-')), focus, nonce),
+    permissions: renderPermissionsPage(user, await ask('permissions', ROLES, { user }), nonce),
+    holders: renderHoldersPage('list pods', await ask('holders', ROLES, { request: 'list pods' }), nonce),
+    coverage: renderCoveragePage(
+      'Coverage',
+      await ask('coverage', example('audit-policies/documentation-policy')),
+      nonce,
+    ),
+    diff: renderDiffPage('Diff', await ask('diff', ROLES), nonce, place => ({ text: place.uri, place })),
+    reach: renderReachPage(await ask('reach', example('network-policies/mistakes'), { nonce }), focus, nonce),
+    matrix: renderReachPage(await ask('reach', writeMall('mall', 'a-release-with-a-long-name-')), focus, nonce),
   }
   const browser = await launchBrowser(await findPrograms(['chromium']))
   onTestFinished(() => browser.close())

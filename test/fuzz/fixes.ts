@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { check, type Fix, type Problem } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { findParts } from '../../server/src/yaml/template/find-parts.ts'
+import { findTemplateParts } from '../../server/src/yaml/template/find-parts.ts'
 import { withEdits } from '../unit/ranges.ts'
 import { URI } from './input.ts'
 
@@ -16,7 +16,7 @@ const isReadable = (text: string): boolean =>
  * near such a part they are not reported.
  */
 export function assertReadable(before: string, after: string, name: string): void {
-  const hasLessTemplate = findParts(after).length < findParts(before).length
+  const hasLessTemplate = findTemplateParts(after).length < findTemplateParts(before).length
   assert.ok(!isReadable(before) || isReadable(after) || hasLessTemplate, `${name} makes a syntax error`)
 }
 

@@ -4,7 +4,7 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test } from 'vitest'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import { type Files, folderWith } from '../unit/cli/in-process.ts'
 import { startClient } from './client.ts'
 
@@ -29,7 +29,7 @@ async function answerWith(files: Files, links: Record<string, string> = {}, open
   })
   for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, name))
   const root = pathToFileURL(join(folder, opened)).href
-  const client = await startClient({ host: nodeHost(undefined), workspaceFolders: [root] })
+  const client = await startClient({ host: createNodeEnvironment(undefined), workspaceFolders: [root] })
   const uri = `${root}/chart/templates/rbac.yaml`
   client.open(TEMPLATE, uri)
   const request = 'list pods -n shop --as alice'

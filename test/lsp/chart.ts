@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 import { onTestFinished } from 'vitest'
 import type { CodeLens, Location } from 'vscode-languageserver'
 import { nodeFiles } from '../../server/src/lsp/node-files.ts'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import {
   type CurrentDeployment,
   type DeploymentChoice,
@@ -34,7 +34,7 @@ export async function openChart(files: Record<string, string | Uint8Array> = {},
   const root = pathToFileURL(folder).href
   const client = await startClient(
     {
-      host: where === 'node' ? nodeHost(undefined) : {},
+      host: where === 'node' ? createNodeEnvironment(undefined) : {},
       workspaceFolders: [root],
       initializationOptions: { codeLens: true, files: where === 'browser' },
     },

@@ -15,7 +15,7 @@ import {
 } from 'vscode-languageserver'
 import { root } from '../../scripts/paths.ts'
 import type { Problem } from '../../server/src/api/problem.ts'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import { CheckWorkspaceRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
 import { type Files, folderWith, runIn } from '../unit/cli/in-process.ts'
 import { type Setup, startClient, type TestClient } from './client.ts'
@@ -52,7 +52,11 @@ const PROJECT: Files = {
 const toUri = (folder: string, path = ''): string => pathToFileURL(join(folder, path)).href
 
 const openFolders = (folders: string[], setup: Setup = {}): Promise<TestClient> =>
-  startClient({ host: nodeHost(undefined), workspaceFolders: folders.map(folder => toUri(folder)), ...setup })
+  startClient({
+    host: createNodeEnvironment(undefined),
+    workspaceFolders: folders.map(folder => toUri(folder)),
+    ...setup,
+  })
 
 /** As in a browser, the server asks the client for the files. */
 const openWithoutFileSystem = (folder: string): Promise<TestClient> =>

@@ -28,7 +28,7 @@ import {
 } from 'vscode-languageserver/node'
 import { connectionOptions } from '../../server/src/lsp/connection-options.ts'
 import { browserEnvironment, type Environment } from '../../server/src/lsp/environment.ts'
-import { serve } from '../../server/src/lsp/serve.ts'
+import { serveLanguageClient } from '../../server/src/lsp/serve.ts'
 
 /** An editor in a test: its capabilities, its settings, and its setup for the server. */
 export interface Setup {
@@ -111,7 +111,7 @@ export function connect(host: Partial<Environment> = {}) {
     logger => createProtocolConnection(reader, writer, logger, connectionOptions),
     watchDog,
   )
-  serve(server, { ...browserEnvironment, ...host })
+  serveLanguageClient(server, { ...browserEnvironment, ...host })
   const connection = createProtocolConnection(new StreamMessageReader(toClient), new StreamMessageWriter(toServer))
   connection.listen()
   return { connection, exitCode: () => exitCode, raw: toServer }

@@ -11,8 +11,8 @@ import {
   WorkDoneProgress,
 } from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
-import { nodeDownloads } from '../../server/src/lsp/node-downloads.ts'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeDownloads } from '../../server/src/lsp/node-downloads.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import {
   AnswersChangedNotification,
   DOWNLOAD_SCHEME,
@@ -40,7 +40,7 @@ async function openEditor(files: Files = {}, cache = join(folderWith({}), 'cache
   cpSync(join(FIXTURE, 'workspace'), folder, { recursive: true })
   const root = pathToFileURL(folder).href
   const client = await startClient({
-    host: { ...nodeHost(undefined), downloads: nodeDownloads(cache) },
+    host: { ...createNodeEnvironment(undefined), downloads: createNodeDownloads(cache) },
     workspaceFolders: [root],
     initializationOptions: { commands: true, codeLens: true },
   })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { converterFor, type PositionEncoding } from '../../server/src/lsp/convert.ts'
-import { editText, type TextChange } from '../../server/src/lsp/edited-text.ts'
+import { createPositionConverter, type PositionEncoding } from '../../server/src/lsp/convert.ts'
+import { createEditableText, type TextChange } from '../../server/src/lsp/edited-text.ts'
 import type { YamlStream } from '../../server/src/yaml/document.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
@@ -43,11 +43,11 @@ function apply(text: string, { range, text: newText }: TextChange, encoding: Pos
 
 for (const encoding of ['utf-16', 'utf-8'] as const) {
   test(`Any changes give the text that the editor has (${encoding})`, () => {
-    const { units } = converterFor(encoding)
+    const { units } = createPositionConverter(encoding)
     fc.assert(
       fc.property(texts, fc.array(fc.tuple(changes, fc.boolean()), { maxLength: 8 }), (text, edits) => {
         let expected = text
-        const edited = editText(text, units)
+        const edited = createEditableText(text, units)
         for (const [edit, isRead] of edits) {
           expected = apply(expected, edit, encoding)
           edited.edit(edit)
@@ -61,7 +61,7 @@ for (const encoding of ['utf-16', 'utf-8'] as const) {
 }
 
 test('A change can insert any number of lines', () => {
-  const edited = editText('a\nb', converterFor('utf-16').units)
+  const edited = createEditableText('a\nb', createPositionConverter('utf-16').units)
   const many = 'x\n'.repeat(300_000)
   const at = { line: 1, character: 0 }
   edited.edit({ range: { start: at, end: at }, text: many })
@@ -92,11 +92,11 @@ test('After changes between document markers, the documents are those of the who
     range: { start, end: { line: start.line + more, character: 0 } },
     text,
   }))
-  const { units } = converterFor('utf-16')
+  const { units } = createPositionConverter('utf-16')
   fc.assert(
     fc.property(lines(25), fc.array(change, { maxLength: 4 }), (text, edits) => {
       let expected = text
-      const edited = editText(text, units)
+      const edited = createEditableText(text, units)
       edited.stream()
       for (const edit of edits) {
         expected = apply(expected, edit, 'utf-16')

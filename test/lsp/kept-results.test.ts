@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { createChecker, fileContextOf, type LookupSources } from '../../server/src/lsp/checker.ts'
-import { readClient } from '../../server/src/lsp/client.ts'
-import { converterFor } from '../../server/src/lsp/convert.ts'
+import { createChecker, createFileContext, type LookupSources } from '../../server/src/lsp/checker.ts'
+import { readClientCapabilities } from '../../server/src/lsp/client.ts'
+import { createPositionConverter } from '../../server/src/lsp/convert.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot.ts'
 import { editedFile } from '../../server/src/workspace/source-file.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
@@ -13,8 +13,11 @@ const BINDING = `${RBAC}kind: RoleBinding\nmetadata: {name: readers, namespace: 
 
 /** Whether the results for the documents of a text are kept when another file changes. */
 function keptAfter(text: string, before: string, after: string): boolean[] {
-  const converter = converterFor('utf-16')
-  const checker = createChecker(converter, { client: readClient({ capabilities: {} }), docsBase: undefined })
+  const converter = createPositionConverter('utf-16')
+  const checker = createChecker(converter, {
+    client: readClientCapabilities({ capabilities: {} }),
+    docsBase: undefined,
+  })
   const [uri, other] = ['file:///work/rbac.yaml', 'file:///work/other.yaml']
   const options = {}
   const { documents } = parseStream(text)
@@ -25,7 +28,7 @@ function keptAfter(text: string, before: string, after: string): boolean[] {
     selections: { of: () => undefined },
     baselines: { find: () => undefined },
   }
-  const fileContext = () => fileContextOf(sources, uri, options)
+  const fileContext = () => createFileContext(sources, uri, options)
   const isKnown = () => documents.map(({ document }) => checker.known(document, fileContext()) !== undefined)
   for (const at of documents) checker.of(uri, at, fileContext())
   assert(isKnown().every(Boolean))

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { DefinitionRequest, ReferencesRequest } from 'vscode-languageserver'
-import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../server/src/analyzers/kube-apiserver/examples.ts'
+import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../../server/src/analyzers/kube-apiserver/examples.ts'
 import { check } from '../../server/src/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { startClient } from './client.ts'
 
 const serverOf = (version: string) =>
-  `${serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}kubernetesVersion: ${version}\n`
+  `${apiServerExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}kubernetesVersion: ${version}\n`
 /** Kubernetes 1.36 is the first version that accepts it. */
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: Metadata, resources: [{ group: "*" }] }]\n'
 

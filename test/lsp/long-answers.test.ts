@@ -10,7 +10,7 @@ import {
 import type { Permissions } from '../../server/src/api/permissions.ts'
 import { flatMapTask } from '../../server/src/base/task.ts'
 import type { Converter } from '../../server/src/lsp/convert.ts'
-import { perDocument } from '../../server/src/lsp/per-document.ts'
+import { cachePerDocument } from '../../server/src/lsp/per-document.ts'
 import type { ExplainResult, Limited, ReachMatrix, ReachPicture } from '../../server/src/lsp/protocol.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
 import { isThorough, sampleOf } from '../amount.ts'
@@ -254,7 +254,7 @@ test('Building many overlays stops when the request is canceled, and the next re
 })
 
 test('Two checks of a document both end if its kustomization changed between their starts', () => {
-  const { asTask } = perDocument({} as Converter, ({ fileContext }) =>
+  const { asTask } = cachePerDocument({} as Converter, ({ fileContext }) =>
     flatMapTask(numbers(3), () => [fileContext.layout]),
   )
   const [at] = parseStream('a: b').documents

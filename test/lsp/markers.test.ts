@@ -12,7 +12,7 @@ import {
 } from 'vscode-languageserver'
 import { root } from '../../scripts/paths.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import {
   AllowRequest,
   ExplainRequest,
@@ -78,7 +78,7 @@ const IGNORED_MARKER = '20 rbac/marker-without-effect'
 
 test('a Go file on disk has its problems while no file is open', async () => {
   const folder = pathToFileURL(EXAMPLE).href
-  const client = await startClient({ host: nodeHost(undefined), workspaceFolders: [folder] })
+  const client = await startClient({ host: createNodeEnvironment(undefined), workspaceFolders: [folder] })
   await seeProblems(client, [IGNORED_MARKER], GO.replace(FOLDER, folder))
 })
 

@@ -12,8 +12,8 @@ import {
 } from 'vscode-languageserver'
 import { PROGRESS_DELAY_MS } from '../../server/src/base/progress.ts'
 import type { Task } from '../../server/src/base/task.ts'
-import { createProgress } from '../../server/src/lsp/progress.ts'
-import { nextTurn, runCancellable } from '../../server/src/lsp/turn.ts'
+import { createProgressReporter } from '../../server/src/lsp/progress.ts'
+import { runCancellable, yieldToEventLoop } from '../../server/src/lsp/turn.ts'
 import { startClient, URI, VSCODE } from './client.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'
@@ -30,7 +30,7 @@ interface Shown {
 }
 
 async function until(isTrue: () => boolean): Promise<void> {
-  while (!isTrue()) await nextTurn()
+  while (!isTrue()) await yieldToEventLoop()
 }
 
 /** A client whose workspace is being read until the test calls `finishReading`. */
@@ -125,10 +125,14 @@ function* endlessTask(): Task<never> {
 
 test("Canceling the progress stops the request's task", async () => {
   let hasStopped = false
-  const answer = createProgress(impatientWindow()).ofRequest('whichrule/reach', CancellationToken.None, async token => {
-    await runCancellable(endlessTask(), () => token.isCancellationRequested)
-    hasStopped = true
-  })
+  const answer = createProgressReporter(impatientWindow()).ofRequest(
+    'whichrule/reach',
+    CancellationToken.None,
+    async token => {
+      await runCancellable(endlessTask(), () => token.isCancellationRequested)
+      hasStopped = true
+    },
+  )
   const rejection = assert.rejects(Promise.resolve(answer), { code: LSPErrorCodes.RequestCancelled })
   await vi.runAllTimersAsync()
   await rejection
@@ -137,7 +141,7 @@ test("Canceling the progress stops the request's task", async () => {
 
 test('Overlapping builds are shown once, until the last one ends', async () => {
   const window = impatientWindow()
-  const progress = createProgress(window)
+  const progress = createProgressReporter(window)
   const buildFor = (delays: number) =>
     progress.ofSharedWork('Building', new Promise(resolve => setTimeout(resolve, delays * PROGRESS_DELAY_MS)))
   const builds = Promise.all([buildFor(2), buildFor(4)])

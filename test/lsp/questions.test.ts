@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { explained } from '../../client/src/explain/explained.ts'
-import { type TreeRow, treeRowsOf } from '../../client/src/explain/nodes.ts'
+import { toExplainedState } from '../../client/src/explain/explained.ts'
+import { buildExplainTreeRows, type TreeRow } from '../../client/src/explain/nodes.ts'
 import { ExplainRequest, QuestionsRequest, RequestCompletionsRequest } from '../../server/src/lsp/protocol.ts'
 import { inFile, openShop, type ShopFile } from './shop.ts'
 
@@ -60,7 +60,7 @@ test('The start of a verb is continued', async () => {
 async function ask(file: ShopFile, request: string) {
   const { connection } = await openShop()
   const said = await connection.sendRequest(ExplainRequest, { ...inFile(file), request })
-  return treeRowsOf(explained({ ...inFile(file).textDocument, request }, said))
+  return buildExplainTreeRows(toExplainedState({ ...inFile(file).textDocument, request }, said))
 }
 
 test('The first row says what was decided, and the next one by what', async () => {

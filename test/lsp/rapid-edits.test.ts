@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CodeLens, Diagnostic, DocumentSymbol, FoldingRange, Position, Range } from 'vscode-languageserver'
 import type { Problem } from '../../server/src/api/problem.ts'
-import { lensPlacesOf } from '../../server/src/features/editor/code-lens.ts'
-import { foldingRangesOf } from '../../server/src/features/editor/folding.ts'
-import { symbolsOf } from '../../server/src/features/editor/symbols.ts'
+import { findLensPlaces } from '../../server/src/features/editor/code-lens.ts'
+import { findFoldingRanges } from '../../server/src/features/editor/folding.ts'
+import { listDocumentSymbols } from '../../server/src/features/editor/symbols.ts'
 import { check } from '../../server/src/index.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
@@ -126,12 +126,12 @@ test('After any number of edits outline, folding and lenses are those of the tex
         client.connection.sendRequest<T[]>(`textDocument/${method}`, { textDocument })
       const where = `seed ${seed}, round ${round}: ${JSON.stringify(streamText(stream))}`
       const symbols = await about<DocumentSymbol>('documentSymbol')
-      assert.deepEqual(symbols.map(nameAndPlace), symbolsOf(URI, stream).map(nameAndPlace), where)
-      assert.deepEqual(await about<FoldingRange>('foldingRange'), foldingRangesOf(stream), where)
+      assert.deepEqual(symbols.map(nameAndPlace), listDocumentSymbols(URI, stream).map(nameAndPlace), where)
+      assert.deepEqual(await about<FoldingRange>('foldingRange'), findFoldingRanges(stream), where)
       const lenses = (await about<CodeLens>('codeLens')).map(({ range }) => range)
       assert.deepEqual(
         lenses,
-        lensPlacesOf(URI, stream).flatMap(({ range, summaryLeadsTo }) =>
+        findLensPlaces(URI, stream).flatMap(({ range, summaryLeadsTo }) =>
           summaryLeadsTo === 'question' ? [range] : [range, range],
         ),
         where,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { pageOf } from '../../client/src/reach/page.ts'
+import { renderReachPage } from '../../client/src/reach/page.ts'
 import type { ExplainResult, ReachHeading, ReachMatrix, ReachResult } from '../../server/src/lsp/protocol.ts'
 import { startClient, URI } from './client.ts'
 import { writeMall, writeWorkload } from './mall.ts'
@@ -133,7 +133,7 @@ test('A matrix that is too large says how many workloads it leaves out', async (
 
 test('The page tells verdicts by text, names each cell for screen readers, and takes names for text', async () => {
   const matrix = await (await open(writeMall() + writeWorkload('mall', '<i>', {}))).matrix()
-  const page = pageOf(matrix, FOCUS, 'once')
+  const page = renderReachPage(matrix, FOCUS, 'once')
   assert.match(page, /aria-label="mall\/basket → mall\/basket-cache: allowed on TCP 8005 [^"]*">8005</)
   assert.match(page, /aria-label="mall\/basket-cache → mall\/basket: denied [^"]*">✗</)
   assert.match(page, /&lt;i&gt;/)
@@ -143,7 +143,7 @@ test('The page tells verdicts by text, names each cell for screen readers, and t
 
 test('Columns leave out the start that all names of a namespace share, and rows keep it', async () => {
   const matrix = await (await open(writeMall('mall', 'my-release-') + PAYMENTS)).matrix()
-  const page = pageOf(matrix, FOCUS, 'once')
+  const page = renderReachPage(matrix, FOCUS, 'once')
   for (const text of ['<span>…basket-cache</span>', '>my-release-basket-cache</a>', '<span>pay/ledger</span>'])
     assert(page.includes(text), text)
 })

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import { WatchKind } from 'vscode-languageserver'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
-import { combineSettings, readSettings } from '../../server/src/lsp/settings.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { combineSettings, readEditorSettings } from '../../server/src/lsp/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1
@@ -28,11 +28,14 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 test('Invalid values are treated as not set', () => {
   const sensible = { enable: false, kubernetesVersion: '1.33', rules: { [RULE]: 'off' }, featureGates: { A: true } }
-  assert.deepEqual(readSettings({ ...sensible, otherYamlServer: 'always' }), { ...sensible, otherYamlServer: true })
+  assert.deepEqual(readEditorSettings({ ...sensible, otherYamlServer: 'always' }), {
+    ...sensible,
+    otherYamlServer: true,
+  })
   const odd = { enable: 'no', kubernetesVersion: '9.9', rules: { [RULE]: 'loud' }, featureGates: { A: 'yes' } }
-  assert.deepEqual(readSettings({ ...odd, otherYamlServer: 'auto' }), { rules: {}, featureGates: {} })
+  assert.deepEqual(readEditorSettings({ ...odd, otherYamlServer: 'auto' }), { rules: {}, featureGates: {} })
   for (const value of [null, undefined, 5, 'x', [], { rules: [], featureGates: 7, codeLens: {} }]) {
-    assert.deepEqual(readSettings(value), {})
+    assert.deepEqual(readEditorSettings(value), {})
   }
 })
 
@@ -49,7 +52,7 @@ test('The first of two settings applies, for each rule', () => {
 test("The presets of the project are on in addition to the editor's", () => {
   const config = { presets: ['security'] } as const
   assert.deepEqual(combineSettings({}, {}, config).presets, ['tidy', 'security'])
-  assert.deepEqual(combineSettings(readSettings({ presets: ['strict'] }), {}, config).presets, ['security'])
+  assert.deepEqual(combineSettings(readEditorSettings({ presets: ['strict'] }), {}, config).presets, ['security'])
 })
 
 test('The client is asked once for the settings of each file', async () => {
@@ -158,7 +161,7 @@ test("The configuration file above a file applies, and the editor's settings ove
     [{ rules: { [RULE]: 'information' } }, 3],
     [{ kubernetesVersion: '1.33' }, 1],
   ] as const) {
-    const client = await startClient({ host: nodeHost(undefined), configuration: () => configuration })
+    const client = await startClient({ host: createNodeEnvironment(undefined), configuration: () => configuration })
     client.open(POLICY, uri)
     assert.equal(await severityIn(client, uri), expected)
   }
@@ -166,7 +169,7 @@ test("The configuration file above a file applies, and the editor's settings ove
 
 test('A configuration file that has changed is read again', async () => {
   const { uri, path } = configured('changed', `rules:\n  ${RULE}: error\n`)
-  const client = await startClient({ host: nodeHost(undefined) })
+  const client = await startClient({ host: createNodeEnvironment(undefined) })
   client.open(POLICY, uri)
   assert.equal(await severityIn(client, uri), 1)
   writeFileSync(path, `rules:\n  ${RULE}: off\n`)
@@ -182,7 +185,7 @@ test('A configuration file that has changed is read again', async () => {
 
 test('Files that the configuration ignores are not checked', async () => {
   const { uri } = configured('ignored', 'ignore: [policies]\n')
-  const client = await startClient({ host: nodeHost(undefined) })
+  const client = await startClient({ host: createNodeEnvironment(undefined) })
   client.open(POLICY, uri)
   assert.equal(await severityIn(client, uri), undefined)
 })
@@ -191,7 +194,7 @@ test('An unreadable configuration is ignored, and unsaved files have none', asyn
   const path = join(folder, 'odd')
   mkdirSync(join(path, '.whichrule.yaml'), { recursive: true })
   const uris = [pathToFileURL(join(path, 'policy.yaml')).href, 'untitled:Untitled-1', 'file://%zz', 'vscode-vfs://x/y']
-  const client = await startClient({ host: nodeHost(undefined) })
+  const client = await startClient({ host: createNodeEnvironment(undefined) })
   for (const uri of uris) {
     client.open(POLICY, uri)
     assert.notEqual(await severityIn(client, uri), undefined, uri)
@@ -199,8 +202,11 @@ test('An unreadable configuration is ignored, and unsaved files have none', asyn
 })
 
 test("The rules' pages are found next to the program", () => {
-  assert.equal(nodeHost(undefined).docsBase, undefined)
-  assert.equal(nodeHost('/nowhere/at/all.js').docsBase, undefined)
+  assert.equal(createNodeEnvironment(undefined).docsBase, undefined)
+  assert.equal(createNodeEnvironment('/nowhere/at/all.js').docsBase, undefined)
   const root = new URL('../..', import.meta.url)
-  assert.equal(nodeHost(new URL('server/package.json', root).pathname).docsBase, root.href.replace(/\/$/, ''))
+  assert.equal(
+    createNodeEnvironment(new URL('server/package.json', root).pathname).docsBase,
+    root.href.replace(/\/$/, ''),
+  )
 })

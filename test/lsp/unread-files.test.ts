@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 import { onTestFinished, test } from 'vitest'
 import type { LogMessageParams, ShowMessageParams } from 'vscode-languageserver'
 import type { Environment } from '../../server/src/lsp/environment.ts'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import { WorkloadsRequest } from '../../server/src/lsp/protocol.ts'
 import { startClient } from './client.ts'
 
@@ -39,7 +39,7 @@ test('pipes, devices and large files next to a manifest are not read, and the lo
   symlinkSync('d.yaml', join(folder, 'd.yaml'))
   writeFileSync(join(folder, 'e.yaml'), pod('e') + '#'.repeat(50_000_000))
   writeFileSync(join(folder, 'f.yaml'), pod('f'))
-  const { workloads, logged, shown } = await readWorkspace(root, nodeHost(undefined))
+  const { workloads, logged, shown } = await readWorkspace(root, createNodeEnvironment(undefined))
   assert.deepEqual(workloads, ['shop/Pod/a', 'shop/Pod/f', 'shop/Pod/open'])
   assert.deepEqual(logged, [
     `${root}/b.yaml was skipped: it is not a regular file.`,

@@ -7,7 +7,7 @@ import { afterAll, test } from 'vitest'
 import type { Diagnostic } from 'vscode-languageserver'
 import { WatchKind } from 'vscode-languageserver'
 import type { FileSource } from '../../server/src/lsp/file-source.ts'
-import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
 import { ExplainRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
 import { PLAIN, type Setup, startClient, type TestClient, VSCODE } from './client.ts'
 
@@ -274,7 +274,10 @@ test('Folders with their own configuration are separate, and ignored files are n
   write('two/pods.yaml', `${deployment('api')}---\n${deployment('webs')}`)
   write('two/node_modules/x/pods.yaml', deployment('web'))
   const uri = pathToFileURL(join(folder, 'one/policy.yaml')).href
-  const client = await startClient({ host: nodeHost(undefined), workspaceFolders: [pathToFileURL(folder).href] })
+  const client = await startClient({
+    host: createNodeEnvironment(undefined),
+    workspaceFolders: [pathToFileURL(folder).href],
+  })
   client.open(policy('web', 80), uri)
   await ask(client, REQUEST, uri)
   assert.deepEqual(await codes(client, uri), ['netpol/unprotected-workloads', 'netpol/selects-no-pods'])

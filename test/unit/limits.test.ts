@@ -9,7 +9,7 @@ import { describe, it, onTestFinished } from 'vitest'
 import type { ShowMessageParams } from 'vscode-languageserver'
 import { root } from '../../scripts/paths.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import { run } from '../../server/src/cli/run.ts'
+import { runCli } from '../../server/src/cli/run.ts'
 import { readConfig } from '../../server/src/config/read-config.ts'
 import { check, explain, parseRequest } from '../../server/src/index.ts'
 import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
@@ -36,7 +36,7 @@ async function checkFile(bytes: number, path: string, name = 'large.yaml'): Prom
   const lines: string[] = []
   const err = (line: string) => void lines.push(line)
   const quiet = { color: false, out: async () => {}, progress() {}, hasFailed: () => false, isClosed: () => false }
-  await run(['check', path], { ...quiet, cwd, tree: DISK, err, fail: err, stdin: Readable.from([]) })
+  await runCli(['check', path], { ...quiet, cwd, tree: DISK, err, fail: err, stdin: Readable.from([]) })
   return lines.join('\n')
 }
 

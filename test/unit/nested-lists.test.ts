@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { isUnreadList, objectsOf } from '../../server/src/analyzers/objects.ts'
+import { isUnreadList, objectsOfDocument } from '../../server/src/analyzers/objects.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
 
 function objectsAtDepth(depth: number) {
   const text = `${'{kind: List, items: ['.repeat(depth)}{kind: Role}${']}'.repeat(depth)}`
-  const objects = parseStream(text).documents.flatMap(document => objectsOf('list.yaml', document))
+  const objects = parseStream(text).documents.flatMap(document => objectsOfDocument('list.yaml', document))
   return objects.map(object => ({ kind: object.kind, isUnread: isUnreadList(object) }))
 }
 

@@ -1,20 +1,20 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
-import { objectsOf } from '../../server/src/analyzers/objects.ts'
+import { objectsOfDocument } from '../../server/src/analyzers/objects.ts'
 import type { Range } from '../../server/src/api/text.ts'
 import { check } from '../../server/src/index.ts'
 import type { KubernetesObject } from '../../server/src/objects/object.ts'
-import { editsFor } from '../../server/src/yaml/edit.ts'
-import { hostEdits } from '../../server/src/yaml/embedded.ts'
-import { spanOf } from '../../server/src/yaml/locate.ts'
+import { editsForChanges } from '../../server/src/yaml/edit.ts'
+import { toHostFileEdits } from '../../server/src/yaml/embedded.ts'
+import { spanOfPlace } from '../../server/src/yaml/locate.ts'
 import { formatPath } from '../../server/src/yaml/path.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { toValue } from '../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../server/src/yaml/value.ts'
 import { textIn, withEdits } from './ranges.ts'
 
 const objectsIn = (text: string): KubernetesObject[] =>
-  parseStream(text).documents.flatMap(document => objectsOf('file:///x.yaml', document))
+  parseStream(text).documents.flatMap(document => objectsOfDocument('file:///x.yaml', document))
 
 /** "Policy cluster.apiServer.auditPolicy", "Policy data.policy > items[0]". */
 const describeObject = ({ kind, outerPath, path }: KubernetesObject): string =>
@@ -173,7 +173,7 @@ describe('a policy in a string', () => {
     it(`in ${name} has its keys and values at their places`, () => {
       assert.ok(embedded?.document.root)
       const at = (path: (string | number)[], part: 'key' | 'value') =>
-        textIn(host, embedded.toRange(spanOf(embedded.document.root, { path, part })))
+        textIn(host, embedded.toRange(spanOfPlace(embedded.document.root, { path, part })))
       assert.equal(at(['apiVersion'], 'key'), 'apiVersion')
       assert.equal(at(['kind'], 'value'), 'Policy')
       assert.equal(at(['rules', 0, 'level'], 'value'), 'None')
@@ -183,13 +183,13 @@ describe('a policy in a string', () => {
 
     it(`in ${name} takes the change of a word`, () => {
       assert.ok(embedded)
-      const edits = editsFor(embedded.document, [{ op: 'set', path: ['rules', 0, 'level'], value: 'Request' }])
-      const after = withEdits(host, hostEdits(embedded, edits))
+      const edits = editsForChanges(embedded.document, [{ op: 'set', path: ['rules', 0, 'level'], value: 'Request' }])
+      const after = withEdits(host, toHostFileEdits(embedded, edits))
       assert.equal(after, hostOf(write(INNER.replace('None', 'Request'))))
     })
   }
 
-  const plans: Parameters<typeof editsFor>[1][] = [
+  const plans: Parameters<typeof editsForChanges>[1][] = [
     [{ op: 'append', path: ['rules'], value: { level: 'Request', users: ['a"b', "c'd"] } }],
     [{ op: 'remove', path: ['rules', 0] }],
     [{ op: 'remove', path: ['rules', 1] }],
@@ -210,13 +210,16 @@ describe('a policy in a string', () => {
         const host = hostOf(scalars[name]?.(INNER) ?? '')
         const embedded = objectsIn(host).find(object => object.outerPath.length > 0)
         assert.ok(embedded)
-        const edits = editsFor(embedded.document, plan)
-        const after = withEdits(host, hostEdits(embedded, edits))
+        const edits = editsForChanges(embedded.document, plan)
+        const after = withEdits(host, toHostFileEdits(embedded, edits))
         assert.notEqual(after, host)
         const again = objectsIn(after).find(object => object.outerPath.length > 0)
         const alone = withEdits(
           INNER,
-          editsFor(embedded.document, plan).map(({ span, newText }) => ({ range: rangeIn(INNER, span), newText })),
+          editsForChanges(embedded.document, plan).map(({ span, newText }) => ({
+            range: rangeIn(INNER, span),
+            newText,
+          })),
         )
         assert.equal(again?.document.text, alone)
         assert.ok(after.endsWith(name.includes('CR') ? 'end: "x"\n' : '\nend: "x"\n'))
@@ -228,7 +231,7 @@ describe('a policy in a string', () => {
     const host = hostOf(scalars['single quotes over several lines']?.(INNER) ?? '')
     const embedded = objectsIn(host).find(object => object.outerPath.length > 0)
     assert.ok(embedded)
-    assert.deepEqual(hostEdits(embedded, editsFor(embedded.document, plans[0] ?? [])), [])
+    assert.deepEqual(toHostFileEdits(embedded, editsForChanges(embedded.document, plans[0] ?? [])), [])
   })
 
   it('is found whatever else is in the string', () => {
@@ -243,9 +246,9 @@ describe('a policy in a string', () => {
           const host = `p: ${write(inner)}\nend: 1\n`
           const embedded = objectsIn(host).find(object => object.outerPath.length > 0)
           assert.equal(embedded?.kind, 'Policy', host)
-          const range = embedded.toRange(spanOf(embedded.document.root, { path: ['kind'], part: 'key' }))
+          const range = embedded.toRange(spanOfPlace(embedded.document.root, { path: ['kind'], part: 'key' }))
           assert.equal(textIn(host, range), 'kind')
-          assert.deepEqual(Object.keys(toValue(embedded.root) as object), ['apiVersion', 'x', 'kind'])
+          assert.deepEqual(Object.keys(nodeToValue(embedded.root) as object), ['apiVersion', 'x', 'kind'])
         },
       ),
       { numRuns: 300, seed: 20261129 },
@@ -256,7 +259,7 @@ describe('a policy in a string', () => {
 function rangeIn(text: string, span: { start: number; end: number }): Range {
   const [document] = parseStream(text).documents
   assert.ok(document)
-  const [object] = objectsOf('file:///x.yaml', document)
+  const [object] = objectsOfDocument('file:///x.yaml', document)
   assert.ok(object)
   return object.toRange(span)
 }

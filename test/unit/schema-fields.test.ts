@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { fieldDocs } from '../../server/src/analyzers/schema-docs.ts'
+import { formatFieldDocs } from '../../server/src/analyzers/schema-docs.ts'
 import { schemasByKind } from '../../server/src/analyzers/schemas.ts'
 import { ADMIN_KINDS } from '../../server/src/cluster/network-policy-kinds.ts'
 import { asServed, check } from '../../server/src/index.ts'
-import { formatMinor, type Minor, minorOf, NEWEST, OLDEST } from '../../server/src/kubernetes/version.ts'
-import { isIn, type Schema } from '../../server/src/objects/schema-terms.ts'
+import { formatMinor, type Minor, minorOfVersion, NEWEST, OLDEST } from '../../server/src/kubernetes/version.ts'
+import { isFieldInVersion, type Schema } from '../../server/src/objects/schema-terms.ts'
 
 type Json = Record<string, unknown>
 type Path = readonly (string | number)[]
@@ -79,11 +79,11 @@ for (const [kind, schemas] of Object.entries(schemasByKind)) {
         if (path.length === 1 && (path[0] === 'apiVersion' || path[0] === 'kind')) continue
         it(formatPath(path), () => {
           const { 'x-since': since = formatMinor(OLDEST), 'x-until': until = formatMinor(NEWEST + 1) } = field
-          const [first, end] = [Math.max(minorOf(since), OLDEST), minorOf(until)]
+          const [first, end] = [Math.max(minorOfVersion(since), OLDEST), minorOfVersion(until)]
           for (const version of new Set([OLDEST, first - 1, first, end - 1, end, NEWEST])) {
             if (version < OLDEST || version > NEWEST) continue
             const types = problemsOf(path, exampleOf(field), version).map(({ apiServer }) => apiServer?.type)
-            const isKnown = isIn(version, field)
+            const isKnown = isFieldInVersion(version, field)
             assert.equal(types.includes('UnknownField'), !isKnown, `unknown in ${formatMinor(version)}: ${!isKnown}`)
             assert.ok(!types.includes('Decode'), `accepted in ${formatMinor(version)}`)
           }
@@ -104,7 +104,7 @@ for (const [kind, schemas] of Object.entries(schemasByKind)) {
             field.readOnly === true || (path.join('.') === 'metadata.namespace' && CLUSTER_SCOPED.includes(name))
           // Some of the values are invalid, such as the name "a" of a finalizer.
           if (served) assert.equal(stored === undefined, isDropped, 'served')
-          assert.ok(fieldDocs(String(path.at(-1)), field).length > 20, 'documented')
+          assert.ok(formatFieldDocs(String(path.at(-1)), field).length > 20, 'documented')
         })
       }
     })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { it } from 'vitest'
-import { servedYaml } from '../../server/src/cli/formats/served.ts'
+import { formatServedYaml } from '../../server/src/cli/formats/served.ts'
 import { asServed, yamlToJson } from '../../server/src/index.ts'
 
 const HEADER = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\n'
@@ -40,7 +40,7 @@ it('an object is printed so that kubectl reads the same object', () => {
     fc.property(fc.dictionary(key, text, { minKeys: 1, noNullPrototype: true }), annotations => {
       const [served] = asServed(`${HEADER}metadata: ${escaped(JSON.stringify({ name: 'a', annotations }))}\n`)
       assert.ok(served)
-      assert.deepEqual(yamlToJson(servedYaml(served)), { values: [served.object] })
+      assert.deepEqual(yamlToJson(formatServedYaml(served)), { values: [served.object] })
     }),
     { numRuns: 200 },
   )
@@ -49,5 +49,5 @@ it('an object is printed so that kubectl reads the same object', () => {
 it('comments with any text stay comments', () => {
   const [served] = asServed(`${HEADER}metadata: {name: a}\n"a\\nb: c\\u2028d": 1\n"\\r#": 2\n`)
   assert.ok(served)
-  assert.deepEqual(yamlToJson(servedYaml(served)), { values: [served.object] })
+  assert.deepEqual(yamlToJson(formatServedYaml(served)), { values: [served.object] })
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { mayContainSupportedObject } from '../../client/src/own-text.ts'
+import { shouldStartServer } from '../../client/src/own-text.ts'
 import { analyzers } from '../../server/src/analyzers/index.ts'
 import { check } from '../../server/src/index.ts'
 import { applyFixes } from '../fixture.ts'
@@ -40,9 +40,7 @@ describe('an object under an apiVersion of Kubernetes that does not have its kin
   }
 
   it('starts the extension', () => {
-    assert(mayContainSupportedObject('/a.yaml', 'apiVersion: v1\nkind: Role\nrules:\n  - apiGroups: [""]\n'))
-    assert(
-      mayContainSupportedObject('/a.yaml', 'apiVersion: v1\nkind: RoleBinding\nroleRef: { kind: Role, name: a }\n'),
-    )
+    assert(shouldStartServer('/a.yaml', 'apiVersion: v1\nkind: Role\nrules:\n  - apiGroups: [""]\n'))
+    assert(shouldStartServer('/a.yaml', 'apiVersion: v1\nkind: RoleBinding\nroleRef: { kind: Role, name: a }\n'))
   })
 })

@@ -1,15 +1,15 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
 import { AUDIT_LEVELS } from '../../../server/src/api/explanation.ts'
 import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
-import { applyFiles } from '../apply-files.ts'
+import { applyEditsInWorkspace } from '../apply-files.ts'
 import type { ExplainedRequest } from '../explain/explained.ts'
 import type { ExplainSession } from '../explain/session.ts'
 import type { Server } from '../server.ts'
-import { createPreview } from './preview.ts'
+import { createEditPreview } from './preview.ts'
 
 /** "Allow This" and "Log This Request at Level...", for the current answer or for an expectation. */
-export function offerEdits(context: ExtensionContext, server: Server, session: ExplainSession): void {
-  const chooseEdit = createPreview(context)
+export function registerAllowCommands(context: ExtensionContext, server: Server, session: ExplainSession): void {
+  const chooseEdit = createEditPreview(context)
 
   async function edit({ uri, request, document }: ExplainedRequest, level?: string): Promise<void> {
     const result = await window.withProgress(
@@ -21,7 +21,7 @@ export function offerEdits(context: ExtensionContext, server: Server, session: E
     const chosen = await chooseEdit(result?.edits ?? [])
     if (!chosen) return
     const { files, objects: content } = chosen
-    if (files.length > 0 && !(await applyFiles(files))) return
+    if (files.length > 0 && !(await applyEditsInWorkspace(files))) return
     if (content === undefined) return
     await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content }))
   }

@@ -1,9 +1,9 @@
 import { commands, type ExtensionContext, l10n, type QuickPickItem, Uri, window, workspace } from 'vscode'
 import { type AllowResult, PREVIEW_SCHEME } from '../../../server/src/lsp/protocol.ts'
-import { serially } from '../serially.ts'
+import { serializeRuns } from '../serially.ts'
 
 /** A row cuts off long text, so the side effects and the danger have their own line. */
-export function itemOf(title: string): QuickPickItem {
+export function toEditQuickPickItem(title: string): QuickPickItem {
   const [label = '', ...rest] = title.split('. ')
   return { label, detail: rest.toReversed().join('. ') }
 }
@@ -14,7 +14,7 @@ type Edit = AllowResult['edits'][number]
  * Lists the edits, and shows the changes of the one that is active. Returns the one to apply. In VS Code's refactor preview,
  * each part would have to be checked first.
  */
-export function createPreview(context: ExtensionContext): (edits: readonly Edit[]) => Promise<Edit | undefined> {
+export function createEditPreview(context: ExtensionContext): (edits: readonly Edit[]) => Promise<Edit | undefined> {
   const name = l10n.t('Whichrule: Preview')
   const texts = new Map<string, string>()
   let count = 0
@@ -54,14 +54,14 @@ const NEW_OBJECTS = 'untitled:/New objects.yaml'
 
 async function pickEdit(edits: readonly Edit[], showChanges: (edit: Edit) => Promise<void>): Promise<Edit | undefined> {
   const picker = window.createQuickPick<QuickPickItem & { edit: Edit }>()
-  picker.items = edits.map(edit => ({ ...itemOf(edit.title), edit }))
+  picker.items = edits.map(edit => ({ ...toEditQuickPickItem(edit.title), edit }))
   picker.placeholder =
     edits.length > 1
       ? l10n.t('Press Enter to apply this edit, or the arrow keys to see another')
       : l10n.t('Press Enter to apply this edit, or Escape to cancel')
   picker.ignoreFocusOut = true
   let shown: Edit | undefined
-  const showActive = serially(async () => {
+  const showActive = serializeRuns(async () => {
     const edit = picker.activeItems[0]?.edit ?? edits[0]
     if (!edit || edit === shown) return
     shown = edit

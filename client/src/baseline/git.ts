@@ -34,5 +34,5 @@ export const CHANGE_LISTS = ['mergeChanges', 'indexChanges', 'workingTreeChanges
 export const UNTRACKED = 7
 
 /** undefined: there is no Git extension, as in a browser. */
-export const findGit = async (): Promise<GitExtension | undefined> =>
+export const findGitExtension = async (): Promise<GitExtension | undefined> =>
   await extensions.getExtension<GitExtension>('vscode.git')?.activate()

@@ -1,12 +1,12 @@
 import { type ExtensionContext, Uri, workspace } from 'vscode'
-import { isManifest } from '../../../server/src/base/file-names.ts'
-import { chartFoldersIn, isArchive } from '../../../server/src/lsp/file-kinds.ts'
+import { isManifestFileName } from '../../../server/src/base/file-names.ts'
+import { findChartFolders, isArchive } from '../../../server/src/lsp/file-kinds.ts'
 import type { FileContent } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../languages.ts'
-import { serially } from '../serially.ts'
+import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
 import type { WalkthroughFiles } from '../walkthrough/files.ts'
-import { CHANGE_LISTS, findGit, type Git, type GitExtension, type Repository, UNTRACKED } from './git.ts'
+import { CHANGE_LISTS, findGitExtension, type Git, type GitExtension, type Repository, UNTRACKED } from './git.ts'
 
 export interface LastCommit {
   /** Asks Git again. It does not follow the files while the window is in the background. */
@@ -33,7 +33,7 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
   let extension: GitExtension | undefined
   let git: Git | undefined
 
-  const tell = serially(async () => {
+  const tell = serializeRuns(async () => {
     const known = commits
     commits = new Map()
     for (const repository of git?.repositories ?? []) {
@@ -47,7 +47,7 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
     }
     const files = [...commits.values()]
       .flatMap(commit => [...commit.files])
-      .filter(([uri]) => isCompared(Uri.parse(uri)))
+      .filter(([uri]) => isBaselineEnabled(Uri.parse(uri)))
     files.push(...(await walkthrough.readOriginals()))
     const state = JSON.stringify([Array.from(commits.values(), ({ id }) => id), files.map(([uri]) => uri)])
     if (state === told) return
@@ -67,7 +67,7 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
     server.onDidStart(async () => {
       told = undefined
       if (extension) return tell()
-      extension = await findGit()
+      extension = await findGitExtension()
       if (extension) context.subscriptions.push(extension.onDidChangeEnablement(connect))
       await connect()
     }),
@@ -84,7 +84,7 @@ export function sendBaselines(context: ExtensionContext, server: Server, walkthr
   }
 }
 
-export const isCompared = (uri: Uri): boolean =>
+export const isBaselineEnabled = (uri: Uri): boolean =>
   workspace.getConfiguration('whichrule', uri).get('baseline', 'head') === 'head'
 
 const openFiles = (): Uri[] =>
@@ -111,10 +111,10 @@ async function readCommit({ id, files, seen }: Commit, repository: Repository, o
 
 /** A template can read any file of its chart. */
 async function thoseThatMatter(uris: readonly string[]): Promise<readonly string[]> {
-  if (uris.every(isManifest)) return uris
+  if (uris.every(isManifestFileName)) return uris
   const chartUris = await workspace.findFiles('**/Chart.yaml', '**/node_modules/**').then(undefined, () => [])
-  const { chartFileOf } = chartFoldersIn([...chartUris.map(String), ...uris])
-  return uris.filter(uri => isManifest(uri) || chartFileOf(uri) !== undefined)
+  const { chartFileOf } = findChartFolders([...chartUris.map(String), ...uris])
+  return uris.filter(uri => isManifestFileName(uri) || chartFileOf(uri) !== undefined)
 }
 
 async function contentIn(repository: Repository, commit: string, uri: string): Promise<FileContent> {

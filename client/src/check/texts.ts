@@ -1,4 +1,4 @@
-import { counted, listAnd } from '../../../server/src/base/wording.ts'
+import { countInWords, listAnd } from '../../../server/src/base/wording.ts'
 import type { CheckWorkspaceResult } from '../../../server/src/lsp/protocol.ts'
 
 export const hasProblems = ({ errors, warnings, informational }: CheckWorkspaceResult): boolean =>
@@ -11,17 +11,18 @@ export const summarizeCheck = (result: CheckWorkspaceResult): string =>
 function describeProblems({ files, errors, warnings, informational }: CheckWorkspaceResult): string {
   if (files === 0) return 'There are no files to check.'
   const counts = [
-    ...(errors > 0 ? [counted(errors, 'error')] : []),
-    ...(warnings > 0 ? [counted(warnings, 'warning')] : []),
-    ...(informational > 0 ? [counted(informational, 'informational problem')] : []),
+    ...(errors > 0 ? [countInWords(errors, 'error')] : []),
+    ...(warnings > 0 ? [countInWords(warnings, 'warning')] : []),
+    ...(informational > 0 ? [countInWords(informational, 'informational problem')] : []),
   ]
-  return `Checked ${counted(files, 'file')}: ${counts.length > 0 ? listAnd(counts) : 'no problems'}.`
+  return `Checked ${countInWords(files, 'file')}: ${counts.length > 0 ? listAnd(counts) : 'no problems'}.`
 }
 
 function describeOmissions({ unread, incomplete, hasTooManyFiles }: CheckWorkspaceResult): string[] {
   const sentences: string[] = []
-  if (unread.length > 0) sentences.push(`${counted(unread.length, 'file')} could not be read.`)
-  if (incomplete.length > 0) sentences.push(`${counted(incomplete.length, 'deployment')} could only be built in part.`)
+  if (unread.length > 0) sentences.push(`${countInWords(unread.length, 'file')} could not be read.`)
+  if (incomplete.length > 0)
+    sentences.push(`${countInWords(incomplete.length, 'deployment')} could only be built in part.`)
   if (hasTooManyFiles) sentences.push('The workspace has too many files to check the others. Use "whichrule check".')
   return sentences
 }

@@ -8,9 +8,9 @@ import {
   workspace,
 } from 'vscode'
 import type { DiagnosticCollectionProvider, DiagnosticCollectionSource } from 'vscode-languageclient'
-import { type FilteredCollection, openCollection } from './collection.ts'
-import { holdsOnlyPolicies } from './only-policies.ts'
-import { type DiagnosticKey, withoutRepeats } from './repeats.ts'
+import { createFilteredCollection, type FilteredCollection } from './collection.ts'
+import { hasOnlyAuditPolicies } from './only-policies.ts'
+import { type DiagnosticKey, removeRepeatedDiagnostics } from './repeats.ts'
 
 const OTHER = 'redhat.vscode-yaml'
 
@@ -24,21 +24,21 @@ type Source = `${DiagnosticCollectionSource}`
  *
  * A file that is shown can also have the problems that the server has sent for Check Workspace. These are hidden meanwhile.
  */
-export function coexistence(
+export function coexistWithYamlExtension(
   context: ExtensionContext,
   pageAddress: (rule: string) => Uri,
 ): { diagnosticCollectionProvider: DiagnosticCollectionProvider } {
   const collections = new Map<Source, FilteredCollection>()
   const shown = (uri: Uri, supported: readonly Diagnostic[]): Diagnostic[] => {
     const others = sharesWithOther(uri) ? languages.getDiagnostics(uri) : []
-    return withoutRepeats(supported, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
+    return removeRepeatedDiagnostics(supported, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
   }
   const shownIfNotPulled = (uri: Uri, pushed: readonly Diagnostic[]): Diagnostic[] =>
     collections.get('pull')?.has(uri) ? [] : shown(uri, pushed)
   const open = (target: DiagnosticCollection, source: Source): FilteredCollection =>
     source === 'pull'
-      ? openCollection(target, shown, uri => collections.get('push')?.filterAgain([uri]))
-      : openCollection(target, shownIfNotPulled, () => {})
+      ? createFilteredCollection(target, shown, uri => collections.get('push')?.filterAgain([uri]))
+      : createFilteredCollection(target, shownIfNotPulled, () => {})
   // VS Code has no event for an extension that becomes active, but one for its diagnostics.
   const lent = lendSchema(OTHER)
   context.subscriptions.push(
@@ -123,5 +123,5 @@ function lendSchema(extension: string): () => void {
 /** Must never throw: the other extension would stop reading the file. */
 function addressFor(resource: string): string | undefined {
   const text = workspace.textDocuments.find(({ uri }) => uri.toString() === Uri.parse(resource).toString())?.getText()
-  return text !== undefined && holdsOnlyPolicies(text) ? ADDRESS : undefined
+  return text !== undefined && hasOnlyAuditPolicies(text) ? ADDRESS : undefined
 }

@@ -9,7 +9,7 @@ export interface FilteredCollection extends DiagnosticCollection {
 type Shown = (uri: Uri, diagnostics: readonly Diagnostic[]) => Diagnostic[]
 
 /** `onChanged` is called after the diagnostics of a file were set or deleted. */
-export function openCollection(
+export function createFilteredCollection(
   target: DiagnosticCollection,
   shown: Shown,
   onChanged: (uri: Uri) => void,

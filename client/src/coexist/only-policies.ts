@@ -6,7 +6,7 @@ const POLICY = /^apiVersion[ \t]*:[ \t]*["']?audit\.k8s\.io\//m
 const CONTENT = /^[^\s#]/m
 
 /** Whether every document of a YAML file is an audit policy, so that one schema can apply to the whole file. */
-export function holdsOnlyPolicies(text: string): boolean {
+export function hasOnlyAuditPolicies(text: string): boolean {
   const documents = text.split(DOCUMENT_START).filter(document => CONTENT.test(document))
   return documents.length > 0 && documents.every(document => POLICY.test(document))
 }

@@ -25,7 +25,7 @@ const OTHER_SOURCE = 'YAML'
  * of one line, because parsers differ if an error only shows on the next line. Fields and types are compared by where
  * they begin.
  */
-export function withoutRepeats<D>(
+export function removeRepeatedDiagnostics<D>(
   supported: readonly D[],
   others: readonly D[],
   read: (diagnostic: D) => DiagnosticKey,

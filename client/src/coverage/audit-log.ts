@@ -1,19 +1,19 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window } from 'vscode'
 import type { LogResult } from '../../../server/src/lsp/protocol.ts'
-import { openPanel } from '../page/panel.ts'
+import { createPagePanel } from '../page/panel.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
-import { auditLogPage } from './page.ts'
+import { renderAuditLogPage } from './page.ts'
 
 /** "Show What Fills an Audit Log" for the audit policy in the active file, or the one of a coverage page. */
-export function openAuditLogs(context: ExtensionContext, server: Server, policies: Policies): void {
+export function registerAuditLogCommand(context: ExtensionContext, server: Server, policies: Policies): void {
   const title = l10n.t('Audit log')
   // Files change while they are written, so the page keeps the result.
-  const panel = openPanel<LogResult>({
+  const panel = createPagePanel<LogResult>({
     context,
     server,
     viewType: 'whichrule.auditLog',
-    html: async (log, nonce) => auditLogPage(title, log, nonce),
+    html: async (log, nonce) => renderAuditLogPage(title, log, nonce),
   })
   const read = async (of?: unknown) => {
     const uri = typeof of === 'string' ? of : policies.active?.document.uri.toString()

@@ -1,14 +1,19 @@
 import { commands, type ExtensionContext, l10n } from 'vscode'
 import type { CoverageResult } from '../../../server/src/lsp/protocol.ts'
-import { openPanel } from '../page/panel.ts'
+import { createPagePanel } from '../page/panel.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
-import { coveragePage, READ_LOG } from './page.ts'
+import { READ_LOG, renderCoveragePage } from './page.ts'
 
 /** "Show Audit Coverage" for the audit policy in the active file. */
-export function openCoverage(context: ExtensionContext, server: Server, policies: Policies, readsLogs: boolean): void {
+export function registerCoverageCommand(
+  context: ExtensionContext,
+  server: Server,
+  policies: Policies,
+  readsLogs: boolean,
+): void {
   const title = l10n.t('Audit coverage')
-  const panel = openPanel<string>({
+  const panel = createPagePanel<string>({
     context,
     server,
     viewType: 'whichrule.coverage',
@@ -16,7 +21,7 @@ export function openCoverage(context: ExtensionContext, server: Server, policies
     async html(uri, nonce, token) {
       const coverage = await server.ask<CoverageResult | null>('whichrule/coverage', { textDocument: { uri } }, token)
       // While the policy is invalid, the old page stays.
-      return coverage ? coveragePage(title, coverage, nonce, readsLogs ? uri : undefined) : undefined
+      return coverage ? renderCoveragePage(title, coverage, nonce, readsLogs ? uri : undefined) : undefined
     },
   })
   context.subscriptions.push(

@@ -1,12 +1,12 @@
 import { SIGNS } from '../../../server/src/api/answer-notes.ts'
 import type { CoverageResult, CoverageRow, LogResult } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, notesHtml, pageHtml, partHtml, tableHtml } from '../page/html.ts'
+import { escapeHtml, notesHtml, renderPageHtml, sentencePartHtml, tableHtml } from '../page/html.ts'
 
 /** The command that reads audit logs, with the URI of the policy. */
 export const READ_LOG = 'whichrule.showAuditLog'
 
 /** Which rules and requests fill audit logs. */
-export function auditLogPage(title: string, log: LogResult, nonce: string): string {
+export function renderAuditLogPage(title: string, log: LogResult, nonce: string): string {
   const rows = log.rows.map(({ share, size, events, what, level }) => ({
     look: level === '' ? 'none' : 'all',
     cells: [what, level, share, size, events].map(escapeHtml),
@@ -19,14 +19,14 @@ export function auditLogPage(title: string, log: LogResult, nonce: string): stri
       ? [`<p>${escapeHtml(log.suggestions.title)}</p>`, `<pre>${escapeHtml(log.suggestions.yaml)}</pre>`]
       : []),
   ]
-  return pageHtml({ title, nonce, body: body.join('\n') })
+  return renderPageHtml({ title, nonce, body: body.join('\n') })
 }
 
 /**
  * What an audit policy records of the operations that matter, beginning with what it does not log. With the URI of the
  * policy, the page offers to read audit logs.
  */
-export function coveragePage(title: string, coverage: CoverageResult, nonce: string, uri?: string): string {
+export function renderCoveragePage(title: string, coverage: CoverageResult, nonce: string, uri?: string): string {
   const { summary = title, groups, note } = coverage
   const notes = note === undefined ? [] : [`<p>${escapeHtml(note)}</p>`]
   const missing = { title: 'Not logged', rows: groups.flatMap(({ rows }) => rows.filter(row => !row.isLogged)) }
@@ -35,7 +35,7 @@ export function coveragePage(title: string, coverage: CoverageResult, nonce: str
     .map(({ title, rows }) => `<h2>${escapeHtml(title)}</h2>\n${tableHtml(HEADS, rows.map(rowOf), 'levels')}`)
   const address = `command:${READ_LOG}?${encodeURIComponent(JSON.stringify([uri]))}`
   const logs = uri === undefined ? [] : [`<p><a href="${escapeHtml(address)}">Show what fills an audit log</a></p>`]
-  return pageHtml({
+  return renderPageHtml({
     title,
     nonce,
     body: [`<h1>${escapeHtml(summary)}</h1>`, ...notes, ...logs, ...tables].join('\n'),
@@ -51,7 +51,7 @@ function rowOf({ title, logged, isLogged, rule, request, requests }: CoverageRow
     cells: [
       `<details><summary>${summary}</summary>${notesHtml(requests.map(escapeHtml))}</details>`,
       `<b class="${result}">${SIGNS[result]}</b> ${escapeHtml(logged)}`,
-      partHtml(rule),
+      sentencePartHtml(rule),
     ],
   }
 }

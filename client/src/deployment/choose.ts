@@ -1,14 +1,14 @@
 import { l10n, type QuickPickItem, QuickPickItemKind, ThemeIcon, Uri, window, workspace } from 'vscode'
 import type { CurrentDeployment, DeploymentChoice, DeploymentOffer } from '../../../server/src/lsp/protocol.ts'
-import { type Choosing, chooseName, chooseValues, save } from './release.ts'
-import { lastStep, titleOf } from './texts.ts'
+import { askForNamespaceOrRelease, type Choosing, chooseValuesFiles, saveDeployment } from './release.ts'
+import { formatCurrentDeployment, lastUriSegment } from './texts.ts'
 
 interface ActionItem extends QuickPickItem {
   run?(): PromiseLike<unknown>
 }
 
 /** The settings of the current deployment come first, and then the other deployments. */
-export async function chooseDeployment(choosing: Choosing): Promise<void> {
+export async function showDeploymentPicker(choosing: Choosing): Promise<void> {
   const { server, textDocument } = choosing
   const items = Promise.all([
     server.ask<CurrentDeployment | null>('whichrule/currentDeployment', { textDocument }),
@@ -43,7 +43,7 @@ function itemsOf(choosing: Choosing, current: CurrentDeployment, offers: readonl
       async run() {
         const chosen = isNow && source === 'chart' ? (current.choice ?? choice) : choice
         await choosing.select(chosen)
-        if (source === 'chart') await chooseValues(choosing, chosen, 'if found')
+        if (source === 'chart') await chooseValuesFiles(choosing, chosen, 'if found')
       },
     }
   }
@@ -51,7 +51,7 @@ function itemsOf(choosing: Choosing, current: CurrentDeployment, offers: readonl
     label: l10n.t('Automatic'),
     description: current.isSelected
       ? l10n.t('the deployment of the open file')
-      : l10n.t('the deployment of the open file · now {0}', titleOf(current)),
+      : l10n.t('the deployment of the open file · now {0}', formatCurrentDeployment(current)),
     iconPath: new ThemeIcon('layers'),
     run: () => choosing.select(null),
   }
@@ -73,14 +73,14 @@ function settingsOf(choosing: Choosing, { choice, configuration, objectsUri }: C
   // After a change, it is no longer what the configuration has under this name.
   const { name, ...unnamedChoice } = choice
   const open = l10n.t('as the question tells')
-  const values = ['values.yaml', ...(unnamedChoice.values ?? []).map(lastStep)].join(' + ')
+  const values = ['values.yaml', ...(unnamedChoice.values ?? []).map(lastUriSegment)].join(' + ')
   const ofChart = [
-    item('files', l10n.t('Values Files...'), values, () => chooseValues(choosing, unnamedChoice, 'always')),
+    item('files', l10n.t('Values Files...'), values, () => chooseValuesFiles(choosing, unnamedChoice, 'always')),
     item('tag', l10n.t('Release Name...'), unnamedChoice.release ?? open, () =>
-      chooseName(choosing, unnamedChoice, 'release'),
+      askForNamespaceOrRelease(choosing, unnamedChoice, 'release'),
     ),
     item('symbol-namespace', l10n.t('Namespace...'), unnamedChoice.namespace ?? open, () =>
-      chooseName(choosing, unnamedChoice, 'namespace'),
+      askForNamespaceOrRelease(choosing, unnamedChoice, 'namespace'),
     ),
   ]
   return [
@@ -91,7 +91,7 @@ function settingsOf(choosing: Choosing, { choice, configuration, objectsUri }: C
     ...(name === undefined
       ? [
           item('save', l10n.t('Save to .whichrule.yaml...'), '', () =>
-            save(choosing, unnamedChoice, Uri.parse(configuration)),
+            saveDeployment(choosing, unnamedChoice, Uri.parse(configuration)),
           ),
         ]
       : []),

@@ -3,9 +3,9 @@ import type { DeploymentChoice, SelectResult } from '../../../server/src/lsp/pro
 import { isSentToServer } from '../languages.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
-import { withoutLinks } from '../without-links.ts'
-import { chooseDeployment } from './choose.ts'
-import { showDeployment } from './status.ts'
+import { disableMarkdownLinks } from '../without-links.ts'
+import { showDeploymentPicker } from './choose.ts'
+import { showDeploymentStatus } from './status.ts'
 
 /** The selected deployment, and the file in which it was selected. */
 interface Selected {
@@ -16,7 +16,7 @@ interface Selected {
 const SELECTED = 'whichrule.deployment'
 
 /** Lets the user select what answers are about, and remembers it for the workspace. kubectl only runs in a trusted one. */
-export function createDeployments(context: ExtensionContext, server: Server, policies: Policies): void {
+export function registerDeploymentCommands(context: ExtensionContext, server: Server, policies: Policies): void {
   const read = new EventEmitter<Uri>()
 
   async function select({ uri, choice }: Selected): Promise<void> {
@@ -39,10 +39,10 @@ export function createDeployments(context: ExtensionContext, server: Server, pol
     const uri = isOfCluster && before ? before.uri : document.uri.toString()
     // The server only answers for files that are loaded.
     if (isOfCluster) await workspace.openTextDocument(Uri.parse(uri))
-    await chooseDeployment({ server, textDocument: { uri }, select: choice => select({ uri, choice }) })
+    await showDeploymentPicker({ server, textDocument: { uri }, select: choice => select({ uri, choice }) })
   }
 
-  showDeployment(context, server, policies)
+  showDeploymentStatus(context, server, policies)
   context.subscriptions.push(
     read,
     commands.registerCommand('whichrule.chooseDeployment', change),
@@ -61,18 +61,18 @@ export function createDeployments(context: ExtensionContext, server: Server, pol
 
 async function readCluster(server: Server, params: object, context: string): Promise<SelectResult | undefined> {
   if (!workspace.isTrusted) return undefined
-  const title = withoutLinks(l10n.t('Reading cluster {0}', context))
+  const title = disableMarkdownLinks(l10n.t('Reading cluster {0}', context))
   const result = await window.withProgress(
     { location: ProgressLocation.Notification, cancellable: true, title },
     (_, token) => server.ask<SelectResult>('whichrule/selectDeployment', params, token),
   )
   if (result && 'problem' in result)
-    window.showErrorMessage(withoutLinks(l10n.t('Cluster {0} cannot be read: {1}', context, result.problem)))
+    window.showErrorMessage(disableMarkdownLinks(l10n.t('Cluster {0} cannot be read: {1}', context, result.problem)))
   else if (result && result.unread.length > 0)
     window.showWarningMessage(
       l10n.t(
         'Some objects could not be read, so questions that need them have no answer: {0}',
-        withoutLinks(result.unread.join('\n')),
+        disableMarkdownLinks(result.unread.join('\n')),
       ),
     )
   return result

@@ -3,7 +3,7 @@ import { l10n, type QuickPickItem, Range, Uri, WorkspaceEdit, window, workspace 
 import { isDns1123Label, isDns1123Subdomain } from '../../../server/src/kubernetes/names.ts'
 import type { DeploymentChoice } from '../../../server/src/lsp/protocol.ts'
 import type { Server } from '../server.ts'
-import { lastStep, suggestName } from './texts.ts'
+import { lastUriSegment, suggestDeploymentName } from './texts.ts'
 
 export interface Choosing {
   server: Server
@@ -13,7 +13,7 @@ export interface Choosing {
 }
 
 /** Files that were selected before keep their order, and new ones override them. */
-export async function chooseValues(
+export async function chooseValuesFiles(
   { server, textDocument, select }: Choosing,
   choice: DeploymentChoice,
   when: 'always' | 'if found',
@@ -23,7 +23,7 @@ export async function chooseValues(
   if (valuesFiles.length === 0 && when === 'if found') return
   const items: (QuickPickItem & { uri?: string })[] = [...new Set([...before, ...valuesFiles])].map(uri => ({
     uri,
-    label: lastStep(uri),
+    label: lastUriSegment(uri),
     description: workspace.asRelativePath(Uri.parse(uri)),
     picked: before.includes(uri),
   }))
@@ -58,7 +58,11 @@ const NAMES = {
   },
 }
 
-export async function chooseName({ select }: Choosing, choice: DeploymentChoice, key: keyof typeof NAMES) {
+export async function askForNamespaceOrRelease(
+  { select }: Choosing,
+  choice: DeploymentChoice,
+  key: keyof typeof NAMES,
+) {
   const { title, problem, isValid } = NAMES[key]
   const text = await window.showInputBox({
     title,
@@ -69,10 +73,10 @@ export async function chooseName({ select }: Choosing, choice: DeploymentChoice,
   if (text !== undefined) await select({ ...choice, [key]: text || undefined })
 }
 
-export async function save({ server, textDocument, select }: Choosing, given: DeploymentChoice, file: Uri) {
+export async function saveDeployment({ server, textDocument, select }: Choosing, given: DeploymentChoice, file: Uri) {
   const name = await window.showInputBox({
     title: l10n.t('Enter a name for the deployment'),
-    value: suggestName(given),
+    value: suggestDeploymentName(given),
     prompt: l10n.t('The deployments in .whichrule.yaml replace the search for kustomizations and charts.'),
     validateInput: text => (text.trim() === '' ? l10n.t('Enter a name, such as production.') : undefined),
   })

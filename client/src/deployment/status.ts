@@ -2,16 +2,16 @@ import { type ExtensionContext, l10n, StatusBarAlignment, window } from 'vscode'
 import type { CurrentDeployment } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../languages.ts'
 import type { Policies } from '../policies.ts'
-import { serially } from '../serially.ts'
+import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
-import { statusOf } from './texts.ts'
+import { formatDeploymentStatus } from './texts.ts'
 
 /** Shows in the status bar what the answers in the active file are about. A click selects something else. */
-export function showDeployment(context: ExtensionContext, server: Server, policies: Policies): void {
+export function showDeploymentStatus(context: ExtensionContext, server: Server, policies: Policies): void {
   const item = window.createStatusBarItem('whichrule.deployment', StatusBarAlignment.Right, 100)
   item.name = l10n.t('Whichrule: Deployment')
   item.command = 'whichrule.chooseDeployment'
-  const show = serially(async () => {
+  const show = serializeRuns(async () => {
     const document = window.activeTextEditor?.document
     if (!document || !isSentToServer(document)) return item.hide()
     const params = { textDocument: { uri: String(document.uri) } }
@@ -21,7 +21,7 @@ export function showDeployment(context: ExtensionContext, server: Server, polici
     // Audit policies are not deployed in this way.
     const isUseful = current?.names.length || policies.active?.info.objects.some(({ kind }) => kind !== 'audit-policy')
     if (!current || !isUseful) return item.hide()
-    Object.assign(item, statusOf(current))
+    Object.assign(item, formatDeploymentStatus(current))
     item.show()
   })
   context.subscriptions.push(item, policies.onDidChange(show), server.onDidChangeAnswers(show))

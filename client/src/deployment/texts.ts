@@ -1,7 +1,7 @@
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import type { CurrentDeployment, DeploymentChoice } from '../../../server/src/lsp/protocol.ts'
 
-export const lastStep = (uri: string): string => {
+export const lastUriSegment = (uri: string): string => {
   const name = uri.slice(uri.lastIndexOf('/') + 1)
   try {
     return decodeURIComponent(name)
@@ -11,23 +11,23 @@ export const lastStep = (uri: string): string => {
 }
 
 /** "overlays/prod", "charts/shop + values-prod.yaml", "3 deployments", or "plain files". */
-export function titleOf({ names, choice }: CurrentDeployment): string {
+export function formatCurrentDeployment({ names, choice }: CurrentDeployment): string {
   const [name = 'plain files', ...others] = names
   if (others.length > 0) return `${names.length} deployments`
   const { values = [], set = [] } = choice && choice.name === undefined ? choice : {}
-  return [name, ...values.map(lastStep), ...set].join(' + ')
+  return [name, ...values.map(lastUriSegment), ...set].join(' + ')
 }
 
 const shortList = (texts: readonly string[], most = DISPLAY_LIMITS.names): readonly string[] =>
   texts.length > most + 1 ? [...texts.slice(0, most), `${texts.length - most} more`] : texts
 
 /** A pin shows that the user has selected it, and a warning that a part of it is not known. */
-export function statusOf(current: CurrentDeployment): { text: string; tooltip: string } {
+export function formatDeploymentStatus(current: CurrentDeployment): { text: string; tooltip: string } {
   const { names, isSelected, assumptions, gaps } = current
   const about =
     names.length > 0 ? shortList(names).join(', ') : 'the files as they are written, without a chart or overlay'
   return {
-    text: `$(${isSelected ? 'pinned' : 'layers'}) ${titleOf(current)}${gaps.length > 0 ? ' $(warning)' : ''}`,
+    text: `$(${isSelected ? 'pinned' : 'layers'}) ${formatCurrentDeployment(current)}${gaps.length > 0 ? ' $(warning)' : ''}`,
     tooltip: [
       `Answers are about ${about}, ${isSelected ? 'as selected' : 'because of the open file'}.`,
       ...(assumptions.length > 0 ? [`Assumes: ${shortList(assumptions).join(', ')}`] : []),
@@ -37,7 +37,7 @@ export function statusOf(current: CurrentDeployment): { text: string; tooltip: s
 }
 
 /** For the configuration: "shop-prod" for the chart shop with values-prod.yaml. */
-export function suggestName({ kustomize, helm, context, release, values = [] }: DeploymentChoice): string {
-  const variants = values.map(valuesUri => lastStep(valuesUri).replace(/[-._]?values[-._]?|\.?ya?ml$/g, ''))
-  return [release ?? context ?? lastStep(kustomize ?? helm ?? ''), ...variants].filter(Boolean).join('-')
+export function suggestDeploymentName({ kustomize, helm, context, release, values = [] }: DeploymentChoice): string {
+  const variants = values.map(valuesUri => lastUriSegment(valuesUri).replace(/[-._]?values[-._]?|\.?ya?ml$/g, ''))
+  return [release ?? context ?? lastUriSegment(kustomize ?? helm ?? ''), ...variants].filter(Boolean).join('-')
 }

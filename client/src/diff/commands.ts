@@ -9,19 +9,19 @@ import {
   workspace,
 } from 'vscode'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
-import { isCompared, type LastCommit } from '../baseline/last-commit.ts'
-import { openPanel } from '../page/panel.ts'
+import { isBaselineEnabled, type LastCommit } from '../baseline/last-commit.ts'
+import { createPagePanel } from '../page/panel.ts'
 import type { Server } from '../server.ts'
 import { isOfWalkthrough } from '../walkthrough/files.ts'
-import { diffPage } from './page.ts'
+import { renderDiffPage } from './page.ts'
 
 /** What a page compares. */
 type Compared = 'workspace' | 'walkthrough'
 
 /** "Show What Changed" for the whole workspace. In a file of the walkthrough, it is about the walkthrough's files. */
-export function openDiff(context: ExtensionContext, server: Server, lastCommit: LastCommit): void {
+export function registerDiffCommand(context: ExtensionContext, server: Server, lastCommit: LastCommit): void {
   const title = l10n.t('What changed')
-  const panel = openPanel<Compared>({
+  const panel = createPagePanel<Compared>({
     context,
     server,
     viewType: 'whichrule.diff',
@@ -32,7 +32,7 @@ export function openDiff(context: ExtensionContext, server: Server, lastCommit: 
         : compareWalkthrough(server, token))
       if (!diff) return undefined
       commands.executeCommand('setContext', 'whichrule.compared', true)
-      return diffPage(title, diff, nonce, place => ({
+      return renderDiffPage(title, diff, nonce, place => ({
         text: `${workspace.asRelativePath(Uri.parse(place.uri))}:${place.range.start.line + 1}`,
         place: { uri: place.isRemoved ? lastCommit.uriOf(place.uri) : place.uri, range: place.range },
       }))
@@ -80,7 +80,7 @@ const UNTRACKED_HIDDEN = 'New files only count when they are staged, because git
 /** Why the files of a folder are not compared. */
 function problemOf({ uri, name }: WorkspaceFolder, roots: readonly Uri[]): string | undefined {
   const isInside = (inner: Uri, outer: Uri) => `${inner}/`.startsWith(`${outer}/`)
-  if (!isCompared(uri)) return l10n.t('{0} is not compared, because whichrule.baseline is "off".', name)
+  if (!isBaselineEnabled(uri)) return l10n.t('{0} is not compared, because whichrule.baseline is "off".', name)
   if (roots.some(root => isInside(uri, root) || isInside(root, uri))) return undefined
   return l10n.t('{0} is not compared, because Source Control has no Git repository with a commit for it.', name)
 }

@@ -1,10 +1,10 @@
 import type { DiffLocation } from '../../../server/src/api/diff.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, notesHtml, pageHtml, partHtml, type SentencePart } from '../page/html.ts'
+import { escapeHtml, notesHtml, renderPageHtml, type SentencePart, sentencePartHtml } from '../page/html.ts'
 
 /** What the changes since the last commit open and close. `linkTo` names a place, and leads to it. */
-export function diffPage(
+export function renderDiffPage(
   title: string,
   { totals, blocks, notes }: DiffResult,
   nonce: string,
@@ -14,7 +14,7 @@ export function diffPage(
   const blockHtml = ({ location, deployments, lines }: Block) => {
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
-      location && partHtml(linkTo(location)),
+      location && sentencePartHtml(linkTo(location)),
       hasSeveral && escapeHtml(`in ${deployments.join(', ')}`),
     ]
     return [`<p class="notes cause">${cause.filter(Boolean).join(' · ')}</p>`, ...lines.map(lineHtml)]
@@ -22,7 +22,7 @@ export function diffPage(
   const byHeading = groupBy(blocks, ({ titles }) => titles.map(escapeHtml).join('<br>'))
   const sections = [...byHeading].flatMap(([heading, same]) => [`<h2>${heading}</h2>`, ...same.flatMap(blockHtml)])
   const body = [`<h1>${escapeHtml(totals)}</h1>`, notesHtml(notes.map(escapeHtml)), ...sections]
-  return pageHtml({ title, nonce, body: body.join('\n') })
+  return renderPageHtml({ title, nonce, body: body.join('\n') })
 }
 
 type Block = DiffResult['blocks'][number]

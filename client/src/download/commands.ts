@@ -1,12 +1,12 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
 import type { DownloadResult } from '../../../server/src/lsp/protocol.ts'
 import type { Server } from '../server.ts'
-import { withoutLinks } from '../without-links.ts'
+import { disableMarkdownLinks } from '../without-links.ts'
 import { provideDownloadedFiles } from './files.ts'
-import { failureList, summaryOf } from './texts.ts'
+import { formatDownloadFailures, summarizeDownload } from './texts.ts'
 
 /** "Download Remote Charts". The server reports that answers have changed, so views and pages ask again automatically. */
-export function offerDownload(context: ExtensionContext, server: Server, runsPrograms: boolean): void {
+export function registerDownloadCommand(context: ExtensionContext, server: Server, runsPrograms: boolean): void {
   let isRunning = false
   commands.executeCommand('setContext', 'whichrule.runsPrograms', runsPrograms)
   context.subscriptions.push(
@@ -29,7 +29,7 @@ async function download(server: Server): Promise<DownloadResult | undefined> {
     { location: ProgressLocation.Notification, cancellable: true, title },
     async (progress, token) => {
       await server.start()
-      const report = (message: string) => progress.report({ message: withoutLinks(message) })
+      const report = (message: string) => progress.report({ message: disableMarkdownLinks(message) })
       const result = await server.askWithProgress<DownloadResult>('whichrule/download', token, report)
       if (!result && !token.isCancellationRequested)
         window.showErrorMessage(l10n.t('The download has failed. See the output for details.'))
@@ -40,8 +40,8 @@ async function download(server: Server): Promise<DownloadResult | undefined> {
 
 /** A notification has no line breaks, so the list of failures opens in an editor. */
 async function showResult(result: DownloadResult): Promise<void> {
-  const summary = withoutLinks(summaryOf(result))
+  const summary = disableMarkdownLinks(summarizeDownload(result))
   if (result.failures.length === 0) return void window.showInformationMessage(summary)
   if (!(await window.showErrorMessage(summary, l10n.t('Show Details')))) return
-  await window.showTextDocument(await workspace.openTextDocument({ content: failureList(result) }))
+  await window.showTextDocument(await workspace.openTextDocument({ content: formatDownloadFailures(result) }))
 }

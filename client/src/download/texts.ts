@@ -1,5 +1,5 @@
 import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
-import { counted } from '../../../server/src/base/wording.ts'
+import { countInWords } from '../../../server/src/base/wording.ts'
 import type { DownloadResult } from '../../../server/src/lsp/protocol.ts'
 
 /** The command and the text of the button on an answer that a download would complete. */
@@ -15,7 +15,7 @@ export function withDownloadButton(
 }
 
 /** A reason that all failures share is part of the summary, such as that Helm is not installed. */
-export function summaryOf({ downloaded, failures }: DownloadResult): string {
+export function summarizeDownload({ downloaded, failures }: DownloadResult): string {
   const success = downloaded.length > 0 ? `Downloaded ${nameOrCount(downloaded)}.` : undefined
   if (failures.length === 0) return success ?? 'There is nothing to download.'
   const reasons = [...new Set(failures.map(({ reason }) => reason))]
@@ -24,8 +24,8 @@ export function summaryOf({ downloaded, failures }: DownloadResult): string {
   return [success, failure, sharedReason].filter(sentence => sentence !== undefined).join(' ')
 }
 
-export const failureList = ({ failures }: DownloadResult): string =>
+export const formatDownloadFailures = ({ failures }: DownloadResult): string =>
   failures.map(({ address, reason }) => `Cannot download ${address}\n  ${reason}\n`).join('\n')
 
 const nameOrCount = (addresses: readonly string[]): string =>
-  addresses.length === 1 ? addresses.join() : counted(addresses.length, 'remote source')
+  addresses.length === 1 ? addresses.join() : countInWords(addresses.length, 'remote source')

@@ -1,14 +1,14 @@
 import { env, l10n, type QuickPick, type QuickPickItem, QuickPickItemKind, ThemeIcon, UIKind, window } from 'vscode'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import type { Page, Question } from '../../../server/src/lsp/protocol.ts'
-import { serially } from '../serially.ts'
+import { serializeRuns } from '../serially.ts'
 import {
   type ChoiceGroup,
-  isAnswer,
+  hasAnswer,
+  listRequestChoices,
   type ParsedInput,
   type RequestChoice,
   type RequestSuggestion,
-  requestChoices,
 } from './choices.ts'
 import type { KindTexts } from './kind-texts.ts'
 
@@ -51,9 +51,9 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   const show = (change: Partial<RequestSuggestion>) => {
     Object.assign(offer, change)
     picker.busy = offer.examples === undefined
-    showChoices(picker, requestChoices(offer))
+    showChoices(picker, listRequestChoices(offer))
   }
-  const evaluate = serially(async () => {
+  const evaluate = serializeRuns(async () => {
     const typed = picker.value
     const [said, completions] =
       typed.trim() === '' ? [] : await Promise.all([asking.explain(typed), asking.complete?.(typed)])
@@ -132,7 +132,7 @@ const mayBeNone = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind
 async function clipboardRequest(asking: RequestInput): Promise<string | undefined> {
   const text = (await env.clipboard.readText()).trim()
   if (text === '' || text.length > INPUT_LIMITS.smallFileBytes || asking.recent.includes(text)) return undefined
-  return isAnswer(await asking.explain(text)) ? text : undefined
+  return hasAnswer(await asking.explain(text)) ? text : undefined
 }
 
 /** Keeps the active row if the user has moved on from the first one. */

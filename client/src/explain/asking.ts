@@ -4,20 +4,24 @@ import type { DocumentInfo, Page, Question, Questions } from '../../../server/sr
 import { isConfigurationUri } from '../../../server/src/lsp/shared-uris.ts'
 import { WHO_CAN } from '../../../server/src/lsp/who-can.ts'
 import { findAskedUri } from '../asked-uri.ts'
-import { isGo } from '../languages.ts'
+import { isGoDocument } from '../languages.ts'
 import { completeAccess, previewHolders } from '../permissions/holders.ts'
 import type { Server } from '../server.ts'
 import { askForRequest } from './ask.ts'
 import { listExamples } from './examples.ts'
 import type { ExplainedRequest } from './explained.ts'
-import { withRequest } from './history.ts'
-import { historiesOf, textsFor } from './kind-texts.ts'
-import { explain } from './session.ts'
+import { addRequestToHistory } from './history.ts'
+import { historyKeysForKinds, requestTextsForKinds } from './kind-texts.ts'
+import { requestExplanation } from './session.ts'
 
 export type About = Omit<ExplainedRequest, 'request'> & { questions?: readonly Question[] }
 
 /** A code lens passes a URI and a position, a menu passes the editor's Uri, and the palette passes nothing. */
-export async function aboutCursor(server: Server, of: unknown, at?: Partial<Position>): Promise<About | undefined> {
+export async function findExplainTargetAtCursor(
+  server: Server,
+  of: unknown,
+  at?: Partial<Position>,
+): Promise<About | undefined> {
   const uri = of instanceof Uri || typeof of === 'string' ? of.toString() : await findAskedUri()
   if (uri === undefined) return undefined
   const editor = [window.activeTextEditor, ...window.visibleTextEditors].find(
@@ -26,7 +30,7 @@ export async function aboutCursor(server: Server, of: unknown, at?: Partial<Posi
   const { line = 0, character = 0 } = at?.line === undefined ? (editor?.selection.active ?? {}) : at
   // A file that only has workloads does not start the server.
   await server.start()
-  if (editor && isGo(editor.document)) return { uri, kind: 'rbac' }
+  if (editor && isGoDocument(editor.document)) return { uri, kind: 'rbac' }
   // Without an editor there is no cursor, and the box does not have to wait until the folder is built.
   if (!editor && at === undefined) return { uri }
   const params = { textDocument: { uri }, position: { line, character } }
@@ -42,7 +46,7 @@ const PAGES: Readonly<Record<Page, string>> = {
 }
 
 /** Asks for a request, with an initial text in the box, and shows its answer. */
-export function createAsking(
+export function createRequestPrompt(
   context: ExtensionContext,
   server: Server,
   show: (question: ExplainedRequest) => Promise<void>,
@@ -50,11 +54,11 @@ export function createAsking(
   return async ({ uri, kind, document, questions }, start) => {
     const about = { uri, kind, document }
     const kinds = kind === undefined ? await kindsIn(server, uri) : [kind]
-    const [history, ...histories] = historiesOf(kinds)
+    const [history, ...histories] = historyKeysForKinds(kinds)
     const recentIn = (key: string) => context.workspaceState.get<string[]>(key, [])
     const recent = [history, ...histories].flatMap(recentIn)
     const request = await askForRequest({
-      texts: textsFor(kinds),
+      texts: requestTextsForKinds(kinds),
       start,
       recent,
       examples: listExamples(server, about),
@@ -65,10 +69,12 @@ export function createAsking(
           ? completeAccess(server, uri, request)
           : server.ask('whichrule/requestCompletions', { textDocument: { uri }, request, kind }),
       explain: request =>
-        WHO_CAN.test(request) ? previewHolders(server, uri, request) : explain(server, { ...about, request }),
+        WHO_CAN.test(request)
+          ? previewHolders(server, uri, request)
+          : requestExplanation(server, { ...about, request }),
     })
     if (request === undefined) return
-    await context.workspaceState.update(history, withRequest(recentIn(history), request))
+    await context.workspaceState.update(history, addRequestToHistory(recentIn(history), request))
     if (WHO_CAN.test(request)) await commands.executeCommand(PAGES.holders, uri, request)
     else await show({ ...about, request })
   }

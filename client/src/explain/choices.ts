@@ -1,4 +1,4 @@
-import { headlineOf, RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
+import { formatHeadline, RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
 import type { Question } from '../../../server/src/lsp/protocol.ts'
@@ -50,7 +50,7 @@ export interface ChoiceGroup {
 /**
  * Choices in display order, grouped under headings. The first one, which Enter accepts, has no heading.
  */
-export function requestChoices(offer: RequestSuggestion): ChoiceGroup[] {
+export function listRequestChoices(offer: RequestSuggestion): ChoiceGroup[] {
   const text = offer.typed.trim()
   const groups = groupsFor(offer, text).filter(group => group.choices.length > 0)
   // A request that can be continued is unfinished, not wrong, so Enter continues it.
@@ -71,7 +71,9 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
   const contains = (request: string): boolean => request !== text && request.toLowerCase().includes(text.toLowerCase())
   // The help waits for the answer, so that it does not flash.
   const needsHelp =
-    text === '' ? questions.length === 0 : completions.length === 0 && offer.said !== undefined && !isAnswer(offer.said)
+    text === ''
+      ? questions.length === 0
+      : completions.length === 0 && offer.said !== undefined && !hasAnswer(offer.said)
   const shownExamples = examples.filter(example => (needsHelp || contains(example)) && !recent.includes(example))
   // The forms have invented names, so they are only for files that give no example.
   const needsForms = needsHelp && offer.examples?.length === 0
@@ -102,7 +104,7 @@ const PASTE: RequestChoice = {
 }
 
 /** At least one object answers the request. */
-export const isAnswer = (said: ParsedInput | undefined): boolean =>
+export const hasAnswer = (said: ParsedInput | undefined): boolean =>
   !!said && 'answers' in said && said.answers.some(({ explanations }) => explanations.length > 0)
 
 function typedChoice(text: string, said: ParsedInput | undefined): RequestChoice {
@@ -123,7 +125,7 @@ function verdicts(answers: readonly ExplainedVerdicts[], deciding = 0): string {
   const verdictTexts =
     answers[deciding]?.explanations.map(explanation =>
       'word' in explanation
-        ? `${SIGNS[RESULT_OF_WORD[explanation.word]]} ${headlineOf(explanation)} · ${explanation.reason}`
+        ? `${SIGNS[RESULT_OF_WORD[explanation.word]]} ${formatHeadline(explanation)} · ${explanation.reason}`
         : explanation.verdict,
     ) ?? []
   const text = verdictTexts.join(' · ') || 'no policy in this file applies'

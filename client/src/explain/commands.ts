@@ -13,34 +13,34 @@ import {
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
-import { offerEdits } from '../allow/commands.ts'
+import { registerAllowCommands } from '../allow/commands.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
-import { aboutCursor, createAsking } from './asking.ts'
-import { decorate } from './decorate.ts'
+import { createRequestPrompt, findExplainTargetAtCursor } from './asking.ts'
+import { registerExplainDecorations } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
 import { offerExplainingText } from './from-text.ts'
 import type { TreeRow } from './nodes.ts'
-import { pinComment } from './pin.ts'
-import { reveal, revealDeciding } from './reveal.ts'
-import { createSession, type ExplainSession } from './session.ts'
-import { openView } from './view.ts'
+import { formatPinComment } from './pin.ts'
+import { revealDecidingRule, revealRange } from './reveal.ts'
+import { createExplainSession, type ExplainSession } from './session.ts'
+import { createExplainView } from './view.ts'
 
 /** "Explain": its commands, its view, and the notes in the editor. */
-export function createExplaining(context: ExtensionContext, server: Server, policies: Policies): void {
-  const session = createSession(context, server, policies)
-  decorate(context, session)
-  offerEdits(context, server, session)
+export function registerExplainCommands(context: ExtensionContext, server: Server, policies: Policies): void {
+  const session = createExplainSession(context, server, policies)
+  registerExplainDecorations(context, session)
+  registerAllowCommands(context, server, session)
   const show = createShowing(context, server, session)
-  const ask = createAsking(context, server, show)
+  const ask = createRequestPrompt(context, server, show)
   offerExplainingText(context, server, { show, ask })
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
   const { registerCommand } = commands
   context.subscriptions.push(
     session.onDidChange(setContexts),
     registerCommand('whichrule.explain', async (of?: unknown, at?: Position, start?: unknown) => {
-      const about = await aboutCursor(server, of, at)
+      const about = await findExplainTargetAtCursor(server, of, at)
       if (about) await ask(about, typeof start === 'string' ? start : '')
     }),
     registerCommand('whichrule.followUp', async (followUp: NonNullable<TreeRow['followUp']>) => {
@@ -66,7 +66,7 @@ export function createExplaining(context: ExtensionContext, server: Server, poli
       withCurrent(current => pin(current, server)),
     ),
     registerCommand('whichrule.dismiss', () => session.dismiss()),
-    registerCommand('whichrule.reveal', (uri: string, place: Range) => reveal(String(server.uriOf(uri)), place)),
+    registerCommand('whichrule.reveal', (uri: string, place: Range) => revealRange(String(server.uriOf(uri)), place)),
   )
 }
 
@@ -76,11 +76,11 @@ function createShowing(
   server: Server,
   session: ExplainSession,
 ): (question: ExplainedRequest) => Promise<void> {
-  const view = openView(context, session, server.canDownload)
+  const view = createExplainView(context, session, server.canDownload)
   return async question => {
     await session.ask(question)
     await view.show()
-    if (session.current) revealDeciding(visibleExplanations(session.current))
+    if (session.current) revealDecidingRule(visibleExplanations(session.current))
   }
 }
 
@@ -113,7 +113,7 @@ async function pin({ uri, request, kind, document }: Explained, server: Server):
   edit.insert(
     target.uri,
     line.range.start,
-    pinComment(request, line.text, target.eol === EndOfLine.CRLF ? '\r\n' : '\n'),
+    formatPinComment(request, line.text, target.eol === EndOfLine.CRLF ? '\r\n' : '\n'),
   )
   await workspace.applyEdit(edit)
 }

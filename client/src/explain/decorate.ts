@@ -9,7 +9,7 @@ import {
   window,
 } from 'vscode'
 import { visibleExplanations } from './explained.ts'
-import { type LineRange, type Marks, marksOf, type Note, TONES } from './marks.ts'
+import { buildMarksByUri, type LineRange, type Marks, type Note, TONES } from './marks.ts'
 import type { ExplainSession } from './session.ts'
 
 /**
@@ -21,7 +21,7 @@ const MARGIN = 80
 const NOTHING: Marks = { matching: [], denying: [], faded: [], notes: [] }
 
 /** Shows the answer in every editor that has one of the files open. */
-export function decorate(context: ExtensionContext, session: ExplainSession): void {
+export function registerExplainDecorations(context: ExtensionContext, session: ExplainSession): void {
   const types = decorationTypes()
   let marks = new Map<string, Marks>()
 
@@ -40,7 +40,7 @@ export function decorate(context: ExtensionContext, session: ExplainSession): vo
   context.subscriptions.push(
     ...Object.values(types),
     session.onDidChange(explained => {
-      marks = explained ? marksOf(visibleExplanations(explained)) : new Map()
+      marks = explained ? buildMarksByUri(visibleExplanations(explained)) : new Map()
       for (const editor of window.visibleTextEditors) draw(editor)
     }),
     window.onDidChangeVisibleTextEditors(editors => {

@@ -19,7 +19,11 @@ export interface Explained extends ExplainedRequest {
 }
 
 /** The server's answer, ready to show. The selected answer stays selected while the request and the number of answers are the same. */
-export function explained(question: ExplainedRequest, said: ExplainResult | undefined, before?: Explained): Explained {
+export function toExplainedState(
+  question: ExplainedRequest,
+  said: ExplainResult | undefined,
+  before?: Explained,
+): Explained {
   if (!said) return { ...question, result: { problem: 'The language server has not read this file yet.' } }
   if ('problem' in said) return { ...question, result: { problem: said.problem.message } }
   const { request: _, ...answers } = said
@@ -37,7 +41,7 @@ export const visibleExplanations = ({ result }: Explained): readonly Explanation
   'problem' in result ? [] : (result.answers[result.chosen]?.explanations ?? [])
 
 /** Rewrites every URI, because the server may encode URIs differently than the editor. */
-export function withUris(said: Answers, rewritten: (uri: string) => string): Answers {
+export function rewriteAnswerUris(said: Answers, rewritten: (uri: string) => string): Answers {
   const step = ({ uri, steps, ...rest }: TraceStep): TraceStep => ({
     ...rest,
     uri: rewritten(uri),

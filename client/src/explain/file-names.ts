@@ -1,5 +1,5 @@
 /** The shortest unique name of each file: the last part of its path, with as many parent folders as needed. */
-export function fileNames(uris: readonly string[]): Map<string, string> {
+export function shortestUniqueFileNames(uris: readonly string[]): Map<string, string> {
   const distinctUris = [...new Set(uris)]
   const nameOf = (uri: string): string => {
     const paths = distinctUris.filter(otherUri => otherUri !== uri).map(uriSegments)
@@ -13,7 +13,7 @@ export function fileNames(uris: readonly string[]): Map<string, string> {
 }
 
 /** The last part of a URI's path, decoded. */
-export const fileName = (uri: string): string => lastSegments(uriSegments(uri), 1)
+export const fileNameOfUri = (uri: string): string => lastSegments(uriSegments(uri), 1)
 
 const lastSegments = (parts: readonly string[], length: number): string => parts.slice(-length).join('/')
 

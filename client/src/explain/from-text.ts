@@ -12,7 +12,7 @@ import type { Server } from '../server.ts'
 import type { About } from './asking.ts'
 import type { ExplainedRequest } from './explained.ts'
 import { findError } from './find-error.ts'
-import { explain } from './session.ts'
+import { requestExplanation } from './session.ts'
 
 interface ErrorLink extends TerminalLink {
   line: string
@@ -31,7 +31,7 @@ export function offerExplainingText(context: ExtensionContext, server: Server, {
   async function explainText(uri: string | undefined, request: string): Promise<void> {
     if (uri === undefined) return
     await server.start()
-    const result = await explain(server, { uri, request })
+    const result = await requestExplanation(server, { uri, request })
     if (result && 'answers' in result) await show({ uri, request })
     else await ask({ uri }, request.replaceAll(/\s+/g, ' '))
   }

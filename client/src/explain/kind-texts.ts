@@ -91,7 +91,7 @@ const ANY: KindTexts = {
 }
 
 /** For a file with several kinds: all their forms, without repetition. */
-export function textsFor(kinds: readonly string[]): KindTexts {
+export function requestTextsForKinds(kinds: readonly string[]): KindTexts {
   const textsPerKind = [...new Set(kinds)].flatMap(kind => BY_KIND[kind] ?? [])
   const [first = ANY, ...others] = textsPerKind
   if (others.length === 0) return first
@@ -100,7 +100,7 @@ export function textsFor(kinds: readonly string[]): KindTexts {
 }
 
 /** The kinds under which requests are remembered. New ones are stored under the first. */
-export function historiesOf(kinds: readonly string[]): [string, ...string[]] {
+export function historyKeysForKinds(kinds: readonly string[]): [string, ...string[]] {
   const [first = ANY.history, ...others] = new Set(kinds.map(kind => (BY_KIND[kind] ?? ANY).history))
   return [first, ...others]
 }

@@ -54,7 +54,7 @@ function findMarkedSteps(explanation: Explanation): TraceStep[] {
 type TonedStep = TraceStep & { brief: string; tone: Tone }
 
 /** The decorations for each file, by URI. */
-export function marksOf(explanations: readonly Explanation[]): Map<string, Marks> {
+export function buildMarksByUri(explanations: readonly Explanation[]): Map<string, Marks> {
   const steps = explanations.flatMap(explanation =>
     findMarkedSteps(explanation).map(step => ({
       ...step,
@@ -103,7 +103,7 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
   )
 
 /** What to show first: the rules that match. If nothing is allowed, near misses and what denies the request. */
-export function deciding(explanation: Explanation): TraceStep[] {
+export function findDecidingSteps(explanation: Explanation): TraceStep[] {
   const steps = findMarkedSteps(explanation)
   const order =
     explanation.word === 'Denied' ? [isDenial, isNamedRule, isNear, isMiss, isMatch] : [isMatchingRule, isNear, isMatch]

@@ -1,4 +1,9 @@
-import { deploymentLines, headlineOf, RESULT_OF_WORD, withPeriod } from '../../../server/src/api/answer-notes.ts'
+import {
+  formatDeploymentLines,
+  formatHeadline,
+  RESULT_OF_WORD,
+  withPeriod,
+} from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import { type OutlineRow, outlineAnswer, type StepRow } from '../../../server/src/api/outline.ts'
 import type { Range } from '../../../server/src/api/text.ts'
@@ -6,7 +11,7 @@ import { isGoFile } from '../../../server/src/base/file-names.ts'
 import type { Answers } from '../../../server/src/lsp/protocol.ts'
 import { DOWNLOAD, withDownloadButton } from '../download/texts.ts'
 import type { Answered, Explained } from './explained.ts'
-import { fileNames } from './file-names.ts'
+import { shortestUniqueFileNames } from './file-names.ts'
 
 /** A row of the tree, as data. */
 export interface TreeRow {
@@ -36,7 +41,7 @@ export type Icon =
   | TraceStep['result']
 
 /** The verdict, its reason, what it assumes, what to ask next, and the steps. Other kinds follow, folded. */
-export function treeRowsOf({ request, result }: Explained, canDownload = false): TreeRow[] {
+export function buildExplainTreeRows({ request, result }: Explained, canDownload = false): TreeRow[] {
   if ('problem' in result) return [leaf(request, 'problem'), ...splitSentences(result.problem).map(textRow)]
   const { answers, deciding, followUps = [] } = result
   const { title = request, explanations = [], others = [] } = answers[deciding] ?? {}
@@ -63,14 +68,14 @@ function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 't
 }
 
 const verdictRow = (verdict: Explanation, about: string): TreeRow => ({
-  ...leaf(headlineOf(verdict), `verdict-${RESULT_OF_WORD[verdict.word]}`),
+  ...leaf(formatHeadline(verdict), `verdict-${RESULT_OF_WORD[verdict.word]}`),
   description: about,
-  spoken: `${headlineOf(verdict)}: ${about}. ${withPeriod(verdict.reason)}`,
+  spoken: `${formatHeadline(verdict)}: ${about}. ${withPeriod(verdict.reason)}`,
 })
 
 /** The editor dims descriptions, but not labels. */
 function reasonRows(explanation: Explanation, canDownload: boolean): TreeRow[] {
-  const { notes, hasButton } = withDownloadButton(deploymentLines(explanation), canDownload)
+  const { notes, hasButton } = withDownloadButton(formatDeploymentLines(explanation), canDownload)
   return [
     textRow(withPeriod(explanation.reason)),
     ...(hasButton ? [leaf(DOWNLOAD.title, 'download')] : []),
@@ -89,12 +94,12 @@ const splitSentences = (text: string): string[] => text.split(/(?<=[.?]) (?=[A-Z
 function requestRow({ title, explanations: [first] }: Answered, answer: number, open: boolean): TreeRow {
   if (!first) return { ...leaf(title, 'not-reached'), answer }
   const icon = RESULT_OF_WORD[first.word]
-  return { label: title, description: headlineOf(first), icon, open, answer, children: stepRows(first) }
+  return { label: title, description: formatHeadline(first), icon, open, answer, children: stepRows(first) }
 }
 
 function stepRows(explanation: Explanation): TreeRow[] {
   const { uri, trace } = explanation
-  const names = fileNames([uri, ...urisIn(trace)])
+  const names = shortestUniqueFileNames([uri, ...urisIn(trace)])
   return outlineAnswer(explanation).map(row => toTreeRow(row, { names, ...(names.size === 1 && { uri }) }))
 }
 
@@ -148,7 +153,7 @@ const leaf = (label: string, icon: Icon): TreeRow => ({ label, icon, open: false
  * An id for each row, which keeps rows expanded or collapsed while the answer changes. A rule whose result changes gets
  * a new row. Policies with the same name, and notes with the same label, are numbered.
  */
-export function rowIds(nodes: readonly TreeRow[], above = ''): Map<TreeRow, string> {
+export function assignTreeRowIds(nodes: readonly TreeRow[], above = ''): Map<TreeRow, string> {
   const ids = new Map<TreeRow, string>()
   const counts = new Map<string, number>()
   for (const node of nodes) {
@@ -157,7 +162,7 @@ export function rowIds(nodes: readonly TreeRow[], above = ''): Map<TreeRow, stri
     counts.set(name, count + 1)
     const id = count === 0 ? name : `${name}#${count}`
     ids.set(node, id)
-    for (const [inner, innerId] of rowIds(node.children, id)) ids.set(inner, innerId)
+    for (const [inner, innerId] of assignTreeRowIds(node.children, id)) ids.set(inner, innerId)
   }
   return ids
 }

@@ -1,13 +1,13 @@
 import { Range, Selection, TabInputWebview, TextEditorRevealType, Uri, ViewColumn, window, workspace } from 'vscode'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import type { Range as PlainRange } from '../../../server/src/api/text.ts'
-import { deciding } from './marks.ts'
+import { findDecidingSteps } from './marks.ts'
 
 /** Scrolls to the rule or line that decides, in the editors that show its file. The cursor does not move. */
-export function revealDeciding(explanations: readonly Explanation[]): void {
+export function revealDecidingRule(explanations: readonly Explanation[]): void {
   const editorOf = ({ uri }: TraceStep) =>
     window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)
-  const step = explanations.flatMap(deciding).find(editorOf)
+  const step = explanations.flatMap(findDecidingSteps).find(editorOf)
   const editor = step && editorOf(step)
   if (!editor) return
   const range = rangeOf(step.range)
@@ -22,7 +22,7 @@ const rangeOf = ({ start, end }: PlainRange): Range => new Range(start.line, sta
  * Shows a condition, in an editor that already has the file if there is one. The tree keeps the focus for the arrow
  * keys.
  */
-export async function reveal(uri: string, place: PlainRange): Promise<void> {
+export async function revealRange(uri: string, place: PlainRange): Promise<void> {
   const shown = window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri)
   const document = shown?.document ?? (await workspace.openTextDocument(Uri.parse(uri, true)))
   const editor = await window.showTextDocument(document, {

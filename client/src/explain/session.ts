@@ -3,10 +3,10 @@ import type { ExplainResult } from '../../../server/src/lsp/protocol.ts'
 import { isConfigurationUri } from '../../../server/src/lsp/shared-uris.ts'
 import { isSentToServer } from '../languages.ts'
 import type { Policies } from '../policies.ts'
-import { serially } from '../serially.ts'
+import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
-import { type Explained, type ExplainedRequest, explained, withUris } from './explained.ts'
-import { fileName } from './file-names.ts'
+import { type Explained, type ExplainedRequest, rewriteAnswerUris, toExplainedState } from './explained.ts'
+import { fileNameOfUri } from './file-names.ts'
 
 /** The explained request, and its answer for the current version of the files. */
 export interface ExplainSession {
@@ -22,7 +22,7 @@ export interface ExplainSession {
  * Follows the files: asks again after each change, after a server restart, and after changed settings. The answer
  * stays with its question, whichever file is active.
  */
-export function createSession(context: ExtensionContext, server: Server, policies: Policies): ExplainSession {
+export function createExplainSession(context: ExtensionContext, server: Server, policies: Policies): ExplainSession {
   const changed = new EventEmitter<Explained | undefined>()
   let question: ExplainedRequest | undefined
   let version: string | undefined
@@ -32,12 +32,12 @@ export function createSession(context: ExtensionContext, server: Server, policie
     current = next
     changed.fire(next)
   }
-  const refresh = serially(async () => {
+  const refresh = serializeRuns(async () => {
     const asked = question
     if (!asked) return
     const next = (await isLoaded(asked.uri))
-      ? explained(asked, await explain(server, asked), current)
-      : { ...asked, result: { problem: l10n.t('{0} no longer exists.', fileName(asked.uri)) } }
+      ? toExplainedState(asked, await requestExplanation(server, asked), current)
+      : { ...asked, result: { problem: l10n.t('{0} no longer exists.', fileNameOfUri(asked.uri)) } }
     if (asked === question) show(next)
   })
   const isAbout = (uri: { toString(): string }): boolean => question?.uri === uri.toString()
@@ -93,10 +93,10 @@ async function isLoaded(uri: string): Promise<boolean> {
 }
 
 /** Asks the server; undefined if it does not answer. URIs in the answer are written as in VS Code. */
-export async function explain(
+export async function requestExplanation(
   server: Server,
   { uri, request, document }: ExplainedRequest,
 ): Promise<ExplainResult | undefined> {
   const said = await server.ask<ExplainResult>('whichrule/explain', { textDocument: { uri }, request, document })
-  return said && 'answers' in said ? withUris(said, serverUri => String(server.uriOf(serverUri))) : said
+  return said && 'answers' in said ? rewriteAnswerUris(said, serverUri => String(server.uriOf(serverUri))) : said
 }

@@ -12,7 +12,7 @@ import {
 } from 'vscode'
 import { DOWNLOAD } from '../download/texts.ts'
 import type { Explained } from './explained.ts'
-import { type Icon, rowIds, type TreeRow, treeRowsOf } from './nodes.ts'
+import { assignTreeRowIds, buildExplainTreeRows, type Icon, type TreeRow } from './nodes.ts'
 import type { ExplainSession } from './session.ts'
 
 /** The tree view "Whichrule", which shows the answers of every kind. */
@@ -21,7 +21,11 @@ export interface ExplainView {
   show(): Promise<void>
 }
 
-export function openView(context: ExtensionContext, session: ExplainSession, canDownload: () => boolean): ExplainView {
+export function createExplainView(
+  context: ExtensionContext,
+  session: ExplainSession,
+  canDownload: () => boolean,
+): ExplainView {
   const tree = openTree(canDownload)
   const view: TreeView<TreeRow> = window.createTreeView('whichrule.explain', { treeDataProvider: tree })
   context.subscriptions.push(
@@ -72,9 +76,9 @@ function openTree(canDownload: () => boolean): Tree {
       return roots
     },
     set(explained) {
-      roots = explained ? treeRowsOf(explained, canDownload()) : []
+      roots = explained ? buildExplainTreeRows(explained, canDownload()) : []
       parents = new Map(roots.flatMap(linksBelow))
-      ids = rowIds(roots)
+      ids = assignTreeRowIds(roots)
       changed.fire(undefined)
     },
     answerOf: node => path(node)[0]?.answer,

@@ -22,7 +22,7 @@ interface PageParts {
  * A page without external resources. Only styles and a script with the nonce apply, links are commands, and the colors
  * are those of the editor's theme.
  */
-export function pageHtml({ title, nonce, body, script }: PageParts): string {
+export function renderPageHtml({ title, nonce, body, script }: PageParts): string {
   const policy = `default-src 'none'; style-src 'nonce-${nonce}'${script ? `; script-src 'nonce-${nonce}'` : ''}`
   return `<!DOCTYPE html>
 <html lang="en">
@@ -63,7 +63,7 @@ export function answerNotesHtml(answerNotes: readonly string[], canDownload: boo
   return (hasButton ? button : '') + notesHtml(notes.map(escapeHtml))
 }
 
-export const partHtml = ({ text, place }: SentencePart): string =>
+export const sentencePartHtml = ({ text, place }: SentencePart): string =>
   place ? `<a href="${escapeHtml(linkTo(place))}">${escapeHtml(text)}</a>` : escapeHtml(text)
 
 /** A link whose label is its tooltip, and what screen readers say in place of its HTML. */

@@ -8,7 +8,7 @@ import {
   workspace,
 } from 'vscode'
 import { isSentToServer } from '../languages.ts'
-import { serially } from '../serially.ts'
+import { serializeRuns } from '../serially.ts'
 import type { Server } from '../server.ts'
 import { REVEAL } from './html.ts'
 
@@ -31,7 +31,7 @@ export interface PanelSource<Q> {
 /** The page is updated when no one has typed for this many milliseconds. */
 const TYPING_PAUSE = 400
 
-export function openPanel<Q>(source: PanelSource<Q>): Panel<Q> {
+export function createPagePanel<Q>(source: PanelSource<Q>): Panel<Q> {
   const { context, server, viewType, commands = [], hasScript = false, html } = source
   let panel: WebviewPanel | undefined
   let question: { asked: Q } | undefined
@@ -41,7 +41,7 @@ export function openPanel<Q>(source: PanelSource<Q>): Panel<Q> {
 
   let asking: CancellationTokenSource | undefined
 
-  const ask = serially(async () => {
+  const ask = serializeRuns(async () => {
     if (!panel?.visible || !question) return
     asking = new CancellationTokenSource()
     const page = await html(question.asked, nonce, asking.token)

@@ -4,13 +4,13 @@ import type { Limited, SubjectsResult } from '../../../server/src/lsp/protocol.t
 import { findAskedUri } from '../asked-uri.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { askForRequest } from '../explain/ask.ts'
-import { withRequest } from '../explain/history.ts'
+import { addRequestToHistory } from '../explain/history.ts'
 import { HOLDERS_TEXTS } from '../explain/kind-texts.ts'
-import { openPanel } from '../page/panel.ts'
+import { createPagePanel } from '../page/panel.ts'
 import type { Server } from '../server.ts'
 import { completeAccess, type HoldersTold, previewHolders, removeUser } from './holders.ts'
-import { holdersPage, permissionsPage } from './page.ts'
-import { readWho } from './who.ts'
+import { renderHoldersPage, renderPermissionsPage } from './page.ts'
+import { parseUserAndGroups } from './who.ts'
 
 type PermissionsQuestion = { uri: string } & ({ who: Who } | { request: string })
 
@@ -18,8 +18,8 @@ const titleOf = ({ user, groups = [] }: Who): string =>
   l10n.t('Permissions of {0}', user.replace(/^system:serviceaccount:(.+):/, '$1/') || `group ${groups.join(', ')}`)
 
 /** "Show User Permissions" and "Show Who Has Access", for the roles and bindings around the active file or in its folder. */
-export function openPermissions(context: ExtensionContext, server: Server): void {
-  const panel = openPanel<PermissionsQuestion>({
+export function registerPermissionCommands(context: ExtensionContext, server: Server): void {
+  const panel = createPagePanel<PermissionsQuestion>({
     context,
     server,
     viewType: 'whichrule.permissions',
@@ -62,12 +62,12 @@ async function pageFor(
       { textDocument, ...question.who },
       token,
     )
-    return told ? permissionsPage(titleOf(question.who), told, nonce, server.canDownload()) : undefined
+    return told ? renderPermissionsPage(titleOf(question.who), told, nonce, server.canDownload()) : undefined
   }
   const { request } = question
   const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument, request }, token)
   return told && 'holders' in told
-    ? holdersPage(l10n.t('Who can {0}', withoutUser(told.title)), told, nonce, server.canDownload())
+    ? renderHoldersPage(l10n.t('Who can {0}', withoutUser(told.title)), told, nonce, server.canDownload())
     : undefined
 }
 
@@ -79,7 +79,7 @@ async function askForWho(server: Server, uri: string): Promise<Who | undefined> 
   const picker = window.createQuickPick<QuickPickItem & { who: Who }>()
   let listed: typeof picker.items = []
   const update = () => {
-    const who = readWho(picker.value)
+    const who = parseUserAndGroups(picker.value)
     // With the text as its label, it would be sorted before the names that contain the text.
     const typed = who ? [{ label: l10n.t('As typed'), description: picker.value, alwaysShow: true, who }] : []
     picker.items = [...listed, ...typed]
@@ -98,7 +98,7 @@ async function askForWho(server: Server, uri: string): Promise<Who | undefined> 
     update()
   })
   return new Promise<Who | undefined>(resolve => {
-    picker.onDidAccept(() => resolve(picker.selectedItems[0]?.who ?? readWho(picker.value)))
+    picker.onDidAccept(() => resolve(picker.selectedItems[0]?.who ?? parseUserAndGroups(picker.value)))
     picker.onDidHide(() => resolve(undefined))
     picker.show()
   }).finally(() => picker.dispose())
@@ -122,6 +122,7 @@ async function askForAct(
     complete: text => completeAccess(server, textDocument.uri, text),
     explain: text => previewHolders(server, textDocument.uri, text),
   })
-  if (request !== undefined) await context.workspaceState.update(HOLDERS_TEXTS.history, withRequest(recent, request))
+  if (request !== undefined)
+    await context.workspaceState.update(HOLDERS_TEXTS.history, addRequestToHistory(recent, request))
   return request
 }

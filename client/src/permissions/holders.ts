@@ -1,4 +1,4 @@
-import { dependsOnLines, holderName, sourceInWords } from '../../../server/src/api/answer-notes.ts'
+import { formatDependsOnLines, formatHolderName, sourceInWords } from '../../../server/src/api/answer-notes.ts'
 import type { Holders } from '../../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
@@ -12,10 +12,10 @@ export type HoldersTold = (Limited<Holders> & { title: string }) | { problem: Re
 export async function previewHolders(server: Server, uri: string, request: string): Promise<ParsedInput> {
   const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument: { uri }, request })
   if (!told || 'problem' in told) return told ?? null
-  const names = [...new Set(told.holders.map(holderName))]
+  const names = [...new Set(told.holders.map(formatHolderName))]
   const who = names.length > 0 ? names.join(', ') : `no one, according to ${sourceInWords(told)}`
-  const byOtherVerbs = new Set(told.byOtherVerbs?.map(holder => `${holderName(holder)} with ${holder.verb}`))
-  const verdict = [who, ...byOtherVerbs, ...dependsOnLines(told.dependsOn)].join(' · ')
+  const byOtherVerbs = new Set(told.byOtherVerbs?.map(holder => `${formatHolderName(holder)} with ${holder.verb}`))
+  const verdict = [who, ...byOtherVerbs, ...formatDependsOnLines(told.dependsOn)].join(' · ')
   return { answers: [{ explanations: [{ verdict }] }] }
 }
 

@@ -1,4 +1,4 @@
-import { bindingInWords, namespaceInWords, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
+import { formatBindingVia, namespaceInWords, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
 import type { Action, Permission } from '../../../server/src/api/permissions.ts'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
@@ -13,7 +13,7 @@ const columnOf = ({ verb }: Entry): string => (COLUMNS.includes(verb) ? verb : '
 const COLUMNS: readonly string[] = [...USUAL_VERBS, 'other']
 
 /** A row for each resource in each namespace, and a column for each verb that occurs. */
-export function matrixHtml(permissions: readonly Permission[]): string {
+export function renderPermissionMatrix(permissions: readonly Permission[]): string {
   const entries = permissions.flatMap(permission => permission.actions.map(action => ({ ...action, permission })))
   const columns = COLUMNS.filter(column => entries.some(entry => columnOf(entry) === column))
   const parts = Array.from(
@@ -57,7 +57,8 @@ function cellHtml(same: readonly Entry[]): string {
     ...(danger ? [`Dangerous: can ${danger}`] : []),
     ...new Set(
       same.map(
-        ({ permission }) => `${countRuleFromOne(permission.by)}, ${bindingInWords(permission)}, ${permission.subject}`,
+        ({ permission }) =>
+          `${countRuleFromOne(permission.by)}, ${formatBindingVia(permission)}, ${permission.subject}`,
       ),
     ),
   ]

@@ -1,8 +1,8 @@
 import {
-  bindingInWords,
-  dependsOnLines,
-  deploymentLines,
-  holderName,
+  formatBindingVia,
+  formatDependsOnLines,
+  formatDeploymentLines,
+  formatHolderName,
   namespaceInWords,
   sourceInWords,
 } from '../../../server/src/api/answer-notes.ts'
@@ -10,11 +10,11 @@ import type { Holder, Holders, Permissions } from '../../../server/src/api/permi
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
-import { answerNotesHtml, escapeHtml, linkHtml, notesHtml, pageHtml, tableHtml } from '../page/html.ts'
-import { DANGER, matrixHtml } from './matrix.ts'
+import { answerNotesHtml, escapeHtml, linkHtml, notesHtml, renderPageHtml, tableHtml } from '../page/html.ts'
+import { DANGER, renderPermissionMatrix } from './matrix.ts'
 
 /** What a user can do: a table of resources and verbs, and what its dangerous cells allow. */
-export function permissionsPage(
+export function renderPermissionsPage(
   title: string,
   { groups, permissions, ...notes }: Limited<Permissions>,
   nonce: string,
@@ -25,7 +25,7 @@ export function permissionsPage(
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     actions.length > 0
-      ? matrixHtml(permissions)
+      ? renderPermissionMatrix(permissions)
       : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${sourceInWords(notes)}.</p>`,
     ...(dangers.length > 0 ? ['<h2>Dangerous</h2>'] : []),
     ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeHtml(danger)}.</span></p>`),
@@ -35,11 +35,11 @@ export function permissionsPage(
     ),
     foldDefaults(notes.byDefault),
   ]
-  return pageHtml({ title, nonce, body: body.join('\n') })
+  return renderPageHtml({ title, nonce, body: body.join('\n') })
 }
 
 /** Who can send a request: one row for each subject, with a link to each of its bindings. */
-export function holdersPage(
+export function renderHoldersPage(
   title: string,
   holdersResult: Limited<Holders>,
   nonce: string,
@@ -53,11 +53,11 @@ export function holdersPage(
     answerNotesHtml(notesOf(notes), canDownload),
     foldDefaults(notes.byDefault),
   ]
-  return pageHtml({ title, nonce, body: body.join('\n') })
+  return renderPageHtml({ title, nonce, body: body.join('\n') })
 }
 
 function holdersHtml(holders: readonly Holder[]): string {
-  const rows = Array.from(groupBy(holders, holderName), ([name, subjectHolders]) => ({
+  const rows = Array.from(groupBy(holders, formatHolderName), ([name, subjectHolders]) => ({
     cells: [
       escapeHtml(name).replace(/^\w+/, '<span class="notes">$&</span>'),
       subjectHolders.map(grantHtml).join('<br>'),
@@ -74,14 +74,14 @@ function grantHtml(holder: Holder): string {
   ]
   const rule = countRuleFromOne(holder.by)
   const text = where.filter(Boolean).join(' ')
-  const link = linkHtml(escapeHtml(text), holder, `${text}: ${rule}, ${bindingInWords(holder)}`)
+  const link = linkHtml(escapeHtml(text), holder, `${text}: ${rule}, ${formatBindingVia(holder)}`)
   return `${link} <span class="notes wide">${escapeHtml(rule)}</span>`
 }
 
 const notesOf = ({ leftOut, dependsOn, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
   ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),
-  ...dependsOnLines(dependsOn),
-  ...deploymentLines(about),
+  ...formatDependsOnLines(dependsOn),
+  ...formatDeploymentLines(about),
 ]
 
 /** What Kubernetes itself grants is the same for all files, so it is one closed row. */

@@ -3,7 +3,7 @@ import type { Who } from '../../../server/src/api/permissions.ts'
 const GROUPS: ReadonlySet<string> = new Set(['group', 'groups', '--as-group'])
 
 /** "alice", "alice groups dev,ops", "--as alice --as-group dev": a user as in requests; "" for any member of "group dev". */
-export function readWho(text: string): Who | undefined {
+export function parseUserAndGroups(text: string): Who | undefined {
   const words = text.split(/[\s=]+/).filter(word => word !== '' && word !== 'as' && word !== '--as')
   const [user = ''] = GROUPS.has(words[0] ?? '') ? [] : words
   const groups = words.flatMap((word, index) => (GROUPS.has(words[index - 1] ?? '') ? word.split(',') : []))

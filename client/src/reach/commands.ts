@@ -3,14 +3,14 @@ import type { ReachParams, ReachResult, WorkloadsResult } from '../../../server/
 import { DOWNLOAD } from '../download/texts.ts'
 import { LANGUAGES } from '../languages.ts'
 import { REVEAL } from '../page/html.ts'
-import { openPanel as openPage } from '../page/panel.ts'
+import { createPagePanel as openPage } from '../page/panel.ts'
 import type { Server } from '../server.ts'
 import { EXPLAIN } from './matrix.ts'
-import { pageOf } from './page.ts'
-import { type DiagramScope, FOCUS, scopeTitle } from './scopes.ts'
+import { renderReachPage } from './page.ts'
+import { type DiagramScope, FOCUS, formatDiagramScope } from './scopes.ts'
 
 /** "Show Allowed Connections" of the workload or namespace at the cursor, or else of all workloads. */
-export function createReaching(context: ExtensionContext, server: Server): void {
+export function registerReachCommand(context: ExtensionContext, server: Server): void {
   const focus = openPanel(context, server)
   // "Explain" passes the file's URI, and the workload if the cursor is in one.
   const show = async (uri?: unknown, workload?: string) => {
@@ -60,12 +60,12 @@ function openPanel(context: ExtensionContext, server: Server): (uri: string, sco
         result && (await server.ask<WorkloadsResult | null>('whichrule/workloads', { textDocument }, token))
       // If the file is closed, the old page stays.
       return workloadsResult
-        ? pageOf(result, { uri, scope, found: workloadsResult }, nonce, server.canDownload())
+        ? renderReachPage(result, { uri, scope, found: workloadsResult }, nonce, server.canDownload())
         : undefined
     },
   })
   return (uri, scope) => {
-    const name = scopeTitle(scope)
+    const name = formatDiagramScope(scope)
     const title = name === undefined ? l10n.t('Allowed connections') : l10n.t('Allowed connections: {0}', name)
     return page.show(title, { uri, scope })
   }

@@ -1,8 +1,15 @@
 import type { ReachList, ReachResult, ReachRow, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
-import { answerNotesHtml, escapeHtml, linkToCommand, pageHtml, partHtml, tableHtml } from '../page/html.ts'
+import {
+  answerNotesHtml,
+  escapeHtml,
+  linkToCommand,
+  renderPageHtml,
+  sentencePartHtml,
+  tableHtml,
+} from '../page/html.ts'
 import { MATRIX_STYLE, renderMatrix } from './matrix.ts'
 import { MATRIX_SCRIPT } from './matrix-script.ts'
-import { type DiagramScope, FOCUS, scopeChoices, scopeTitle } from './scopes.ts'
+import { type DiagramScope, FOCUS, formatDiagramScope, listDiagramScopeChoices } from './scopes.ts'
 
 interface Focus {
   uri: string
@@ -11,39 +18,39 @@ interface Focus {
 }
 
 /** The page with allowed connections: a matrix, or a picture with lists below it. */
-export function pageOf(result: ReachResult, focus: Focus, nonce: string, canDownload = false): string {
+export function renderReachPage(result: ReachResult, focus: Focus, nonce: string, canDownload = false): string {
   const { title } = result
   const notes = answerNotesHtml(result.notes, canDownload)
   const top = (style: string) => `<style nonce="${nonce}">${STYLE}${style}</style>\n${focusHtml(focus)}`
   if ('cells' in result) {
     const body = [top(MATRIX_STYLE), renderMatrix(result, focus.uri), notes].join('\n')
-    return pageHtml({ title, nonce, body, script: MATRIX_SCRIPT })
+    return renderPageHtml({ title, nonce, body, script: MATRIX_SCRIPT })
   }
   const picture =
     result.lists.length > 0
       ? `<div class="picture" tabindex="0">${result.svg}</div>`
       : '<p>No workloads in these files.</p>'
-  return pageHtml({ title, nonce, body: [top(''), picture, notes, ...result.lists.map(listHtml)].join('\n') })
+  return renderPageHtml({ title, nonce, body: [top(''), picture, notes, ...result.lists.map(listHtml)].join('\n') })
 }
 
 function focusHtml({ uri, scope: shown, found: workloadsResult }: Focus): string {
-  const links = scopeChoices(workloadsResult).map(({ label, scope }) => {
+  const links = listDiagramScopeChoices(workloadsResult).map(({ label, scope }) => {
     const href = linkToCommand(FOCUS, uri, scope)
     return `<li><a href="${escapeHtml(href)}">${escapeHtml(label)}</a></li>`
   })
-  const name = escapeHtml(scopeTitle(shown) ?? 'all workloads')
+  const name = escapeHtml(formatDiagramScope(shown) ?? 'all workloads')
   return `<details class="focus"><summary>Focus on: <b>${name}</b></summary><ul>${links.join('')}</ul></details>`
 }
 
 const listHtml = ({ workloads, reaches, isReachedBy }: ReachList): string =>
-  `<section class="reach"><h2>${workloads.map(partHtml).join(', ')}</h2>
+  `<section class="reach"><h2>${workloads.map(sentencePartHtml).join(', ')}</h2>
 ${rowsHtml('Reaches', reaches)}${rowsHtml('Is reached by', isReachedBy)}</section>`
 
 const rowsHtml = (head: string, rows: readonly ReachRow[]): string =>
   rows.length > 0 ? tableHtml(['Ports', head, 'Because of'], rows.map(rowOf)) : `<p>${head} nothing.</p>`
 
 const rowOf = ({ ports, with: others, because }: ReachRow) => ({
-  cells: [escapeHtml(ports), others.map(escapeHtml).join(', '), because.map(partHtml).join('')],
+  cells: [escapeHtml(ports), others.map(escapeHtml).join(', '), because.map(sentencePartHtml).join('')],
 })
 
 const STYLE = `

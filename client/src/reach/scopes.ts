@@ -11,7 +11,10 @@ export interface DiagramScope {
 }
 
 /** Everything, the namespaces and the workloads. Workloads with the same name keep their kinds. */
-export function scopeChoices({ namespaces, workloads }: WorkloadsResult): { label: string; scope: DiagramScope }[] {
+export function listDiagramScopeChoices({
+  namespaces,
+  workloads,
+}: WorkloadsResult): { label: string; scope: DiagramScope }[] {
   const namesakes = groupBy(workloads, withoutKind)
   return [
     { label: 'All workloads', scope: {} },
@@ -29,5 +32,5 @@ export function scopeChoices({ namespaces, workloads }: WorkloadsResult): { labe
 const withoutKind = (workload: string): string => workload.replace(/[^/]+\/([^/]*)$/, '$1')
 
 /** For the panel's title: "shop", "shop/web". */
-export const scopeTitle = ({ namespace, workload }: DiagramScope): string | undefined =>
+export const formatDiagramScope = ({ namespace, workload }: DiagramScope): string | undefined =>
   workload === undefined ? namespace : withoutKind(workload)

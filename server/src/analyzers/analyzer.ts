@@ -8,10 +8,10 @@ import type { Workload } from '../cluster/workload.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { atValue } from '../yaml/path.ts'
-import { sizeOf } from '../yaml/size.ts'
+import { countExpandedValues } from '../yaml/size.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
-import { beyondCorrection } from './corrections.ts'
+import { findRisksBeyondCorrection } from './corrections.ts'
 import type { DeployedObjects } from './deployed-objects.ts'
 import type { Compared, DiffDraft } from './diff.ts'
 import { type Editing, SCHEMA_ONLY } from './editing.ts'
@@ -22,7 +22,7 @@ import type { ReachDraft, ReachScope } from './reach.ts'
 import type { Reference } from './reference.ts'
 import type { Obstacle } from './remedy.ts'
 import type { Risk } from './risk.ts'
-import { memoFor, type Rule, type RuleInfo } from './rule.ts'
+import { createRuleMemo, type Rule, type RuleInfo } from './rule.ts'
 
 /** All knowledge about one kind of policy. The type of its model is hidden in the functions. */
 export interface Analyzer {
@@ -147,10 +147,10 @@ export type AnalyzerDefinition<Model> = Omit<Analyzer, keyof ObjectSupport> & Su
 
 export const defineAnalyzer = <Model>(definition: AnalyzerDefinition<Model>): Analyzer => ({
   ...definition,
-  ...defineSupport(definition),
+  ...defineObjectSupport(definition),
 })
 
-export function defineSupport<Model>(definition: SupportDefinition<Model>): ObjectSupport {
+export function defineObjectSupport<Model>(definition: SupportDefinition<Model>): ObjectSupport {
   return {
     ...definition,
     editing: { ...SCHEMA_ONLY, ...definition.editing },
@@ -159,8 +159,8 @@ export function defineSupport<Model>(definition: SupportDefinition<Model>): Obje
       const { model, findings } = definition.read(object, context)
       // After a syntax error the content is partly guessed, so rules are not run on it.
       if (object.document.problems.length > 0) return findings
-      if (sizeOf(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]
-      const memo = memoFor(model, context.version)
+      if (countExpandedValues(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]
+      const memo = createRuleMemo(model, context.version)
       const advice: Finding[] = []
       for (const rule of definition.rules)
         for (const finding of rule.run(model, context.version, memo)) advice.push(finding)
@@ -171,7 +171,7 @@ export function defineSupport<Model>(definition: SupportDefinition<Model>): Obje
     risks(before, after, context) {
       const { model, findings } = definition.read(before, context)
       const isRejected = findings.some(({ apiServer }) => apiServer?.fatal)
-      if (isRejected) return beyondCorrection(before.root, after.root, before.path)
+      if (isRejected) return findRisksBeyondCorrection(before.root, after.root, before.path)
       return definition.risks(model, definition.read(after, context).model, context)
     },
   }

@@ -8,5 +8,5 @@ export const CAVEATS = {
 } as const
 
 /** Whether it is unknown which of the written rules decides, or at which level. */
-export const isLevelOpen = ({ dependsOn }: AuditOutcome): boolean =>
+export const isAuditLevelUncertain = ({ dependsOn }: AuditOutcome): boolean =>
   dependsOn.some(gap => !Object.values<string>(CAVEATS).includes(gap))

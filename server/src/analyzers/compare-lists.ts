@@ -18,7 +18,7 @@ const WOULD: FixRisk = 'change the list of rules'
  * Compares two lists of rules by a text for each. A rule that comes back further down was not changed: what is in its
  * place was added or removed. `list` is the path of the list before the change.
  */
-export function compareLists<T extends ItemWithPath>(
+export function compareRuleLists<T extends ItemWithPath>(
   list: Path,
   before: readonly T[],
   after: readonly T[],
@@ -55,7 +55,7 @@ export function compareLists<T extends ItemWithPath>(
 const lastPlaces = (texts: readonly string[]): Map<string, number> => new Map(texts.map((text, i) => [text, i]))
 
 /** Whether two models have the same contents, in the same order. */
-export const isEqual = (a: unknown, b: unknown): boolean => serializeValue(a) === serializeValue(b)
+export const areModelsEqual = (a: unknown, b: unknown): boolean => serializeValue(a) === serializeValue(b)
 
 const serializeValue = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) => (part instanceof Map ? [...part] : part))

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { deref, fieldsOf } from '../yaml/fields.ts'
 import type { Path } from '../yaml/path.ts'
 import type { MappingNode, Node } from '../yaml/tree.ts'
-import { toValue } from '../yaml/value.ts'
+import { nodeToValue } from '../yaml/value.ts'
 import type { Risk } from './risk.ts'
 
 /** They only determine the kind of an object. */
@@ -12,7 +12,7 @@ const HEADER: readonly string[] = ['apiVersion', 'kind']
  * The places where a change to an object does more than correct existing keys and values. An object that the API server
  * rejects has no behavior that could be compared, so only corrections are safe.
  */
-export function beyondCorrection(before: MappingNode, after: MappingNode, path: Path): Risk[] {
+export function findRisksBeyondCorrection(before: MappingNode, after: MappingNode, path: Path): Risk[] {
   const risks: Risk[] = []
   const open: { old: Node; now: Node; path: Path }[] = [{ old: before, now: after, path }]
   for (let next = open.pop(); next; next = open.pop()) {
@@ -25,8 +25,8 @@ export function beyondCorrection(before: MappingNode, after: MappingNode, path: 
 }
 
 /** For a policy whose versions are not compared: any change of its content may allow more. */
-export const anyChange = (before: KubernetesObject, after: KubernetesObject): Risk[] =>
-  JSON.stringify(toValue(before.root)) === JSON.stringify(toValue(after.root))
+export const treatAnyChangeAsRisk = (before: KubernetesObject, after: KubernetesObject): Risk[] =>
+  JSON.stringify(nodeToValue(before.root)) === JSON.stringify(nodeToValue(after.root))
     ? []
     : [{ would: 'allow more', at: before.path }]
 

@@ -34,7 +34,7 @@ export interface StepDraft {
 }
 
 /** The result of a step that compares something with the request. */
-export const stepResult = (matches: Truth): StepDraft['result'] =>
+export const truthToStepResult = (matches: Truth): StepDraft['result'] =>
   hasConditions(matches) ? 'depends' : matches ? 'match' : 'no-match'
 
 /** Why an answer is what it is. Sentences have no period, and start with a capital letter unless a name comes first. */

@@ -1,7 +1,7 @@
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { hasUnknownVersion } from '../cluster/network-policy-kinds.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { fieldOf } from '../yaml/fields.ts'
@@ -102,7 +102,7 @@ function isOfOtherGroup(
   // Without metadata it can be a subject.
   if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
   const group = groupOf(apiVersion)
-  return group === 'core' || isBuiltInGroup(group) || nearest(group, [own]) !== undefined
+  return group === 'core' || isBuiltInGroup(group) || findNearestWord(group, [own]) !== undefined
 }
 
 /**
@@ -111,12 +111,14 @@ function isOfOtherGroup(
  */
 const isUnserved = (apiVersion: string, group: string, { storage, group: right }: Analyzer): boolean =>
   storage !== undefined &&
-  (group === '' ? apiVersion === 'v1' : isBuiltInGroup(group) || nearest(group, [right]) !== undefined)
+  (group === '' ? apiVersion === 'v1' : isBuiltInGroup(group) || findNearestWord(group, [right]) !== undefined)
 
 /** "policy" for Policy, or no kind. */
 const isMisspelt = (written: string | undefined, kinds: readonly string[]): boolean =>
-  written === undefined || nearest(written, kinds) !== undefined
+  written === undefined || findNearestWord(written, kinds) !== undefined
 
 /** A built-in group, or almost the right one. Otherwise it is a third-party kind with the same name. */
 const isWrongGroup = (group: string, right: string): boolean =>
-  isBuiltInGroup(group) || nearest(group, [right]) !== undefined || (group.endsWith('.k8s.io') && !isExtraGroup(group))
+  isBuiltInGroup(group) ||
+  findNearestWord(group, [right]) !== undefined ||
+  (group.endsWith('.k8s.io') && !isExtraGroup(group))

@@ -1,7 +1,7 @@
 import type { PermissionChange } from '../api/diff.ts'
 import type { GrantedRule } from '../api/request.ts'
 import { listAnd } from '../base/wording.ts'
-import { titleIn } from '../objects/applied-to.ts'
+import { formatNamespacedName } from '../objects/applied-to.ts'
 import { quoteIfNeeded } from './quoting.ts'
 
 /** One permission is one verb on one resource, object or URL. */
@@ -29,7 +29,7 @@ export function permissionsInWords(rule: GrantedRule): string {
   return `${action} on ${isAll ? 'every resource' : listInFull(resources)}${of}${resourceNames ? ` named ${listInFull(resourceNames)}` : ''}`
 }
 
-export function subjectName({ kind, name, namespace }: PermissionChange['subject']): string {
+export function formatSubjectName({ kind, name, namespace }: PermissionChange['subject']): string {
   if (kind === 'ClusterRole') return `everyone with the role ${name}`
-  return namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)
+  return namespace === undefined ? quoteIfNeeded(name) : formatNamespacedName(namespace, name)
 }

@@ -11,9 +11,9 @@ export interface TextList {
 export const isListed = ({ items }: TextList, word: string): boolean => items.includes(word)
 
 /** Replaces one item with `words`, or removes it if there are none. */
-export function replaceItem(list: TextList, index: number, words: readonly string[]): Change[] {
+export function replaceListItem(list: TextList, index: number, words: readonly string[]): Change[] {
   const [first, ...more] = words
-  if (first === undefined) return removeItem(list, index)
+  if (first === undefined) return removeListItem(list, index)
   return [
     { op: 'set', path: [...list.path, index], value: first },
     ...more.map((value): Change => ({ op: 'append', path: list.path, value, ...after(list, index) })),
@@ -28,11 +28,11 @@ export function correctItemFix(list: TextList, index: number, words: readonly st
     missing.length > 0
       ? `Change to ${quotedAnd(missing)}`
       : `Remove "${list.items[index]}" (${quotedAnd(words)} ${words.length > 1 ? 'are' : 'is'} already listed)`
-  return [{ title, preferred: true, changes: replaceItem(list, index, missing) }]
+  return [{ title, preferred: true, changes: replaceListItem(list, index, missing) }]
 }
 
 /** Removes one item, or the whole list if it is the only one. */
-export function removeItem(list: TextList, index: number): Change[] {
+export function removeListItem(list: TextList, index: number): Change[] {
   return [{ op: 'remove', path: list.items.length === 1 ? list.path : [...list.path, index] }]
 }
 

@@ -2,13 +2,13 @@ import type { Range } from '../api/text.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { type Minor, NEWEST } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { createObject } from '../objects/object.ts'
+import { createKubernetesObject } from '../objects/object.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
-import { type Embedding, embeddedDocuments, embeddedRange } from '../yaml/embedded.ts'
+import { type Embedding, embeddedRange, parseEmbeddedDocuments } from '../yaml/embedded.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
 import { keyName } from '../yaml/key.ts'
-import { rangeOf } from '../yaml/lines.ts'
-import { locatorOf, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
+import { rangeOfSpan } from '../yaml/lines.ts'
+import { createNodeLocator, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
 import type { Path } from '../yaml/path.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Item, MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
@@ -18,14 +18,14 @@ import { EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES 
  * The objects of a document, of any kind: the document itself, or the items of a List; then policies that it contains as a
  * mapping, and the objects of documents that it contains in strings.
  */
-export function objectsOf(uri: string, at: StreamDocument): KubernetesObject[] {
+export function objectsOfDocument(uri: string, at: StreamDocument): KubernetesObject[] {
   const documentObjects = objectsIn({
     uri,
     index: at.index,
     outer: at.document,
     document: at.document,
     outerPath: [],
-    toRange: span => rangeOf(at, span),
+    toRange: span => rangeOfSpan(at, span),
   })
   return [...documentObjects, ...objectsInStrings(uri, at), ...ruleListsIn(uri, at)]
 }
@@ -110,7 +110,7 @@ function objectOf({ root, path, typeMeta }: Candidate, place: DocumentInFile): K
   const kind = kindOf(root)
   const isImplied = kind === undefined && (typeMeta !== undefined || isInDefinition(root, place.document))
   const { uri, index, outer, document, outerPath, embedding, toRange } = place
-  return createObject({
+  return createKubernetesObject({
     uri,
     index,
     outer,
@@ -144,7 +144,7 @@ function apiVersionOf(root: MappingNode): string | undefined {
 }
 
 /** Whether a condition can make it an object of another project, such as OpenShift or Cilium. */
-export const mayBeForeign = ({ root }: KubernetesObject): boolean =>
+export const canBeForeignObject = ({ root }: KubernetesObject): boolean =>
   textsAt(root, 'apiVersion').some(version => version.includes('.') && !version.includes('.k8s.io/'))
 
 /** More than one if the key is in several branches of a template. */
@@ -191,7 +191,7 @@ const COPY = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Objects with an apiVersion in strings with one of the texts. Strings inside them are not searched. */
 function objectsInStrings(uri: string, at: StreamDocument): KubernetesObject[] {
   const { text, root } = at.document
-  const locator = locatorOf(root)
+  const locator = createNodeLocator(root)
   const objects: KubernetesObject[][] = []
   const seen = new Set<Node>()
   for (const word of EMBEDDED_TEXTS) {
@@ -221,7 +221,7 @@ const objectsInString = (uri: string, at: StreamDocument, outerPath: Path, node:
 function documentsInString(uri: string, at: StreamDocument, outerPath: Path, node: ScalarNode): DocumentInFile[] {
   const { root } = at.document
   const clusterVersion = versionIn(outerPath[0] === 'items' ? nodeAt(root, outerPath.slice(0, 2)) : root)
-  return embeddedDocuments(at, node).map(({ document, embedding }) => ({
+  return parseEmbeddedDocuments(at, node).map(({ document, embedding }) => ({
     uri,
     index: at.index,
     outer: at.document,

@@ -1,8 +1,8 @@
 import type { PortRange } from '../api/explanation.ts'
-import { formatShortList, identity } from './quoting.ts'
+import { formatShortList, unquoted } from './quoting.ts'
 
 /** Joins adjacent ranges that different rules allow. */
-export function joinPorts(ports: readonly PortRange[]): PortRange[] {
+export function joinPortRanges(ports: readonly PortRange[]): PortRange[] {
   const joined: PortRange[] = []
   for (const { protocol, first, last } of ports) {
     const before = joined.at(-1)
@@ -13,9 +13,9 @@ export function joinPorts(ports: readonly PortRange[]): PortRange[] {
 }
 
 /** "TCP 5432, UDP 53", "every UDP port", "every port" */
-export function portsInWords(ports: readonly PortRange[]): string {
-  const words = joinPorts(ports).map(rangeInWords)
-  return words.filter(word => word.startsWith('every')).length === 3 ? 'every port' : formatShortList(words, identity)
+export function portRangesInWords(ports: readonly PortRange[]): string {
+  const words = joinPortRanges(ports).map(rangeInWords)
+  return words.filter(word => word.startsWith('every')).length === 3 ? 'every port' : formatShortList(words, unquoted)
 }
 
 function rangeInWords({ protocol, first, last }: PortRange): string {
@@ -29,7 +29,7 @@ export const HIGHEST = 65535
 export const PROTOCOLS: readonly PortRange['protocol'][] = ['TCP', 'UDP', 'SCTP']
 
 /** The ports that sorted ranges lack. */
-export const otherPorts = (ports: readonly PortRange[]): PortRange[] =>
+export const invertPortRanges = (ports: readonly PortRange[]): PortRange[] =>
   PROTOCOLS.flatMap(protocol => {
     const protocolRanges = ports.filter(range => range.protocol === protocol)
     return [LOWEST, ...protocolRanges.map(({ last }) => last + 1)]

@@ -10,7 +10,7 @@ export function quoteIfNeeded(text: string): string {
 }
 
 /** A namespace after "in". */
-export const namespaceName = (namespace: string): string =>
+export const formatNamespaceName = (namespace: string): string =>
   namespace === FILES_NAMESPACE ? 'a namespace that the files do not name' : quoteIfNeeded(namespace)
 
 /** A value from a file, for sentences. */
@@ -29,14 +29,14 @@ export function formatShortList(texts: readonly string[], inWords: InWords = quo
 }
 
 /** "get, list and watch", "get, list and 5 more" */
-export function joined(texts: readonly string[], last: 'and' | 'or', inWords: InWords = quoteIfNeeded): string {
+export function joinShortList(texts: readonly string[], last: 'and' | 'or', inWords: InWords = quoteIfNeeded): string {
   if (texts.length < 2 || texts.length > DISPLAY_LIMITS.names) return formatShortList(texts, inWords)
   const words = texts.map(inWords)
   return `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`
 }
 
 /** For words that need no quotes. */
-export const identity: InWords = text => text
+export const unquoted: InWords = text => text
 
 /** An API group in a list or trace. */
-export const groupInWords = (group: string): string => (group === '' ? '"" (core)' : quoteIfNeeded(group))
+export const formatApiGroup = (group: string): string => (group === '' ? '"" (core)' : quoteIfNeeded(group))

@@ -4,12 +4,14 @@ import type { AuditChange } from '../api/diff.ts'
 import type { AuditOutcome } from '../api/explanation.ts'
 import { formatRequest } from '../request/format-request.ts'
 
-export const recordingOf = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
+export const toRecording = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
 
-export const levelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
+export const recordedLevelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
 export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
 
-export function changeInWords({ request, before, after, detail }: AuditChange): string {
-  const [was, is] = [before, after].map(recording => `${levelInWords(recording)} (${decidingRuleInWords(recording)})`)
+export function auditChangeInWords({ request, before, after, detail }: AuditChange): string {
+  const [was, is] = [before, after].map(
+    recording => `${recordedLevelInWords(recording)} (${decidingRuleInWords(recording)})`,
+  )
   return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
 }

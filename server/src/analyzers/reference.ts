@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt, pathAt } from '../yaml/locate.ts'
 import { atValue, type Path, type Place } from '../yaml/path.ts'
@@ -17,11 +17,11 @@ export interface Reference extends ObjectPlace {
 }
 
 /** The object whose name is at a path; [] if there is no name. If either has no namespace, they can be applied to the same. */
-export function byName(object: KubernetesObject, path: Path, kind: string, namespace = ''): Reference[] {
+export function referenceByName(object: KubernetesObject, path: Path, kind: string, namespace = ''): Reference[] {
   const node = deref(nodeAt(object.document.root, path))
   if (node?.type !== 'scalar' || node.text === '' || hasPlaceholder(node.text)) return []
   const leadsTo = (target: KubernetesObject): boolean => {
-    const metadata = target.kind === kind ? readerOf(target.root, []).struct('metadata') : undefined
+    const metadata = target.kind === kind ? createReader(target.root, []).struct('metadata') : undefined
     if (metadata?.text('name') !== node.text) return false
     const home = metadata.text('namespace')
     return (

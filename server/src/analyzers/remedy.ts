@@ -61,7 +61,7 @@ export interface NewObject {
 }
 
 /** A name from these words that is valid for all kinds, and not taken. */
-export function freeName(words: readonly string[], isTaken: (name: string) => boolean): string {
+export function pickUnusedName(words: readonly string[], isTaken: (name: string) => boolean): string {
   const parts = words.flatMap(word => word.toLowerCase().match(/[a-z\d]+/g) ?? [])
   const base = parts.join('-').slice(0, 58).replace(/-$/, '') || 'allow'
   for (let count = 1; ; count++) {

@@ -1,6 +1,6 @@
 import type { ApiServerVerdict, ProblemTag, Severity } from '../api/problem.ts'
 import { createMemo, once } from '../base/memoize.ts'
-import { withSource } from '../base/wording.ts'
+import { replaceSourceWording } from '../base/wording.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
@@ -60,7 +60,7 @@ export interface Rule<Model> extends RuleInfo {
 }
 
 /** Sorts rules alphabetically. */
-export const byId = (a: RuleInfo, b: RuleInfo): number => (a.id < b.id ? -1 : 1)
+export const compareRulesById = (a: RuleInfo, b: RuleInfo): number => (a.id < b.id ? -1 : 1)
 
 /** One way in which a rule finds problems. */
 export interface CheckDefinition<Model, MessageId extends string> {
@@ -79,7 +79,7 @@ export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
   (CheckDefinition<Model, MessageId> | { checks: readonly Check<Model>[] })
 
 /** The cache for the rules that run on one model. */
-export const memoFor = <Model>(model: Model, version: Minor): Memo<Model> => createMemo(model, version)
+export const createRuleMemo = <Model>(model: Model, version: Minor): Memo<Model> => createMemo(model, version)
 
 export const defineRule =
   <Model>() =>
@@ -91,7 +91,7 @@ export const defineRule =
       ...(preset && { preset }),
       severity,
       docs,
-      run: (model, version, memo = memoFor(model, version)) =>
+      run: (model, version, memo = createRuleMemo(model, version)) =>
         checks.flatMap(check => check(definition, model, version, memo)),
     }
   }
@@ -138,7 +138,7 @@ function messageWriters<Id extends string>(
   source: string,
 ): Record<Id, (data: MessageData) => string> {
   const writers = Object.entries<string>(messages).map(
-    ([id, template]) => [id, messageWriter(withSource(template, source))] as const,
+    ([id, template]) => [id, messageWriter(replaceSourceWording(template, source))] as const,
   )
   return Object.fromEntries(writers) as Record<Id, (data: MessageData) => string>
 }

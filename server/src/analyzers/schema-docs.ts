@@ -1,21 +1,21 @@
-import { code, escapeMarkdown, paragraphs } from '../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../base/markdown.ts'
 import type { Schema, SchemaType } from '../objects/schema-terms.ts'
 
 /** The documentation of a field for hover and completion: type, first version, description and values. */
-export function fieldDocs(name: string, schema: Schema): string {
+export function formatFieldDocs(name: string, schema: Schema): string {
   const since = schema['x-since']
   const title = [
     `**${escapeMarkdown(name)}**`,
-    typeInWords(schema),
+    schemaTypeInWords(schema),
     since === undefined ? '' : `since Kubernetes ${since}`,
   ]
-  return paragraphs(title.filter(Boolean).join(' · '), descriptionOf(schema))
+  return joinParagraphs(title.filter(Boolean).join(' · '), formatSchemaDescription(schema))
 }
 
 /** The same without a title. */
-export function descriptionOf(schema: Schema): string {
+export function formatSchemaDescription(schema: Schema): string {
   const item = schema.items?.properties ? undefined : schema.items
-  return paragraphs(
+  return joinParagraphs(
     escapeMarkdown(schema.description),
     item && `Each: ${escapeMarkdown(item.description)}`,
     valuesInWords(schema['x-values'] ?? item?.['x-values']),
@@ -23,13 +23,13 @@ export function descriptionOf(schema: Schema): string {
 }
 
 /** One of the values that a string can have. */
-export const valueDocs = (value: string, meaning: string): string =>
-  paragraphs(`**${escapeMarkdown(value)}**`, escapeMarkdown(meaning))
+export const formatValueDocs = (value: string, meaning: string): string =>
+  joinParagraphs(`**${escapeMarkdown(value)}**`, escapeMarkdown(meaning))
 
 const valuesInWords = (values: Schema['x-values']): string | undefined =>
   values &&
   Object.entries(values)
-    .map(([value, meaning]) => `- ${code(value)}: ${escapeMarkdown(meaning)}`)
+    .map(([value, meaning]) => `- ${inlineCode(value)}: ${escapeMarkdown(meaning)}`)
     .join('\n')
 
 const WORDS: Readonly<Record<SchemaType, [one: string, many: string]>> = {
@@ -41,7 +41,7 @@ const WORDS: Readonly<Record<SchemaType, [one: string, many: string]>> = {
 }
 
 /** "string", "list of strings", "whole number or string" */
-export function typeInWords({ type: [type, or], items }: Schema): string {
+export function schemaTypeInWords({ type: [type, or], items }: Schema): string {
   if (or === 'integer') return `${WORDS[or][0]} or ${WORDS[type][0]}`
   return type === 'array' && items ? `list of ${WORDS[items.type[0]][1]}` : WORDS[type][0]
 }

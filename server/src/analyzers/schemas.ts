@@ -1,6 +1,6 @@
 import { memoize } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
-import { anyStruct, type Schema, schemaIn } from '../objects/schema-terms.ts'
+import { anyStructSchema, type Schema, schemaForVersion } from '../objects/schema-terms.ts'
 import { auditPolicySchema } from './audit-policy/schema.ts'
 import { driverSchema } from './csi-driver/schema.ts'
 import type { AnalyzerId } from './explanation.ts'
@@ -15,17 +15,17 @@ export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, 
   'network-policy': {
     NetworkPolicy: networkPolicySchema,
     ...adminSchemas,
-    UncheckedPolicy: anyStruct('A policy that is only evaluated.'),
+    UncheckedPolicy: anyStructSchema('A policy that is only evaluated.'),
   },
   rbac: rbacSchemas,
   'csi-driver': { CSIDriver: driverSchema },
   'kube-apiserver': { KubeApiServer: apiServerSchema, Kubeconfig: kubeconfigSchema },
 }
 
-const inVersion = memoize((minor: Minor) => memoize((schema: Schema) => schemaIn(minor, schema)))
+const inVersion = memoize((minor: Minor) => memoize((schema: Schema) => schemaForVersion(minor, schema)))
 
 /** The schema of a kind in a minor version; `of`: for which of its objects, if they differ. */
-export function schemaOf(kind: AnalyzerId, minor: Minor, of?: string): Schema {
+export function schemaOfKind(kind: AnalyzerId, minor: Minor, of?: string): Schema {
   const schemas = schemasByKind[kind]
   const [first] = Object.values(schemas)
   return inVersion(minor)((of === undefined ? first : schemas[of]) as Schema)

@@ -21,7 +21,7 @@ export const holdsAsWritten = (answer: Truth): boolean =>
   hasConditions(answer) ? answer.every(({ isAsWritten }) => isAsWritten) : answer
 
 /** True if one of them is. Otherwise the first one that is true as written decides, or else the first one that can be. */
-export function any(answers: readonly Truth[]): Truth {
+export function anyHolds(answers: readonly Truth[]): Truth {
   if (answers.includes(true)) return true
   const open = answers.filter(hasConditions)
   return open.find(holdsAsWritten) ?? open[0] ?? false
@@ -48,9 +48,9 @@ export const FILLED_IN: Condition = {
 /** True only with certain template values. */
 export const IF_FILLED_IN: readonly Condition[] = [FILLED_IN]
 /** For a part that a template can change, and that has this result as written. */
-export const filledIn = (isAsWritten: boolean): readonly Condition[] => [{ ...FILLED_IN, isAsWritten }]
+export const dependsOnTemplate = (isAsWritten: boolean): readonly Condition[] => [{ ...FILLED_IN, isAsWritten }]
 
 /** True under one condition. */
-export const onlyIf = (on: string, holds: string, isAsWritten = false): readonly Condition[] => [
+export const holdsOnlyIf = (on: string, holds: string, isAsWritten = false): readonly Condition[] => [
   { on, holds: () => holds, isAsWritten },
 ]

@@ -1,8 +1,8 @@
 /** How an answer says that the request names a workload, a Service or an account that the files do not have. */
 import type { Request } from '../api/request.ts'
 import { listAnd } from '../base/wording.ts'
-import { similarName } from '../kubernetes/similar-name.ts'
-import { titleIn } from '../objects/applied-to.ts'
+import { findSimilarlyNamed } from '../kubernetes/similar-name.ts'
+import { formatNamespacedName } from '../objects/applied-to.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import type { Reason } from './explanation.ts'
 
@@ -22,24 +22,24 @@ interface Named {
   name: string
 }
 
-export function describeUnknown(
+export function describeUnknownName(
   title: string,
   asked: Partial<Named> & Pick<Named, 'name'>,
   existingNames: readonly Named[],
 ) {
   const known = existingNames.filter(({ namespace, name }) => !hasPlaceholder(namespace + name))
-  const similar = similarName(asked, known)
+  const similar = findSimilarlyNamed(asked, known)
   const intendedName = similar ?? known.find(({ name }) => name === asked.name)
   return {
     title,
-    suggestion: intendedName && titleIn(intendedName.namespace, intendedName.name),
+    suggestion: intendedName && formatNamespacedName(intendedName.namespace, intendedName.name),
     meant: intendedName,
     isMistake: similar !== undefined,
   }
 }
 
 /** For `dependsOn`: with a mistake in a name, the answer is not about what was meant. */
-export const mistakeReasons = (names: readonly UnknownName[]): string[] =>
+export const listNameMistakeReasons = (names: readonly UnknownName[]): string[] =>
   names.flatMap(({ title, isMistake }) => (isMistake ? `what is meant by ${title}` : []))
 
 /** "web is not in these files. Did you mean shop/prod-web?" */

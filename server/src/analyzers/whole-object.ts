@@ -1,18 +1,18 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { createObject } from '../objects/object.ts'
+import { createKubernetesObject } from '../objects/object.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { deref, fieldsOf } from '../yaml/fields.ts'
-import { rangeOf } from '../yaml/lines.ts'
+import { rangeOfSpan } from '../yaml/lines.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 
 /** A document as one object, of any kind; undefined if it is not a mapping. */
-export function wholeObject(uri: string, place: StreamDocument): KubernetesObject | undefined {
+export function documentAsObject(uri: string, place: StreamDocument): KubernetesObject | undefined {
   const root = place.document.root && deref(place.document.root)
   return root?.type === 'mapping' ? objectOfRoot(uri, place, root) : undefined
 }
 
 export function objectOfRoot(uri: string, place: StreamDocument, root: MappingNode): KubernetesObject {
-  return createObject({
+  return createKubernetesObject({
     uri,
     index: place.index,
     outer: place.document,
@@ -22,7 +22,7 @@ export function objectOfRoot(uri: string, place: StreamDocument, root: MappingNo
     outerPath: [],
     apiVersion: stringField(root, 'apiVersion'),
     kind: stringField(root, 'kind'),
-    toRange: span => rangeOf(place, span),
+    toRange: span => rangeOfSpan(place, span),
   })
 }
 

@@ -5,7 +5,7 @@ import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
 
 /** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
-export const deploymentLines = ({
+export const formatDeploymentLines = ({
   deployments,
   context,
   assumptions,
@@ -31,10 +31,10 @@ export const sourceInWords = ({ context }: { context?: string | undefined }): st
   context === undefined ? 'these files' : 'the cluster'
 
 /** For an answer about files as they are written. */
-export const asWritten = (): AboutDeployments => ({ deployments: [], assumptions: [], notes: [] })
+export const withoutDeployments = (): AboutDeployments => ({ deployments: [], assumptions: [], notes: [] })
 
 /** A sentence for each reason, because reasons contain commas: "Depends on whether overlays/prod is applied." */
-export const dependsOnLines = (dependsOn: readonly string[]): string[] =>
+export const formatDependsOnLines = (dependsOn: readonly string[]): string[] =>
   dependsOn.map(reason => `Depends on ${reason}.`)
 
 /** Where a permission applies: "everywhere", "in shop". */
@@ -45,11 +45,11 @@ export const namespaceInWords = (namespace: string | null): string =>
 export const USUAL_VERBS: readonly string[] = 'get list watch create update patch delete deletecollection'.split(' ')
 
 /** "User alice", "ServiceAccount shop/builder" */
-export const holderName = ({ kind, namespace, name }: Pick<Holder, 'kind' | 'namespace' | 'name'>): string =>
+export const formatHolderName = ({ kind, namespace, name }: Pick<Holder, 'kind' | 'namespace' | 'name'>): string =>
   `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 
 /** "RoleBinding shop/web, only in overlays/dev" */
-export const bindingInWords = ({ via, onlyIn }: { via: string; onlyIn?: readonly string[] }): string =>
+export const formatBindingVia = ({ via, onlyIn }: { via: string; onlyIn?: readonly string[] }): string =>
   onlyIn ? `${via}, only in ${onlyIn.join(' and ')}` : via
 
 /** The sign and the color of a verdict are those of a step with this result. */
@@ -74,5 +74,5 @@ export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
 export const withPeriod = (text: string): string => (/[.?]$/.test(text) ? text : `${text}.`)
 
 /** "Logged at level Metadata" */
-export const headlineOf = ({ word, extent }: Pick<Explanation, 'word' | 'extent'>): string =>
+export const formatHeadline = ({ word, extent }: Pick<Explanation, 'word' | 'extent'>): string =>
   extent ? `${word} ${extent}` : word

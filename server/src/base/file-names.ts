@@ -1,10 +1,10 @@
 const MANIFEST = /(?:^|[/\\])Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:j2|tmpl|gotmpl|template))?$/i
 
 /** These have no objects, but can decide what is deployed: values, "envs" of a generator, and what Flux ignores. */
-export const mayBeData = (name: string): boolean => /\.ya?ml$|\w\.env$|\.sourceignore$/i.test(name)
+export const mayBeDataFile = (name: string): boolean => /\.ya?ml$|\w\.env$|\.sourceignore$/i.test(name)
 
 /** The files that are read in a folder: also JSON, templates with the usual second extension, and definitions of Helm. */
-export const isManifest = (name: string): boolean => MANIFEST.test(name) || mayBeData(name)
+export const isManifestFileName = (name: string): boolean => MANIFEST.test(name) || mayBeDataFile(name)
 
 /** Tools that can define objects, and whose files are not read. */
 const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
@@ -13,7 +13,8 @@ const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
   ['helmfile', /(?:^|[/\\])helmfile(?:\.d[/\\].*)?\.ya?ml(?:\.gotmpl)?$/],
 ]
 
-export const otherToolOf = (name: string): string | undefined => OTHER_TOOLS.find(([, file]) => file.test(name))?.[0]
+export const findOtherToolByFileName = (name: string): string | undefined =>
+  OTHER_TOOLS.find(([, file]) => file.test(name))?.[0]
 
 /** It has no YAML documents, and only matters for its markers. */
 export const isGoFile = (path: string): boolean => path.endsWith('.go')
@@ -26,4 +27,5 @@ export const isGoSource = (path: string): boolean =>
 export const isSkippedByGo = (path: string): boolean => /(?:^|[/\\])(?:vendor|testdata|_[^/\\]*)[/\\]/.test(path)
 
 /** Whether a Go file is worth keeping. It is also true for a marker with a typo in one of its words. */
-export const mayHaveMarkers = (text: string): boolean => /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text)
+export const mayHaveGoMarkers = (text: string): boolean =>
+  /builder:+ ?rbac|\+ ?k\w+:rbac|builder:\w+:groups=/i.test(text)

@@ -2,7 +2,7 @@
 export const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_[\]<>|]/g, char => `\\${char}`)
 
 /** A name as code; the fence is longer than any run of backticks in it. */
-export function code(text: string): string {
+export function inlineCode(text: string): string {
   const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0)
   const fence = '`'.repeat(1 + longest)
   const pad = text.startsWith('`') || text.endsWith('`') || text === '' ? ' ' : ''
@@ -14,8 +14,8 @@ export function code(text: string): string {
  * such a name is plain text.
  */
 export const codeInTable = (text: string): string =>
-  text.includes('|') ? escapeMarkdown(text.replaceAll(/\s/g, ' ')) : code(text)
+  text.includes('|') ? escapeMarkdown(text.replaceAll(/\s/g, ' ')) : inlineCode(text)
 
 /** Joins paragraphs, without empty ones. */
-export const paragraphs = (...texts: readonly (string | undefined)[]): string =>
+export const joinParagraphs = (...texts: readonly (string | undefined)[]): string =>
   texts.filter(text => text !== undefined && text !== '').join('\n\n')

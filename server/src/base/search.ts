@@ -1,5 +1,5 @@
 /** The index of the last sorted element that starts at or before the offset; -1 for none. */
-export function lastBefore(things: readonly { start: number }[], offset: number): number {
+export function findLastIndexBefore(things: readonly { start: number }[], offset: number): number {
   let low = 0
   let high = things.length
   while (low < high) {

@@ -12,7 +12,7 @@ export interface TreeShape<T> {
 const SHORT = 4
 
 /** Leaves out items of the longest lists of a tree, so that it has about `most` items. */
-export function shorten<T>(items: readonly T[], most: number, shape: TreeShape<T>): readonly T[] {
+export function shortenTree<T>(items: readonly T[], most: number, shape: TreeShape<T>): readonly T[] {
   const { below, withBelow, rest } = shape
   const count = (list: readonly T[], longest: number): number =>
     kept(list, longest, shape).reduce((sum, item) => sum + 1 + count(below(item) ?? [], longest), 0)

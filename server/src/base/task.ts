@@ -10,7 +10,7 @@ export function runSync<T>(steps: Task<T>): T {
 }
 
 /** For a value that is known already. */
-export function* taskOf<T>(value: T): Task<T> {
+export function* completedTask<T>(value: T): Task<T> {
   yield
   return value
 }

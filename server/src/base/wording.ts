@@ -20,10 +20,10 @@ function joinWords(words: readonly string[], last: string): string {
 }
 
 /** The text with a capital letter at its start. */
-export const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
+export const capitalize = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
 
 /** At most `length` characters of a text that can be very long. */
-export const shorten = (text: string, length: number): string =>
+export const truncate = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text
 
 /** Lines of at most this length, unless a word is longer. */
@@ -38,7 +38,7 @@ export function wrapWords(text: string, length: number): string[] {
 }
 
 /** Ascending indexes as people count: "4", "4 to 13", "4, 6 and 9 to 12". */
-export function numbersOf(indexes: readonly number[]): string {
+export function formatIndexRanges(indexes: readonly number[]): string {
   const runs: { from: number; to: number }[] = []
   for (const index of indexes) {
     const last = runs.at(-1)
@@ -53,17 +53,17 @@ export function numbersOf(indexes: readonly number[]): string {
 }
 
 /** "1 rule", "2 rules" */
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+export const countInWords = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 /** "50,000". `toLocaleString` would load the data of locales, which slows the start. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 
 /** A message about "these files", for objects that are read from another source, such as "the cluster". */
-export const withSource = (message: string, source: string): string =>
+export const replaceSourceWording = (message: string, source: string): string =>
   source === 'these files'
     ? message
     : message.replace(/(?:(T)|t)hese files(?:( only)?( have))?/g, (_, isFirst, only = '', have) => {
-        return `${isFirst ? capital(source) : source}${only}${have ? ' has' : ''}`
+        return `${isFirst ? capitalize(source) : source}${only}${have ? ' has' : ''}`
       })
 
 /** For a sentence in a reason, which gets its period when it is shown. */

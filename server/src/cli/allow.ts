@@ -4,19 +4,19 @@ import type { Request } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { allowRequests } from '../features/allow/allow.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { systemReason } from '../node/files/read-file.ts'
-import { readArguments } from './arguments.ts'
+import { describeSystemError } from '../node/files/read-file.ts'
+import { parseCliArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { isExternal, withDeployment } from './deployment.ts'
-import { descriptorOf, PATHS_HELP } from './files.ts'
+import { expandDeploymentOption, isExternalDeployment } from './deployment.ts'
+import { PATHS_HELP, parseFileDescriptor } from './files.ts'
 import { ALLOW_FORMATS, type FileChange, formatAllowance } from './formats/allow.ts'
 import { reportOtherGaps } from './gaps.ts'
 import type { OpenGroup } from './group.ts'
-import { choiceOption } from './options.ts'
+import { parseChoiceOption } from './options.ts'
 import { runWithProgress } from './progress.ts'
-import { openQuestions, QUESTION_OPTIONS, questionHelp } from './questions.ts'
+import { formatQuestionHelp, openQuestions, QUESTION_OPTIONS } from './questions.ts'
 import type { Terminal } from './terminal.ts'
-import { type TextFile, writeText } from './text-file.ts'
+import { type TextFile, writeTextFile } from './text-file.ts'
 
 const HELP = `whichrule allow: find the edit that allows a request, and print it as a patch.
 
@@ -25,7 +25,7 @@ Usage: whichrule allow REQUEST [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
-${questionHelp(`  --write                    Apply the first edit to the files. With --requests, an edit that is dangerous
+${formatQuestionHelp(`  --write                    Apply the first edit to the files. With --requests, an edit that is dangerous
                              or for several subjects is only printed.
   --exact                    Grant only the request. By default, a service account gets what it needs to go
                              on working: other objects, the scope of its role, and related verbs.
@@ -51,11 +51,11 @@ export const allowCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const parsed = readArguments(args, OPTIONS)
+  const parsed = parseCliArguments(args, OPTIONS)
   const { values, positionals } = parsed
-  const format = choiceOption('format', values.format, ALLOW_FORMATS) ?? 'text'
-  const isPiped = positionals.some(word => descriptorOf(word) !== undefined)
-  if (values.write && (isPiped || isExternal(withDeployment(values, terminal))))
+  const format = parseChoiceOption('format', values.format, ALLOW_FORMATS) ?? 'text'
+  const isPiped = positionals.some(word => parseFileDescriptor(word) !== undefined)
+  if (values.write && (isPiped || isExternalDeployment(expandDeploymentOption(values, terminal))))
     throw new CommandError('--write cannot be used with objects from standard input, --external or --context.')
   const { lines, chosen, together } = await openQuestions('allow', parsed, terminal)
   const requests: Request[] = []
@@ -105,7 +105,7 @@ function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Term
   try {
     return { ...decodeText(tree.read(path, INPUT_LIMITS.namedFileBytes)), uri, path, text }
   } catch (error) {
-    throw new CommandError(`${uri} cannot be read: ${systemReason(error)}.`)
+    throw new CommandError(`${uri} cannot be read: ${describeSystemError(error)}.`)
   }
 }
 
@@ -113,10 +113,10 @@ function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Term
 async function write(changes: readonly FileChange[], terminal: Terminal): Promise<void> {
   const written: FileChange[] = []
   for (const change of changes.toSorted((a, b) => Number(!!a.file.isNew) - Number(!!b.file.isNew))) {
-    const problem = await writeText(change.file, change.text)
+    const problem = await writeTextFile(change.file, change.text)
     if (problem !== undefined) {
       for (const { file, text } of written) {
-        if (file.isNew || (await writeText({ ...file, text }, file.text))) terminal.err(`wrote ${file.uri}`)
+        if (file.isNew || (await writeTextFile({ ...file, text }, file.text))) terminal.err(`wrote ${file.uri}`)
       }
       throw new CommandError(`${change.file.uri} was not written: ${problem}.`)
     }

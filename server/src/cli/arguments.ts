@@ -1,11 +1,11 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { CommandError } from './command.ts'
 
 type Options = NonNullable<ParseArgsConfig['options']>
 
 /** Parses the options and paths of a command line. Throws a CommandError that names the wrong word. */
-export function readArguments<T extends Options>(args: string[], options: T) {
+export function parseCliArguments<T extends Options>(args: string[], options: T) {
   rejectOdd(args, options)
   try {
     return parseArgs({ args, options, allowPositionals: true, strict: true })
@@ -27,7 +27,7 @@ function rejectOdd(args: string[], options: Options): void {
 }
 
 function hint(name: string, options: Options): string {
-  const guess = nearest(name, Object.keys(options))
+  const guess = findNearestWord(name, Object.keys(options))
   return guess === undefined ? '' : ` Did you mean --${guess}?`
 }
 

@@ -2,20 +2,20 @@ import { fstatSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { LogCoverage } from '../api/coverage.ts'
 import type { AcceptedPolicy } from '../features/query/coverage.ts'
-import { logCoverage } from '../node/audit-log/read-log.ts'
+import { computeLogCoverage } from '../node/audit-log/read-log.ts'
 import { openRegularFile } from '../node/files/read-file.ts'
-import { descriptorOf } from './files.ts'
+import { parseFileDescriptor } from './files.ts'
 import type { Terminal } from './terminal.ts'
-import { streamOf } from './text-file.ts'
+import { streamOfDescriptor } from './text-file.ts'
 
 /** Reads the files of --log, and shows the progress. */
-export async function readLogs(
+export async function readAuditLogs(
   files: readonly string[],
   policy: AcceptedPolicy,
   terminal: Terminal,
 ): Promise<LogCoverage> {
   const worker = resolve(__dirname, 'lsp/audit-log-worker.js')
-  const log = await logCoverage(policy, files, {
+  const log = await computeLogCoverage(policy, files, {
     worker,
     open: file => withProgress(file, terminal),
     fail: terminal.fail,
@@ -25,10 +25,10 @@ export async function readLogs(
 }
 
 async function* withProgress(file: string, terminal: Terminal): AsyncGenerator<Uint8Array> {
-  const descriptor = descriptorOf(file) ?? openRegularFile(resolve(terminal.cwd, file))
+  const descriptor = parseFileDescriptor(file) ?? openRegularFile(resolve(terminal.cwd, file))
   const { size } = fstatSync(descriptor)
   let read = 0
-  for await (const chunk of streamOf(descriptor, terminal.stdin) as AsyncIterable<Uint8Array>) {
+  for await (const chunk of streamOfDescriptor(descriptor, terminal.stdin) as AsyncIterable<Uint8Array>) {
     read += chunk.length
     const share = size > 0 ? `${Math.floor((100 * read) / size)}%` : `${Math.floor(read / 1_000_000)} MB`
     terminal.progress(`Reading ${file}: ${share}`)

@@ -6,7 +6,7 @@ import { CONFIG_FILE } from '../config/config.ts'
 import type { UnreadChange } from '../features/diff/diff.ts'
 import type { ConfigFile } from '../node/files/configuration.ts'
 import type { FileTree } from '../node/files/tree.ts'
-import { findConfigurations } from './deployment.ts'
+import { createCliConfigFinder } from './deployment.ts'
 import type { Terminal } from './terminal.ts'
 
 export interface BaselineConfiguration {
@@ -40,7 +40,7 @@ function changedConfigurations(
   baseline: Terminal,
   terminal: Terminal,
 ): UnreadChange[] {
-  const [findBefore, findAfter] = [findConfigurations(baseline, named), findConfigurations(terminal, named)]
+  const [findBefore, findAfter] = [createCliConfigFinder(baseline, named), createCliConfigFinder(terminal, named)]
   const uris = paths.flatMap(path => {
     const [before, after] = [findBefore({ path }), findAfter({ path })]
     // A folder without a file of its own only inherits the change.

@@ -2,16 +2,16 @@
 
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../api/text.ts'
-import { isWithin, realPathOf } from '../node/files/boundary.ts'
-import { systemReason, TooLargeError } from '../node/files/read-file.ts'
+import { isPathWithin, realPathOf } from '../node/files/boundary.ts'
+import { describeSystemError, TooLargeError } from '../node/files/read-file.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { CommandError } from './command.ts'
 import { type DeploymentValues, pathsOrDefault } from './deployment.ts'
-import { descriptorOf, findFiles, isFoundGoFile } from './files.ts'
+import { findInputFiles, isFoundGoFile, parseFileDescriptor } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { type EarlierTree, type Failure, openRevision } from './revision.ts'
 import type { Terminal } from './terminal.ts'
-import { readFiles } from './text-file.ts'
+import { readInputFiles } from './text-file.ts'
 
 const GIT = 'git:'
 
@@ -24,7 +24,7 @@ export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmod
 }
 
 /** Whether it is "git:REV" or a folder. */
-export const isTree = (option: string, { cwd }: Terminal): boolean =>
+export const isTreeBaseline = (option: string, { cwd }: Terminal): boolean =>
   option.startsWith(GIT) || (option !== '' && DISK.typeAt(resolve(cwd, option)) === 'folder')
 
 /** `input` is what a folder is the earlier version of. */
@@ -38,7 +38,8 @@ export function openBaseline(option: string, input: string, terminal: Terminal):
     try {
       return tree.read(path, limit)
     } catch (error) {
-      if (!(error instanceof TooLargeError)) failure(`${relative(cwd, path)} cannot be read: ${systemReason(error)}.`)
+      if (!(error instanceof TooLargeError))
+        failure(`${relative(cwd, path)} cannot be read: ${describeSystemError(error)}.`)
       throw error
     }
   }
@@ -63,10 +64,11 @@ export function openBaseline(option: string, input: string, terminal: Terminal):
 /** What is next to the input, such as a base, is looked for next to `old` first. */
 function folderTree(old: string, input: string, failure: Failure): EarlierTree {
   const folder = DISK.typeAt(input) === 'file' ? dirname(input) : input
-  if (isWithin(input, old) && input !== old) throw failure('this folder is among the files that it is compared with.')
+  if (isPathWithin(input, old) && input !== old)
+    throw failure('this folder is among the files that it is compared with.')
   const place = (path: string) => {
     const moved = resolve(old, relative(folder, path))
-    return isWithin(folder, path) || DISK.typeAt(moved) ? moved : path
+    return isPathWithin(folder, path) || DISK.typeAt(moved) ? moved : path
   }
   return {
     typeAt: path => DISK.typeAt(place(path)),
@@ -84,15 +86,15 @@ function folderTree(old: string, input: string, failure: Failure): EarlierTree {
 export async function readBaselineFiles(option: string, terminal: Terminal) {
   if (option === '-') throw new CommandError('--baseline needs a file, a folder or git:REV, not standard input.')
   return (
-    await readFiles(
-      findFiles([option], terminal).filter(file => !isFoundGoFile(file)),
+    await readInputFiles(
+      findInputFiles([option], terminal).filter(file => !isFoundGoFile(file)),
       terminal,
     )
   ).read
 }
 
 /** For check, which pairs objects by their names, and so does not need to know what a folder is the earlier version of. */
-export async function baselineTexts(
+export async function readBaselineTexts(
   option: string,
   words: readonly string[],
   values: DeploymentValues,
@@ -100,7 +102,7 @@ export async function baselineTexts(
 ): Promise<SourceText[]> {
   if (!option.startsWith(GIT)) return readBaselineFiles(option, terminal)
   const baseline = openBaseline(option, '.', terminal)
-  const paths = pathsOrDefault(words, values).filter(word => descriptorOf(word) === undefined)
+  const paths = pathsOrDefault(words, values).filter(word => parseFileDescriptor(word) === undefined)
   const { groups } = await readFilesToCheck(paths, baseline, values, {}, {}, () => {}).finally(baseline.requireComplete)
   return groups.flatMap(({ files }) => files.filter(({ path = '' }) => !baseline.isFromDisk(path)))
 }

@@ -5,18 +5,18 @@ import type { SourceText } from '../api/text.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { isKustomization, KUSTOMIZATION_FILES, pathOf } from '../workspace/kustomize/kustomization.ts'
+import { isKustomization, KUSTOMIZATION_FILES, resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { kustomizeFileAt } from './deployment-files.ts'
 import type { FilesToCheck } from './files-to-check.ts'
-import { type FileGroup, missingIn } from './group.ts'
+import { type FileGroup, findMissingFiles } from './group.ts'
 import type { FindReferences } from './references.ts'
 
-export function withBases(input: FilesToCheck, findReferences: FindReferences, cwd: string): FilesToCheck {
+export function withKustomizeBases(input: FilesToCheck, findReferences: FindReferences, cwd: string): FilesToCheck {
   const { groups, reader } = input
   const texts = groups.flatMap(group => group.files)
   if (!texts.some(({ uri }) => isKustomization(uri))) return input
-  const inPath = new Set(texts.map(({ uri }) => pathOf(uri)))
+  const inPath = new Set(texts.map(({ uri }) => resolvePath(uri)))
 
   /** Most references are to these, and then nothing has to be looked up on the disk. */
   const isInPath = (path: string) => inPath.has(path) || inPath.has(`${path}/${KUSTOMIZATION_FILES[0]}`)
@@ -35,7 +35,7 @@ export function withBases(input: FilesToCheck, findReferences: FindReferences, c
         if (isKustomization(uri)) kustomizations.push({ uri, text: base.text() })
       }
     }
-    return missingIn(group.around, [...bases.values()])
+    return findMissingFiles(group.around, [...bases.values()])
   }
 
   return { ...input, groups: groups.map(group => ({ ...group, around: [...group.around, ...basesOf(group)] })) }

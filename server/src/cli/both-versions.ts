@@ -1,10 +1,10 @@
 /** Questions about a path that look at both versions of the files. */
 
 import { join, relative } from 'node:path'
-import { isManifest } from '../base/file-names.ts'
-import { withSlashes } from '../node/files/configuration.ts'
+import { isManifestFileName } from '../base/file-names.ts'
+import { withForwardSlashes } from '../node/files/configuration.ts'
 import type { FileTree } from '../node/files/tree.ts'
-import { childOf, filesBelow, isFileAt } from '../node/files/walk.ts'
+import { isFileAt, joinChildPath, listFilesBelow } from '../node/files/walk.ts'
 import { VERSIONS, type Versions } from '../objects/changes.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
 import type { Baseline } from './baseline.ts'
@@ -18,25 +18,25 @@ export interface ReadVersions extends Versions<FilesToCheck> {
   skippedFolders: ReadonlySet<string>
 }
 
-export const uriOf = (path: string, cwd: string): string => withSlashes(relative(cwd, path))
+export const relativeUriOfPath = (path: string, cwd: string): string => withForwardSlashes(relative(cwd, path))
 
 /** The manifests and files of charts in a folder of either version. It does not enter what Git ignores. */
-export function filesIn(folder: string, versions: ReadVersions) {
+export function listFilesInBothVersions(folder: string, versions: ReadVersions) {
   const { isSamePlace } = versions.baseline
   if (isSamePlace(folder)) return []
   return VERSIONS.flatMap(version => {
     const { tree, checkPath } = versions[version].reader
     const entries: FileTree['entries'] = path =>
-      tree.entries(path).filter(({ name }) => !isSamePlace(childOf(path, name)))
-    return tree.typeAt(folder) === 'folder' ? filesBelow({ ...tree, entries }, folder, checkPath) : []
-  }).filter(({ path, isFile }) => !isFile || isManifest(path) || isOfChart(path, versions))
+      tree.entries(path).filter(({ name }) => !isSamePlace(joinChildPath(path, name)))
+    return tree.typeAt(folder) === 'folder' ? listFilesBelow({ ...tree, entries }, folder, checkPath) : []
+  }).filter(({ path, isFile }) => !isFile || isManifestFileName(path) || isRenderedByHelm(path, versions))
 }
 
 /** Whether Helm makes objects of it. The definitions in crds/ are not read by any answer. */
-export function isOfChart(path: string, versions: ReadVersions): boolean {
+export function isRenderedByHelm(path: string, versions: ReadVersions): boolean {
   const hasChart = (folder: string) =>
     VERSIONS.some(version => isFileAt(versions[version].reader.tree, join(folder, CHART_FILE)))
-  const uri = withSlashes(path)
+  const uri = withForwardSlashes(path)
   const folders = [...chartFoldersAround(uri), ...(/^(.*)\/charts\/[^/]+\.tgz$/.exec(uri)?.slice(1) ?? [])]
   return folders.some(folder => folder !== '' && !uri.startsWith(`${folder}/crds/`) && hasChart(folder))
 }

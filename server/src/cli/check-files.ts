@@ -8,7 +8,7 @@ import type { Terminal } from './terminal.ts'
 const BATCHES = 100
 
 /** The problems of a group's files. They are checked in batches, so that the terminal can count them. */
-export function checkFiles(opened: OpenGroup, terminal: Pick<Terminal, 'progress'>): Problem[] {
+export function checkGroupFiles(opened: OpenGroup, terminal: Pick<Terminal, 'progress'>): Problem[] {
   const { snapshot, group, options, deployment } = opened
   const files = [...snapshot.files.values()].filter(file => !group.unchecked.has(file))
   if (files.length === 0) return []

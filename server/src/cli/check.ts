@@ -2,46 +2,53 @@ import type { CheckOptions, Preset, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { isGoFile } from '../base/file-names.ts'
 import { listOr } from '../base/wording.ts'
-import { isCause } from '../features/fix/fix-rounds.ts'
+import { isRootCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
 import { PRESETS } from '../rules/presets.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { hasSupportedObjects } from '../workspace/supported-objects.ts'
 import { parseStream } from '../yaml/stream.ts'
-import { readArguments } from './arguments.ts'
-import { baselineTexts } from './baseline.ts'
-import { checkFiles } from './check-files.ts'
+import { parseCliArguments } from './arguments.ts'
+import { readBaselineTexts } from './baseline.ts'
+import { checkGroupFiles } from './check-files.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import {
-  chooseDeployment,
   DEPLOYMENT_HELP,
   DEPLOYMENT_OPTIONS,
-  isExternal,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
+  isExternalDeployment,
   pathsOrDefault,
-  withDeployment,
 } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { type FilesToCheck, readFilesToCheck } from './files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from './formats/index.ts'
-import { deploymentsFor, reportGaps } from './gaps.ts'
-import { type FileGroup, type OpenGroup, objectNames, openGroup, optionsOf } from './group.ts'
+import { deploymentsOfGroup, reportGaps } from './gaps.ts'
+import { createObjectNamer, type FileGroup, type OpenGroup, openFileGroup, resolveCheckOptions } from './group.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
-  bucketOption,
   CLUSTER_OPTIONS,
-  choiceOption,
   GATES_HELP,
-  gatesOption,
   NAMESPACE_HELP,
-  namespaceOption,
+  parseBucketOption,
+  parseChoiceOption,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  parseVersionOption,
   VERSION_HELP,
-  versionOption,
 } from './options.ts'
-import { type CheckReport, isAtLeast, isFailure, riskOf, SEVERITIES, withSeverity } from './report.ts'
+import {
+  type CheckReport,
+  filterReportBySeverity,
+  hasSeverityAtLeast,
+  isFailedReport,
+  riskOfFixes,
+  SEVERITIES,
+} from './report.ts'
 import type { Terminal } from './terminal.ts'
-import { type TextFile, writeText } from './text-file.ts'
+import { type TextFile, writeTextFile } from './text-file.ts'
 
 const HELP = `whichrule check: find problems in Kubernetes policy files.
 
@@ -98,34 +105,34 @@ const OPTIONS = {
 export const checkCommand: Command = { name: 'check', summary: 'find problems in files', help: HELP, run }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = readArguments(args, OPTIONS)
-  const values = withDeployment(typed, terminal)
-  const format = choiceOption('format', values.format, CHECK_FORMATS) ?? 'text'
-  const severity = choiceOption('severity', values.severity, SEVERITIES)
+  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
+  const values = expandDeploymentOption(typed, terminal)
+  const format = parseChoiceOption('format', values.format, CHECK_FORMATS) ?? 'text'
+  const severity = parseChoiceOption('severity', values.severity, SEVERITIES)
   const given = {
-    kubernetesVersion: versionOption(values['kubernetes-version']),
-    featureGates: gatesOption(values['feature-gates']),
-    bucketPermission: bucketOption(values['bucket-permission']),
-    namespace: namespaceOption(values.namespace),
+    kubernetesVersion: parseVersionOption(values['kubernetes-version']),
+    featureGates: parseFeatureGatesOption(values['feature-gates']),
+    bucketPermission: parseBucketOption(values['bucket-permission']),
+    namespace: parseNamespaceOption(values.namespace),
     presets: values.preset
       ?.flatMap(names => names.split(','))
-      .flatMap(name => choiceOption('preset', name, PRESETS) ?? []),
-    as: choiceOption('as', values.as, ['audit-policy'] as const),
+      .flatMap(name => parseChoiceOption('preset', name, PRESETS) ?? []),
+    as: parseChoiceOption('as', values.as, ['audit-policy'] as const),
   }
   if (values.fix && positionals.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
-  if (isExternal(values) && (values.fix || values.baseline?.startsWith('git:')))
+  if (isExternalDeployment(values) && (values.fix || values.baseline?.startsWith('git:')))
     throw new CommandError('--fix and --baseline git:REV cannot be used with --external or --context.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
   const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
     needsMarkers: true,
   })
-  const presets = workload.groups.flatMap(group => optionsOf(group, given).presets ?? [])
+  const presets = workload.groups.flatMap(group => resolveCheckOptions(group, given).presets ?? [])
   const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const baseline =
-    values.baseline === undefined ? undefined : await baselineTexts(values.baseline, positionals, values, terminal)
+    values.baseline === undefined ? undefined : await readBaselineTexts(values.baseline, positionals, values, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)
-  const opened = chooseDeployment(
-    workload.groups.map(group => openGroup(group, { ...given, baseline })),
+  const opened = filterGroupsByDeployment(
+    workload.groups.map(group => openFileGroup(group, { ...given, baseline })),
     values.deployment,
   ).map(group => withOwnFiles(group, terminal))
   const results = opened.map(group => checkGroup(group, { ...values, least }, terminal))
@@ -134,18 +141,21 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   for (const result of results) written.push(await writeFixed(result, terminal))
   if (values.fix)
     writeLeft(
-      written.flatMap(({ problems }) => problems.filter(isAtLeast(least))),
+      written.flatMap(({ problems }) => problems.filter(hasSeverityAtLeast(least))),
       values.unsafe === true,
       terminal,
     )
   const fullReport = toReport(workload, written, given, terminal)
   // Programs get all problems, people only the first of those with the same cause.
-  const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isCause) }
+  const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isRootCause) }
   await terminal.out(
-    checkFormats[format](withSeverity(report, least), { ...terminal, nameObject: objectNames(workload.groups) }),
+    checkFormats[format](filterReportBySeverity(report, least), {
+      ...terminal,
+      nameObject: createObjectNamer(workload.groups),
+    }),
     format,
   )
-  return isFailure(report) ? 1 : 0
+  return isFailedReport(report) ? 1 : 0
 }
 
 /** Everything that a preset finds is listed if the user has turned it on. */
@@ -170,23 +180,23 @@ interface GroupResult extends OpenGroup {
 function withOwnFiles(opened: OpenGroup, terminal: Terminal): OpenGroup {
   const { group, snapshot, deployment } = opened
   if (deployment === undefined) return opened
-  const deployedFiles = new Set(deploymentsFor(opened, terminal).flatMap(({ files }) => [...files]))
+  const deployedFiles = new Set(deploymentsOfGroup(opened, terminal).flatMap(({ files }) => [...files]))
   const others = [...snapshot.files.values()].filter(({ path }) => !deployedFiles.has(path))
-  const files = group.files.filter(({ uri }) => deployedFiles.has(pathOf(uri)))
+  const files = group.files.filter(({ uri }) => deployedFiles.has(resolvePath(uri)))
   const around = [...new Set([...group.around, ...others])]
   return { ...opened, group: { ...group, files, around, unchecked: new Set([...group.unchecked, ...others]) } }
 }
 
 const checkTexts = (texts: readonly SourceText[], opened: OpenGroup, terminal: Terminal): Problem[] =>
-  checkFiles({ ...opened, ...openGroup(opened.group, opened.options, texts) }, terminal)
+  checkGroupFiles({ ...opened, ...openFileGroup(opened.group, opened.options, texts) }, terminal)
 
 function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOptions, terminal: Terminal): GroupResult {
   const { files, config } = opened.group
   if (!fix || config?.isComplete === false)
-    return { ...opened, texts: files, problems: checkFiles(opened, terminal), fixed: new Map(), rejected: [] }
+    return { ...opened, texts: files, problems: checkGroupFiles(opened, terminal), fixed: new Map(), rejected: [] }
   const writable = new Set(files.filter(file => file.writable).map(({ uri }) => uri))
   const texts = files.map(({ uri, text }) => ({ uri, text }))
-  const settings = { isWritable: (uri: string) => writable.has(uri), unsafe, isShown: isAtLeast(least) }
+  const settings = { isWritable: (uri: string) => writable.has(uri), unsafe, isShown: hasSeverityAtLeast(least) }
   return { ...opened, ...fixTexts(texts, changed => checkTexts(changed, opened, terminal), settings) }
 }
 
@@ -200,7 +210,7 @@ async function writeFixed(result: GroupResult, terminal: Terminal): Promise<Grou
   const write = async (source: SourceText): Promise<SourceText> => {
     const file = files.get(source.uri)
     if (!file || file.text === source.text) return source
-    const problem = await writeText(file, source.text)
+    const problem = await writeTextFile(file, source.text)
     if (problem !== undefined) {
       terminal.fail(`${file.uri} was not fixed: ${problem}.`)
       return { uri: file.uri, text: file.text }
@@ -226,7 +236,7 @@ function failIncomplete(groups: readonly FileGroup[], terminal: Terminal): void 
 
 /** Reports how many fixes need a decision, and why. */
 function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Terminal): void {
-  const risks = problems.filter(isCause).flatMap(({ fixes }) => riskOf(fixes) ?? [])
+  const risks = problems.filter(isRootCause).flatMap(({ fixes }) => riskOfFixes(fixes) ?? [])
   if (risks.length === 0) return
   const fixes = risks.length === 1 ? '1 fix' : `${risks.length} fixes`
   // With --unsafe, only those are left whose problem appeared after another fix.
@@ -244,7 +254,7 @@ function toReport(
   const files = groups.flatMap(group => group.files)
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)
-  const versions = groups.map(group => optionsOf(group, given).kubernetesVersion ?? formatMinor(NEWEST))
+  const versions = groups.map(group => resolveCheckOptions(group, given).kubernetesVersion ?? formatMinor(NEWEST))
   const fileProblems = results.flatMap(result => result.problems)
   const problems = [...configs.flatMap(config => config.problems), ...fileProblems]
   const withProblems = new Set(fileProblems.map(({ uri }) => uri))
@@ -260,7 +270,7 @@ function toReport(
     notUtf8: new Set(files.filter(({ path, writable }) => path !== undefined && !writable).map(({ uri }) => uri)),
     documents: () =>
       texts.filter(({ uri }) => !isGoFile(uri)).reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
-    empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], optionsOf(group, given)), 0),
+    empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], resolveCheckOptions(group, given)), 0),
     ignored: ignored.length,
     unread: unread.length,
     hasFailed: terminal.hasFailed(),

@@ -3,20 +3,20 @@
 import { existsSync } from 'node:fs'
 import { posix, resolve } from 'node:path'
 import type { DeploymentDefinition } from '../api/deployment.ts'
-import { isManifest } from '../base/file-names.ts'
+import { isManifestFileName } from '../base/file-names.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { createReuse } from '../base/reuse.ts'
 import { runSync } from '../base/task.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
-import { choiceOf } from '../workspace/charts/chart-deployment.ts'
+import { toReleaseChoice } from '../workspace/charts/chart-deployment.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
-import { downloadsOf } from '../workspace/downloads.ts'
+import { getDownloads } from '../workspace/downloads.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
 import { foldersAround } from '../workspace/gitops/repository.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { readProject } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
-import { userCache } from './cache.ts'
+import { openUserCache } from './cache.ts'
 
 /** The nearest folder with .git, up to the current one. Outside of the current folder, there has to be one. */
 function repositoryAround(folder: string, cwd: string): string {
@@ -30,22 +30,26 @@ const withObjects = memoizeByObject((file: SourceFile) =>
 )
 
 /** undefined if no entry point starts in the folder. The `others` have no objects, and only show which paths exist. */
-export function clusterFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string) {
+export function findEntryPointFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string) {
   const repositoryFiles = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
-  const charts = new Set(repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? pathOf(path, '..') : [])))
+  const charts = new Set(repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])))
   const files = repositoryFiles.filter(
-    ({ path }) => isManifest(path) || foldersAround(path).some(folder => charts.has(folder)),
+    ({ path }) => isManifestFileName(path) || foldersAround(path).some(folder => charts.has(folder)),
   )
   const project = readProject(
-    files.map(file => (isManifest(file.path) ? withObjects(file) : file)),
-    downloadsOf(userCache()),
+    files.map(file => (isManifestFileName(file.path) ? withObjects(file) : file)),
+    getDownloads(openUserCache()),
     createReuse(),
   )
-  const settings = { definitions: [definition], kubernetesVersion: choiceOf({}).kubernetesVersion, structure: {} }
+  const settings = {
+    definitions: [definition],
+    kubernetesVersion: toReleaseChoice({}).kubernetesVersion,
+    structure: {},
+  }
   const { entryPoints: deployed } = runSync(findEntryPoints(project, settings, createReuse()))
   if (deployed.length === 0) return undefined
   const isReached = ({ path, unreadReason }: SourceFile) =>
-    unreadReason === undefined && isManifest(path) && deployed.some(deployment => deployment.files.has(path))
+    unreadReason === undefined && isManifestFileName(path) && deployed.some(deployment => deployment.files.has(path))
   return {
     manifests: files.filter(isReached).map(({ uri }) => uri),
     others: files.filter(file => !isReached(file) || project.charts.isOfChart(file.path)),

@@ -20,7 +20,7 @@ export const COLOUR_CODES: ReadonlySet<string> = new Set([
   ...Object.values(RESET),
 ])
 
-export function paintFor(color: boolean): Paint {
+export function createPaint(color: boolean): Paint {
   const plain = (text: string) => text
   if (!color) return { bold: plain, dim: plain, severity: (_, text) => text, result: (_, text) => text }
   return {

@@ -1,22 +1,22 @@
 /** --set, --values and --release without --helm are for the chart that the question is about. */
 
-import { formatShortList, identity } from '../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../analyzers/quoting.ts'
 import { runSync } from '../base/task.ts'
 import { findConcernedCharts } from '../features/query/concerned-charts.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { requestFilesOf } from '../workspace/request-files.ts'
+import { getRequestFiles } from '../workspace/request-files.ts'
 import { CommandError } from './command.ts'
 import { type DeploymentValues, definesDeployment, pathsOrDefault } from './deployment.ts'
-import { descriptorOf } from './files.ts'
+import { parseFileDescriptor } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { type openGroup, openTogether } from './group.ts'
+import { type openFileGroup, openGroupsAsCluster } from './group.ts'
 import type { Terminal } from './terminal.ts'
 
 interface ChartQuestion {
   paths: readonly string[]
   /** The texts of the requests. Without any, each chart is concerned. */
   request: readonly string[]
-  given: Parameters<typeof openGroup>[1]
+  given: Parameters<typeof openFileGroup>[1]
 }
 
 /** The options with --helm, and the paths to read. Throws if the question is about no chart, or about several. */
@@ -27,13 +27,13 @@ export async function withConcernedChart<Values extends DeploymentValues>(
 ): Promise<{ values: Values; folders: readonly string[] }> {
   const folders = pathsOrDefault(paths, values)
   const option = (['values', 'set', 'release'] as const).find(key => values[key] !== undefined)
-  const isPiped = folders.some(path => descriptorOf(path) !== undefined)
+  const isPiped = folders.some(path => parseFileDescriptor(path) !== undefined)
   if (option === undefined || definesDeployment(values) || isPiped) return { values, folders }
 
   const { groups } = await readFilesToCheck(folders, terminal, {}, given)
-  const { snapshot, options } = openTogether(groups, given, undefined)
+  const { snapshot, options } = openGroupsAsCluster(groups, given, undefined)
   const requests = request.flatMap(text => {
-    const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace, options.kubernetesVersion)
+    const parsed = parseRequest(text, getRequestFiles(snapshot), options.namespace, options.kubernetesVersion)
     return 'requests' in parsed ? parsed.requests : []
   })
   const [helm, ...further] = runSync(
@@ -41,6 +41,6 @@ export async function withConcernedChart<Values extends DeploymentValues>(
   )
   if (helm !== undefined && further.length === 0) return { values: { ...values, helm, deployment: undefined }, folders }
   const which =
-    helm === undefined ? 'no chart in these files' : `several charts: ${formatShortList([helm, ...further], identity)}`
+    helm === undefined ? 'no chart in these files' : `several charts: ${formatShortList([helm, ...further], unquoted)}`
   throw new CommandError(`--${option} needs --helm CHART, because the question is about ${which}.`)
 }

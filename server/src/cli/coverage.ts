@@ -1,14 +1,14 @@
 import { formatShortList } from '../analyzers/quoting.ts'
-import { acceptedPolicyOf, coverage as coverageOf, policyIn } from '../features/query/coverage.ts'
-import { limitsInWords } from '../features/query/coverage-rows.ts'
-import { auditLogQuery, ENGINES } from '../node/audit-log/sql.ts'
-import { readArguments } from './arguments.ts'
-import { readLogs } from './audit-log.ts'
+import { acceptAuditPolicy, coverage as coverageOf, findAuditPolicy } from '../features/query/coverage.ts'
+import { coverageLimitsInWords } from '../features/query/coverage-rows.ts'
+import { buildAuditLogQuery, ENGINES } from '../node/audit-log/sql.ts'
+import { parseCliArguments } from './arguments.ts'
+import { readAuditLogs } from './audit-log.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { COVERAGE_FORMATS, formatCoverage } from './formats/coverage.ts'
-import { optionsOf } from './group.ts'
-import { choiceOption, oneVersion, VERSION_HELP } from './options.ts'
+import { resolveCheckOptions } from './group.ts'
+import { parseChoiceOption, requireSingleVersion, VERSION_HELP } from './options.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule coverage: show what an audit policy logs.
@@ -45,9 +45,9 @@ const OPTIONS = {
 export const coverageCommand: Command = { name: 'coverage', summary: 'show what an audit policy logs', help: HELP, run }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values, positionals } = readArguments(args, OPTIONS)
-  const format = choiceOption('format', values.format, COVERAGE_FORMATS) ?? 'text'
-  const engine = choiceOption('sql', values.sql, ENGINES)
+  const { values, positionals } = parseCliArguments(args, OPTIONS)
+  const format = parseChoiceOption('format', values.format, COVERAGE_FORMATS) ?? 'text'
+  const engine = parseChoiceOption('sql', values.sql, ENGINES)
   // The shell replaces a pattern after --log by several words.
   const [policy = '.', ...words] = positionals
   const logs = values.log && [...values.log, ...words]
@@ -57,31 +57,31 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (policy === '-' && logs?.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
   const { file, kubernetesVersion, operations } = await readPolicy(policy, values['kubernetes-version'], terminal)
   const coverage = coverageOf(file, { kubernetesVersion, operations })
-  const accepted = acceptedPolicyOf(policyIn(file), { kubernetesVersion, operations })
+  const accepted = acceptAuditPolicy(findAuditPolicy(file), { kubernetesVersion, operations })
   if (!coverage || !accepted) {
     terminal.err(
-      policyIn(file)
+      findAuditPolicy(file)
         ? `whichrule: kube-apiserver rejects the audit policy in ${file.uri}. whichrule check shows why.`
         : `whichrule: ${file.uri} contains no audit policy.`,
     )
     return 1
   }
-  const note = limitsInWords(coverage)
+  const note = coverageLimitsInWords(coverage)
   if (note) terminal.err(`whichrule: ${note}`)
   if (engine) {
-    await terminal.out(auditLogQuery(engine, accepted))
+    await terminal.out(buildAuditLogQuery(engine, accepted))
     return 0
   }
-  const log = logs && (await readLogs(logs, accepted, terminal))
+  const log = logs && (await readAuditLogs(logs, accepted, terminal))
   await terminal.out(formatCoverage({ ...coverage, ...(log && { log }) }, format, terminal), format)
   return 0
 }
 
 async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {
-  const given = { kubernetesVersion: oneVersion(version, 'coverage') }
+  const given = { kubernetesVersion: requireSingleVersion(version, 'coverage') }
   const { groups } = await readFilesToCheck([path], terminal, {}, given)
   const groupedFiles = groups.flatMap(group => group.files.map(file => ({ group, file })))
-  const policies = groupedFiles.length > 1 ? groupedFiles.filter(({ file }) => policyIn(file)) : groupedFiles
+  const policies = groupedFiles.length > 1 ? groupedFiles.filter(({ file }) => findAuditPolicy(file)) : groupedFiles
   if (!policies[0]) throw new CommandError(`${path}: no audit policy in these files.`)
   if (policies.length > 1) {
     const names = formatShortList(policies.map(({ file }) => file.uri))
@@ -93,5 +93,5 @@ async function readPolicy(path: string, version: string | undefined, terminal: T
       `whichrule: ${group.config.uri} has mistakes, so operations can be missing. whichrule check shows them.`,
     )
   }
-  return { file, ...optionsOf(group, given), operations: group.config?.config.operations }
+  return { file, ...resolveCheckOptions(group, given), operations: group.config?.config.operations }
 }

@@ -1,18 +1,22 @@
 import { posix, resolve } from 'node:path'
 import type { DeploymentDefinition } from '../api/deployment.ts'
-import { isManifest } from '../base/file-names.ts'
+import { isManifestFileName } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
-import { filesOf, KUSTOMIZATION_FILES, readKustomization } from '../workspace/kustomize/kustomization.ts'
+import {
+  KUSTOMIZATION_FILES,
+  listKustomizationInputs,
+  readKustomization,
+} from '../workspace/kustomize/kustomization.ts'
 import { isEntryFile } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
-import { clusterFiles } from './cluster-files.ts'
+import { findEntryPointFiles } from './cluster-files.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
-import { type NamedDeployment, optionOf } from './deployment.ts'
+import { formatDeploymentOption, type NamedDeployment } from './deployment.ts'
 
 /** The files that a deployment is built from. */
 export interface DeploymentFiles {
@@ -25,13 +29,13 @@ export interface DeploymentFiles {
   foreign: SourceFile[]
 }
 
-export function loadChart(folder: string, reader: ChartReader) {
+export function loadChartOrThrow(folder: string, reader: ChartReader) {
   const loaded = reader.load(folder)
   if (!loaded) throw new MissingError(`--helm ${folder || '.'}: this folder has no ${CHART_FILE}.`)
   return loaded
 }
 
-export function deploymentFiles(
+export function readDeploymentFiles(
   { outside, ...given }: NamedDeployment,
   reader: ChartReader,
   cwd: string,
@@ -41,9 +45,9 @@ export function deploymentFiles(
   const folder = helm ?? kustomize ?? ''
   const leaves = (uri: string) => outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
   const problem = leaves(folder)
-  if (problem) throw new CommandError(`${optionOf(given)}: ${problem.message}.`)
+  if (problem) throw new CommandError(`${formatDeploymentOption(given)}: ${problem.message}.`)
   if (helm === undefined) return filesToBuild(given, reader, cwd)
-  const loaded = loadChart(helm, reader)
+  const loaded = loadChartOrThrow(helm, reader)
   const readValues = (uri: string): SourceFile[] => {
     const problem = leaves(uri)
     if (problem) return [reader.skip(uri, problem)]
@@ -53,7 +57,7 @@ export function deploymentFiles(
   const values = given.values?.flatMap(uri => unlessMissing(uri, () => readValues(uri), onMissing))
   const chartFolders = new Set([helm, ...loaded.chart.subchartFolders])
   const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => chartFolders.has(folder))
-  const manifests = loaded.files.filter(file => isOwn(file) && isManifest(file.uri) && isRead(file))
+  const manifests = loaded.files.filter(file => isOwn(file) && isManifestFileName(file.uri) && isRead(file))
   return {
     definition: { ...given, ...(values && { values: values.map(({ uri }) => uri) }) },
     manifests: manifests.map(({ uri }) => uri),
@@ -66,10 +70,12 @@ const isRead = ({ unreadReason }: SourceFile): boolean => unreadReason === undef
 
 function filesToBuild(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
   const { kustomize: folder = '' } = definition
-  const { manifests, skipped } = kustomizationFiles(reader, folder, cwd)
+  const { manifests, skipped } = listKustomizationFiles(reader, folder, cwd)
   const isPlain = manifests.length === 0 && reader.tree.typeAt(resolve(cwd, folder)) === 'folder'
-  const start = isPlain ? reader.filesIn(folder).filter(({ uri }) => isManifest(uri)) : manifests.map(reader.fileAt)
-  const cluster = start.some(isEntryFile) ? clusterFiles(definition, reader, cwd) : undefined
+  const start = isPlain
+    ? reader.filesIn(folder).filter(({ uri }) => isManifestFileName(uri))
+    : manifests.map(reader.fileAt)
+  const cluster = start.some(isEntryFile) ? findEntryPointFiles(definition, reader, cwd) : undefined
   if (cluster) return { definition, ...cluster, foreign: cluster.others }
   if (manifests.length > 0) return { definition, manifests, others: skipped, foreign: skipped }
   throw new MissingError(
@@ -85,7 +91,7 @@ export const kustomizeFileAt = (tree: FileTree, path: string, cwd: string): stri
   isFileAt(tree, resolve(cwd, path)) ? path : kustomizationIn(tree, path, cwd)
 
 /** The files that kustomize reads to build this folder. What is missing or remote is a gap of the deployment. */
-export function kustomizationFiles(reader: ChartReader, folder: string, cwd: string) {
+export function listKustomizationFiles(reader: ChartReader, folder: string, cwd: string) {
   const manifests = new Set<string>()
   const skipped: SourceFile[] = []
   const add = (path: string) => {
@@ -99,7 +105,11 @@ export function kustomizationFiles(reader: ChartReader, folder: string, cwd: str
   for (const uri of manifests) {
     if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
     const { text } = decodeText(reader.tree.read(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))
-    for (const path of fileOfText({ uri, text }).documents().flatMap(readKustomization).flatMap(filesOf)) add(path)
+    for (const path of fileOfText({ uri, text })
+      .documents()
+      .flatMap(readKustomization)
+      .flatMap(listKustomizationInputs))
+      add(path)
   }
   return { manifests: [...manifests], skipped }
 }

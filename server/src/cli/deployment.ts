@@ -4,9 +4,9 @@ import { dirname, relative, resolve } from 'node:path'
 import { runSync } from '../base/task.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import type { Deployment } from '../config/deployments.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { createPathCheck, type OutsideError } from '../node/files/boundary.ts'
-import { type ConfigFile, configurationFinder, withSlashes } from '../node/files/configuration.ts'
+import { type ConfigFile, createConfigFinder, withForwardSlashes } from '../node/files/configuration.ts'
 import { folderPath } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { CommandError } from './command.ts'
@@ -51,14 +51,15 @@ export const definesDeployment = ({ kustomize, helm, context }: DeploymentValues
   (kustomize ?? helm ?? context) !== undefined
 
 /** Whether another program prints the objects. */
-export const isExternal = ({ external, context }: DeploymentValues): boolean => !!external || context !== undefined
+export const isExternalDeployment = ({ external, context }: DeploymentValues): boolean =>
+  !!external || context !== undefined
 
 /** Without a PATH, a command reads the current folder, unless an option names its input. */
 export const pathsOrDefault = (paths: readonly string[], values: DeploymentValues = {}): readonly string[] =>
   paths.length === 0 && !definesDeployment(values) ? ['.'] : paths
 
 /** The option that defines a deployment, for messages. */
-export const optionOf = ({ kustomize, helm, context }: Deployment): string =>
+export const formatDeploymentOption = ({ kustomize, helm, context }: Deployment): string =>
   context !== undefined
     ? `--context ${context}`
     : `${helm === undefined ? '--kustomize' : '--helm'} ${(helm ?? kustomize) || '.'}`
@@ -66,7 +67,7 @@ export const optionOf = ({ kustomize, helm, context }: Deployment): string =>
 /** With paths that start at the current folder, like the names of the files. */
 function fromFolder(folder: string, deployment: NamedDeployment, cwd: string): NamedDeployment {
   const { kustomize, helm, values } = deployment
-  const place = (path: string) => withSlashes(relative(cwd, resolve(cwd, folder, path)))
+  const place = (path: string) => withForwardSlashes(relative(cwd, resolve(cwd, folder, path)))
   return {
     ...deployment,
     ...(kustomize !== undefined && { kustomize: place(kustomize) }),
@@ -75,10 +76,10 @@ function fromFolder(folder: string, deployment: NamedDeployment, cwd: string): N
   }
 }
 
-export function deploymentsIn(file: ConfigFile | undefined, cwd: string): NamedDeployment[] {
+export function listConfiguredDeployments(file: ConfigFile | undefined, cwd: string): NamedDeployment[] {
   return Object.entries(file?.config.deployments ?? {}).map(([name, written]) => {
     const deployment = fromFolder(dirname(file?.uri ?? ''), { ...written, name }, cwd)
-    const outside = pathsNamedBy(deployment).flatMap(path => {
+    const outside = pathsOfDeployment(deployment).flatMap(path => {
       const problem = file?.checkPath(resolve(cwd, path))
       return problem ? [[path, problem] as const] : []
     })
@@ -86,25 +87,27 @@ export function deploymentsIn(file: ConfigFile | undefined, cwd: string): NamedD
   })
 }
 
-export const pathsNamedBy = ({ kustomize, helm, values = [] }: Deployment): string[] =>
+export const pathsOfDeployment = ({ kustomize, helm, values = [] }: Deployment): string[] =>
   [kustomize ?? [], helm ?? [], values].flat()
 
 /** Returns a function that finds the configuration of a file. `named` are the absolute paths on the command line. */
-export const findConfigurations = ({ cwd, fail, tree, configTree = tree }: Terminal, named: readonly string[] = []) =>
-  configurationFinder(cwd, fail, createPathCheck(configTree, { cwd, named }), configTree)
+export const createCliConfigFinder = (
+  { cwd, fail, tree, configTree = tree }: Terminal,
+  named: readonly string[] = [],
+) => createConfigFinder(cwd, fail, createPathCheck(configTree, { cwd, named }), configTree)
 
 /** The options that --deployment means, if the configuration above the current folder has it. Others override them. */
-export function withDeployment<V extends DeploymentValues>(values: V, terminal: Terminal): V {
+export function expandDeploymentOption<V extends DeploymentValues>(values: V, terminal: Terminal): V {
   if (values.deployment === undefined) return values
   if (definesDeployment(values))
     throw new CommandError('--deployment cannot be used with --kustomize, --helm or --context.')
-  const deployments = deploymentsIn(findConfigurations(terminal)({ path: undefined }), terminal.cwd)
+  const deployments = listConfiguredDeployments(createCliConfigFinder(terminal)({ path: undefined }), terminal.cwd)
   const { kustomize, name, ...defined } = deployments.find(({ name }) => name === values.deployment) ?? {}
   return { ...defined, ...(kustomize !== undefined && { kustomize: [kustomize] }), ...values }
 }
 
 /** The deployments that the options define. */
-export function deploymentsOf(given: DeploymentValues, cwd: string): NamedDeployment[] {
+export function deploymentsFromOptions(given: DeploymentValues, cwd: string): NamedDeployment[] {
   const { kustomize = [], helm, values, set, release, context, namespace, deployment: name, external, outside } = given
   const ofHelm = (['values', 'set', 'release'] as const).find(key => given[key] !== undefined)
   if (helm === undefined && ofHelm) throw new CommandError(`--${ofHelm} needs --helm CHART.`)
@@ -124,7 +127,7 @@ function namesIn(snapshot: Snapshot): Map<string, string> {
 }
 
 /** The snapshots that have the deployment of --deployment, each with its name for it. Without this option, all of them. */
-export function chooseDeployment<T extends { snapshot: Snapshot }>(
+export function filterGroupsByDeployment<T extends { snapshot: Snapshot }>(
   groups: readonly T[],
   typed: string | undefined,
 ): (T & { deployment?: string })[] {
@@ -137,7 +140,7 @@ export function chooseDeployment<T extends { snapshot: Snapshot }>(
   if (chosen.length > 0) return chosen
   const names = groups.flatMap(({ snapshot }) => [...namesIn(snapshot).values()])
   const [only, ...others] = names.filter(name => name.split('/').includes(typed))
-  const guess = nearest(typed, names) ?? (others.length === 0 ? only : undefined)
+  const guess = findNearestWord(typed, names) ?? (others.length === 0 ? only : undefined)
   const hint = guess === undefined ? '"whichrule deployments" lists them.' : `Did you mean ${guess}?`
   throw new CommandError(`no deployment ${typed} in these files or in ${CONFIG_FILE}. ${hint}`)
 }

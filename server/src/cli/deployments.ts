@@ -1,15 +1,28 @@
 import type { DeploymentSummary } from '../api/deployment.ts'
-import { printable } from '../base/printable.ts'
+import { toPrintableLine } from '../base/printable.ts'
 import { listDeployments } from '../features/query/deployments.ts'
-import { readArguments } from './arguments.ts'
-import { paintFor } from './color.ts'
+import { parseCliArguments } from './arguments.ts'
+import { createPaint } from './color.ts'
 import type { Command, ExitStatus } from './command.ts'
-import { chooseDeployment, DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
+import {
+  DEPLOYMENT_HELP,
+  DEPLOYMENT_OPTIONS,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
+  pathsOrDefault,
+} from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { adviseDownload } from './gaps.ts'
-import { openGroup } from './group.ts'
-import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption, oneVersion, VERSION_HELP } from './options.ts'
+import { openFileGroup } from './group.ts'
+import {
+  NAMESPACE_HELP,
+  NAMESPACE_OPTION,
+  parseChoiceOption,
+  parseNamespaceOption,
+  requireSingleVersion,
+  VERSION_HELP,
+} from './options.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { View } from './report.ts'
 import type { Terminal } from './terminal.ts'
@@ -55,16 +68,16 @@ export const deploymentsCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = readArguments(args, OPTIONS)
-  const values = withDeployment(typed, terminal)
-  const format = choiceOption('format', values.format, FORMATS) ?? 'text'
+  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
+  const values = expandDeploymentOption(typed, terminal)
+  const format = parseChoiceOption('format', values.format, FORMATS) ?? 'text'
   const given = {
-    kubernetesVersion: oneVersion(values['kubernetes-version'], 'deployments'),
-    namespace: namespaceOption(values.namespace),
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'deployments'),
+    namespace: parseNamespaceOption(values.namespace),
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
-  const opened = groups.map(group => openGroup(group, given))
-  const deployments = chooseDeployment(opened, values.deployment).flatMap(({ snapshot, options, deployment }) =>
+  const opened = groups.map(group => openFileGroup(group, given))
+  const deployments = filterGroupsByDeployment(opened, values.deployment).flatMap(({ snapshot, options, deployment }) =>
     runWithProgress(listDeployments(snapshot, { ...options, deployment }), BUILDING, terminal).filter(
       ({ name }) => name === (deployment ?? name),
     ),
@@ -77,11 +90,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
 }
 
 function deploymentText({ name, source, objects, assumptions, gaps }: DeploymentSummary, { color }: View): string {
-  const paint = paintFor(color)
+  const paint = createPaint(color)
   return [
-    `${paint.bold(printable(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}`,
-    ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${printable(assumptions.join('; '))}`)] : []),
-    ...gaps.map(gap => `  ${paint.result('depends', '?')} Not known: ${printable(gap)}`),
+    `${paint.bold(toPrintableLine(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}`,
+    ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${toPrintableLine(assumptions.join('; '))}`)] : []),
+    ...gaps.map(gap => `  ${paint.result('depends', '?')} Not known: ${toPrintableLine(gap)}`),
     '',
   ].join('\n')
 }

@@ -1,6 +1,6 @@
 import type { Diff } from '../api/diff.ts'
-import { entriesOf } from '../output/diff/plan.ts'
-import { readArguments } from './arguments.ts'
+import { listDiffEntries } from '../output/diff/plan.ts'
+import { parseCliArguments } from './arguments.ts'
 import type { Command, ExitStatus } from './command.ts'
 import { DEPLOYMENT_OPTIONS, IN_PROCESS_HELP } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
@@ -8,18 +8,18 @@ import { DIFF_FORMATS, formatDiff } from './formats/diff.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
-  bucketOption,
   CLUSTER_OPTIONS,
-  choiceOption,
   GATES_HELP,
-  gatesOption,
   NAMESPACE_HELP,
-  namespaceOption,
-  oneVersion,
+  parseBucketOption,
+  parseChoiceOption,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  requireSingleVersion,
   VERSION_HELP,
 } from './options.ts'
 import type { Terminal } from './terminal.ts'
-import { compareVersions } from './versions.ts'
+import { diffAgainstBaseline } from './versions.ts'
 
 const HELP = `whichrule diff: show what a change opens and closes: permissions, connections, audit events and mounts.
 
@@ -62,7 +62,7 @@ const OPTIONS = {
 export const diffCommand: Command = { name: 'diff', summary: 'show what a change opens and closes', help: HELP, run }
 
 const FAILS: Record<'change' | 'opened' | 'danger', (diff: Diff) => boolean> = {
-  change: diff => entriesOf(diff).length > 0,
+  change: diff => listDiffEntries(diff).length > 0,
   opened: diff =>
     FAILS.danger(diff) ||
     diff.permissions.some(({ change }) => change === 'gained') ||
@@ -70,20 +70,20 @@ const FAILS: Record<'change' | 'opened' | 'danger', (diff: Diff) => boolean> = {
     diff.connections.some(
       ({ after, workload }) => after.length > 0 || (workload?.change === 'added' && workload.isAllowedByRule),
     ),
-  danger: diff => entriesOf(diff).some(({ danger }) => danger !== undefined),
+  danger: diff => listDiffEntries(diff).some(({ danger }) => danger !== undefined),
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values, positionals: words } = readArguments(args, OPTIONS)
-  const format = choiceOption('format', values.format, DIFF_FORMATS) ?? 'text'
-  const failOn = choiceOption('fail-on', values['fail-on'], ['opened', 'danger'] as const) ?? 'change'
+  const { values, positionals: words } = parseCliArguments(args, OPTIONS)
+  const format = parseChoiceOption('format', values.format, DIFF_FORMATS) ?? 'text'
+  const failOn = parseChoiceOption('fail-on', values['fail-on'], ['opened', 'danger'] as const) ?? 'change'
   const given = {
-    kubernetesVersion: oneVersion(values['kubernetes-version'], 'diff'),
-    featureGates: gatesOption(values['feature-gates']),
-    bucketPermission: bucketOption(values['bucket-permission']),
-    namespace: namespaceOption(values.namespace),
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'diff'),
+    featureGates: parseFeatureGatesOption(values['feature-gates']),
+    bucketPermission: parseBucketOption(values['bucket-permission']),
+    namespace: parseNamespaceOption(values.namespace),
   }
-  const diff = await compareVersions({ baseline: values.baseline ?? 'git:HEAD', words, values, given }, terminal)
+  const diff = await diffAgainstBaseline({ baseline: values.baseline ?? 'git:HEAD', words, values, given }, terminal)
   // The objects of a file that cannot be read would look removed, or unchanged.
   if (terminal.hasFailed()) return 2
   await terminal.out(formatDiff(diff, format, terminal.color, values.baseline), format)

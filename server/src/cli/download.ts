@@ -1,31 +1,42 @@
 import type { FindDownload, RemoteSource } from '../api/download.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
-import { printable } from '../base/printable.ts'
-import { counted } from '../base/wording.ts'
+import { toPrintableLine } from '../base/printable.ts'
+import { countInWords } from '../base/wording.ts'
 import { findMissingSources } from '../features/query/missing-sources.ts'
-import { cacheFolder } from '../node/download/cache.ts'
-import { type DownloadFailure, type DownloadOptions, downloadAll, listMissing } from '../node/download/download.ts'
-import { addressOf } from '../node/download/source.ts'
-import { readArguments } from './arguments.ts'
-import { isTree } from './baseline.ts'
+import { downloadCacheFolder } from '../node/download/cache.ts'
+import {
+  type DownloadFailure,
+  type DownloadOptions,
+  downloadRemoteSources,
+  listMissingSources,
+} from '../node/download/download.ts'
+import { formatRemoteSource } from '../node/download/source.ts'
+import { parseCliArguments } from './arguments.ts'
+import { isTreeBaseline } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import {
-  chooseDeployment,
   DEPLOYMENT_OPTIONS,
   type DeploymentValues,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
   IN_PROCESS_HELP,
-  isExternal,
+  isExternalDeployment,
   pathsOrDefault,
-  withDeployment,
 } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { type FileGroup, type OpenGroup, openGroup, openTogether } from './group.ts'
-import { NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption, oneVersion, VERSION_HELP } from './options.ts'
+import { type FileGroup, type OpenGroup, openFileGroup, openGroupsAsCluster } from './group.ts'
+import {
+  NAMESPACE_HELP,
+  NAMESPACE_OPTION,
+  parseNamespaceOption,
+  requireSingleVersion,
+  VERSION_HELP,
+} from './options.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
-import { readVersions } from './versions.ts'
+import { readBothVersions } from './versions.ts'
 
 const HELP = `whichrule download: get the remote charts and resources that the deployments lack.
 
@@ -70,22 +81,22 @@ export const downloadCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values, positionals: words } = readArguments(args, OPTIONS)
-  if (isExternal(withDeployment(values, terminal)))
+  const { values, positionals: words } = parseCliArguments(args, OPTIONS)
+  if (isExternalDeployment(expandDeploymentOption(values, terminal)))
     throw new CommandError('download cannot use --external or --context.')
   const given = {
-    kubernetesVersion: oneVersion(values['kubernetes-version'], 'download'),
-    namespace: namespaceOption(values.namespace),
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'download'),
+    namespace: parseNamespaceOption(values.namespace),
   }
   const versions = await readAllVersions(words, values, given, terminal)
   const opened = versions.flatMap(groups => openAsCommandsDo(groups, given))
   const findMissing = async (findDownload: FindDownload) => {
     const current = opened.map(({ snapshot }) => ({ snapshot: snapshot.withDownloads(findDownload) }))
-    return chooseDeployment(current, values.deployment).flatMap(({ snapshot, deployment }) =>
+    return filterGroupsByDeployment(current, values.deployment).flatMap(({ snapshot, deployment }) =>
       runWithProgress(findMissingSources(snapshot, { deployment }), BUILDING, terminal),
     )
   }
-  const options = { folder: cacheFolder(), update: values.update, findMissing }
+  const options = { folder: downloadCacheFolder(), update: values.update, findMissing }
   await (values['dry-run'] ? printAddresses(options, terminal) : download(options, terminal))
   return 0
 }
@@ -97,11 +108,11 @@ async function readAllVersions(
   terminal: Terminal,
 ): Promise<FileGroup[][]> {
   const { baseline } = typed
-  if (baseline !== undefined && isTree(baseline, terminal)) {
-    const { before, after } = await readVersions({ baseline, words, values: typed, given }, terminal)
+  if (baseline !== undefined && isTreeBaseline(baseline, terminal)) {
+    const { before, after } = await readBothVersions({ baseline, words, values: typed, given }, terminal)
     return [after.groups, before.groups]
   }
-  const values = withDeployment(typed, terminal)
+  const values = expandDeploymentOption(typed, terminal)
   const current = await readFilesToCheck(pathsOrDefault(words, values), terminal, values, given)
   if (baseline === undefined) return [current.groups]
   return [current.groups, (await readFilesToCheck([baseline], terminal, {}, given)).groups]
@@ -109,26 +120,27 @@ async function readAllVersions(
 
 /** check builds the files of each configuration alone, and diff builds all together. Each way can lack other sources. */
 function openAsCommandsDo(groups: readonly FileGroup[], given: CheckOptions): OpenGroup[] {
-  const separate = groups.map(group => openGroup(group, given))
-  return groups.length > 1 ? [...separate, openTogether(groups, given)] : separate
+  const separate = groups.map(group => openFileGroup(group, given))
+  return groups.length > 1 ? [...separate, openGroupsAsCluster(groups, given)] : separate
 }
 
 const NOTHING = 'whichrule: nothing to download.'
 
 async function printAddresses(options: DownloadOptions, terminal: Terminal): Promise<void> {
-  const sources = await listMissing(options)
+  const sources = await listMissingSources(options)
   await terminal.out(sources.map(lineOf).sort().join(''))
   if (sources.length === 0) terminal.err(NOTHING)
-  else terminal.err(`whichrule: ${counted(sources.length, 'source')} to download. Downloads can name further ones.`)
+  else
+    terminal.err(`whichrule: ${countInWords(sources.length, 'source')} to download. Downloads can name further ones.`)
 }
 
-const lineOf = (source: RemoteSource): string => `${printable(addressOf(source))}\n`
+const lineOf = (source: RemoteSource): string => `${toPrintableLine(formatRemoteSource(source))}\n`
 
 async function download(options: DownloadOptions, terminal: Terminal): Promise<void> {
   const { downloaded, failed } = await downloadWithProgress(options, terminal)
   reportFailures(failed, terminal)
   if (downloaded.length > 0)
-    terminal.err(`whichrule: downloaded ${counted(downloaded.length, 'source')} to ${options.folder}.`)
+    terminal.err(`whichrule: downloaded ${countInWords(downloaded.length, 'source')} to ${options.folder}.`)
   else if (failed.length === 0) terminal.err(NOTHING)
 }
 
@@ -139,7 +151,7 @@ async function downloadWithProgress(options: DownloadOptions, terminal: Terminal
   // The line only appears after a time of silence, and a slow server causes no event.
   const timer = setInterval(() => terminal.progress(status), PROGRESS_INTERVAL_MS)
   try {
-    return await downloadAll({
+    return await downloadRemoteSources({
       ...options,
       onProgress({ source, state, finished, total }) {
         status = `Downloading: ${finished} of ${total} done`
@@ -156,7 +168,7 @@ async function downloadWithProgress(options: DownloadOptions, terminal: Terminal
 /** A reason that many sources share, such as a missing program, is printed once. */
 function reportFailures(failures: readonly DownloadFailure[], terminal: Terminal): void {
   for (const [reason, group] of groupBy(failures, failure => failure.reason)) {
-    const addresses = group.map(({ source }) => printable(addressOf(source))).sort()
+    const addresses = group.map(({ source }) => toPrintableLine(formatRemoteSource(source))).sort()
     if (addresses.length === 1) terminal.fail(`${addresses[0]} was not downloaded. ${reason}`)
     else terminal.fail(`${addresses.length} sources were not downloaded. ${reason}`, `  ${addresses.join('\n  ')}`)
   }

@@ -1,15 +1,15 @@
 import type { Request } from '../api/request.ts'
-import { underSentRequests } from '../features/query/command-answers.ts'
+import { moveAuditToSentRequests } from '../features/query/command-answers.ts'
 import { explainRequest } from '../features/query/explain.ts'
-import { readArguments } from './arguments.ts'
+import { parseCliArguments } from './arguments.ts'
 import type { Command, ExitStatus } from './command.ts'
 import { PATHS_HELP } from './files.ts'
-import { answersAs, EXPLANATION_FORMATS } from './formats/explanation.ts'
+import { EXPLANATION_FORMATS, formatAnswers } from './formats/explanation.ts'
 import { reportOtherGaps } from './gaps.ts'
-import { objectNames } from './group.ts'
-import { choiceOption } from './options.ts'
+import { createObjectNamer } from './group.ts'
+import { parseChoiceOption } from './options.ts'
 import { runWithProgress } from './progress.ts'
-import { openQuestions, QUESTION_OPTIONS, questionHelp } from './questions.ts'
+import { formatQuestionHelp, openQuestions, QUESTION_OPTIONS } from './questions.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule explain: see which rule matches a request, and why the others do not.
@@ -19,7 +19,7 @@ Usage: whichrule explain REQUEST [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
-${questionHelp(`  --format FORMAT            ${EXPLANATION_FORMATS.join(', ')} (one line for each request). Default: text.
+${formatQuestionHelp(`  --format FORMAT            ${EXPLANATION_FORMATS.join(', ')} (one line for each request). Default: text.
   --verbose                  Also tell why each other rule does not match.`)}
 
 Forms of a request (docs/requests.md lists all):
@@ -46,8 +46,8 @@ Examples:
 export const explainCommand: Command = { name: 'explain', summary: 'see which rule matches a request', help: HELP, run }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const parsed = readArguments(args, { ...QUESTION_OPTIONS, verbose: { type: 'boolean' } })
-  const format = choiceOption('format', parsed.values.format, EXPLANATION_FORMATS) ?? 'text'
+  const parsed = parseCliArguments(args, { ...QUESTION_OPTIONS, verbose: { type: 'boolean' } })
+  const format = parseChoiceOption('format', parsed.values.format, EXPLANATION_FORMATS) ?? 'text'
   const { lines, chosen } = await openQuestions('explain', parsed, terminal)
   const answer = (request: Request) =>
     chosen.flatMap(({ snapshot, options, deployment }) =>
@@ -58,13 +58,13 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
       ),
     )
   const isVerbose = parsed.values.verbose === true
-  const view = { ...terminal, isVerbose, nameObject: objectNames(chosen.map(({ group }) => group)) }
+  const view = { ...terminal, isVerbose, nameObject: createObjectNamer(chosen.map(({ group }) => group)) }
   let status: ExitStatus = 0
   let between = ''
   for await (const { requests, main } of lines) {
     const answeredRequests = requests.map(request => ({ request, explanations: answer(request) }))
-    const { answers, main: mainIndex } = underSentRequests(answeredRequests, main)
-    for (const part of answersAs(format, answers, mainIndex, view)) {
+    const { answers, main: mainIndex } = moveAuditToSentRequests(answeredRequests, main)
+    for (const part of formatAnswers(format, answers, mainIndex, view)) {
       await terminal.out(between + part, format)
       between = format === 'text' ? '\n' : ''
     }

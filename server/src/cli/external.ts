@@ -7,18 +7,18 @@ import { type ClusterQuestion, readCluster } from '../node/deployments/cluster.t
 import { runHelm, runKustomize } from '../node/deployments/external.ts'
 import { RenderError } from '../node/deployments/run-tool.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
-import { uninterrupted } from '../node/files/uninterrupted.ts'
-import { assumptionOf, choiceOf } from '../workspace/charts/chart-deployment.ts'
+import { runUninterrupted } from '../node/files/uninterrupted.ts'
+import { describeRelease, toReleaseChoice } from '../workspace/charts/chart-deployment.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { CommandError } from './command.ts'
-import { type NamedDeployment, optionOf } from './deployment.ts'
-import { kustomizationFiles, loadChart } from './deployment-files.ts'
+import { formatDeploymentOption, type NamedDeployment } from './deployment.ts'
+import { listKustomizationFiles, loadChartOrThrow } from './deployment-files.ts'
 import type { Terminal } from './terminal.ts'
 import type { TextFile } from './text-file.ts'
 
 type Output = Pick<TextFile, 'uri' | 'text'> & Pick<SourceFile, 'cluster' | 'outputOf'>
 
-export async function readOutput(
+export async function readExternalDeployment(
   deployment: NamedDeployment,
   options: CheckOptions,
   reader: ChartReader,
@@ -27,10 +27,11 @@ export async function readOutput(
 ): Promise<TextFile & Output> {
   if (deployment.context === undefined) requireInside(deployment, reader, terminal.cwd)
   try {
-    const output = await uninterrupted(() => run(deployment, options, reader, terminal, question))
+    const output = await runUninterrupted(() => run(deployment, options, reader, terminal, question))
     return { ...output, path: undefined, byteOrderMark: false, writable: false }
   } catch (error) {
-    if (error instanceof RenderError) throw new CommandError(`${optionOf(deployment)}: ${error.message}`, error.details)
+    if (error instanceof RenderError)
+      throw new CommandError(`${formatDeploymentOption(deployment)}: ${error.message}`, error.details)
     throw error
   }
 }
@@ -39,12 +40,12 @@ export async function readOutput(
 function requireInside(deployment: NamedDeployment, reader: ChartReader, cwd: string): void {
   const { outside, helm, kustomize = '', values = [] } = deployment
   const refuse = (uri: string, reason: string) =>
-    new CommandError(`${optionOf(deployment)}: ${uri} cannot be read: ${reason}.`)
+    new CommandError(`${formatDeploymentOption(deployment)}: ${uri} cannot be read: ${reason}.`)
   for (const uri of [helm ?? kustomize, ...values]) {
     const problem = outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
     if (problem) throw refuse(uri, problem.message)
   }
-  const files = helm === undefined ? kustomizationFiles(reader, kustomize, cwd).skipped : reader.filesIn(helm)
+  const files = helm === undefined ? listKustomizationFiles(reader, kustomize, cwd).skipped : reader.filesIn(helm)
   for (const { uri, unreadReason } of files) if (unreadReason !== undefined) throw refuse(uri, unreadReason)
 }
 
@@ -56,15 +57,15 @@ async function run(
   question: ClusterQuestion,
 ) {
   const { name, kustomize, helm, context = '', values = [], set = [] } = deployment
-  const { kubernetesVersion, namespace = 'default' } = choiceOf(options)
+  const { kubernetesVersion, namespace = 'default' } = toReleaseChoice(options)
   if (kustomize !== undefined) {
     const outputOf = { name: name ?? kustomize, assumptions: [] }
     return { uri: `<kubectl kustomize ${kustomize || '.'}>`, text: await runKustomize(kustomize, cwd), outputOf }
   }
   if (helm !== undefined) {
-    const { chart } = loadChart(helm, reader)
+    const { chart } = loadChartOrThrow(helm, reader)
     const release = { name: deployment.release ?? chart.name, namespace, kubernetesVersion, values, set }
-    const outputOf = { name: name ?? helm, namespace, assumptions: [assumptionOf(chart, values, set, release)] }
+    const outputOf = { name: name ?? helm, namespace, assumptions: [describeRelease(chart, values, set, release)] }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }
   const { text, unread, cluster } = await readCluster(context, {

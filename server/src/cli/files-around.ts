@@ -9,7 +9,7 @@ import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround, isChartFile } from '../workspace/charts/find-charts.ts'
-import { KUSTOMIZATION_FILES, pathOf } from '../workspace/kustomize/kustomization.ts'
+import { KUSTOMIZATION_FILES, resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import type { InputFile } from './files.ts'
 import type { TextFile } from './text-file.ts'
@@ -18,7 +18,11 @@ import type { TextFile } from './text-file.ts'
  * The kustomizations in the folders of the files and above them, up to the current folder. Without them, a patch that is
  * checked alone looks like an object with missing fields.
  */
-export function kustomizationsAround(reader: ChartReader, files: readonly TextFile[], cwd: string): SourceFile[] {
+export function findEnclosingKustomizations(
+  reader: ChartReader,
+  files: readonly TextFile[],
+  cwd: string,
+): SourceFile[] {
   const uris = files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
   const known = new Set(uris)
   const folders = new Set(uris.map(uri => posix.dirname(uri)))
@@ -51,13 +55,13 @@ function kustomizationNamesIn(tree: FileTree, folder: string): string[] {
 const isTop = (folder: string): boolean => folder === '.' || posix.basename(folder) === '..' || posix.isAbsolute(folder)
 
 /** All files of the charts that these belong to. `inPath` are those of the charts in a folder that PATH names. */
-export function chartsAround(files: readonly InputFile[], reader: ChartReader, cwd: string) {
+export function findEnclosingChartFiles(files: readonly InputFile[], reader: ChartReader, cwd: string) {
   const isChart = memoize((folder: string) => isFileAt(reader.tree, resolve(cwd, folder, CHART_FILE)))
   const onDisk = files.filter(({ path }) => path !== undefined)
-  const inPath = onDisk.flatMap(({ uri, depth = 0 }) => (isChartFile(uri) && depth > 0 ? pathOf(uri, '..') : []))
+  const inPath = onDisk.flatMap(({ uri, depth = 0 }) => (isChartFile(uri) && depth > 0 ? resolvePath(uri, '..') : []))
   // The templates of one folder all belong to the same charts.
-  const samples = distinctBy(onDisk, ({ uri }) => (/(?:Chart|values)\.yaml$/.test(uri) ? uri : pathOf(uri, '..')))
-  const around = samples.flatMap(({ uri }) => chartFoldersAround(pathOf(uri)).filter(isChart))
+  const samples = distinctBy(onDisk, ({ uri }) => (/(?:Chart|values)\.yaml$/.test(uri) ? uri : resolvePath(uri, '..')))
+  const around = samples.flatMap(({ uri }) => chartFoldersAround(resolvePath(uri)).filter(isChart))
   return {
     all: [...new Set([...inPath, ...around])].flatMap(reader.filesIn),
     inPath: inPath.flatMap(reader.filesIn),

@@ -1,32 +1,32 @@
 import { resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
-import { isManifest, otherToolOf } from '../base/file-names.ts'
+import { findOtherToolByFileName, isManifestFileName } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { createPathCheck } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import type { ConfigFile } from '../node/files/configuration.ts'
 import { CHART_FILE, isChartFile } from '../workspace/charts/find-charts.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile, savedFile } from '../workspace/source-file.ts'
 import { CommandError, type OnMissing, unlessMissing } from './command.ts'
 import {
+  createCliConfigFinder,
   type DeploymentValues,
-  deploymentsIn,
-  deploymentsOf,
-  findConfigurations,
+  deploymentsFromOptions,
+  formatDeploymentOption,
+  listConfiguredDeployments,
   type NamedDeployment,
-  optionOf,
-  pathsNamedBy,
+  pathsOfDeployment,
 } from './deployment.ts'
-import { type DeploymentFiles, deploymentFiles } from './deployment-files.ts'
-import { readOutput } from './external.ts'
-import { findFiles, goFilesOfModule, type InputFile, isFoundGoFile } from './files.ts'
-import { chartsAround, kustomizationsAround } from './files-around.ts'
-import { type FileGroup, missingIn, optionsOf, versionOf } from './group.ts'
+import { type DeploymentFiles, readDeploymentFiles } from './deployment-files.ts'
+import { readExternalDeployment } from './external.ts'
+import { findInputFiles, goFilesOfModule, type InputFile, isFoundGoFile } from './files.ts'
+import { findEnclosingChartFiles, findEnclosingKustomizations } from './files-around.ts'
+import { type FileGroup, findMissingFiles, resolveCheckOptions, resolveKubernetesVersion } from './group.ts'
 import { noteNewerVersions } from './options.ts'
 import type { Terminal } from './terminal.ts'
-import { readFiles, readMarkerFiles, reportUnread, type TextFile } from './text-file.ts'
+import { readInputFiles, readMarkerFiles, reportUnreadFile, type TextFile } from './text-file.ts'
 
 export interface FilesToCheck {
   groups: FileGroup[]
@@ -55,30 +55,37 @@ export async function readFilesToCheck(
   onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
   const { cwd, tree } = terminal
-  const deployments = deploymentsOf(values, cwd)
-  const typed = [...words, ...deployments.flatMap(deployment => (deployment.outside ? [] : pathsNamedBy(deployment)))]
+  const deployments = deploymentsFromOptions(values, cwd)
+  const typed = [
+    ...words,
+    ...deployments.flatMap(deployment => (deployment.outside ? [] : pathsOfDeployment(deployment))),
+  ]
   const userPaths = typed.map(path => resolve(cwd, path))
   const checkPath = createPathCheck(tree, { cwd, named: userPaths })
-  const configOf = findConfigurations(terminal, userPaths)
+  const configOf = createCliConfigFinder(terminal, userPaths)
   const configIn = (folder = '.') => configOf({ path: resolve(cwd, folder, 'file') })
   const reported = new Set<string>()
   const reader = createChartReader(tree, cwd, checkPath, (uri, error) => {
-    if (!reported.has(uri)) reportUnread(uri, error, terminal)
+    if (!reported.has(uri)) reportUnreadFile(uri, error, terminal)
     reported.add(uri)
   })
   const external = deployments.filter(({ context }) => values.external || context !== undefined)
   const named = deployments
     .filter(deployment => !external.includes(deployment))
     .flatMap(deployment =>
-      unlessMissing(optionOf(deployment), () => [deploymentFiles(deployment, reader, cwd, onMissing)], onMissing),
+      unlessMissing(
+        formatDeploymentOption(deployment),
+        () => [readDeploymentFiles(deployment, reader, cwd, onMissing)],
+        onMissing,
+      ),
     )
-  const listed = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
+  const listed = findInputFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
   const isOfOtherTool = ({ uri, depth }: InputFile) =>
-    Boolean(depth) && !isManifest(uri) && otherToolOf(uri) !== undefined
+    Boolean(depth) && !isManifestFileName(uri) && findOtherToolByFileName(uri) !== undefined
   const inputFiles = listed.filter(file => !isOfOtherTool(file) && !isFoundGoFile(file))
   const ignored = new Set(inputFiles.filter(file => configOf(file)?.ignores(file)))
   const wanted = inputFiles.filter(file => !ignored.has(file))
-  const { read, unread } = await readFiles(wanted, terminal)
+  const { read, unread } = await readInputFiles(wanted, terminal)
   for (const { uri } of unread) reported.add(uri)
   const needsMarkers = question.needsMarkers === true && read.some(({ text }) => text.includes('Role'))
   const goFiles = needsMarkers ? listed.filter(isFoundGoFile) : []
@@ -106,7 +113,13 @@ export async function readFilesToCheck(
   )
   for (const deployment of external) {
     const config = configIn(deployment.helm ?? deployment.kustomize)
-    const file = await readOutput(deployment, optionsOf({ config }, given), reader, terminal, question)
+    const file = await readExternalDeployment(
+      deployment,
+      resolveCheckOptions({ config }, given),
+      reader,
+      terminal,
+      question,
+    )
     texts.set(config, [file, ...(texts.get(config) ?? [])])
   }
   const groups: FileGroup[] = []
@@ -124,7 +137,7 @@ export async function readFilesToCheck(
     groups.push({ ...withUnread(group, skipped.get(config) ?? []), input: inputOf(words, inputFiles, deployments) })
   }
   noteNewerVersions(
-    groups.map(group => versionOf(group, given)),
+    groups.map(group => resolveKubernetesVersion(group, given)),
     terminal,
   )
   const uris = new Set(read.map(({ uri }) => uri))
@@ -156,18 +169,18 @@ function otherTemplatesIn(files: readonly SourceFile[], knownFiles: readonly { u
   const folders = knownFiles.flatMap(({ uri }) =>
     isChartFile(uri) ? `${uri.slice(0, -CHART_FILE.length)}templates/` : [],
   )
-  return new Set(files.filter(({ uri }) => !isManifest(uri) && folders.some(folder => uri.startsWith(folder))))
+  return new Set(files.filter(({ uri }) => !isManifestFileName(uri) && folders.some(folder => uri.startsWith(folder))))
 }
 
 function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup {
-  const added = missingIn([...group.files, ...group.around], unread)
+  const added = findMissingFiles([...group.files, ...group.around], unread)
   return { ...group, around: [...group.around, ...added], unchecked: new Set([...group.unchecked, ...added]) }
 }
 
 /** With the deployments of the options. */
 function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
   const needed = named.flatMap(({ others }) => others)
-  const around = missingIn(group.files, needed)
+  const around = findMissingFiles(group.files, needed)
   const values = named.flatMap(({ definition }) => definition.values ?? [])
   const foreign = new Set(named.flatMap(({ foreign }) => foreign))
   const templates = otherTemplatesIn(around, [...group.files, ...around])
@@ -177,8 +190,11 @@ function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
 
 /** With the charts and kustomizations that the files belong to. */
 function withFound(group: Files, inputs: readonly InputFile[], reader: ChartReader, cwd: string): FileGroup {
-  const charts = chartsAround(inputs, reader, cwd)
-  const around = missingIn(group.files, [...kustomizationsAround(reader, group.files, cwd), ...charts.all])
+  const charts = findEnclosingChartFiles(inputs, reader, cwd)
+  const around = findMissingFiles(group.files, [
+    ...findEnclosingKustomizations(reader, group.files, cwd),
+    ...charts.all,
+  ])
   const checked = otherTemplatesIn(charts.inPath, [...group.files, ...around])
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }
@@ -192,7 +208,7 @@ async function withConfigured(
 ): Promise<FileGroup> {
   const { config, files } = searchedGroup
   const { cwd } = terminal
-  const deployments = deploymentsIn(config, cwd)
+  const deployments = listConfiguredDeployments(config, cwd)
   const unread = deployments.flatMap(deployment => {
     const problem = deployment.outside?.get(folderOf(deployment))
     return problem ? reader.skip(folderOf(deployment), problem) : []
@@ -203,8 +219,8 @@ async function withConfigured(
   const used = inside.flatMap(deployment => {
     try {
       if (deployment.context !== undefined) return []
-      const find = () => [deploymentFiles(deployment, reader, cwd, onMissing)]
-      return unlessMissing(optionOf(deployment), find, onMissing).filter(({ manifests }) =>
+      const find = () => [readDeploymentFiles(deployment, reader, cwd, onMissing)]
+      return unlessMissing(formatDeploymentOption(deployment), find, onMissing).filter(({ manifests }) =>
         [...manifests, ...(deployment.values ?? [])].some(uri => paths.has(resolve(cwd, uri))),
       )
     } catch (error) {
@@ -214,11 +230,11 @@ async function withConfigured(
     }
   })
   if (used.length === 0) return group
-  const known = new Set(files.map(({ uri }) => pathOf(uri)))
-  const missing = used.flatMap(({ manifests }) => manifests.filter(uri => !known.has(pathOf(uri))))
-  const { read: rest } = await readFiles(findFiles(missing, terminal), terminal)
+  const known = new Set(files.map(({ uri }) => resolvePath(uri)))
+  const missing = used.flatMap(({ manifests }) => manifests.filter(uri => !known.has(resolvePath(uri))))
+  const { read: rest } = await readInputFiles(findInputFiles(missing, terminal), terminal)
   const needed = [...rest.map(file => fileOfText(file)), ...used.flatMap(({ others }) => others), ...unread]
-  const around = missingIn(files, [...group.around.filter(file => !group.unchecked.has(file)), ...needed])
+  const around = findMissingFiles(files, [...group.around.filter(file => !group.unchecked.has(file)), ...needed])
   const unchecked = around.filter(file => group.unchecked.has(file) || !group.around.includes(file))
   return { ...group, around, unchecked: new Set(unchecked), definitions: used.map(({ definition }) => definition) }
 }

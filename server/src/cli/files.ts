@@ -1,13 +1,13 @@
 import { relative, resolve } from 'node:path'
-import { isGoFile, isGoSource, isManifest, otherToolOf } from '../base/file-names.ts'
+import { findOtherToolByFileName, isGoFile, isGoSource, isManifestFileName } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
-import { cacheFolder, entriesFolder } from '../node/download/cache.ts'
-import { createPathCheck, isWithin } from '../node/files/boundary.ts'
-import { withSlashes } from '../node/files/configuration.ts'
-import { isDamaged } from '../node/files/read-file.ts'
+import { cacheEntriesFolder, downloadCacheFolder } from '../node/download/cache.ts'
+import { createPathCheck, isPathWithin } from '../node/files/boundary.ts'
+import { withForwardSlashes } from '../node/files/configuration.ts'
+import { isDamagedPath } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
-import { type FoundFile, filesBelow, isFileAt, pathBelow } from '../node/files/walk.ts'
+import { type FoundFile, isFileAt, listFilesBelow, relativePathBelow } from '../node/files/walk.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -30,7 +30,7 @@ export const PATHS_HELP = `A PATH is a file, a folder (all *.yaml, *.yml and *.j
 input. The default is the current folder. Files over 50 MB are only read if PATH names them.`
 
 /** The files that the command line names, without repetition, in the order of the arguments. */
-export function findFiles(words: readonly string[], terminal: Terminal, onMissing?: OnMissing): InputFile[] {
+export function findInputFiles(words: readonly string[], terminal: Terminal, onMissing?: OnMissing): InputFile[] {
   const files = new Map<string | number, InputFile>()
   for (const file of words.flatMap(word => unlessMissing(word, () => filesOf(word, terminal), onMissing))) {
     const key = file.path ?? file.descriptor
@@ -49,14 +49,14 @@ const namedTwice = (first: InputFile, second: InputFile): InputFile => ({
 const DESCRIPTOR = /^(?:-|\/dev\/stdin|\/(?:dev|proc\/self)\/fd\/(\d+))$/
 
 /** The open descriptor that an argument means: standard input, or a shell pipe as in `check <(helm template .)`. */
-export function descriptorOf(word: string): number | undefined {
+export function parseFileDescriptor(word: string): number | undefined {
   const match = DESCRIPTOR.exec(word)
   return match ? Number(match[1] ?? 0) : undefined
 }
 
 function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   if (word === '') throw new CommandError('PATH cannot be empty.')
-  const descriptor = descriptorOf(word)
+  const descriptor = parseFileDescriptor(word)
   if (descriptor !== undefined) {
     return [
       {
@@ -70,10 +70,10 @@ function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   }
   const path = resolve(cwd, word)
   const type = typeOf(tree, path)
-  if (type || isDamaged(path)) {
+  if (type || isDamagedPath(path)) {
     const problem = createPathCheck(tree, { cwd, named: [path] })(path)
     if (type === 'folder' && !problem) return inFolder(tree, word, cwd)
-    return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem, depth: 0 }]
+    return [{ uri: withForwardSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem, depth: 0 }]
   }
   if (isGlob(word)) return ofGlob(tree, word, cwd)
   throw new MissingError(`${word}: no such file or folder.`)
@@ -90,41 +90,43 @@ function typeOf(tree: FileTree, path: string) {
 
 /** In CI, the cache often has to be in the checkout. Its charts are not the user's files, unless the user names them. */
 function filesInNamed(tree: FileTree, folder: string, cwd: string): FoundFile[] {
-  const files = filesBelow(tree, folder, createPathCheck(tree, { cwd, named: [folder] }))
-  const downloads = entriesFolder(cacheFolder())
-  return isWithin(folder, downloads) && folder !== downloads
-    ? files.filter(({ path }) => !isWithin(downloads, path))
+  const files = listFilesBelow(tree, folder, createPathCheck(tree, { cwd, named: [folder] }))
+  const downloads = cacheEntriesFolder(downloadCacheFolder())
+  return isPathWithin(folder, downloads) && folder !== downloads
+    ? files.filter(({ path }) => !isPathWithin(downloads, path))
     : files
 }
 
 /** A folder without files to check is more likely a typo than intended. */
 function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   const path = resolve(cwd, word)
-  const prefix = withSlashes(word).replace(/\/+$/, '')
+  const prefix = withForwardSlashes(word).replace(/\/+$/, '')
   const files = filesInNamed(tree, path, cwd)
   // One file of each other tool is enough to say that its files are not read.
-  const samples = new Set(new Map(files.map(file => [otherToolOf(file.path), file])).values())
+  const samples = new Set(new Map(files.map(file => [findOtherToolByFileName(file.path), file])).values())
   const wanted = files.filter(
-    file => !file.isFile || isManifest(file.path) || (samples.has(file) && otherToolOf(file.path)),
+    file => !file.isFile || isManifestFileName(file.path) || (samples.has(file) && findOtherToolByFileName(file.path)),
   )
   if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
-  const goFiles = files.filter(file => file.isFile && isGoFile(file.path) && isGoSource(pathBelow(path, file.path)))
+  const goFiles = files.filter(
+    file => file.isFile && isGoFile(file.path) && isGoSource(relativePathBelow(path, file.path)),
+  )
   return [...wanted, ...goFiles].map(file => {
-    const below = withSlashes(pathBelow(path, file.path))
-    if (below === '') return inputOf(withSlashes(word), file, 0)
+    const below = withForwardSlashes(relativePathBelow(path, file.path))
+    if (below === '') return inputOf(withForwardSlashes(word), file, 0)
     return inputOf(prefix === '.' ? below : `${prefix}/${below}`, file, below.split('/').length)
   })
 }
 
 function ofGlob(tree: FileTree, word: string, cwd: string): InputFile[] {
-  const segments = withSlashes(word).split('/')
+  const segments = withForwardSlashes(word).split('/')
   const fixed = segments.slice(0, segments.findIndex(isGlob)).join('/')
   const prefix = fixed === '' && !word.startsWith('/') ? '' : `${fixed}/`
   const folder = resolve(cwd, prefix)
   const matches = compileGlob(segments.slice(prefix === '' ? 0 : fixed.split('/').length).join('/'))
   const below = typeOf(tree, folder) === 'folder' ? filesInNamed(tree, folder, cwd) : []
   const matchingFiles = below
-    .map(file => ({ file, name: withSlashes(relative(folder, file.path)) }))
+    .map(file => ({ file, name: withForwardSlashes(relative(folder, file.path)) }))
     .filter(({ file, name }) => !file.isFile || matches(name))
   if (matchingFiles.length === 0) throw new MissingError(`${word}: no matching files.`)
   return matchingFiles.map(({ file, name }) => inputOf(prefix + name, file, 0))
@@ -145,7 +147,7 @@ export const isFoundGoFile = ({ uri, depth }: InputFile): boolean => Boolean(dep
 export function goFilesOfModule({ tree, cwd }: Terminal): InputFile[] {
   if (!isFileAt(tree, resolve(cwd, 'go.mod'))) return []
   return filesInNamed(tree, cwd, cwd)
-    .map(file => ({ file, uri: withSlashes(pathBelow(cwd, file.path)) }))
+    .map(file => ({ file, uri: withForwardSlashes(relativePathBelow(cwd, file.path)) }))
     .filter(({ file, uri }) => file.isFile && isGoSource(uri))
     .map(({ file, uri }) => inputOf(uri, file, uri.split('/').length))
 }

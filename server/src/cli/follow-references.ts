@@ -3,16 +3,16 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import type { SourceText } from '../api/text.ts'
-import { isManifest } from '../base/file-names.ts'
+import { isManifestFileName } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
-import { isWithin } from '../node/files/boundary.ts'
+import { isPathWithin } from '../node/files/boundary.ts'
 import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import type { FoundFile } from '../node/files/walk.ts'
 import { VERSIONS } from '../objects/changes.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
-import { filesIn, type ReadVersions, uriOf } from './both-versions.ts'
+import { listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
 import { kustomizeFileAt } from './deployment-files.ts'
 import type { Reference } from './references.ts'
 
@@ -26,7 +26,7 @@ export interface Target {
 }
 
 /** All that the current files lead to, the most specific first. If a change removes a reference, the file that had it has changed. */
-export function followReferences(versions: ReadVersions): Target[] {
+export function followFileReferences(versions: ReadVersions): Target[] {
   const { after, baseline, findReferences } = versions
   // An ignored file can matter only because something names it.
   const searched = after.ignored.length + versions.before.ignored.length === 0 ? after.paths : []
@@ -40,7 +40,7 @@ export function followReferences(versions: ReadVersions): Target[] {
   function follow(reference: Reference, referrer: string): void {
     const origin = dirname(resolve(baseline.cwd, referrer))
     for (const path of pathsOf(reference, origin)) {
-      if (targets.has(path) || searched.some(folder => isWithin(folder, path))) continue
+      if (targets.has(path) || searched.some(folder => isPathWithin(folder, path))) continue
       const files = filesReadAt(path, origin, versions)
       targets.set(path, { path, reference, referrer, files })
       for (const file of files) {
@@ -77,7 +77,7 @@ function filesReadAt(path: string, origin: string, versions: ReadVersions): Targ
   const { cwd } = versions.baseline
   const [before, after] = VERSIONS.map(version => kustomizeFileAt(versions[version].reader.tree, path, cwd))
   const named = [before, after].flatMap(file => (file === undefined ? [] : { path: resolve(file) }))
-  return after === undefined ? [...named, ...filesIn(path, versions)] : named
+  return after === undefined ? [...named, ...listFilesInBothVersions(path, versions)] : named
 }
 
 function exists(tree: FileTree, path: string): boolean {
@@ -90,9 +90,9 @@ function exists(tree: FileTree, path: string): boolean {
 
 function referrerAt(path: string, { after, baseline }: ReadVersions): SourceText[] {
   try {
-    if (!isManifest(path) || after.reader.checkPath(path)) return []
+    if (!isManifestFileName(path) || after.reader.checkPath(path)) return []
     const { text } = decodeText(after.reader.tree.read(path, INPUT_LIMITS.foundFileBytes))
-    return [{ uri: uriOf(path, baseline.cwd), text }]
+    return [{ uri: relativeUriOfPath(path, baseline.cwd), text }]
   } catch {
     // If it has changed, it is reported itself.
     return []

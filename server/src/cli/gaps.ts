@@ -5,10 +5,10 @@ import { resolve } from 'node:path'
 import { DOWNLOAD_ADVICE } from '../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
-import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
+import { listAllGaps, loadAllDeployments } from '../features/query/deployments.ts'
 import type { Deployment } from '../workspace/deployment.ts'
 import { isSwitchedOn } from '../workspace/deployment.ts'
-import { isInside } from '../workspace/gitops/repository.ts'
+import { isInsideFolder } from '../workspace/gitops/repository.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { describeUnlisted } from '../workspace/unlisted.ts'
 import type { OpenGroup } from './group.ts'
@@ -21,9 +21,9 @@ const isAbout = ({ snapshot, deployment }: OpenGroup, { path }: Deployment): boo
   deployment === undefined || snapshot.nameOf(path) === deployment
 
 /** The deployments that a command is about. Charts are rendered for this. */
-export const deploymentsFor = (opened: OpenGroup, terminal: Terminal): Deployment[] =>
+export const deploymentsOfGroup = (opened: OpenGroup, terminal: Terminal): Deployment[] =>
   runWithProgress(
-    allDeployments(opened.snapshot, { ...opened.options, deployment: opened.deployment }),
+    loadAllDeployments(opened.snapshot, { ...opened.options, deployment: opened.deployment }),
     BUILDING,
     terminal,
   ).filter(deployment => isAbout(opened, deployment))
@@ -35,7 +35,7 @@ export const deploymentsFor = (opened: OpenGroup, terminal: Terminal): Deploymen
 export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isNew = (_: Gap) => true): void {
   const { cwd, err } = terminal
   const deploymentGaps = groups.flatMap(opened =>
-    deploymentsFor(opened, terminal).map(deployment => ({
+    deploymentsOfGroup(opened, terminal).map(deployment => ({
       opened,
       deployment,
       gaps: gapsToReport(deployment, opened).filter(isNew),
@@ -95,7 +95,7 @@ function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): G
   if (kustomization && isAround(snapshot.files.get(kustomization.object.uri))) return []
   const templates = once(() => [...deployment.files].filter(path => path.includes('templates/')).map(fileAt))
   // A file that is skipped was reported when it was found.
-  return allGapsOf(deployment, snapshot)
+  return listAllGaps(deployment, snapshot)
     .filter(({ isUnread }) => !isUnread)
     .filter(
       ({ template }) =>
@@ -107,7 +107,7 @@ function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: O
   const name = snapshot.nameOf(path)
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
   if (source === 'chart' && gap.dependency !== undefined) {
-    const isAlone = !group.definitions && snapshot.project().files.every(file => isInside(file.path, path))
+    const isAlone = !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
     const option = `--helm ${name} if it is next to this chart`
     if (gap.remote) return isAlone ? `${start} Use ${option}.` : start
     return `${start} Run "helm dependency build"${isAlone ? `, or use ${option}` : ''}.`

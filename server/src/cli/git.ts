@@ -26,7 +26,7 @@ const BEYOND: Record<string, string> = {
  * for plumbing commands such as rev-parse, ls-tree and cat-file, but not for those that compare or check out files, which
  * run the filters of the repository.
  */
-export function git(args: readonly string[], cwd: string, input = ''): Buffer {
+export function runGitReadOnly(args: readonly string[], cwd: string, input = ''): Buffer {
   const folders = programFolders()
   const program = findProgram('git', folders)
   if (program === undefined) throw new CommandError('--baseline git:… needs Git, which is not on PATH.')

@@ -7,12 +7,12 @@ import { runSync } from '../base/task.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
 import type { ConfigFile } from '../node/files/configuration.ts'
 import { isSwitchedOn } from '../workspace/deployment.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
-import { searchedFor } from '../workspace/unlisted.ts'
-import { userCache } from './cache.ts'
-import { chooseDeployment } from './deployment.ts'
+import { describeSearchedPlace } from '../workspace/unlisted.ts'
+import { openUserCache } from './cache.ts'
+import { filterGroupsByDeployment } from './deployment.ts'
 import type { NameObject } from './report.ts'
 import type { TextFile } from './text-file.ts'
 
@@ -38,19 +38,19 @@ export interface OpenGroup {
 }
 
 /** `texts` are its files after changes. */
-export function openGroup(
+export function openFileGroup(
   group: FileGroup,
   given: CheckOptions,
   texts: readonly SourceText[] = group.files,
 ): OpenGroup {
-  const options = optionsOf(group, given)
+  const options = resolveCheckOptions(group, given)
   const files = [...texts.map(text => fileOfText(text, options)), ...group.around]
-  const settings = { ...options, deployments: group.definitions, input: group.input, findDownload: userCache() }
+  const settings = { ...options, deployments: group.definitions, input: group.input, findDownload: openUserCache() }
   return { group, options, snapshot: createSnapshot(files, settings) }
 }
 
 /** All files as one cluster, with the configuration of the first one. The options name the deployment of --deployment. */
-export function openTogether(groups: readonly FileGroup[], given: CheckOptions, typed?: string): OpenGroup {
+export function openGroupsAsCluster(groups: readonly FileGroup[], given: CheckOptions, typed?: string): OpenGroup {
   const files = groups.flatMap(group => group.files)
   const around = groups.flatMap(group => group.around)
   const isSearched = groups.every(({ definitions }) => definitions === undefined)
@@ -58,17 +58,17 @@ export function openTogether(groups: readonly FileGroup[], given: CheckOptions, 
     config: groups[0]?.config,
     input: groups[0]?.input,
     files,
-    around: missingIn(files, around),
+    around: findMissingFiles(files, around),
     unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
     definitions: isSearched ? undefined : groups.flatMap(group => group.definitions ?? foundIn(group, given)),
   }
-  const [opened] = chooseDeployment([openGroup(mergedGroup, given)], typed) as [OpenGroup]
+  const [opened] = filterGroupsByDeployment([openFileGroup(mergedGroup, given)], typed) as [OpenGroup]
   return { ...opened, options: { ...opened.options, deployment: opened.deployment } }
 }
 
 /** The definitions of one configuration do not replace the search in the files of another. */
 function foundIn(group: FileGroup, given: CheckOptions): DeploymentDefinition[] {
-  const { built, charts } = runSync(openGroup(group, given).snapshot.deployments())
+  const { built, charts } = runSync(openFileGroup(group, given).snapshot.deployments())
   return [
     ...built
       .filter(isSwitchedOn)
@@ -78,27 +78,27 @@ function foundIn(group: FileGroup, given: CheckOptions): DeploymentDefinition[] 
 }
 
 /** Those that are needed and not among the files, each once. */
-export function missingIn(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
+export function findMissingFiles(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
   if (needed.length === 0) return []
-  const known = new Set(files.map(({ uri }) => pathOf(uri)))
+  const known = new Set(files.map(({ uri }) => resolvePath(uri)))
   return needed.filter(({ path }) => !known.has(path) && known.add(path))
 }
 
 type Configured = Pick<FileGroup, 'config'> & Partial<Pick<FileGroup, 'files'>>
 
 /** A running cluster knows its version better than the configuration. */
-export const versionOf = ({ config, files }: Configured, given: CheckOptions): string | undefined =>
+export const resolveKubernetesVersion = ({ config, files }: Configured, given: CheckOptions): string | undefined =>
   given.kubernetesVersion ?? files?.find(({ cluster }) => cluster)?.cluster?.version ?? config?.config.kubernetesVersion
 
 const storedFileIn = (groups: readonly FileGroup[]) =>
   groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
 
 /** Where a command has looked for objects of this kind. */
-export const searchedBy = (groups: readonly FileGroup[], kind: string): string =>
-  searchedFor(kind, storedFileIn(groups)?.cluster)
+export const describeSearchedInput = (groups: readonly FileGroup[], kind: string): string =>
+  describeSearchedPlace(kind, storedFileIn(groups)?.cluster)
 
 /** The user never sees the text of a cluster, so its places are the names of objects. */
-export function objectNames(groups: readonly FileGroup[]): NameObject | undefined {
+export function createObjectNamer(groups: readonly FileGroup[]): NameObject | undefined {
   const file = storedFileIn(groups)
   if (!file) return undefined
   return (uri, range) => {
@@ -109,11 +109,11 @@ export function objectNames(groups: readonly FileGroup[]): NameObject | undefine
 }
 
 /** Command-line options override the configuration; presets and feature gates are merged one by one. */
-export function optionsOf(group: Configured, given: CheckOptions): CheckOptions {
+export function resolveCheckOptions(group: Configured, given: CheckOptions): CheckOptions {
   const { featureGates, namespace, presets = [], rules, bucketPermission } = group.config?.config ?? {}
   return {
     ...given,
-    kubernetesVersion: limitToNewest(versionOf(group, given)),
+    kubernetesVersion: limitToNewest(resolveKubernetesVersion(group, given)),
     featureGates: { ...featureGates, ...given.featureGates },
     namespace: given.namespace ?? namespace,
     presets: [...presets, ...(given.presets ?? [])],

@@ -1,4 +1,4 @@
-import { readArguments } from './arguments.ts'
+import { parseCliArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 
 const HELP = `whichrule lsp: start the language server for editors.
@@ -35,6 +35,6 @@ export const lspCommand: Command = {
 
 /** With a transport, bin/whichrule.mjs starts the server instead of the command line. */
 function run(args: string[]): ExitStatus {
-  readArguments(args, OPTIONS)
+  parseCliArguments(args, OPTIONS)
   throw new CommandError('lsp is started by an editor and needs a transport: whichrule lsp --stdio.')
 }

@@ -1,4 +1,4 @@
-import { run } from './run.ts'
+import { runCli } from './run.ts'
 import { createTerminal } from './terminal.ts'
 
 const terminal = createTerminal(process)
@@ -10,6 +10,6 @@ process.on('uncaughtException', error => {
   process.exit(2)
 })
 
-void run(process.argv.slice(2), terminal).then(status => {
+void runCli(process.argv.slice(2), terminal).then(status => {
   process.exitCode = status
 })

@@ -38,7 +38,7 @@ export const BUCKET_HELP = `  --bucket-permission K=V    Names of a label-permis
                              Can be repeated. Default: those of the SD-EWAN operator.`
 
 /** Parses "annotation=NAME" and "resources=A,B", which can be repeated. */
-export function bucketOption(texts: readonly string[] | undefined): Partial<BucketPermission> | undefined {
+export function parseBucketOption(texts: readonly string[] | undefined): Partial<BucketPermission> | undefined {
   if (texts === undefined) return undefined
   return Object.fromEntries(texts.map(bucketPair))
 }
@@ -52,7 +52,7 @@ function bucketPair(text: string): [string, string | string[]] {
 }
 
 /** The text itself, if it is a supported version or range of versions. */
-export function versionOption(text: string | undefined): string | undefined {
+export function parseVersionOption(text: string | undefined): string | undefined {
   if (text === undefined || parseVersionRange(text)) return text
   throw new CommandError(versionProblem(text))
 }
@@ -64,8 +64,8 @@ export function noteNewerVersions(versions: readonly (string | undefined)[], ter
 }
 
 /** A single version, for a command that gives one answer. */
-export function oneVersion(text: string | undefined, command: string): string | undefined {
-  const version = versionOption(text)
+export function requireSingleVersion(text: string | undefined, command: string): string | undefined {
+  const version = parseVersionOption(text)
   const range = version === undefined ? undefined : parseVersionRange(version)
   if (range && range.from !== range.to)
     throw new CommandError(`${command} needs a single version, not the range ${version}.`)
@@ -73,7 +73,7 @@ export function oneVersion(text: string | undefined, command: string): string | 
 }
 
 /** Parses "A=true,B=false", which can be repeated. */
-export function gatesOption(texts: readonly string[] | undefined): Record<string, boolean> | undefined {
+export function parseFeatureGatesOption(texts: readonly string[] | undefined): Record<string, boolean> | undefined {
   if (texts === undefined) return undefined
   const pairs = texts.flatMap(text => text.split(',')).filter(pair => pair.trim() !== '')
   return Object.fromEntries(pairs.map(gatePair))
@@ -88,13 +88,13 @@ function gatePair(pair: string): [string, boolean] {
 }
 
 /** The text itself, if it can be the name of a namespace. */
-export function namespaceOption(text: string | undefined): string | undefined {
+export function parseNamespaceOption(text: string | undefined): string | undefined {
   if (text === undefined || isDns1123Label(text)) return text
   throw new CommandError(`--namespace ${text}: this is not the name of a namespace, such as shop.`)
 }
 
 /** One of an option's values. */
-export function choiceOption<T extends string>(
+export function parseChoiceOption<T extends string>(
   option: string,
   text: string | undefined,
   choices: readonly T[],

@@ -2,21 +2,21 @@ import type { ExplainOptions } from '../api/explanation.ts'
 import { listHolders, listPermissions } from '../features/query/permissions.ts'
 import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
-import { requestFilesOf } from '../workspace/request-files.ts'
+import { getRequestFiles } from '../workspace/request-files.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { readArguments } from './arguments.ts'
+import { parseCliArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, expandDeploymentOption, pathsOrDefault } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { jsonText } from './formats/json.ts'
-import { holdersText, permissionsText } from './formats/permissions.ts'
+import { formatJsonOutput } from './formats/json.ts'
+import { formatHoldersText, formatPermissionsText } from './formats/permissions.ts'
 import { reportMissingBases } from './gaps.ts'
-import { objectNames, openTogether } from './group.ts'
-import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption } from './options.ts'
+import { createObjectNamer, openGroupsAsCluster } from './group.ts'
+import { NAMESPACE_HELP, NAMESPACE_OPTION, parseChoiceOption, parseNamespaceOption } from './options.ts'
 import { runWithProgress } from './progress.ts'
 import type { View } from './report.ts'
-import { questionOf, splitRequest } from './requests.ts'
+import { clusterQuestionOfRequests, splitRequestArgument } from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 const FORMATS = ['text', 'json'] as const
@@ -65,27 +65,29 @@ export const permissionsCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = readArguments(args, OPTIONS)
+  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
   const isAsked = (typed.request ?? typed.as) !== undefined
-  const { request = typed.request, paths } = isAsked ? { paths: positionals } : splitRequest(positionals, terminal.cwd)
-  const values = withDeployment(typed, terminal)
-  const format = choiceOption('format', values.format, FORMATS) ?? 'text'
+  const { request = typed.request, paths } = isAsked
+    ? { paths: positionals }
+    : splitRequestArgument(positionals, terminal.cwd)
+  const values = expandDeploymentOption(typed, terminal)
+  const format = parseChoiceOption('format', values.format, FORMATS) ?? 'text'
   if ((values.as === undefined) === (request === undefined)) {
     throw new CommandError(`permissions needs either --as USER or a request in quotes, such as 'get secrets'.`)
   }
-  const given = { namespace: namespaceOption(values.namespace) }
+  const given = { namespace: parseNamespaceOption(values.namespace) }
   const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given, {
-    ...questionOf(request === undefined ? [] : [request]),
+    ...clusterQuestionOfRequests(request === undefined ? [] : [request]),
     analyzers: ['rbac'],
   })
-  const opened = openTogether(groups, given, values.deployment)
+  const opened = openGroupsAsCluster(groups, given, values.deployment)
   reportMissingBases([opened], terminal)
   const { snapshot, options } = opened
-  const view = { ...terminal, nameObject: objectNames(groups) }
+  const view = { ...terminal, nameObject: createObjectNamer(groups) }
   if (request !== undefined) return tellHolders(request, snapshot, options, format, view)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const listing = runWithProgress(listPermissions(who, snapshot, options), 'Listing permissions', terminal)
-  await terminal.out(format === 'json' ? jsonText(listing, view) : permissionsText(listing, view), format)
+  await terminal.out(format === 'json' ? formatJsonOutput(listing, view) : formatPermissionsText(listing, view), format)
   return listing.permissions.length > 0 ? 0 : 1
 }
 
@@ -98,7 +100,7 @@ async function tellHolders(
 ): Promise<ExitStatus> {
   const parsed = parseRequest(
     text,
-    requestFilesOf(snapshot),
+    getRequestFiles(snapshot),
     options.namespace ?? ANY_NAMESPACE,
     options.kubernetesVersion,
   )
@@ -106,6 +108,9 @@ async function tellHolders(
   const request = mainRequest(parsed)
   if (!request) throw new CommandError('this is not a request to the API server.')
   const listing = runWithProgress(listHolders(request, snapshot, options), 'Listing permissions', terminal)
-  await terminal.out(format === 'json' ? jsonText(listing, terminal) : holdersText(listing, request, terminal), format)
+  await terminal.out(
+    format === 'json' ? formatJsonOutput(listing, terminal) : formatHoldersText(listing, request, terminal),
+    format,
+  )
   return listing.holders.length > 0 ? 0 : 1
 }

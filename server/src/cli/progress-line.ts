@@ -1,4 +1,4 @@
-import { printable } from '../base/printable.ts'
+import { toPrintableLine } from '../base/printable.ts'
 import { PROGRESS_DELAY_MS } from '../base/progress.ts'
 
 /** The last line of a terminal, which says what a command is doing. */
@@ -26,7 +26,7 @@ export function createProgressLine(screen: Screen, env: NodeJS.ProcessEnv): Prog
     shownText = text
     drawnAt = performance.now()
     // A line that wraps could not be erased. Some terminals report 0 columns.
-    screen.write(ERASE_LINE + printable(text).slice(0, screen.columns ? screen.columns - 1 : undefined))
+    screen.write(ERASE_LINE + toPrintableLine(text).slice(0, screen.columns ? screen.columns - 1 : undefined))
   }
   const isDue = (): boolean =>
     shownText === '' ? performance.now() - silentSince >= PROGRESS_DELAY_MS : performance.now() - drawnAt >= REDRAW_MS

@@ -19,7 +19,7 @@ export function runWithProgress<T>(task: Task<T>, title: string, { progress }: P
 }
 
 /** The files in their order, while the terminal counts them. */
-export function* countFiles<T>(
+export function* iterateWithProgress<T>(
   files: readonly T[],
   title: string,
   { progress }: Pick<Terminal, 'progress'>,

@@ -2,33 +2,33 @@
 
 import type { RequestProblem } from '../api/request.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { requestFilesOf } from '../workspace/request-files.ts'
-import type { readArguments } from './arguments.ts'
+import { getRequestFiles } from '../workspace/request-files.ts'
+import type { parseCliArguments } from './arguments.ts'
 import { CommandError } from './command.ts'
 import { withConcernedChart } from './concerned-chart.ts'
-import { chooseDeployment, DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, withDeployment } from './deployment.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, expandDeploymentOption, filterGroupsByDeployment } from './deployment.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
-import { openGroup, openTogether } from './group.ts'
+import { openFileGroup, openGroupsAsCluster } from './group.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
-  bucketOption,
   CLUSTER_OPTIONS,
   GATES_HELP,
-  gatesOption,
   NAMESPACE_HELP,
-  namespaceOption,
-  oneVersion,
+  parseBucketOption,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  requireSingleVersion,
   VERSION_HELP,
 } from './options.ts'
 import {
-  distinctRequests,
-  questionOf,
-  questionOfFile,
+  clusterQuestionOfFile,
+  clusterQuestionOfRequests,
   type RequestContext,
   type RequestLine,
-  splitRequest,
+  readDistinctRequests,
+  splitRequestArgument,
 } from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -42,7 +42,7 @@ export const QUESTION_OPTIONS = {
 } as const
 
 /** `own`: the lines of the command's other options. */
-export const questionHelp = (extraOptions: string): string => `Options:
+export const formatQuestionHelp = (extraOptions: string): string => `Options:
   --request TEXT             The same as REQUEST: one line in quotes, or a document. Can be repeated.
   --requests FILE|-          A log, or a file with one request per line; - for standard input. Other lines
                              and repeats are skipped.
@@ -54,19 +54,19 @@ ${GATES_HELP}
 ${BUCKET_HELP}
   --help                     Show this help.`
 
-type Arguments = ReturnType<typeof readArguments<typeof QUESTION_OPTIONS>>
+type Arguments = ReturnType<typeof parseCliArguments<typeof QUESTION_OPTIONS>>
 
 /** The requests, and everything in the files that can answer them: by configuration (`chosen`), and as one cluster. */
 export async function openQuestions(command: string, { values: typed, positionals }: Arguments, terminal: Terminal) {
   const isAsked = (typed.request ?? typed.requests) !== undefined
-  const { request: first, paths } = isAsked ? { paths: positionals } : splitRequest(positionals, terminal.cwd)
-  const named = withDeployment(typed, terminal)
+  const { request: first, paths } = isAsked ? { paths: positionals } : splitRequestArgument(positionals, terminal.cwd)
+  const named = expandDeploymentOption(typed, terminal)
   const { request = first === undefined ? [] : [first], requests } = named
   const given = {
-    kubernetesVersion: oneVersion(named['kubernetes-version'], command),
-    featureGates: gatesOption(named['feature-gates']),
-    bucketPermission: bucketOption(named['bucket-permission']),
-    namespace: namespaceOption(named.namespace),
+    kubernetesVersion: requireSingleVersion(named['kubernetes-version'], command),
+    featureGates: parseFeatureGatesOption(named['feature-gates']),
+    bucketPermission: parseBucketOption(named['bucket-permission']),
+    namespace: parseNamespaceOption(named.namespace),
   }
   if ((request.length === 0) === (requests === undefined)) {
     const message = `${command} needs either a request in quotes, such as 'get pods -n shop', or --requests FILE.`
@@ -76,20 +76,20 @@ export async function openQuestions(command: string, { values: typed, positional
   const { values, folders } = await withConcernedChart(named, { paths, request, given }, terminal)
   const question =
     values.context === undefined || requests === undefined
-      ? questionOf(request)
-      : await questionOfFile(requests, terminal)
+      ? clusterQuestionOfRequests(request)
+      : await clusterQuestionOfFile(requests, terminal)
   const needsMarkers = requests !== undefined || question.analyzers?.includes('rbac') === true
   const { groups } = await readFilesToCheck(folders, terminal, values, given, { ...question, needsMarkers })
-  const opened = groups.map(group => openGroup(group, given))
-  const chosen = chooseDeployment(opened, values.deployment)
+  const opened = groups.map(group => openFileGroup(group, given))
+  const chosen = filterGroupsByDeployment(opened, values.deployment)
   reportMissingBases(chosen, terminal)
-  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openTogether(groups, given, values.deployment)
+  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, given, values.deployment)
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
-  const context = { files: requestFilesOf(together.snapshot), namespace, kubernetesVersion }
+  const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
   const lines =
     requests === undefined
       ? request.map(text => readRequest(text, context))
-      : distinctRequests(requests, terminal, context, command === 'allow')
+      : readDistinctRequests(requests, terminal, context, command === 'allow')
   return { lines, chosen, together }
 }
 

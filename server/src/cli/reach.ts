@@ -1,28 +1,28 @@
-import { joined } from '../analyzers/quoting.ts'
+import { joinShortList } from '../analyzers/quoting.ts'
 import type { Reach } from '../api/reach.ts'
 import { listConnections, listWorkloads, READABLE } from '../features/query/reach.ts'
 import { parseScope } from '../features/query/reach-scope.ts'
-import { nearestOf } from '../kubernetes/nearest.ts'
-import { similarName } from '../kubernetes/similar-name.ts'
-import { titleIn } from '../objects/applied-to.ts'
+import { findNearestBy } from '../kubernetes/nearest.ts'
+import { findSimilarlyNamed } from '../kubernetes/similar-name.ts'
+import { formatNamespacedName } from '../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../output/connections/formats.ts'
-import { readArguments } from './arguments.ts'
-import { paintFor } from './color.ts'
+import { parseCliArguments } from './arguments.ts'
+import { createPaint } from './color.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, expandDeploymentOption, pathsOrDefault } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { jsonText } from './formats/json.ts'
+import { formatJsonOutput } from './formats/json.ts'
 import { reportMissingBases, reportOtherGaps } from './gaps.ts'
-import { objectNames, openTogether, searchedBy } from './group.ts'
+import { createObjectNamer, describeSearchedInput, openGroupsAsCluster } from './group.ts'
 import {
   CLUSTER_OPTIONS,
-  choiceOption,
   GATES_HELP,
-  gatesOption,
   NAMESPACE_HELP,
-  namespaceOption,
-  oneVersion,
+  parseChoiceOption,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  requireSingleVersion,
   VERSION_HELP,
 } from './options.ts'
 import { runWithProgress } from './progress.ts'
@@ -70,23 +70,23 @@ export const reachCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = readArguments(args, OPTIONS)
-  const values = withDeployment(typed, terminal)
+  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
+  const values = expandDeploymentOption(typed, terminal)
   const { workload } = values
-  const format = choiceOption('format', values.format, REACH_FORMATS) ?? 'text'
+  const format = parseChoiceOption('format', values.format, REACH_FORMATS) ?? 'text'
   if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
     throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)
   }
   const options = {
-    kubernetesVersion: oneVersion(values['kubernetes-version'], 'reach'),
-    featureGates: gatesOption(values['feature-gates']),
-    namespace: namespaceOption(values.namespace),
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'reach'),
+    featureGates: parseFeatureGatesOption(values['feature-gates']),
+    namespace: parseNamespaceOption(values.namespace),
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
     analyzers: ['network-policy'],
     namespaces: workload?.includes('/') ? [parseScope(workload).namespace] : [],
   })
-  const opened = openTogether(groups, options, values.deployment)
+  const opened = openGroupsAsCluster(groups, options, values.deployment)
   reportMissingBases([opened], terminal)
   const { snapshot, options: settings } = opened
   const mostConnections = format === 'json' ? undefined : READABLE
@@ -98,15 +98,15 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (workload !== undefined) rejectAmbiguous(listing, workload)
   if (listing.inScope === 0) {
     reportOtherGaps([opened], terminal)
-    const source = searchedBy(groups, 'Pod')
+    const source = describeSearchedInput(groups, 'Pod')
     if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload, source)
     terminal.err(`whichrule: no workloads in ${source}.`)
     return 1
   }
-  const nameObject = objectNames(groups)
-  const { dim } = paintFor(terminal.color)
+  const nameObject = createObjectNamer(groups)
+  const { dim } = createPaint(terminal.color)
   await terminal.out(
-    format === 'json' ? jsonText(listing, { nameObject }) : formatReach(listing, format, dim, nameObject),
+    format === 'json' ? formatJsonOutput(listing, { nameObject }) : formatReach(listing, format, dim, nameObject),
     format,
   )
   return 0
@@ -118,10 +118,10 @@ function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: st
   const { namespace, name } = parseScope(workload)
   const closestWorkload =
     name === undefined
-      ? nearestOf(namespace ?? '', workloads, candidate => candidate.namespace)
-      : (workloads.find(candidate => candidate.name === name) ?? similarName({ namespace, name }, workloads))
+      ? findNearestBy(namespace ?? '', workloads, candidate => candidate.namespace)
+      : (workloads.find(candidate => candidate.name === name) ?? findSimilarlyNamed({ namespace, name }, workloads))
   const hint = closestWorkload
-    ? ` Did you mean ${titleIn(closestWorkload.namespace, name === undefined ? '*' : closestWorkload.name)}?`
+    ? ` Did you mean ${formatNamespacedName(closestWorkload.namespace, name === undefined ? '*' : closestWorkload.name)}?`
     : ''
   throw new CommandError(`no workload ${workload} in ${source}.${hint}`)
 }
@@ -130,7 +130,7 @@ function rejectAmbiguous({ ends, inScope }: Reach, workload: string): void {
   const named = ends.slice(0, inScope).flatMap(end => (end.type === 'workload' ? end : []))
   if (new Set(named.map(({ namespace }) => namespace)).size < 2) return
   throw new CommandError(
-    `several namespaces have a workload ${workload}. Use ${joined(
+    `several namespaces have a workload ${workload}. Use ${joinShortList(
       named.map(({ title }) => title),
       'or',
     )}.`,

@@ -4,11 +4,16 @@ import { posix } from 'node:path'
 import type { SourceText } from '../api/text.ts'
 import type { StructReader } from '../objects/struct-reader.ts'
 import { isChartFile } from '../workspace/charts/find-charts.ts'
-import { deployerKindOf, mayHaveEntryPoint, specOf, structAt } from '../workspace/gitops/kinds.ts'
-import { literalPart } from '../workspace/gitops/repository.ts'
-import { generatorFilesOf } from '../workspace/kustomize/generators.ts'
-import { helmChartsOf } from '../workspace/kustomize/helm-charts.ts'
-import { filesOf, isKustomization, pathOf, readKustomization } from '../workspace/kustomize/kustomization.ts'
+import { deployerKindOf, mayHaveEntryPoint, readSpec, structAt } from '../workspace/gitops/kinds.ts'
+import { literalPathPart } from '../workspace/gitops/repository.ts'
+import { listGeneratorFiles } from '../workspace/kustomize/generators.ts'
+import { listHelmChartItems } from '../workspace/kustomize/helm-charts.ts'
+import {
+  isKustomization,
+  listKustomizationInputs,
+  readKustomization,
+  resolvePath,
+} from '../workspace/kustomize/kustomization.ts'
 import { fileOfText } from '../workspace/source-file.ts'
 
 export interface Reference {
@@ -43,10 +48,12 @@ function referencesOf(file: SourceText): Reference[] {
 
 function referencesOfKustomization(file: SourceText): Reference[] {
   const kustomizations = fileOfText(file).documents().flatMap(readKustomization)
-  const charts = kustomizations.flatMap(helmChartsOf)
+  const charts = kustomizations.flatMap(listHelmChartItems)
   return [
-    ...kustomizations.flatMap(filesOf).map((path): Reference => ({ path, reader: 'kustomize' })),
-    ...kustomizations.flatMap(generatorFilesOf).map((path): Reference => ({ path, reader: 'kustomize', isData: true })),
+    ...kustomizations.flatMap(listKustomizationInputs).map((path): Reference => ({ path, reader: 'kustomize' })),
+    ...kustomizations
+      .flatMap(listGeneratorFiles)
+      .map((path): Reference => ({ path, reader: 'kustomize', isData: true })),
     ...charts.map(({ folder }): Reference => ({ path: folder, reader: 'helm' })),
     ...charts.flatMap(chart => chart.valuesFiles).map((path): Reference => ({ path, reader: 'helm', isData: true })),
   ]
@@ -54,7 +61,7 @@ function referencesOfKustomization(file: SourceText): Reference[] {
 
 const localDependenciesOf = ({ uri, text }: SourceText): Reference[] =>
   Array.from(text.matchAll(/file:\/\/([^\s"',}]+)/g), ([, path]) => ({
-    path: pathOf(uri, `../${path}`),
+    path: resolvePath(uri, `../${path}`),
     reader: 'helm',
   }))
 
@@ -62,7 +69,7 @@ const referencesOfDeployers = (file: SourceText): Reference[] =>
   fileOfText(file)
     .objects()
     .filter(deployerKindOf)
-    .map(specOf)
+    .map(readSpec)
     .flatMap(spec => [
       ...referencesOfFlux(spec),
       ...[spec, structAt(spec, 'template', 'spec')].flatMap(referencesOfApplication),
@@ -109,4 +116,4 @@ function referencesOfGenerators(owner: StructReader): Reference[] {
 
 /** A pattern means the folder around all of its matches. A path that starts with a variable comes from a generator. */
 const fromTop = (path: string, isData = false): Reference[] =>
-  /^(?:\.\/)?[{$\ue000]/.test(path) ? [] : [{ path: literalPart(path), reader: 'gitops', isData }]
+  /^(?:\.\/)?[{$\ue000]/.test(path) ? [] : [{ path: literalPathPart(path), reader: 'gitops', isData }]

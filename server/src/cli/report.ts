@@ -47,14 +47,14 @@ export type CheckFormat = (report: CheckReport, view: View) => string
 
 export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'information', 'hint']
 
-export const isAtLeast =
+export const hasSeverityAtLeast =
   (least: Severity) =>
   ({ severity }: Problem): boolean =>
     SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf(least)
 
 /** The report without problems that are less severe. */
-export function withSeverity(report: CheckReport, least: Severity): CheckReport {
-  const isShown = isAtLeast(least)
+export function filterReportBySeverity(report: CheckReport, least: Severity): CheckReport {
+  const isShown = hasSeverityAtLeast(least)
   return {
     ...report,
     problems: report.problems.filter(isShown),
@@ -63,7 +63,8 @@ export function withSeverity(report: CheckReport, least: Severity): CheckReport 
 }
 
 /** Why a problem needs --unsafe; undefined if it has a safe fix, or none that --fix applies. */
-export const riskOf = (fixes: readonly Fix[]): FixRisk | undefined =>
+export const riskOfFixes = (fixes: readonly Fix[]): FixRisk | undefined =>
   fixes.some(({ safe }) => safe) ? undefined : fixes.find(({ risk }) => risk !== undefined)?.risk
 
-export const isFailure = (report: CheckReport): boolean => report.problems.some(({ severity }) => severity === 'error')
+export const isFailedReport = (report: CheckReport): boolean =>
+  report.problems.some(({ severity }) => severity === 'error')

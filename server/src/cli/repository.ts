@@ -1,7 +1,7 @@
 /** Reads the blobs of a Git repository with few runs of Git. */
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { TooLargeError } from '../node/files/read-file.ts'
-import { GitError, git } from './git.ts'
+import { GitError, runGitReadOnly } from './git.ts'
 
 export interface Repository {
   run(args: string[], input?: string): Buffer
@@ -12,16 +12,16 @@ export interface Repository {
 
 type Failure = (details?: string) => Error
 
-export function runGit(args: string[], cwd: string, failure: Failure, input?: string): Buffer {
+export function runGitOrFail(args: string[], cwd: string, failure: Failure, input?: string): Buffer {
   try {
-    return git(args, cwd, input)
+    return runGitReadOnly(args, cwd, input)
   } catch (error) {
     throw error instanceof GitError ? failure(error.message) : error
   }
 }
 
 export function openRepository(folder: string, failure: Failure): Repository {
-  const run = (args: string[], input?: string) => runGit(args, folder, failure, input)
+  const run = (args: string[], input?: string) => runGitOrFail(args, folder, failure, input)
   const ask = (option: string, ids: readonly string[]) => run(['cat-file', option], ids.map(id => `${id}\n`).join(''))
   const [blobs, sizes, expected] = [
     new Map<string, Buffer>(),

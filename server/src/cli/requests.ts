@@ -1,22 +1,22 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { ParsedRequest, Request } from '../api/request.ts'
-import { counted } from '../base/wording.ts'
-import { analyzersFor } from '../features/query/answers.ts'
+import { countInWords } from '../base/wording.ts'
+import { findAnsweringAnalyzers } from '../features/query/answers.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
-import { openRegularFile, systemReason } from '../node/files/read-file.ts'
-import { flowKey, isDenial } from '../request/flow/flow.ts'
-import { flowsIn } from '../request/flow/parse.ts'
+import { describeSystemError, openRegularFile } from '../node/files/read-file.ts'
+import { flowKey, isDeniedFlow } from '../request/flow/flow.ts'
+import { readHubbleFlows } from '../request/flow/parse.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { isErrorText, parseRequest } from '../request/parse-request.ts'
 import { isPodError } from '../request/pod-errors.ts'
 import { requestProblem } from '../request/problem.ts'
-import { namespacesIn } from '../workspace/scenarios/target-namespaces.ts'
+import { listRequestNamespaces } from '../workspace/scenarios/target-namespaces.ts'
 import { CommandError } from './command.ts'
-import { descriptorOf } from './files.ts'
+import { parseFileDescriptor } from './files.ts'
 import type { Terminal } from './terminal.ts'
-import { streamOf } from './text-file.ts'
+import { streamOfDescriptor } from './text-file.ts'
 
 /** The requests of one text. */
 export type RequestLine = Exclude<ParsedRequest, { problem: unknown }>
@@ -30,13 +30,16 @@ export interface RequestContext {
 }
 
 /** Takes the request from the first argument. Every request has a space, an arrow or a brace, and is not the name of a file. */
-export function splitRequest(words: readonly string[], cwd: string): { request?: string; paths: readonly string[] } {
+export function splitRequestArgument(
+  words: readonly string[],
+  cwd: string,
+): { request?: string; paths: readonly string[] } {
   const [first = '', ...paths] = words
   return /\s|->|→|^\{"/.test(first) && !existsSync(resolve(cwd, first)) ? { request: first, paths } : { paths: words }
 }
 
 /** Reads `--requests`, without repeats. Other lines are only counted, because most lines of a log are not requests. */
-export async function* distinctRequests(
+export async function* readDistinctRequests(
   source: string,
   terminal: Terminal,
   context: RequestContext,
@@ -64,12 +67,12 @@ export async function* distinctRequests(
   }
   if (skipped === 0) return
   if (seen.size === 0) throw new CommandError(`${source} has no request. ${example.text}`)
-  terminal.err(`whichrule: skipped ${counted(skipped, 'line')} without a request. ${example.text}`)
+  terminal.err(`whichrule: skipped ${countInWords(skipped, 'line')} without a request. ${example.text}`)
 }
 
 function parseLogLine(text: string, context: RequestContext, hasErrors: boolean): ParsedRequest {
-  const flows = flowsIn(text)
-  if (flows.length > 0 && !flows.some(isDenial))
+  const flows = readHubbleFlows(text)
+  if (flows.length > 0 && !flows.some(isDeniedFlow))
     return requestProblem(0, 'In a log of flows, only the connections that a policy dropped count.')
   if (hasErrors && !isErrorText(text)) return requestProblem(0, 'In a log with errors, only the errors count.')
   return parseRequest(text, context.files, context.namespace, context.kubernetesVersion)
@@ -82,14 +85,17 @@ const repeatKey = (request: Request): string =>
 async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ number: number; text: string }> {
   let number = 0
   try {
-    const stream = streamOf(descriptorOf(source) ?? openRegularFile(resolve(terminal.cwd, source)), terminal.stdin)
+    const stream = streamOfDescriptor(
+      parseFileDescriptor(source) ?? openRegularFile(resolve(terminal.cwd, source)),
+      terminal.stdin,
+    )
     for await (const line of readRequestLines(stream)) {
       number++
       const text = line.trim()
       if (text !== '' && !text.startsWith('#')) yield { number, text: unquoted(text) }
     }
   } catch (error) {
-    throw new CommandError(`${source} cannot be read: ${systemReason(error)}.`)
+    throw new CommandError(`${source} cannot be read: ${describeSystemError(error)}.`)
   }
 }
 
@@ -122,11 +128,12 @@ async function* readRequestLines(stream: AsyncIterable<Buffer | string>): AsyncG
 }
 
 /** What these requests need of a cluster. */
-export const questionOf = (texts: readonly string[]): ClusterQuestion => texts.reduce(withNeedsOf, NOTHING)
+export const clusterQuestionOfRequests = (texts: readonly string[]): ClusterQuestion =>
+  texts.reduce(withNeedsOf, NOTHING)
 
 /** The same for `--requests`. A pipe can only be read once, and its answers do not wait for its end, so it needs everything. */
-export async function questionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
-  if (descriptorOf(source) !== undefined) return {}
+export async function clusterQuestionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
+  if (parseFileDescriptor(source) !== undefined) return {}
   let question = NOTHING
   for await (const { text } of textLines(source, terminal)) question = withNeedsOf(question, text)
   return question === NOTHING ? {} : question
@@ -139,11 +146,11 @@ function withNeedsOf({ analyzers = [], namespaces = [] }: ClusterQuestion, text:
   const parsed = parseRequest(text, undefined, '')
   const requests = 'requests' in parsed ? parsed.requests : []
   const likely = isPodError(text) ? (['network-policy', 'csi-driver'] as const) : (['rbac'] as const)
-  const needed = requests.length > 0 ? requests.flatMap(analyzersFor) : likely
+  const needed = requests.length > 0 ? requests.flatMap(findAnsweringAnalyzers) : likely
   return {
     analyzers: [...new Set([...analyzers, ...needed])],
     // Each one costs a call for each resource, and a log can name hundreds.
     namespaces:
-      namespaces.length > 0 ? namespaces : [...new Set(requests.flatMap(namespacesIn).filter(isDns1123Label))],
+      namespaces.length > 0 ? namespaces : [...new Set(requests.flatMap(listRequestNamespaces).filter(isDns1123Label))],
   }
 }

@@ -3,13 +3,13 @@
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
-import { isManifest } from '../base/file-names.ts'
+import { isManifestFileName } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize, memoizeByObject } from '../base/memoize.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
-import { childOf } from '../node/files/walk.ts'
+import { joinChildPath } from '../node/files/walk.ts'
 import { CHART_FILE } from '../workspace/charts/find-charts.ts'
-import { openRepository, type Repository, runGit } from './repository.ts'
+import { openRepository, type Repository, runGitOrFail } from './repository.ts'
 import type { Terminal } from './terminal.ts'
 
 /** "120000" for a link, "160000" for a submodule, "040000" for a folder. The modes of regular files start with 100. */
@@ -39,7 +39,8 @@ export function openRevision(
   { cwd, tree }: Pick<Terminal, 'cwd' | 'tree'>,
   failure: Failure,
 ): EarlierTree {
-  const ask = (args: string[], reason: string) => runGit(args, cwd, details => failure(reason, details)).toString()
+  const ask = (args: string[], reason: string) =>
+    runGitOrFail(args, cwd, details => failure(reason, details)).toString()
   const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel'], NO_WORK_TREE)
   const [, isShallow, top = ''] = /^(?:(true)|false)\r?\n(.*?)\r?\n$/s.exec(place) ?? []
   const commit = findCommit(revision, ask, isShallow ? ` ${SHALLOW_CLONE}` : '')
@@ -78,14 +79,14 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
   )
   const expect = (path: string, { type, id, repository }: Entry) => {
     const isChanged = () => type === 'link' || !unchangedContent(workTree, path, id, INPUT_LIMITS.foundFileBytes)
-    if (type === 'link' || (type === 'file' && (isManifest(path) || isInChart(dirname(path)))))
+    if (type === 'link' || (type === 'file' && (isManifestFileName(path) || isInChart(dirname(path)))))
       repository.expect(id, isChanged)
   }
   const known = new Map<string, string>()
   /** A link that leads back to itself stays, and has no type. */
   function realPath(path: string): string {
     if (path === dirname(path) || known.has(path)) return known.get(path) ?? path
-    const inRealFolder = childOf(realPath(dirname(path)), basename(path))
+    const inRealFolder = joinChildPath(realPath(dirname(path)), basename(path))
     known.set(path, inRealFolder)
     const real = inRealFolder === path ? follow(inRealFolder) : realPath(inRealFolder)
     known.set(path, real)
@@ -125,7 +126,7 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
       const real = realPath(folder)
       if (isOnDisk(real)) return DISK.entries(real)
       return Array.from(folders.get(real) ?? [], ([name, entry]) => {
-        expect(childOf(real, name), entry)
+        expect(joinChildPath(real, name), entry)
         return { name, isFile: () => entry.type === 'file', isDirectory: () => entry.type === 'folder' }
       })
     },
@@ -171,7 +172,7 @@ function addCommit(folders: Folders, commit: string, top: string, repository: Re
   const add = (name: string, type: Entry['type'], id = '') => {
     // A commit can have any name, also "..".
     if (/(?:^|[/\\])\.{0,2}(?:[/\\]|$)/.test(name)) return
-    const path = childOf(top, name.replaceAll('/', sep))
+    const path = joinChildPath(top, name.replaceAll('/', sep))
     const siblings = folders.get(dirname(path))
     if (!siblings || siblings.has(basename(path))) return
     siblings.set(basename(path), { type, id, repository })

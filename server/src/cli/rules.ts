@@ -1,9 +1,9 @@
 import { wrapWords } from '../base/wording.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { ruleById, ruleIds, rulePages } from '../rules/index.ts'
-import { docsPage, presetOf, type RulePage } from '../rules/rule-page.ts'
-import { readArguments } from './arguments.ts'
-import { type Paint, paintFor } from './color.ts'
+import { presetOfRule, type RulePage, ruleDocsPath } from '../rules/rule-page.ts'
+import { parseCliArguments } from './arguments.ts'
+import { createPaint, type Paint } from './color.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -24,8 +24,8 @@ export const rulesCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { positionals } = readArguments(args, {})
-  const paint = paintFor(terminal.color)
+  const { positionals } = parseCliArguments(args, {})
+  const paint = createPaint(terminal.color)
   const parts = positionals.length === 0 ? [list(rulePages, paint)] : positionals.map(word => named(word, paint))
   await terminal.out(parts.join('\n'))
   return 0
@@ -34,9 +34,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
 function named(word: string, paint: Paint): string {
   const page = ruleById(word)
   if (page) return describe(page, paint)
-  const group = rulePages.filter(rule => rule.id.startsWith(`${word}/`) || presetOf(rule) === word)
+  const group = rulePages.filter(rule => rule.id.startsWith(`${word}/`) || presetOfRule(rule) === word)
   if (group.length > 0) return list(group, paint)
-  const guess = nearest(word, ruleIds)
+  const guess = findNearestWord(word, ruleIds)
   const hint = guess === undefined ? 'To list all rules, run whichrule rules.' : `Did you mean ${guess}?`
   throw new CommandError(`unknown rule ${word}. ${hint}`)
 }
@@ -47,7 +47,7 @@ function list(pages: readonly RulePage[], paint: Paint): string {
     .map(rule => {
       const { id, severity, docs } = rule
       const word = paint.severity(severity, severity.padEnd(11))
-      return `${id.padEnd(width)}  ${presetOf(rule).padEnd(11)}  ${word}  ${docs.finds}\n`
+      return `${id.padEnd(width)}  ${presetOfRule(rule).padEnd(11)}  ${word}  ${docs.finds}\n`
     })
     .join('')
 }
@@ -56,14 +56,14 @@ function describe(rule: RulePage, paint: Paint): string {
   const { id, severity, docs } = rule
   const { finds, why, ignores, fixes, bad, good } = docs
   const parts = [
-    `${paint.bold(id)} (${paint.severity(severity, severity)}, preset ${presetOf(rule)})`,
+    `${paint.bold(id)} (${paint.severity(severity, severity)}, preset ${presetOfRule(rule)})`,
     wrapped(finds),
     ...why.split('\n\n').map(wrapped),
     ...(ignores === undefined ? [] : [wrapped(`Exceptions: ${ignores}`)]),
     ...(fixes === undefined ? [] : [wrapped(`Fix: ${fixes}`)]),
     ...(bad === undefined ? [] : [`${paint.bold('Reported:')}\n\n${indented(bad)}`]),
     ...(good === undefined ? [] : [`${paint.bold('Correct:')}\n\n${indented(good)}`]),
-    paint.dim(docsPage(id)),
+    paint.dim(ruleDocsPath(id)),
   ]
   return `${parts.join('\n\n')}\n`
 }

@@ -1,4 +1,4 @@
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { allowCommand } from './allow.ts'
 import { checkCommand } from './check.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
@@ -42,7 +42,7 @@ ${COMMANDS.map(({ name, summary }) => `  ${name.padEnd(11)} ${summary}`).join('\
 `
 
 /** Runs a command line: takes the arguments after the program's name, and returns the exit status. */
-export async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+export async function runCli(args: string[], terminal: Terminal): Promise<ExitStatus> {
   try {
     const status = await dispatch(args, terminal)
     return terminal.hasFailed() ? 2 : status
@@ -68,7 +68,7 @@ function commandOf(name: string): Command {
   const command = COMMANDS.find(known => known.name === name)
   if (command) return command
   const names = COMMANDS.map(known => known.name)
-  const guess = nearest(name, names)
+  const guess = findNearestWord(name, names)
   const hint = guess === undefined ? `Commands: ${names.join(', ')}.` : `Did you mean ${guess}?`
   throw new CommandError(`unknown command ${name}. ${hint}`)
 }

@@ -4,31 +4,31 @@ import { inDefaultNamespace } from '../objects/applied-to.ts'
 import { isKustomization } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot } from '../workspace/snapshot.ts'
 import { wholeFile } from '../workspace/source-file.ts'
-import { readArguments } from './arguments.ts'
+import { parseCliArguments } from './arguments.ts'
 import type { Command, ExitStatus } from './command.ts'
 import {
-  chooseDeployment,
   DEPLOYMENT_HELP,
   DEPLOYMENT_OPTIONS,
   definesDeployment,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
   pathsOrDefault,
-  withDeployment,
 } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { servedYaml } from './formats/served.ts'
-import { deploymentsFor, reportGaps } from './gaps.ts'
-import { type FileGroup, openGroup, optionsOf, searchedBy } from './group.ts'
+import { formatServedYaml } from './formats/served.ts'
+import { deploymentsOfGroup, reportGaps } from './gaps.ts'
+import { describeSearchedInput, type FileGroup, openFileGroup, resolveCheckOptions } from './group.ts'
 import {
   CLUSTER_OPTIONS,
   GATES_HELP,
-  gatesOption,
   NAMESPACE_HELP,
-  namespaceOption,
-  oneVersion,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  requireSingleVersion,
   VERSION_HELP,
 } from './options.ts'
-import { countFiles } from './progress.ts'
+import { iterateWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule served: print objects as the API server stores them.
@@ -65,12 +65,12 @@ export const servedCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values: typed, positionals } = readArguments(args, { ...CLUSTER_OPTIONS, ...DEPLOYMENT_OPTIONS })
-  const values = withDeployment(typed, terminal)
+  const { values: typed, positionals } = parseCliArguments(args, { ...CLUSTER_OPTIONS, ...DEPLOYMENT_OPTIONS })
+  const values = expandDeploymentOption(typed, terminal)
   const given = {
-    kubernetesVersion: oneVersion(values['kubernetes-version'], 'served'),
-    featureGates: gatesOption(values['feature-gates']),
-    namespace: namespaceOption(values.namespace),
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'served'),
+    featureGates: parseFeatureGatesOption(values['feature-gates']),
+    namespace: parseNamespaceOption(values.namespace),
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
     onlyPolicies: true,
@@ -79,20 +79,20 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     definesDeployment(values) || values.deployment !== undefined
       ? serveDeployments(groups, given, values.deployment, terminal)
       : groups.flatMap(group =>
-          Array.from(countFiles(group.files, 'Checking files', terminal), file =>
-            serveText(file, optionsOf(group, given)),
+          Array.from(iterateWithProgress(group.files, 'Checking files', terminal), file =>
+            serveText(file, resolveCheckOptions(group, given)),
           ),
         )
   let printed = 0
   for (const { served, rejections } of results) {
-    for (const object of served) await terminal.out((printed++ > 0 ? '---\n' : '') + servedYaml(object))
+    for (const object of served) await terminal.out((printed++ > 0 ? '---\n' : '') + formatServedYaml(object))
     for (const { uri, range, message } of rejections)
       terminal.err(`${uri}:${range.start.line + 1}:${range.start.character + 1}: ${message}`)
   }
   const isRejected = results.some(({ rejections }) => rejections.length > 0)
   if (printed === 0 && !isRejected)
     terminal.err(
-      `whichrule: no NetworkPolicies, roles, bindings, ServiceAccounts or CSIDrivers in ${searchedBy(groups, 'Role')}.`,
+      `whichrule: no NetworkPolicies, roles, bindings, ServiceAccounts or CSIDrivers in ${describeSearchedInput(groups, 'Role')}.`,
     )
   return printed > 0 && !isRejected ? 0 : 1
 }
@@ -107,16 +107,16 @@ function serveDeployments(
   terminal: Terminal,
 ): Served[] {
   const whole = groups.map(group => {
-    const { snapshot, ...opened } = openGroup(group, given)
+    const { snapshot, ...opened } = openFileGroup(group, given)
     const files = [...snapshot.files.values()].map(file =>
       group.around.includes(file) && file.objects().length === 0 ? { ...file, isWhole: true } : wholeFile(file),
     )
     return { ...opened, snapshot: createSnapshot(files, snapshot.settings) }
   })
-  const chosen = chooseDeployment(whole, name)
+  const chosen = filterGroupsByDeployment(whole, name)
   reportGaps(chosen, terminal)
   return chosen.flatMap(opened =>
-    deploymentsFor(opened, terminal).map(({ source, path, files, resources }) => {
+    deploymentsOfGroup(opened, terminal).map(({ source, path, files, resources }) => {
       const { fileAt } = opened.snapshot.project()
       if ([...files].some(filePath => isKustomization(filePath) && NOT_BUILT.test(fileAt(filePath)?.text() ?? '')))
         terminal.err(

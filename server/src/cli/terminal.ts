@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { printable } from '../base/printable.ts'
+import { toPrintableLine } from '../base/printable.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
 import { printableOutput } from './printable.ts'
 import { createProgressLine } from './progress-line.ts'
@@ -48,7 +48,7 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Proce
   const err = (line: string, details = ''): void => {
     progressLine.makeRoom()
     stderr.write(
-      printableOutput(`${printable(line)}\n${details}`, 'text', false)
+      printableOutput(`${toPrintableLine(line)}\n${details}`, 'text', false)
         .trimEnd()
         .concat('\n'),
     )

@@ -1,17 +1,17 @@
 import { createReadStream } from 'node:fs'
-import { mayHaveMarkers } from '../base/file-names.ts'
+import { mayHaveGoMarkers } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
 import { OutsideError } from '../node/files/boundary.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
-import { readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
+import { describeSystemError, readStream, TooLargeError } from '../node/files/read-file.ts'
 import { createFile, replaceFile } from '../node/files/replace-file.ts'
-import { uninterrupted } from '../node/files/uninterrupted.ts'
+import { runUninterrupted } from '../node/files/uninterrupted.ts'
 import type { StoredCluster } from '../workspace/source-file.ts'
 import { type SourceFile, unreadFile } from '../workspace/source-file.ts'
-import { createFileRoom } from './file-room.ts'
+import { createInputBudget } from './file-room.ts'
 import type { InputFile } from './files.ts'
-import { countFiles } from './progress.ts'
+import { iterateWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
 
 /** A text, with what is needed to write it back to its file in the same encoding. */
@@ -39,13 +39,13 @@ interface SkippedFile {
  * Reads all readable files. The others are reported, and the command fails at its end. It does not fail because of files that are
  * never read in a folder: those over the limit, and links that lead out of it.
  */
-export async function readFiles(files: readonly InputFile[], terminal: Terminal): Promise<ReadFiles> {
+export async function readInputFiles(files: readonly InputFile[], terminal: Terminal): Promise<ReadFiles> {
   const read: TextFile[] = []
-  const whyNoRoom = createFileRoom(terminal)
+  const whyNoRoom = createInputBudget(terminal)
   const unread: SourceFile[] = []
   const oversized: SkippedFile[] = []
   const overTotal: SkippedFile[] = []
-  for (const file of countFiles(files, 'Reading files', terminal)) {
+  for (const file of iterateWithProgress(files, 'Reading files', terminal)) {
     const isFound = file.limit === INPUT_LIMITS.foundFileBytes
     try {
       if (file.problem !== undefined) throw file.problem
@@ -60,7 +60,7 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
         unread.push(unreadFile(file.uri, error.message))
         const remedy = `To read it, pass its ${error.hasWorkTree ? 'real ' : ''}path.`
         terminal.err(`whichrule: ${file.uri} was skipped: ${error.message}. ${remedy}`)
-      } else terminal.fail(`${file.uri} cannot be read: ${systemReason(error)}.`)
+      } else terminal.fail(`${file.uri} cannot be read: ${describeSystemError(error)}.`)
     }
   }
   for (const message of skipMessages(oversized)) terminal.err(`whichrule: ${message}`)
@@ -80,8 +80,8 @@ const skipMessages = (files: readonly SkippedFile[]): string[] =>
   )
 
 /** A file that only a build reads is not a reason to fail. */
-export const reportUnread = (uri: string, error: unknown, { err }: Terminal): void =>
-  err(`whichrule: ${uri} was skipped: ${systemReason(error)}.`)
+export const reportUnreadFile = (uri: string, error: unknown, { err }: Terminal): void =>
+  err(`whichrule: ${uri} was skipped: ${describeSystemError(error)}.`)
 
 function describeSkipped([first, ...others]: readonly string[], reason: string): string {
   const rest = others.length > DISPLAY_LIMITS.items ? ` and ${others.length - DISPLAY_LIMITS.items} more` : ''
@@ -96,35 +96,35 @@ function readPath({ uri, path, limit }: InputFile & { path: string }, { tree }: 
 }
 
 async function readDescriptor(file: InputFile & { descriptor: number }, { stdin }: Terminal): Promise<TextFile> {
-  const bytes = await readStream(streamOf(file.descriptor, stdin), file.limit)
+  const bytes = await readStream(streamOfDescriptor(file.descriptor, stdin), file.limit)
   return { uri: file.uri, path: undefined, ...decodeText(bytes), writable: false }
 }
 
 /** The content of an open descriptor. */
-export const streamOf = (descriptor: number, stdin: NodeJS.ReadableStream): NodeJS.ReadableStream =>
+export const streamOfDescriptor = (descriptor: number, stdin: NodeJS.ReadableStream): NodeJS.ReadableStream =>
   descriptor === 0 ? stdin : createReadStream('', { fd: descriptor, highWaterMark: 1_000_000 })
 
 /** Writes a file; returns why that failed, or undefined. */
-export async function writeText(file: TextFile, text: string): Promise<string | undefined> {
+export async function writeTextFile(file: TextFile, text: string): Promise<string | undefined> {
   const bytesOf = (content: string) => Buffer.from((file.byteOrderMark ? BYTE_ORDER_MARK : '') + content)
   try {
     const { path } = file
     if (path === undefined || !file.writable) throw new Error('it is not a file in UTF-8')
-    await uninterrupted(() =>
+    await runUninterrupted(() =>
       file.isNew ? createFile(path, bytesOf(text)) : replaceFile(path, bytesOf(file.text), bytesOf(text)),
     )
     return undefined
   } catch (error) {
-    return systemReason(error)
+    return describeSystemError(error)
   }
 }
 
 /** The Go files that can have markers. Each is read alone, so that the others take no memory. */
 export async function readMarkerFiles(files: readonly InputFile[], terminal: Terminal): Promise<TextFile[]> {
   const withMarkers: TextFile[] = []
-  for (const file of countFiles(files, 'Reading Go files', terminal)) {
-    const { read } = await readFiles([file], { ...terminal, progress: () => {} })
-    withMarkers.push(...read.filter(({ text }) => mayHaveMarkers(text)))
+  for (const file of iterateWithProgress(files, 'Reading Go files', terminal)) {
+    const { read } = await readInputFiles([file], { ...terminal, progress: () => {} })
+    withMarkers.push(...read.filter(({ text }) => mayHaveGoMarkers(text)))
   }
   return withMarkers
 }

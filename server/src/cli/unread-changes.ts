@@ -1,20 +1,20 @@
 import { basename, join, resolve } from 'node:path'
 import { distinctBy } from '../base/distinct-by.ts'
-import { mayBeData } from '../base/file-names.ts'
+import { mayBeDataFile } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import type { UnreadChange } from '../features/diff/diff.ts'
-import { isWithin } from '../node/files/boundary.ts'
+import { isPathWithin } from '../node/files/boundary.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { systemReason } from '../node/files/read-file.ts'
+import { describeSystemError } from '../node/files/read-file.ts'
 import { PACKAGES_FOLDER } from '../node/files/walk.ts'
-import { forVersions, VERSIONS, type Version } from '../objects/changes.ts'
+import { mapVersions, VERSIONS, type Version } from '../objects/changes.ts'
 import { fileOfText, isSameFile, type SourceFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
-import { filesIn, isOfChart, type ReadVersions, uriOf } from './both-versions.ts'
+import { isRenderedByHelm, listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
 import type { FilesToCheck } from './files-to-check.ts'
-import { followReferences, type Target } from './follow-references.ts'
+import { followFileReferences, type Target } from './follow-references.ts'
 
 /** A file that may have changed unnoticed. Its path is absolute. */
 interface Candidate {
@@ -28,7 +28,7 @@ interface Candidate {
 
 export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
   const { cwd } = versions.baseline
-  const targets = followReferences(versions)
+  const targets = followFileReferences(versions)
   const candidates = [
     ...ignoredFiles(versions),
     ...unreadFiles(versions),
@@ -41,7 +41,10 @@ export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
     ...candidates.filter(candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions)),
     ...changedSubmodules(targets, versions),
   ]
-  return distinctBy(changed, ({ path }) => path).map(({ path, reason }) => ({ uri: uriOf(path, cwd), reason }))
+  return distinctBy(changed, ({ path }) => path).map(({ path, reason }) => ({
+    uri: relativeUriOfPath(path, cwd),
+    reason,
+  }))
 }
 
 const ignoredFiles = ({ before, after }: ReadVersions): Candidate[] =>
@@ -55,7 +58,7 @@ const unreadFiles = ({ after }: ReadVersions): Candidate[] =>
     return path === undefined ? [] : { path, problem, reason }
   })
 
-const notRead = (problem: unknown): string => `was not read (${systemReason(problem)})`
+const notRead = (problem: unknown): string => `was not read (${describeSystemError(problem)})`
 
 function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
   const candidates: Candidate[][] = []
@@ -63,9 +66,9 @@ function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
   for (const folder of versions.skippedFolders) {
     const isOfPackages = basename(folder) === PACKAGES_FOLDER
     // The files of a folder with two paths were read under the other one. But only the path makes a file a template.
-    if (!isOfPackages && !isOfChart(join(folder, 'file'), versions)) continue
+    if (!isOfPackages && !isRenderedByHelm(join(folder, 'file'), versions)) continue
     const reason = isOfPackages ? 'is in node_modules' : 'is in a folder that a link also leads to'
-    candidates.push(filesIn(folder, versions).map(file => ({ ...file, reason })))
+    candidates.push(listFilesInBothVersions(folder, versions).map(file => ({ ...file, reason })))
   }
   return candidates.flat()
 }
@@ -74,7 +77,7 @@ function changedSubmodules(targets: readonly Target[], { after, baseline }: Read
   const places = [...after.paths, ...targets.map(({ path }) => path)]
   return baseline
     .findChangedSubmodules()
-    .filter(submodule => places.some(place => isWithin(place, submodule) || isWithin(submodule, place)))
+    .filter(submodule => places.some(place => isPathWithin(place, submodule) || isPathWithin(submodule, place)))
     .map(path => ({ path, reason: 'is a submodule that is not checked out' }))
 }
 
@@ -83,7 +86,7 @@ const referencedFiles = ({ reference, referrer, files }: Target): Candidate[] =>
     path,
     problem,
     // A generator also takes in code and dashboards.
-    isData: reference.isData && (reference.reader !== 'kustomize' || mayBeData(path)),
+    isData: reference.isData && (reference.reader !== 'kustomize' || mayBeDataFile(path)),
     reason: problem ? notRead(problem) : `is not among the compared files, although ${referrer} may read it`,
   }))
 
@@ -93,7 +96,7 @@ function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean 
   const groupsOf = (version: Version) => versions[version].groups
   const texts = once(() => new Set(VERSIONS.flatMap(groupsOf).flatMap(group => group.files.map(({ path }) => path))))
   const around = once(() =>
-    forVersions(
+    mapVersions(
       version => new Map(groupsOf(version).flatMap(group => group.around.map(file => [resolve(cwd, file.uri), file]))),
     ),
   )
@@ -101,7 +104,7 @@ function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean 
     if (texts().has(path)) return true
     const [before, after] = [around().before.get(path), around().after.get(path)]
     if (isSameFile(before, after)) return false
-    return isOfChart(path, versions) || ![before, after].some(hasHiddenObjects)
+    return isRenderedByHelm(path, versions) || ![before, after].some(hasHiddenObjects)
   }
 }
 
@@ -116,7 +119,7 @@ function hasChanged({ path, problem, isData }: Candidate, versions: ReadVersions
   try {
     const [before, after] = VERSIONS.map(version => contentOf(path, versions[version]))
     if (before === after || (before && after && before.equals(after))) return false
-    return isData || isOfChart(path, versions) || [before, after].some(content => mayHaveObjects(path, content))
+    return isData || isRenderedByHelm(path, versions) || [before, after].some(content => mayHaveObjects(path, content))
   } catch {
     return true
   }

@@ -1,22 +1,28 @@
 /** Reads the two versions that diff compares. */
 
-import { formatShortList, identity } from '../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../analyzers/quoting.ts'
 import type { Diff } from '../api/diff.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { isGlob } from '../config/glob.ts'
 import { diffSnapshots, joinDiffs, type UnreadChange } from '../features/diff/diff.ts'
-import { readingOnce } from '../node/files/tree.ts'
+import { cacheTreeReads } from '../node/files/tree.ts'
 import type { Versions } from '../objects/changes.ts'
 import { withAllFiles } from '../workspace/snapshot.ts'
 import { isSameFile } from '../workspace/source-file.ts'
-import { isTree, openBaseline, readBaselineFiles } from './baseline.ts'
+import { isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
 import { openBaselineConfiguration } from './baseline-configuration.ts'
-import { withBases } from './bases.ts'
+import { withKustomizeBases } from './bases.ts'
 import { CommandError, type OnMissing } from './command.ts'
-import { chooseDeployment, type DeploymentValues, isExternal, pathsOrDefault, withDeployment } from './deployment.ts'
-import { descriptorOf } from './files.ts'
+import {
+  type DeploymentValues,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
+  isExternalDeployment,
+  pathsOrDefault,
+} from './deployment.ts'
+import { parseFileDescriptor } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { type FileGroup, openTogether } from './group.ts'
+import { type FileGroup, openGroupsAsCluster } from './group.ts'
 import { runWithProgress } from './progress.ts'
 import { createReferenceFinder } from './references.ts'
 import type { Terminal } from './terminal.ts'
@@ -29,14 +35,14 @@ export interface Comparison {
   given: CheckOptions
 }
 
-export async function compareVersions(comparison: Comparison, given: Terminal): Promise<Diff> {
-  const terminal = { ...given, tree: readingOnce(given.tree) }
-  if (!isTree(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
-  const versions = await readVersions(comparison, terminal)
+export async function diffAgainstBaseline(comparison: Comparison, given: Terminal): Promise<Diff> {
+  const terminal = { ...given, tree: cacheTreeReads(given.tree) }
+  if (!isTreeBaseline(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
+  const versions = await readBothVersions(comparison, terminal)
   const { before, after, baseline, configuration } = versions
   const files = after.groups.flatMap(group => group.files)
   const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
-  const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, identity)}.`
+  const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, unquoted)}.`
   if (untracked.length > 0 && untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
   const unreadChanges = [...configuration.findChanges(after.paths), ...findUnreadChanges(versions)]
   const diff = compare({ before: before.groups, after: after.groups }, comparison, terminal, unreadChanges)
@@ -46,9 +52,9 @@ export async function compareVersions(comparison: Comparison, given: Terminal): 
 }
 
 /** For a baseline that is a revision or a folder. An input only has to exist in one of the versions. */
-export async function readVersions(comparison: Comparison, terminal: Terminal) {
+export async function readBothVersions(comparison: Comparison, terminal: Terminal) {
   const { baseline: option, words, values } = comparison
-  if (words.some(word => descriptorOf(word) !== undefined))
+  if (words.some(word => parseFileDescriptor(word) !== undefined))
     throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
   const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
   const baseline = openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
@@ -58,7 +64,7 @@ export async function readVersions(comparison: Comparison, terminal: Terminal) {
   const readVersion = async (version: Terminal, onMissing: OnMissing) => {
     const tree = { ...version.tree, onSkipped: (folder: string) => void skippedFolders.add(folder) }
     const files = await read(comparison, { ...version, tree }, onMissing)
-    return withBases(files, findReferences, terminal.cwd)
+    return withKustomizeBases(files, findReferences, terminal.cwd)
   }
   const missing = new Map<string, CommandError>()
   const after = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
@@ -71,8 +77,8 @@ export async function readVersions(comparison: Comparison, terminal: Terminal) {
 }
 
 function read({ words, values: typed, given }: Comparison, terminal: Terminal, onMissing?: OnMissing) {
-  const values = withDeployment(typed, terminal)
-  if (isExternal(values))
+  const values = expandDeploymentOption(typed, terminal)
+  if (isExternalDeployment(values))
     throw new CommandError('diff cannot use --external or --context. Save both outputs, and use --baseline OLD NEW.')
   return readFilesToCheck(pathsOrDefault(words, values), terminal, values, given, {}, onMissing)
 }
@@ -97,7 +103,7 @@ function compare(
 ): Diff {
   const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
   if (isSame && values.deployment === undefined) return joinDiffs([])
-  const [was, now] = [openTogether(groups.before, given), openTogether(groups.after, given)]
+  const [was, now] = [openGroupsAsCluster(groups.before, given), openGroupsAsCluster(groups.after, given)]
   // Both versions share equal files, except those whose objects only one of them has read.
   const isAround = new Set(was.group.around.map(({ uri }) => uri))
   const differing = [
@@ -106,7 +112,7 @@ function compare(
   ]
   const shared = now.snapshot.withFiles(differing.map(({ uri }) => [uri, undefined]))
   const before = withAllFiles(shared, [...was.snapshot.files.values()]).withDefinitions(was.group.definitions)
-  const deployment = chooseDeployment([now, { snapshot: before }], values.deployment)[0]?.deployment
+  const deployment = filterGroupsByDeployment([now, { snapshot: before }], values.deployment)[0]?.deployment
   return runWithProgress(
     diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment, unreadChanges }),
     'Comparing the versions',

@@ -33,10 +33,10 @@ export interface AccessBinding {
 }
 
 /** The roles that a service account ("shop/web") is bound to. */
-export function rolesOf(account: string, access: readonly AccessObject[]): AccessRole[] {
-  const roles = access.filter(isRole)
+export function findRolesOfAccount(account: string, access: readonly AccessObject[]): AccessRole[] {
+  const roles = access.filter(isAccessRole)
   return access
-    .filter(isBinding)
+    .filter(isAccessBinding)
     .filter(({ serviceAccounts }) => serviceAccounts.includes(account))
     .flatMap(({ role, namespace }) =>
       roles.filter(
@@ -46,5 +46,5 @@ export function rolesOf(account: string, access: readonly AccessObject[]): Acces
     )
 }
 
-export const isRole = (access: AccessObject): access is AccessRole => 'rules' in access
-export const isBinding = (access: AccessObject): access is AccessBinding => 'role' in access
+export const isAccessRole = (access: AccessObject): access is AccessRole => 'rules' in access
+export const isAccessBinding = (access: AccessObject): access is AccessBinding => 'role' in access

@@ -1,27 +1,27 @@
 import { groupBy } from '../base/group-by.ts'
-import { type AccessBinding, type AccessRole, isBinding, isRole } from './access.ts'
+import { type AccessBinding, type AccessRole, isAccessBinding, isAccessRole } from './access.ts'
 import type { ManifestCluster } from './cluster.ts'
-import { podTexts } from './read-containers.ts'
-import { podSpecOf } from './read-pod-storage.ts'
+import { readPodTexts } from './read-containers.ts'
+import { readPodSpec } from './read-pod-storage.ts'
 import type { Workload } from './workload.ts'
 
 /** Pods probably call kube-apiserver if their service account has a role, and they get its token. */
 export const isApiClient = (workload: Workload, cluster: ManifestCluster): boolean =>
   cluster.memo(accountsWithRole).has(accountOf(workload)) && mountsToken(workload, cluster)
 
-const accountOf = (workload: Workload): string => `${workload.namespace}/${podTexts(workload).serviceAccountName}`
+const accountOf = (workload: Workload): string => `${workload.namespace}/${readPodTexts(workload).serviceAccountName}`
 
 /** The setting of the pod overrides that of its account. */
 const mountsToken = (workload: Workload, { accountsWithoutToken }: ManifestCluster): boolean =>
-  podSpecOf(workload).bool('automountServiceAccountToken') ?? !accountsWithoutToken.includes(accountOf(workload))
+  readPodSpec(workload).bool('automountServiceAccountToken') ?? !accountsWithoutToken.includes(accountOf(workload))
 
 function accountsWithRole({ access }: ManifestCluster): Set<string> {
-  const rolesByName = groupBy(access.filter(isRole), ({ namespace, name }) => `${namespace}/${name}`)
+  const rolesByName = groupBy(access.filter(isAccessRole), ({ namespace, name }) => `${namespace}/${name}`)
   const grantsRequests = ({ role, namespace }: AccessBinding) =>
     rolesByName.get(`${role.kind === 'Role' ? namespace : ''}/${role.name}`)?.some(allowsRequests) ?? true
   return new Set(
     access
-      .filter(isBinding)
+      .filter(isAccessBinding)
       .filter(grantsRequests)
       .flatMap(({ serviceAccounts }) => serviceAccounts),
   )

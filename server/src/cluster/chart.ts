@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 
 /** The Chart.yaml of a Helm chart. */
 export interface Chart {
@@ -9,7 +9,7 @@ export interface Chart {
   kubeVersion: string
 }
 
-export function readChart(object: KubernetesObject): Chart {
-  const reader = readerOf(object.root, object.path)
+export function readChartObject(object: KubernetesObject): Chart {
+  const reader = createReader(object.root, object.path)
   return { object, name: reader.text('name'), kubeVersion: reader.text('kubeVersion') }
 }

@@ -1,23 +1,23 @@
 import { groupBy } from '../base/group-by.ts'
 import { createMemo, memoizeByObject, memoizeLast } from '../base/memoize.ts'
-import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
+import { applyToNamespace, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
 import type { AccessObject } from './access.ts'
-import { workloadAt } from './find-workload.ts'
+import { findWorkloadOfPod } from './find-workload.ts'
 import type { Gap } from './gap.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
 import { hasTemplateLabels } from './pod-labels.ts'
-import { readAccess, readAccountWithoutToken } from './read-access.ts'
-import { type CidrGroup, type ClusterNode, readCidrGroup, readNode } from './read-addresses.ts'
-import { readCaller } from './read-caller.ts'
-import { type Definition, readDefinition } from './read-definition.ts'
+import { readAccessObject, readAccountWithoutToken } from './read-access.ts'
+import { type CidrGroup, type ClusterNode, readCidrGroup, readClusterNode } from './read-addresses.ts'
+import { readCallerRoute } from './read-caller.ts'
+import { type Definition, readCrd } from './read-definition.ts'
 import { readNamespace, withNameLabel } from './read-namespace.ts'
 import { readRoute } from './read-route.ts'
-import { readService } from './read-service.ts'
-import { readStorage } from './read-storage.ts'
+import { readCoreService } from './read-service.ts'
+import { readStorageObject } from './read-storage.ts'
 import { readWorkload } from './read-workload.ts'
-import { type Storage, type StorageObject, storageOf } from './storage.ts'
+import { buildStorage, type Storage, type StorageObject } from './storage.ts'
 import type { Namespace, Route, Service, Workload } from './workload.ts'
 
 /** What some objects contribute to the cluster. It depends on nothing else, so it can be cached. */
@@ -92,20 +92,20 @@ export const EMPTY_PART: ClusterPart = {
 }
 
 /** Documents in strings of other objects are not objects of the cluster. */
-export function clusterPart(objectsWithEmbedded: readonly KubernetesObject[]): ClusterPart {
+export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObject[]): ClusterPart {
   const objects = objectsWithEmbedded.filter(({ outerPath }) => outerPath.length === 0)
   const part = {
     workloads: objects.flatMap(object => readWorkload(object) ?? []),
     namespaces: objects.flatMap(object => readNamespace(object) ?? []),
-    services: objects.flatMap(object => readService(object) ?? []),
-    routes: objects.flatMap(object => readRoute(object) ?? readCaller(object) ?? []),
-    nodes: objects.flatMap(object => readNode(object) ?? []),
+    services: objects.flatMap(object => readCoreService(object) ?? []),
+    routes: objects.flatMap(object => readRoute(object) ?? readCallerRoute(object) ?? []),
+    nodes: objects.flatMap(object => readClusterNode(object) ?? []),
     cidrGroups: objects.flatMap(object => readCidrGroup(object) ?? []),
-    storage: objects.flatMap(object => readStorage(object) ?? []),
-    access: objects.flatMap(object => readAccess(object) ?? []),
+    storage: objects.flatMap(object => readStorageObject(object) ?? []),
+    access: objects.flatMap(object => readAccessObject(object) ?? []),
     accountsWithoutToken: objects.flatMap(object => readAccountWithoutToken(object) ?? []),
     otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
-    definitions: objects.flatMap(object => readDefinition(object) ?? []),
+    definitions: objects.flatMap(object => readCrd(object) ?? []),
   }
   const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
   const isStored = objects.some(object => object.isStored)
@@ -115,17 +115,17 @@ export function clusterPart(objectsWithEmbedded: readonly KubernetesObject[]): C
 
 /** The variants of a project have most of their parts in common. */
 const partIn = memoizeByObject(({ open }: ClusterPart) =>
-  memoizeLast(namespace => clusterPart(open.map(object => appliedTo(object, namespace)))),
+  memoizeLast(namespace => clusterPartOfObjects(open.map(object => applyToNamespace(object, namespace)))),
 )
 
-export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
+export function buildManifestCluster(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
   const parts = given.filter(part => part !== EMPTY_PART)
   const writtenWorkloads = parts.flatMap(part => part.workloads)
   const latestWorkloads = latest(writtenWorkloads)
   const makers = groupByNamespace(latestWorkloads.filter(({ kind }) => kind !== 'Pod'))
   const isReplica = (pod: Workload): boolean => {
     const isOwned = pod.kind === 'Pod' && pod.metadata.ownerReferences.length > 0
-    const owner = isOwned ? workloadAt(makers.get(pod.namespace) ?? [], pod.name) : undefined
+    const owner = isOwned ? findWorkloadOfPod(makers.get(pod.namespace) ?? [], pod.name) : undefined
     return owner !== undefined && hasTemplateLabels(pod, owner.workload)
   }
   const replicas = latestWorkloads.filter(isReplica)
@@ -143,7 +143,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     routes: latest(parts.flatMap(part => part.routes)),
     nodes: parts.flatMap(part => part.nodes),
     cidrGroups: parts.flatMap(part => part.cidrGroups),
-    storage: storageOf(parts.flatMap(part => part.storage)),
+    storage: buildStorage(parts.flatMap(part => part.storage)),
     access: parts.flatMap(part => part.access),
     accountsWithoutToken: parts.flatMap(part => part.accountsWithoutToken),
     otherPolicies: parts.flatMap(part => part.otherPolicies),
@@ -157,7 +157,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
       namespaces.get(name)?.labels ?? (name === FILES_NAMESPACE ? new Map() : withNameLabel(name)),
     isOpen: parts.some(({ open }) => open.length > 0),
     appliedTo: namespace =>
-      clusterOf(
+      buildManifestCluster(
         parts.map(part => (part.open.length > 0 ? partIn(part)(namespace) : part)),
         namespace,
       ),
@@ -168,7 +168,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
 }
 
 /** A cluster without any known objects except policies. */
-export const EMPTY_CLUSTER: ManifestCluster = clusterOf([])
+export const EMPTY_CLUSTER: ManifestCluster = buildManifestCluster([])
 
 /** Objects whose name the server generates or a template fills in are all different. */
 function latest<T extends { kind: string; namespace: string; name: string; incomplete: boolean }>(

@@ -6,24 +6,24 @@ import type { Workload } from './workload.ts'
 const workloadsByName = memoizeByObject((workloads: readonly Workload[]) => groupBy(workloads, ({ name }) => name))
 
 /** The pods of a workload that a request names by kind and name. */
-export const namedWorkload = (workloads: readonly Workload[], kind: string, name: string): Workload | undefined =>
+export const findNamedWorkload = (workloads: readonly Workload[], kind: string, name: string): Workload | undefined =>
   workloadsByName(workloads)
     .get(name)
     ?.find(workload => workload.kind === kind)
 
 /** The workload for a pod name: the Pod, a workload with that name, or one whose pods have such names. */
-export function workloadAt(
+export function findWorkloadOfPod(
   workloads: readonly Workload[],
   name: string,
 ): { workload: Workload; isWholeWorkload: boolean } | undefined {
-  const pod = namedWorkload(workloads, 'Pod', name)
+  const pod = findNamedWorkload(workloads, 'Pod', name)
   if (pod) return { workload: pod, isWholeWorkload: false }
   const byName = workloadsByName(workloads)
   const same = byName.get(name)?.[0]
   if (same) return { workload: same, isWholeWorkload: true }
   // Each suffix has one or two dashes.
   const candidates = [-1, -2].flatMap(end => byName.get(name.split('-').slice(0, end).join('-')) ?? [])
-  const [maker] = candidates.filter(workload => isNameFrom(name, workload)).sort(byLikelihood)
+  const [maker] = candidates.filter(workload => isPodNameOf(name, workload)).sort(byLikelihood)
   return maker && { workload: maker, isWholeWorkload: false }
 }
 
@@ -44,13 +44,13 @@ const SUFFIXES: Readonly<Record<string, RegExp>> = {
 /** A Deployment, a Rollout and a DeploymentConfig create their pods through an object for each revision. */
 const THROUGH_REVISION = /^-[0-9a-z]{1,10}-[0-9a-z]{5}$/
 
-export const isNameFrom = (podName: string, { kind, name }: Pick<Workload, 'kind' | 'name'>): boolean =>
+export const isPodNameOf = (podName: string, { kind, name }: Pick<Workload, 'kind' | 'name'>): boolean =>
   name !== '' && podName.startsWith(name) && suffixOf(kind).test(podName.slice(name.length))
 
 const suffixOf = (kind: string): RegExp => (Object.hasOwn(SUFFIXES, kind) && SUFFIXES[kind]) || THROUGH_REVISION
 
 /** Pods with these labels, to find their ports. Pods without other labels come first. */
-export function likeWorkload(workloads: readonly Workload[], labels: Labels): Workload | undefined {
+export function findWorkloadByLabels(workloads: readonly Workload[], labels: Labels): Workload | undefined {
   const carrying = workloads.filter(workload => hasLabels(workload.labels, labels))
   return carrying.find(workload => workload.labels.size === labels.size) ?? carrying[0]
 }

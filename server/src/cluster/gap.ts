@@ -54,23 +54,28 @@ export type GapInput = {
   only?: readonly string[]
 } & ({ node: Node | undefined } | { yaml: string } | { text: string })
 
-export const canHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>
+export const canGapHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>
   kinds?.some(kind => wanted.includes(kind)) ?? true
 
 /**
  * Whether a gap can contain an object of one of these kinds. Then nothing of the sort is missing, or misspelled. Without a
  * namespace, the object can be anywhere.
  */
-export function mayProvide({ gaps }: { gaps: readonly Gap[] }, kinds: readonly string[], namespace = ''): boolean {
+export function mayBeInGap({ gaps }: { gaps: readonly Gap[] }, kinds: readonly string[], namespace = ''): boolean {
   const isAnywhere = namespace === '' || namespace === FILES_NAMESPACE || hasPlaceholder(namespace)
   return gaps.some(gap => {
     const places = gap.namespace === undefined ? (gap.isClusterWide ? undefined : gap.near) : [gap.namespace]
-    return canHaveKind(gap, kinds) && namespace !== gap.outside && (isAnywhere || (places?.includes(namespace) ?? true))
+    return (
+      canGapHaveKind(gap, kinds) && namespace !== gap.outside && (isAnywhere || (places?.includes(namespace) ?? true))
+    )
   })
 }
 
 /** Where objects of these kinds were looked for: "is not in these files". */
-export function searchedIn(cluster: { gaps: readonly Gap[]; isStored: boolean }, kinds: readonly string[]): string {
+export function searchScopeInWords(
+  cluster: { gaps: readonly Gap[]; isStored: boolean },
+  kinds: readonly string[],
+): string {
   if (!cluster.isStored) return 'these files'
-  return mayProvide(cluster, kinds) ? 'the readable part of the cluster' : 'the cluster'
+  return mayBeInGap(cluster, kinds) ? 'the readable part of the cluster' : 'the cluster'
 }

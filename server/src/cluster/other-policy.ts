@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { readerOf, type StructReader } from '../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import { displayText } from '../yaml/placeholder.ts'
 import { CLUSTER_WIDE_KINDS, hasUnknownVersion } from './network-policy-kinds.ts'
 
@@ -31,7 +31,7 @@ export function readOtherPolicy(object: KubernetesObject): OtherPolicy | undefin
   }
   const known = Object.hasOwn(KINDS, kind) ? KINDS[kind] : undefined
   if (!known?.group.test(apiVersion.split('/')[0] ?? '')) return undefined
-  const spec = readerOf(object.root, object.path).struct('spec') ?? readerOf(undefined, [])
+  const spec = createReader(object.root, object.path).struct('spec') ?? createReader(undefined, [])
   return { object, ...identify(object, known.isNamespaced), sides: sidesOf(spec) }
 }
 
@@ -39,7 +39,7 @@ function identify(
   { kind, root, path }: KubernetesObject,
   isNamespaced: boolean,
 ): Pick<OtherPolicy, 'title' | 'namespace'> {
-  const metadata = readerOf(root, path).struct('metadata')
+  const metadata = createReader(root, path).struct('metadata')
   const namespace = isNamespaced ? metadata?.text('namespace') || 'default' : undefined
   const title = displayText(`${kind} ${namespace === undefined ? '' : `${namespace}/`}${metadata?.text('name') ?? ''}`)
   return { title, namespace }

@@ -1,7 +1,7 @@
 import { memoizeByObject } from '../base/memoize.ts'
 import type { Labels } from '../objects/selectors.ts'
 import { fieldsOf } from '../yaml/fields.ts'
-import { branchesIn } from '../yaml/template/branches.ts'
+import { createBranchFinder } from '../yaml/template/branches.ts'
 import { valueBelow } from '../yaml/template/written.ts'
 import type { Workload } from './workload.ts'
 
@@ -31,7 +31,10 @@ export const hasTemplateLabels = (pod: Workload, { labels }: Workload): boolean 
   [...pod.labels.keys()].every(key => labels.has(key) || CONTROLLER_LABELS.has(key))
 
 /** The labels of a workload's running pods, or of one of them, and the keys that the files do not decide. */
-export function runningLabels(workload: Workload, podName?: string): { labels: Labels; openKeys: readonly string[] } {
+export function labelsOfRunningPods(
+  workload: Workload,
+  podName?: string,
+): { labels: Labels; openKeys: readonly string[] } {
   const added = addedLabels(workload, podName)
   const openKeys = conditionalKeys(workload)
   if (added.length > 0) return { labels: new Map([...workload.labels, ...added]), openKeys }
@@ -49,7 +52,7 @@ const conditionalKeys = memoizeByObject(({ object: { root, path, document }, pod
   const metadata = document.template ? valueBelow(root, podPath.slice(path.length)) : undefined
   const labels = metadata && valueBelow(metadata, ['labels'])
   if (labels?.type !== 'mapping') return []
-  const branchAt = branchesIn(document.text, [])
+  const branchAt = createBranchFinder(document.text, [])
   const depth = branchAt(valueBelow(root, ['kind'])?.start ?? root.start).length
   return fieldsOf(labels).all.flatMap(({ key, entry }) => (branchAt(entry.start).length > depth ? [key] : []))
 })

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 
 /** The built-in kinds with a pod or a pod template: their API groups, and where it is. */
 const POD_PLACES: Readonly<Record<string, { groups: readonly string[]; path: readonly string[] }>> = {
@@ -16,24 +16,25 @@ const POD_PLACES: Readonly<Record<string, { groups: readonly string[]; path: rea
 export const WORKLOAD_KINDS = Object.keys(POD_PLACES)
 
 /** "" is the core group. */
-export const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
+export const groupOfApiVersion = (apiVersion: string): string =>
+  apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
 
 /** The path from the root of a workload to its pod or pod template; undefined for other objects. */
-export function podPlaceOf(object: KubernetesObject): readonly string[] | undefined {
+export function findPodPath(object: KubernetesObject): readonly string[] | undefined {
   const { kind, apiVersion } = object
   if (kind === undefined || apiVersion === undefined) return undefined
   const builtIn = Object.hasOwn(POD_PLACES, kind) ? POD_PLACES[kind] : undefined
-  if (builtIn?.groups.includes(groupOf(apiVersion))) return builtIn.path
+  if (builtIn?.groups.includes(groupOfApiVersion(apiVersion))) return builtIn.path
   // The group of a custom resource has a dot. Without one, this is a built-in kind in the wrong group.
-  return groupOf(apiVersion).includes('.') && hasPodTemplate(object) ? ['spec', 'template'] : undefined
+  return groupOfApiVersion(apiVersion).includes('.') && hasPodTemplate(object) ? ['spec', 'template'] : undefined
 }
 
 /** Whether an object is a Pod or has a pod template, like a Deployment, an Argo Rollout or a DeploymentConfig. */
-export const isWorkload = (object: KubernetesObject): boolean => podPlaceOf(object) !== undefined
+export const isWorkload = (object: KubernetesObject): boolean => findPodPath(object) !== undefined
 
 /** A MachineDeployment also has a selector and a template with labels, but the spec in it is not that of a pod. */
 function hasPodTemplate({ root, path }: KubernetesObject): boolean {
-  const spec = readerOf(root, path).struct('spec')
+  const spec = createReader(root, path).struct('spec')
   const template = spec?.struct('template')
   if (!spec || !template) return false
   const pod = template.struct('spec')
@@ -71,12 +72,12 @@ const WORDS = [
 ]
 
 /** false if no object in the text can be part of a cluster (cluster.ts): a quick search for words. */
-export const mayHoldParts = (text: string): boolean =>
+export const mayHaveClusterObjects = (text: string): boolean =>
   KIND.test(text) || WORDS.some(word => text.includes(word)) || mayHoldPodTemplate(text)
 
 const WORKLOAD = new RegExp(`kind['"]?[ \\t]*:[ \\t]*['"]?(?:${Object.keys(POD_PLACES).join('|')})(?:List)?\\b`)
 
-export const mayHoldWorkloads = (text: string): boolean => WORKLOAD.test(text) || mayHoldPodTemplate(text)
+export const mayHaveWorkloads = (text: string): boolean => WORKLOAD.test(text) || mayHoldPodTemplate(text)
 
 const mayHoldPodTemplate = (text: string): boolean =>
   /\btemplate['"]?[ \t]*:/.test(text) && /\b(?:containers|selector)['"]?[ \t]*:/.test(text)

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { readerOf, type StructReader } from '../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import type { AccessBinding, AccessObject, AccessRole } from './access.ts'
 
 /** OpenShift stores the roles of its older API as ordinary ones. */
@@ -7,10 +7,10 @@ export const isOpenShiftRole = ({ apiVersion, kind }: KubernetesObject): boolean
   apiVersion === 'authorization.openshift.io/v1' && (kind === 'Role' || kind === 'ClusterRole')
 
 /** undefined if it is neither a role nor a binding. */
-export function readAccess(object: KubernetesObject): AccessObject | undefined {
+export function readAccessObject(object: KubernetesObject): AccessObject | undefined {
   const { kind, apiVersion, root, path } = object
   if (apiVersion !== 'rbac.authorization.k8s.io/v1' && !isOpenShiftRole(object)) return undefined
-  const reader = readerOf(root, path)
+  const reader = createReader(root, path)
   if (kind === 'Role' || kind === 'ClusterRole') return readRole(object, kind, reader)
   return kind === 'RoleBinding' || kind === 'ClusterRoleBinding' ? readBinding(object, kind, reader) : undefined
 }
@@ -18,7 +18,7 @@ export function readAccess(object: KubernetesObject): AccessObject | undefined {
 /** "shop/web", if it is a ServiceAccount whose token is not mounted automatically. */
 export function readAccountWithoutToken({ apiVersion, kind, root, path }: KubernetesObject): string | undefined {
   if (apiVersion !== 'v1' || kind !== 'ServiceAccount') return undefined
-  const account = readerOf(root, path)
+  const account = createReader(root, path)
   const { namespace, name } = nameIn(account, true)
   return account.bool('automountServiceAccountToken') === false ? `${namespace}/${name}` : undefined
 }
@@ -31,7 +31,7 @@ function nameIn(reader: StructReader, isNamespaced: boolean): { name: string; na
 
 function readRole(object: KubernetesObject, kind: AccessRole['kind'], reader: StructReader): AccessRole {
   const rules = reader.items('rules').map(({ node, path }) => {
-    const rule = readerOf(node, path)
+    const rule = createReader(node, path)
     return { path, apiGroups: rule.texts('apiGroups'), resources: rule.texts('resources'), verbs: rule.texts('verbs') }
   })
   return { kind, object, ...nameIn(reader, kind === 'Role'), rules }
@@ -40,7 +40,7 @@ function readRole(object: KubernetesObject, kind: AccessRole['kind'], reader: St
 function readBinding(object: KubernetesObject, kind: AccessBinding['kind'], reader: StructReader): AccessBinding {
   const named = nameIn(reader, kind === 'RoleBinding')
   const role = reader.struct('roleRef')
-  const subjects = reader.items('subjects').map(({ node, path }) => readerOf(node, path))
+  const subjects = reader.items('subjects').map(({ node, path }) => createReader(node, path))
   const accounts = subjects.flatMap(subject => {
     const isAccount = subject.text('kind') === 'ServiceAccount'
     return isAccount ? [`${subject.text('namespace') || named.namespace}/${subject.text('name')}`] : []

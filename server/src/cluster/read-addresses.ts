@@ -2,7 +2,7 @@ import { type IpAddress, parseIp } from '../kubernetes/ip.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import type { Labels } from '../objects/selectors.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 
 export interface ClusterNode {
   object: KubernetesObject
@@ -21,10 +21,10 @@ export interface CidrGroup {
 }
 
 /** undefined if it is not a core Node. */
-export function readNode(object: KubernetesObject): ClusterNode | undefined {
+export function readClusterNode(object: KubernetesObject): ClusterNode | undefined {
   const { kind, apiVersion, root, path } = object
   if (kind !== 'Node' || apiVersion !== 'v1') return undefined
-  const reader = readerOf(root, path)
+  const reader = createReader(root, path)
   const addresses = reader.struct('status')?.structs('addresses') ?? []
   return {
     object,
@@ -37,7 +37,7 @@ export function readNode(object: KubernetesObject): ClusterNode | undefined {
 export function readCidrGroup(object: KubernetesObject): CidrGroup | undefined {
   const { kind, apiVersion, root, path } = object
   if (kind !== 'CiliumCIDRGroup' || !apiVersion?.startsWith('cilium.io/')) return undefined
-  const reader = readerOf(root, path)
+  const reader = createReader(root, path)
   const [{ name, labels }, spec] = [readObjectMeta(reader), reader.struct('spec')]
   return { object, name, labels, cidrs: spec?.texts('externalCIDRs') ?? [], incomplete: spec?.incomplete() ?? false }
 }

@@ -1,19 +1,19 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
-import { readSelector } from '../objects/selectors.ts'
-import { readerOf, type StructReader } from '../objects/struct-reader.ts'
-import { groupOf } from './pod-places.ts'
-import { structs } from './read-route.ts'
+import { readLabelSelector } from '../objects/selectors.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
+import { groupOfApiVersion } from './pod-places.ts'
+import { readStructs } from './read-route.ts'
 import type { Route } from './workload.ts'
 
 type ReadTargets = (reader: StructReader, namespace: string) => Pick<Route, 'caller' | 'backends'> | undefined
 
 const webhooks: ReadTargets = reader =>
-  calledByApiServer(structs(reader, 'webhooks').map(webhook => webhook.struct('clientConfig')))
+  calledByApiServer(readStructs(reader, 'webhooks').map(webhook => webhook.struct('clientConfig')))
 const conversion: ReadTargets = reader => {
   const client = reader.struct('spec')?.struct('conversion')?.struct('webhook')?.struct('clientConfig')
   // With only one version, there is nothing to convert.
-  return client && structs(reader.struct('spec'), 'versions').length > 1 ? calledByApiServer([client]) : undefined
+  return client && readStructs(reader.struct('spec'), 'versions').length > 1 ? calledByApiServer([client]) : undefined
 }
 /** Only its namespace matters, because the operator starts its pods there. */
 const prometheus: ReadTargets = () => ({ caller: 'prometheus', backends: [] })
@@ -30,11 +30,11 @@ const READERS: Partial<Record<string, ReadTargets>> = {
 }
 
 /** undefined if the object makes neither kube-apiserver nor Prometheus connect to pods. */
-export function readCaller(object: KubernetesObject): Route | undefined {
+export function readCallerRoute(object: KubernetesObject): Route | undefined {
   const { kind = '', apiVersion = '' } = object
-  const read = READERS[`${groupOf(apiVersion)} ${kind}`]
+  const read = READERS[`${groupOfApiVersion(apiVersion)} ${kind}`]
   if (!read) return undefined
-  const reader = readerOf(object.root, object.path)
+  const reader = createReader(object.root, object.path)
   const { name, namespace: written, incomplete } = readObjectMeta(reader)
   const namespace = written || 'default'
   const targets = read(reader, namespace)
@@ -63,10 +63,10 @@ function monitor(key: string, selected: 'services' | 'pods'): ReadTargets {
     const scope = spec?.struct('namespaceSelector')
     const named = scope?.bool('any') ? [ANY_NAMESPACE] : (scope?.texts('matchNames') ?? [])
     const namespaces = named.length > 0 ? [...new Set(named)] : [home]
-    const selector = written && readSelector(written)
-    const backends = structs(spec, key).flatMap(endpoint => {
+    const selector = written && readLabelSelector(written)
+    const backends = readStructs(spec, key).flatMap(endpoint => {
       const port = endpoint.text('port') || endpoint.int32('portNumber')
-      if (!selector || port === undefined || structs(endpoint, 'relabelings').some(changesTargets)) return []
+      if (!selector || port === undefined || readStructs(endpoint, 'relabelings').some(changesTargets)) return []
       return namespaces.map(namespace => ({ path: endpoint.path, namespace, service: '', [selected]: selector, port }))
     })
     return { caller: 'prometheus', backends }

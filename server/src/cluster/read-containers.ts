@@ -1,6 +1,6 @@
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import type { Path } from '../yaml/path.ts'
-import { podSpecOf } from './read-pod-storage.ts'
+import { readPodSpec } from './read-pod-storage.ts'
 import type { Workload } from './workload.ts'
 
 /** The strings in a workload's containers. Paths start at the root of the workload's document. */
@@ -25,10 +25,10 @@ export interface PlacedText {
 }
 
 /** Read only when needed. */
-export function podTexts(workload: Workload): PodTexts {
-  const spec = podSpecOf(workload)
+export function readPodTexts(workload: Workload): PodTexts {
+  const spec = readPodSpec(workload)
   const hostPaths = spec.items('volumes').flatMap(({ node, path }) => {
-    const host = readerOf(node, path).struct('hostPath')
+    const host = createReader(node, path).struct('hostPath')
     return host ? [{ text: host.text('path'), path: [...host.path, 'path'] }] : []
   })
   return {
@@ -40,13 +40,13 @@ export function podTexts(workload: Workload): PodTexts {
   }
 }
 
-function readContainer(node: Parameters<typeof readerOf>[0], path: Path): Container {
-  const reader = readerOf(node, path)
+function readContainer(node: Parameters<typeof createReader>[0], path: Path): Container {
+  const reader = createReader(node, path)
   const listed = (['command', 'args'] as const).flatMap(key =>
     reader.texts(key).map((text, i): PlacedText => ({ text, path: [...path, key, i] })),
   )
   const env = reader.items('env').map((item): PlacedText => {
-    const variable = readerOf(item.node, item.path)
+    const variable = createReader(item.node, item.path)
     return { text: variable.text('value'), path: [...item.path, 'value'] }
   })
   return { name: reader.text('name'), image: reader.text('image'), path, texts: [...listed, ...env] }

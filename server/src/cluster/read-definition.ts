@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 
 /** A custom resource, as its CustomResourceDefinition names it. */
 export interface Definition {
@@ -11,9 +11,9 @@ export interface Definition {
 }
 
 /** undefined if it is not a CustomResourceDefinition. */
-export function readDefinition({ kind, apiVersion, root, path }: KubernetesObject): Definition | undefined {
+export function readCrd({ kind, apiVersion, root, path }: KubernetesObject): Definition | undefined {
   if (kind !== 'CustomResourceDefinition' || !apiVersion?.startsWith('apiextensions.k8s.io/')) return undefined
-  const spec = readerOf(root, path).struct('spec')
+  const spec = createReader(root, path).struct('spec')
   const names = spec?.struct('names')
   if (!spec || !names) return undefined
   return {

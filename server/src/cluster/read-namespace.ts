@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import type { LabelSelector, Labels } from '../objects/selectors.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import type { Namespace } from './workload.ts'
 
 /** The API server sets this label on every namespace, regardless of the file. */
@@ -19,6 +19,6 @@ export const selectsAllNamespaces = ({ matchLabels, matchExpressions, incomplete
 /** undefined if it is not a core Namespace. */
 export function readNamespace(object: KubernetesObject): Namespace | undefined {
   if (object.kind !== 'Namespace' || object.apiVersion !== 'v1') return undefined
-  const { name, labels, path, incomplete } = readObjectMeta(readerOf(object.root, object.path))
+  const { name, labels, path, incomplete } = readObjectMeta(createReader(object.root, object.path))
   return { object, name, labels: withNameLabel(name, labels), path, incomplete }
 }

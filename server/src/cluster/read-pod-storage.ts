@@ -1,17 +1,17 @@
-import { readerOf, type StructReader } from '../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import type { Path } from '../yaml/path.ts'
-import { podPlaceOf } from './pod-places.ts'
+import { findPodPath } from './pod-places.ts'
 import type { PodStorage, PodVolume } from './pod-storage.ts'
 import { readClaimSpec } from './read-storage.ts'
 import type { Workload } from './workload.ts'
 
 /** Read only when needed, because most checks do not need volumes. */
-export function podStorage(workload: Workload): PodStorage {
+export function readPodStorage(workload: Workload): PodStorage {
   const { object, kind } = workload
-  const reader = readerOf(object.root, object.path)
-  const spec = podSpecOf(workload)
+  const reader = createReader(object.root, object.path)
+  const spec = readPodSpec(workload)
   const security = spec.struct('securityContext')
-  const volumes = spec.items('volumes').map(({ node, path }) => readVolume(readerOf(node, path)))
+  const volumes = spec.items('volumes').map(({ node, path }) => readVolume(createReader(node, path)))
   const templates = kind === 'StatefulSet' ? readTemplates(reader.struct('spec')) : []
   return {
     workload,
@@ -28,12 +28,12 @@ export function podStorage(workload: Workload): PodStorage {
 }
 
 /** The pod spec, in a Pod or a template. */
-export function podSpecOf({ object }: Workload): StructReader {
-  const steps = [...(podPlaceOf(object) ?? []), 'spec']
+export function readPodSpec({ object }: Workload): StructReader {
+  const steps = [...(findPodPath(object) ?? []), 'spec']
   const path: Path = [...object.path, ...steps]
-  let reader: StructReader | undefined = readerOf(object.root, object.path)
+  let reader: StructReader | undefined = createReader(object.root, object.path)
   for (const step of steps) reader = reader?.struct(step)
-  return reader ?? readerOf(undefined, path)
+  return reader ?? createReader(undefined, path)
 }
 
 function readVolume(reader: StructReader): PodVolume {
@@ -62,8 +62,8 @@ function readVolume(reader: StructReader): PodVolume {
 /** Each template is a volume with the same name in every pod. */
 const readTemplates = (spec: StructReader | undefined): PodVolume[] =>
   (spec?.items('volumeClaimTemplates') ?? []).map(({ node, path }) => {
-    const reader = readerOf(node, path)
-    const claim = reader.struct('spec') ?? readerOf(undefined, [...path, 'spec'])
+    const reader = createReader(node, path)
+    const claim = reader.struct('spec') ?? createReader(undefined, [...path, 'spec'])
     const name = reader.struct('metadata')?.text('name') ?? ''
     return { name, path, source: 'template', of: 'set', spec: readClaimSpec(claim), readOnly: false }
   })
@@ -75,8 +75,8 @@ const readTemplates = (spec: StructReader | undefined): PodVolume[] =>
 function labelOptions(spec: StructReader, security: StructReader | undefined): PodStorage['seLinuxOptionsFor'] {
   const ofPod = optionsIn(security)
   const containers = [...spec.items('initContainers'), ...spec.items('containers')].map(({ node, path }) => {
-    const container = readerOf(node, path)
-    const mounts = container.items('volumeMounts').map(mount => readerOf(mount.node, mount.path).text('name'))
+    const container = createReader(node, path)
+    const mounts = container.items('volumeMounts').map(mount => createReader(mount.node, mount.path).text('name'))
     return { mounts, own: optionsIn(container.struct('securityContext')) }
   })
   return volume => {

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
-import { readerOf, type StructReader } from '../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import type { Backend, Route } from './workload.ts'
 
 const GATEWAY_GROUP = 'gateway.networking.k8s.io'
@@ -28,7 +28,7 @@ export function readRoute(object: KubernetesObject): Route | undefined {
     kind === 'Ingress' && Object.hasOwn(INGRESS_VERSIONS, apiVersion) ? INGRESS_VERSIONS[apiVersion] : undefined
   const isGatewayRoute = GATEWAY_ROUTES.includes(kind) && apiVersion.startsWith(`${GATEWAY_GROUP}/`)
   if (!ingress && !isGatewayRoute) return undefined
-  const reader = readerOf(object.root, object.path)
+  const reader = createReader(object.root, object.path)
   const { name, namespace: written, incomplete } = readObjectMeta(reader)
   const namespace = written || 'default'
   const spec = reader.struct('spec')
@@ -40,7 +40,7 @@ export function readRoute(object: KubernetesObject): Route | undefined {
 }
 
 function ingressBackends(spec: StructReader, { defaultKey, read }: IngressReader, namespace: string): Backend[] {
-  const paths = structs(spec, 'rules').flatMap(rule => structs(rule.struct('http'), 'paths'))
+  const paths = readStructs(spec, 'rules').flatMap(rule => readStructs(rule.struct('http'), 'paths'))
   const backends = [spec.struct(defaultKey), ...paths.map(path => path.struct('backend'))]
   return backends.flatMap(backend => {
     const named = backend && read(backend)
@@ -60,7 +60,7 @@ function backendOfBeta(backend: StructReader): NamedBackend {
 }
 
 function gatewayBackends(spec: StructReader, namespace: string): Backend[] {
-  const references = structs(spec, 'rules').flatMap(rule => structs(rule, 'backendRefs'))
+  const references = readStructs(spec, 'rules').flatMap(rule => readStructs(rule, 'backendRefs'))
   return references.flatMap(reference => {
     if ((reference.text('kind') || 'Service') !== 'Service' || reference.text('group') !== '') return []
     const place = { namespace: reference.text('namespace') || namespace, service: reference.text('name') }
@@ -70,9 +70,9 @@ function gatewayBackends(spec: StructReader, namespace: string): Backend[] {
 
 /** The namespaces of the Gateways of a route. The parent of a mesh route is a Service. */
 const gatewaysOf = (spec: StructReader, namespace: string): string[] =>
-  structs(spec, 'parentRefs').flatMap(parent =>
+  readStructs(spec, 'parentRefs').flatMap(parent =>
     parent.text('kind') === 'Service' ? [] : [parent.text('namespace') || namespace],
   )
 
-export const structs = (reader: StructReader | undefined, key: string): StructReader[] =>
-  (reader?.items(key) ?? []).map(({ node, path }) => readerOf(node, path))
+export const readStructs = (reader: StructReader | undefined, key: string): StructReader[] =>
+  (reader?.items(key) ?? []).map(({ node, path }) => createReader(node, path))

@@ -1,16 +1,16 @@
 import { parseIp } from '../kubernetes/ip.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import type { Service, ServicePort } from './workload.ts'
 
 /** undefined if it is not a core Service. */
-export function readService(object: KubernetesObject): Service | undefined {
+export function readCoreService(object: KubernetesObject): Service | undefined {
   if (object.kind !== 'Service' || object.apiVersion !== 'v1') return undefined
-  const reader = readerOf(object.root, object.path)
+  const reader = createReader(object.root, object.path)
   const metadata = readObjectMeta(reader)
   const spec = reader.struct('spec')
-  const entries = (spec?.items('ports') ?? []).map(({ node, path }) => readerOf(node, path))
+  const entries = (spec?.items('ports') ?? []).map(({ node, path }) => createReader(node, path))
   const ports = entries.map(
     (reader): ServicePort => ({
       path: reader.path,
@@ -25,7 +25,7 @@ export function readService(object: KubernetesObject): Service | undefined {
   const external = [
     spec?.text('loadBalancerIP') ?? '',
     ...(spec?.texts('externalIPs') ?? []),
-    ...balancers.map(({ node, path }) => readerOf(node, path).text('ip')),
+    ...balancers.map(({ node, path }) => createReader(node, path).text('ip')),
   ]
   return {
     object,

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { type ObjectMeta, readObjectMeta } from '../objects/object-meta.ts'
-import { readerOf, type StructReader } from '../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
 import type {
   ClaimSpec,
   PersistentCsi,
@@ -11,10 +11,10 @@ import type {
 } from './storage.ts'
 
 /** undefined if it is not a PersistentVolume, PersistentVolumeClaim or StorageClass. */
-export function readStorage(object: KubernetesObject): StorageObject | undefined {
+export function readStorageObject(object: KubernetesObject): StorageObject | undefined {
   const read = READERS[`${object.apiVersion} ${object.kind}`]
   if (!read) return undefined
-  const reader = readerOf(object.root, object.path)
+  const reader = createReader(object.root, object.path)
   return read(object, reader, readObjectMeta(reader))
 }
 
@@ -60,7 +60,7 @@ function readCsi(csi: StructReader): PersistentCsi {
 }
 
 function readClaim(object: KubernetesObject, reader: StructReader, metadata: ObjectMeta): PersistentVolumeClaim {
-  const spec = reader.struct('spec') ?? readerOf(undefined, [...object.path, 'spec'])
+  const spec = reader.struct('spec') ?? createReader(undefined, [...object.path, 'spec'])
   return {
     object,
     kind: 'PersistentVolumeClaim',

@@ -1,17 +1,17 @@
 import { type IpAddress, parseIp } from '../kubernetes/ip.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
-import { readerOf, type StructReader } from '../objects/struct-reader.ts'
-import { isOutputAt } from '../yaml/template/written.ts'
-import { podPlaceOf } from './pod-places.ts'
+import { createReader, type StructReader } from '../objects/struct-reader.ts'
+import { isTemplateOutputAt } from '../yaml/template/written.ts'
+import { findPodPath } from './pod-places.ts'
 import type { ContainerPort, Workload } from './workload.ts'
 
 /** undefined if the object is not a workload. */
 export function readWorkload(object: KubernetesObject): Workload | undefined {
   const { kind = '' } = object
-  const place = podPlaceOf(object)
+  const place = findPodPath(object)
   if (!place) return undefined
-  const reader = readerOf(object.root, object.path)
+  const reader = createReader(object.root, object.path)
   const metadata = readObjectMeta(reader)
   const pod = inner(reader, place)
   const podMetadata = pod === reader ? metadata : pod && readObjectMeta(pod)
@@ -28,7 +28,7 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
     podPath: podMetadata?.path ?? object.path,
     ports: containers.ports,
     hostNetwork: spec?.bool('hostNetwork') ?? false,
-    mayUseHostNetwork: isOutputAt(object.root, ...place, 'spec', 'hostNetwork'),
+    mayUseHostNetwork: isTemplateOutputAt(object.root, ...place, 'spec', 'hostNetwork'),
     ...addresses,
     incomplete:
       [reader, pod, spec].some(reader => reader?.incomplete()) ||
@@ -45,10 +45,10 @@ function inner(objectReader: StructReader, path: readonly string[]): StructReade
 
 /** Ports of containers and of sidecars, in the order in which Kubernetes searches for a port name. */
 function readContainers(spec: StructReader): { ports: ContainerPort[]; incomplete: boolean } {
-  const containers = spec.items('containers').map(({ node, path }) => readerOf(node, path))
-  const initial = spec.items('initContainers').map(({ node, path }) => readerOf(node, path))
+  const containers = spec.items('containers').map(({ node, path }) => createReader(node, path))
+  const initial = spec.items('initContainers').map(({ node, path }) => createReader(node, path))
   const running = [...containers, ...initial.filter(reader => reader.text('restartPolicy') === 'Always')]
-  const entries = running.flatMap(reader => reader.items('ports')).map(({ node, path }) => readerOf(node, path))
+  const entries = running.flatMap(reader => reader.items('ports')).map(({ node, path }) => createReader(node, path))
   const ports = entries.flatMap(reader => {
     const port = reader.int32('containerPort')
     const named = { path: reader.path, name: reader.text('name'), protocol: reader.text('protocol') || 'TCP' }
@@ -64,6 +64,6 @@ function readAddresses(status: StructReader | undefined): Pick<Workload, 'podIPs
 /** The list, and the single address from older servers, which is also the first in the list. */
 function addressesIn(status: StructReader | undefined, key: string): IpAddress[] {
   if (!status) return []
-  const listed = status.items(`${key}s`).map(({ node, path }) => readerOf(node, path).text('ip'))
+  const listed = status.items(`${key}s`).map(({ node, path }) => createReader(node, path).text('ip'))
   return [...new Set([status.text(key), ...listed])].flatMap(text => parseIp(text) ?? [])
 }

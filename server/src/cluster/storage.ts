@@ -70,7 +70,7 @@ export interface Storage {
   classes: readonly StorageClass[]
 }
 
-export function storageOf(writtenObjects: readonly StorageObject[]): Storage {
+export function buildStorage(writtenObjects: readonly StorageObject[]): Storage {
   const named = new Map<string, StorageObject>()
   const others: StorageObject[] = []
   for (const object of writtenObjects) {

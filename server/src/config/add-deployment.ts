@@ -1,13 +1,13 @@
 import type { Change, Json } from '../yaml/change.ts'
-import { applyEdits } from '../yaml/edit/span-edit.ts'
-import { editsFor } from '../yaml/edit.ts'
+import { applySpanEdits } from '../yaml/edit/span-edit.ts'
+import { editsForChanges } from '../yaml/edit.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt } from '../yaml/locate.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import type { Deployment } from './deployments.ts'
 
 /** The text of a configuration with one more deployment, or with this one in place of another. undefined if it cannot be edited. */
-export function addDeployment(given: string, name: string, deployment: Deployment): string | undefined {
+export function addDeploymentToConfig(given: string, name: string, deployment: Deployment): string | undefined {
   const text = parseDocument(given).root ? given : `${given.replace(/[^\n]$/, '$&\n')}deployments:\n`
   const document = parseDocument(text)
   const value: Json = JSON.parse(JSON.stringify(deployment))
@@ -19,6 +19,6 @@ export function addDeployment(given: string, name: string, deployment: Deploymen
       : nodeAt(deploymentsNode, [name])
         ? { op: 'set', path: ['deployments', name], value }
         : { op: 'insert', path: ['deployments'], key: name, value }
-  const edits = document.problems.length > 0 ? [] : editsFor(document, [change])
-  return edits.length > 0 ? applyEdits(text, edits) : undefined
+  const edits = document.problems.length > 0 ? [] : editsForChanges(document, [change])
+  return edits.length > 0 ? applySpanEdits(text, edits) : undefined
 }

@@ -1,6 +1,6 @@
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
-import { type Examples, readTexts } from './read-texts.ts'
+import { type Examples, readTextSettings } from './read-texts.ts'
 import { invalidSetting, type Located, type SettingContext } from './reading.ts'
 
 /** A deployment of the configuration or the command line, which can also be a running cluster. */
@@ -22,8 +22,8 @@ export const DEPLOYMENT_EXAMPLES: Examples<Required<Omit<Deployment, 'name'>>> =
 const SOURCES = ['kustomize', 'helm', 'context'] as const
 const OF_HELM = ['values', 'set', 'release'] as const
 
-export function readDeployment(value: Located, reading: SettingContext): Deployment | undefined {
-  const deployment = readTexts<Omit<Deployment, 'name'>>(value, reading, DEPLOYMENT_EXAMPLES)
+export function readDeploymentSetting(value: Located, reading: SettingContext): Deployment | undefined {
+  const deployment = readTextSettings<Omit<Deployment, 'name'>>(value, reading, DEPLOYMENT_EXAMPLES)
   if (!deployment) return undefined
   const problem = problemOf(deployment)
   if (problem === undefined) return deployment

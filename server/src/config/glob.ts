@@ -10,11 +10,11 @@ export type Glob = (path: string) => boolean
 export const isGlob = (text: string): boolean => /[*?{]/.test(text)
 
 /** The patterns without braces; undefined if there are too many. Such a glob only matches itself. */
-export const alternativesOf = (pattern: string): string[] | undefined =>
+export const expandGlobAlternatives = (pattern: string): string[] | undefined =>
   pattern.split(/[{,]/).length > 2 * INPUT_LIMITS.globAlternatives ? undefined : expandBraces(pattern)
 
 export function compileGlob(pattern: string): Glob {
-  const alternatives = (alternativesOf(pattern) ?? [pattern]).map(segmentsOf)
+  const alternatives = (expandGlobAlternatives(pattern) ?? [pattern]).map(segmentsOf)
   return path => {
     const segments = segmentsOf(path)
     return alternatives.some(wanted => wildcard(wanted, segments, '**', segmentMatches))

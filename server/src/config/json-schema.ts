@@ -6,7 +6,7 @@ import { DEPLOYMENT_EXAMPLES } from './deployments.ts'
 import { settings } from './settings.ts'
 
 /** JSON Schema (draft 7) of the configuration file, for editors. It describes what settings.ts accepts. */
-export function configSchema(rules: readonly RulePage[]): object {
+export function buildConfigSchema(rules: readonly RulePage[]): object {
   const values = valueSchemas(rules)
   const properties = Object.entries(settings).map(([key, { description }]) => [
     key,
@@ -22,7 +22,7 @@ export function configSchema(rules: readonly RulePage[]): object {
 }
 
 /** The schema of each key of "rules". */
-export const ruleSchemas = (rules: readonly RulePage[]): object =>
+export const buildRuleSchemas = (rules: readonly RulePage[]): object =>
   Object.fromEntries(rules.map(rule => [rule.id, { description: describeRuleKey(rule), enum: RULE_SETTINGS }]))
 
 const describeRuleKey = ({ docs, preset, severity }: RulePage): string =>
@@ -52,7 +52,7 @@ function valueSchemas(rules: readonly RulePage[]): { [K in keyof Config]-?: obje
     rules: {
       type: ['object', 'null'],
       additionalProperties: false,
-      properties: ruleSchemas(rules),
+      properties: buildRuleSchemas(rules),
     },
     bucketPermission: {
       type: ['object', 'null'],

@@ -1,16 +1,16 @@
 import type { Problem } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { ruleById } from '../rules/index.ts'
-import { docsPage } from '../rules/rule-page.ts'
-import { withSeverity } from '../rules/severity.ts'
+import { ruleDocsPath } from '../rules/rule-page.ts'
+import { applyConfiguredSeverity } from '../rules/severity.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
-import { rangeOf } from '../yaml/lines.ts'
+import { rangeOfSpan } from '../yaml/lines.ts'
 import { formatPath } from '../yaml/path.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { Span } from '../yaml/tree.ts'
 import type { Config } from './config.ts'
-import { type ConfigFinding, invalidSetting, type SettingContext, unknown } from './reading.ts'
+import { type ConfigFinding, invalidSetting, type SettingContext, unknownKeyFinding } from './reading.ts'
 import { settings } from './settings.ts'
 
 /** Reads a configuration file. Each mistake is reported at its place, and the other settings apply. */
@@ -27,7 +27,7 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
   }))
   // After a syntax error, parts of the file are guessed, so nothing else is reported.
   const problems = (syntax.length > 0 ? syntax : findings).map(finding => toProblem(source.uri, first, finding))
-  return { config, problems: problems.flatMap(problem => withSeverity(problem, config)) }
+  return { config, problems: problems.flatMap(problem => applyConfiguredSeverity(problem, config)) }
 }
 
 function readSettings({ document }: StreamDocument, reading: SettingContext): Config {
@@ -54,7 +54,7 @@ function readSettings({ document }: StreamDocument, reading: SettingContext): Co
 function readSetting(field: Field, reading: SettingContext): unknown {
   const path = [field.key]
   if (!isSetting(field.key)) {
-    reading.report(unknown({ text: field.key, path, span: field.entry.key }, Object.keys(settings)))
+    reading.report(unknownKeyFinding({ text: field.key, path, span: field.entry.key }, Object.keys(settings)))
     return undefined
   }
   const node = deref(field.value)
@@ -70,7 +70,7 @@ interface PlainFinding extends Pick<ConfigFinding, 'message' | 'path' | 'fix'> {
 }
 
 function toProblem(uri: string, document: StreamDocument, { rule, message, path, span, fix }: PlainFinding): Problem {
-  const range = rangeOf(document, span)
+  const range = rangeOfSpan(document, span)
   // What the settings say changes nothing in a cluster.
   const fixes = fix
     ? [{ title: fix.title, preferred: true, safe: true, edits: [{ uri, range, newText: fix.newText }] }]
@@ -85,6 +85,6 @@ function toProblem(uri: string, document: StreamDocument, { rule, message, path,
     path: formatPath(path),
     range,
     fixes,
-    docs: docsPage(rule),
+    docs: ruleDocsPath(rule),
   }
 }

@@ -1,11 +1,11 @@
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
-import { invalidSetting, type Located, type SettingContext, unknown } from './reading.ts'
+import { invalidSetting, type Located, type SettingContext, unknownKeyFinding } from './reading.ts'
 
 /** For each key of a mapping an example of its value: a string, or a list of strings. */
 export type Examples<T> = Readonly<Record<keyof T, string | readonly string[]>>
 
 /** Reads a mapping whose keys are all optional. Those that are empty or wrong are left out. */
-export function readTexts<T>(
+export function readTextSettings<T>(
   value: Located,
   reading: SettingContext,
   examples: Examples<Required<T>>,
@@ -27,7 +27,7 @@ function readText(
   const keyPath = [...path, key]
   const example = Object.hasOwn(examples, key) ? examples[key] : undefined
   if (example === undefined) {
-    reading.report(unknown({ text: key, path: keyPath, span: entry.key }, Object.keys(examples)))
+    reading.report(unknownKeyFinding({ text: key, path: keyPath, span: entry.key }, Object.keys(examples)))
     return undefined
   }
   const node = deref(value)

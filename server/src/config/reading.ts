@@ -1,4 +1,4 @@
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import type { Path } from '../yaml/path.ts'
 import type { MappingNode, ScalarNode, SequenceNode, Span } from '../yaml/tree.ts'
 
@@ -29,12 +29,12 @@ export function invalidSetting({ node, path }: Located, message: string, better?
 }
 
 /** The problem for an unknown key, with the nearest known one. */
-export function unknown(
+export function unknownKeyFinding(
   key: { text: string; path: Path; span: Span },
   known: Iterable<string>,
   what: 'rule' | 'setting' | 'feature gate' = 'setting',
 ): ConfigFinding {
-  const guess = nearest(key.text, known)
+  const guess = findNearestWord(key.text, known)
   const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
   return {
     rule: 'config/invalid-value',

@@ -8,10 +8,10 @@ import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from './config.ts'
-import { readDeployment } from './deployments.ts'
-import { alternativesOf } from './glob.ts'
-import { readTexts } from './read-texts.ts'
-import { invalidSetting, type Located, type SettingContext, unknown } from './reading.ts'
+import { readDeploymentSetting } from './deployments.ts'
+import { expandGlobAlternatives } from './glob.ts'
+import { readTextSettings } from './read-texts.ts'
+import { invalidSetting, type Located, type SettingContext, unknownKeyFinding } from './reading.ts'
 
 /** One key of the configuration: its description, and how its value is read. */
 export interface Setting<T> {
@@ -45,12 +45,12 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
   bucketPermission: {
     description:
       'The names that the label-permission webhook uses: the annotation of roles, the label, and the API group and resources (plurals) that it guards. Default: those of the SD-EWAN operator of Akraino ICN.',
-    read: (value, reading) => readTexts<BucketPermission>(value, reading, BUCKET_EXAMPLES),
+    read: (value, reading) => readTextSettings<BucketPermission>(value, reading, BUCKET_EXAMPLES),
   },
   deployments: {
     description:
       'The deployments that problems and answers are about, by name. They replace the search for kustomizations and charts. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
-    read: (value, reading) => readMap(value, reading, (_, setting) => readDeployment(setting, reading)),
+    read: (value, reading) => readMap(value, reading, (_, setting) => readDeploymentSetting(setting, reading)),
   },
   operations: {
     description:
@@ -111,7 +111,7 @@ function readGate(field: Field, value: Located, { report }: SettingContext): boo
   const suggestion = suggestGate(field.key)
   if (suggestion !== undefined) {
     const key = { text: field.key, path: value.path, span: field.entry.key }
-    report(unknown(key, [suggestion], 'feature gate'))
+    report(unknownKeyFinding(key, [suggestion], 'feature gate'))
     return undefined
   }
   if (value.node.type === 'scalar' && typeof value.node.value === 'boolean') return value.node.value
@@ -121,7 +121,7 @@ function readGate(field: Field, value: Located, { report }: SettingContext): boo
 
 function readRule(field: Field, value: Located, { report, ruleIds }: SettingContext): RuleSetting | undefined {
   if (!ruleIds.has(field.key)) {
-    report(unknown({ text: field.key, path: value.path, span: field.entry.key }, ruleIds, 'rule'))
+    report(unknownKeyFinding({ text: field.key, path: value.path, span: field.entry.key }, ruleIds, 'rule'))
     return undefined
   }
   // An unquoted `off` is a boolean in YAML 1.1, but means the word here.
@@ -183,7 +183,7 @@ function readIgnore(value: Located, { report }: SettingContext): string[] | unde
   return value.node.items.flatMap((item, i) => {
     const node = deref(item.value)
     const isPattern = node?.type === 'scalar' && node.text !== '' && !node.text.startsWith('!')
-    if (isPattern && alternativesOf(node.text)) return [node.text]
+    if (isPattern && expandGlobAlternatives(node.text)) return [node.text]
     const place = node ? { node, path: [...value.path, i] } : value
     report(
       invalidSetting(

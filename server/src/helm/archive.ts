@@ -65,7 +65,10 @@ const SIGNS = new Set(new TextEncoder().encode(',[{(|'))
 const contents = new WeakMap<ChartFile, { files: ChartFile[]; size: number; values: number }>()
 
 /** The files, whose paths continue that of the archive; or why it cannot be read. */
-export function unpack(archive: ChartFile, budget: RepositoryBudget): ChartFile[] | 'damaged' | 'too large' {
+export function unpackChartArchive(
+  archive: ChartFile,
+  budget: RepositoryBudget,
+): ChartFile[] | 'damaged' | 'too large' {
   const known = contents.get(archive)
   if (known) {
     // It was unpacked for an earlier version of the other files, and still takes its memory.

@@ -3,7 +3,7 @@
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject } from '../base/memoize.ts'
 import type { LoadedChart } from './load.ts'
-import { parsedOf } from './plan.ts'
+import { parseTemplateFile } from './plan.ts'
 import type { Branch } from './template/execute.ts'
 import type { Control, Operand, Pipeline, Statement } from './template/parse.ts'
 import type { ChartFile } from './types.ts'
@@ -31,7 +31,7 @@ export interface PathToStatement {
   branches: ReadonlyMap<Statement, ReadonlySet<Branch>>
 }
 
-export const callGraphOf = memoizeByObject((chart: LoadedChart): CallGraph => {
+export const buildCallGraph = memoizeByObject((chart: LoadedChart): CallGraph => {
   const charts = [chart]
   for (const { subcharts } of charts) charts.push(...subcharts)
   const templates = charts.flatMap(({ files }) =>
@@ -52,13 +52,13 @@ export const callGraphOf = memoizeByObject((chart: LoadedChart): CallGraph => {
 })
 
 const placeStatements = memoizeByObject((file: ChartFile): PlacedStatement[] => {
-  const { body, definitions } = parsedOf(file)
+  const { body, definitions } = parseTemplateFile(file)
   const bodies = [[undefined, body] as const, ...definitions]
   const placed: PlacedStatement[] = bodies.flatMap(([definition, statements]) =>
     statements.map(statement => ({ statement, file, definition, parent: undefined })),
   )
   for (const control of placed) {
-    if (!isControl(control.statement)) continue
+    if (!isControlStatement(control.statement)) continue
     for (const branch of BRANCHES)
       for (const statement of control.statement[branch])
         placed.push({ ...control, statement, parent: { control, branch } })
@@ -68,7 +68,7 @@ const placeStatements = memoizeByObject((file: ChartFile): PlacedStatement[] => 
 
 const BRANCHES: readonly Branch[] = ['body', 'otherwise']
 
-export const isControl = (statement: Statement): statement is Control => 'otherwise' in statement
+export const isControlStatement = (statement: Statement): statement is Control => 'otherwise' in statement
 
 function findPath(
   target: PlacedStatement,
@@ -89,7 +89,7 @@ function findPath(
 }
 
 /** With those in parentheses. */
-export function operandsIn(statement: Statement): Operand[] {
+export function listOperands(statement: Statement): Operand[] {
   const operandsOf = ({ commands }: Pipeline) => commands.flatMap(({ head, args }) => [head, ...args])
   const operands = 'pipeline' in statement && statement.pipeline ? operandsOf(statement.pipeline) : []
   for (const operand of operands)
@@ -99,7 +99,7 @@ export function operandsIn(statement: Statement): Operand[] {
 
 /** Each of its texts can be the name of a definition. */
 function namesIn(statement: Statement): string[] {
-  const texts = operandsIn(statement).flatMap(operand =>
+  const texts = listOperands(statement).flatMap(operand =>
     operand.type === 'constant' && typeof operand.value === 'string' ? operand.value : [],
   )
   return statement.type === 'template' ? [statement.name, ...texts] : texts

@@ -1,15 +1,15 @@
 /** Finds the templates that only validate values. If one fails, no object is missing. */
 
-import { type Definitions, hasContent } from './plan.ts'
+import { type Definitions, hasRenderedContent } from './plan.ts'
 import type { Pipeline, Statement } from './template/parse.ts'
 
 /** Whether statements can print more than comments, with any values. */
-export function canPrint(body: readonly Statement[], definitions: Definitions): boolean {
+export function canPrintContent(body: readonly Statement[], definitions: Definitions): boolean {
   const included = new Set<string>()
   const waiting = [...body]
   for (const statement of waiting) {
     if ('body' in statement) waiting.push(...statement.body, ...statement.otherwise)
-    if (statement.type === 'text' && hasContent(statement.text)) return true
+    if (statement.type === 'text' && hasRenderedContent(statement.text)) return true
     if (statement.type !== 'template' && statement.type !== 'action') continue
     if (statement.type === 'action' && isSilent(statement.pipeline)) continue
     const name = statement.type === 'template' ? statement.name : includedName(statement.pipeline)

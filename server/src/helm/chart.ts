@@ -1,10 +1,10 @@
 import type { RemoteChart } from '../api/download.ts'
 import type { Task } from '../base/task.ts'
-import { compareVersions, parseVersion } from '../kubernetes/helm-constraint.ts'
-import { type ChartFiles, createLoader, type LoadedChart, loadFolder } from './load.ts'
-import { render } from './render.ts'
+import { compareSemanticVersions, parseSemanticVersion } from '../kubernetes/helm-constraint.ts'
+import { type ChartFiles, createChartLoader, type LoadedChart, loadChartFolder } from './load.ts'
+import { renderLoadedChart } from './render.ts'
 import type { RepositoryBudget } from './repository-budget.ts'
-import { findSwitches } from './switch-on.ts'
+import { findFewestSwitches } from './switch-on.ts'
 import type { ChartFile, Release, Rendering } from './types.ts'
 
 export interface Chart {
@@ -24,9 +24,9 @@ export interface Chart {
 }
 
 /** Reads no template and no values yet. undefined if the folder has no Chart.yaml. */
-export function loadChart(folder: string, files: ChartFiles): Chart | undefined {
-  const loader = createLoader(files)
-  const loaded = loadFolder(loader, folder, { parents: [], isBorrowed: false })
+export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefined {
+  const loader = createChartLoader(files)
+  const loaded = loadChartFolder(loader, folder, { parents: [], isBorrowed: false })
   if (typeof loaded === 'string') return undefined
   const charts = [loaded]
   for (const { subcharts } of charts) charts.push(...subcharts)
@@ -52,14 +52,17 @@ export function loadChart(folder: string, files: ChartFiles): Chart | undefined 
 
 /** Never throws. */
 export const renderChart = (chart: Chart, release: Release): Task<Rendering> =>
-  render(chart.loaded, release, chart.budget)
+  renderLoadedChart(chart.loaded, release, chart.budget)
 
 /** The fewest arguments of --set ("networkPolicy.enabled=true") with which a silent template prints something. */
-export const switchOn = (chart: Chart, release: Release, template: ChartFile): Task<string[] | undefined> =>
-  findSwitches(chart.loaded, release, template, chart.budget)
+export const findArgumentsToSwitchOn = (
+  chart: Chart,
+  release: Release,
+  template: ChartFile,
+): Task<string[] | undefined> => findFewestSwitches(chart.loaded, release, template, chart.budget)
 
 /** Positive if the first is newer; 0 if a version is not a semantic one. */
 export function compareChartVersions(a: Chart, b: Chart): number {
-  const [first, second] = [parseVersion(a.loaded.version), parseVersion(b.loaded.version)]
-  return first && second ? compareVersions(first, second) : 0
+  const [first, second] = [parseSemanticVersion(a.loaded.version), parseSemanticVersion(b.loaded.version)]
+  return first && second ? compareSemanticVersions(first, second) : 0
 }

@@ -1,14 +1,14 @@
 /** Decides which subcharts are installed, and with which values (Helm 4.2: coalesce.go and dependencies.go). */
 
 import { memoizeByObject } from '../base/memoize.ts'
-import { attempt, budgetForText, fail, RenderError, spend } from './failure.ts'
-import { formatValue } from './format.ts'
-import { hasVersion, type LoadedChart } from './load.ts'
-import { type Dependency, listAt, textAt } from './metadata.ts'
-import { applySet, mergeLayers, readNode, readValues } from './read-values.ts'
-import { NOWHERE, sourceOf } from './trace.ts'
+import { attemptWithBudget, createBudgetForText, failRendering, RenderError, spendSteps } from './failure.ts'
+import { formatGoValue } from './format.ts'
+import { hasMatchingVersion, type LoadedChart } from './load.ts'
+import { type Dependency, readListValue, readTextValue } from './metadata.ts'
+import { applySetArgument, mergeValueLayers, nodeToHelmValue, readHelmValues } from './read-values.ts'
+import { NOWHERE, sourceOfChartFile } from './trace.ts'
 import type { ChartFile, Release } from './types.ts'
-import { copyDict, copyItem, type Dict, dictOf, isDict, valueAt } from './value.ts'
+import { copyDict, copyItem, createDict, type Dict, helmValueAt, isDict } from './value.ts'
 
 /** A chart under one of its aliases. */
 export interface Instance {
@@ -22,7 +22,9 @@ export interface Instance {
 
 const [readFile, readArchivedFile] = [false, true].map(isArchived =>
   memoizeByObject((file: ChartFile) =>
-    attempt(budgetForText(file.text()), () => readValues(file.text(), isArchived ? NOWHERE : sourceOf(file))),
+    attemptWithBudget(createBudgetForText(file.text()), () =>
+      readHelmValues(file.text(), isArchived ? NOWHERE : sourceOfChartFile(file)),
+    ),
   ),
 )
 
@@ -36,13 +38,13 @@ function valuesOf(file: ChartFile | undefined, isArchived = false): Dict {
 function userValuesOf({ values: layers }: Release): Dict {
   let values: Dict = new Map()
   for (const layer of layers) {
-    if ('set' in layer) applySet(values, layer.set, layer.isString === true)
+    if ('set' in layer) applySetArgument(values, layer.set, layer.isString === true)
     else {
       const layerValues =
         'file' in layer
           ? copyDict(valuesOf(layer.file))
-          : readNode(layer.root, path => ({ locate: () => layer.originOf(path()) }))
-      if (isDict(layerValues)) values = mergeLayers(values, layerValues)
+          : nodeToHelmValue(layer.root, path => ({ locate: () => layer.originOf(path()) }))
+      if (isDict(layerValues)) values = mergeValueLayers(values, layerValues)
     }
   }
   return values
@@ -50,9 +52,9 @@ function userValuesOf({ values: layers }: Release): Dict {
 
 function instantiate(chart: LoadedChart, name: string): Instance {
   const { subcharts, dependencies } = chart
-  spend(100 + subcharts.length * dependencies.length)
+  spendSteps(100 + subcharts.length * dependencies.length)
   const isFor = (subchart: LoadedChart, { name, version }: Dependency) =>
-    subchart.name === name && hasVersion(subchart, version)
+    subchart.name === name && hasMatchingVersion(subchart, version)
   const unlisted = subcharts.filter(subchart => !dependencies.some(dependency => isFor(subchart, dependency)))
   const listed = dependencies.flatMap(dependency => {
     const subchart = subcharts.find(subchart => isFor(subchart, dependency))
@@ -108,7 +110,7 @@ function coalesce({ defaults, children }: Instance, values: Dict, keepsNulls: bo
   for (const child of children) {
     if (!values.has(child.name)) values.set(child.name, { value: new Map() })
     const childValues = values.get(child.name)?.value
-    if (!isDict(childValues)) fail(`the value "${child.name}" must be a mapping, because it is for a subchart`)
+    if (!isDict(childValues)) failRendering(`the value "${child.name}" must be a mapping, because it is for a subchart`)
     passGlobals(childValues, values)
     coalesce(child, childValues, keepsNulls)
   }
@@ -116,11 +118,11 @@ function coalesce({ defaults, children }: Instance, values: Dict, keepsNulls: bo
 }
 
 function isEnabled({ fields }: Dependency, values: Dict, path: readonly string[]): boolean {
-  const conditions = textAt(fields, 'condition').trim().split(',')
+  const conditions = readTextValue(fields, 'condition').trim().split(',')
   const decided = conditions
-    .map(condition => valueAt(values, [...path, ...condition.split('.')]))
+    .map(condition => helmValueAt(values, [...path, ...condition.split('.')]))
     .find(value => typeof value === 'boolean')
-  const tags = listAt(fields, 'tags').map(tag => valueAt(values, ['tags', formatValue(tag)]))
+  const tags = readListValue(fields, 'tags').map(tag => helmValueAt(values, ['tags', formatGoValue(tag)]))
   return decided ?? (tags.includes(true) || !tags.includes(false))
 }
 
@@ -141,16 +143,16 @@ function importValues(instance: Instance): void {
   const values = coalesce(instance, new Map(), true)
   const imported: Dict = new Map()
   for (const { key, fields } of instance.dependencies) {
-    for (const entry of listAt(fields, 'import-values')) {
+    for (const entry of readListValue(fields, 'import-values')) {
       const [child, parent] = isDict(entry)
-        ? [textAt(entry, 'child'), textAt(entry, 'parent')]
-        : [`exports.${formatValue(entry)}`, '.']
-      const table = valueAt(values, [key, ...child.split('.')])
+        ? [readTextValue(entry, 'child'), readTextValue(entry, 'parent')]
+        : [`exports.${formatGoValue(entry)}`, '.']
+      const table = helmValueAt(values, [key, ...child.split('.')])
       const keys = parent === '.' ? [] : parent.split('.')
       if (isDict(table))
         fillIn(
           imported,
-          keys.reduceRight((inner, key) => dictOf({ [key]: inner }), copyDict(table)),
+          keys.reduceRight((inner, key) => createDict({ [key]: inner }), copyDict(table)),
           true,
         )
     }
@@ -159,9 +161,9 @@ function importValues(instance: Instance): void {
 }
 
 /** The values are a copy, which templates can change. */
-export function install(chart: LoadedChart, release: Release): { root: Instance; values: Dict } {
+export function instantiateRelease(chart: LoadedChart, release: Release): { root: Instance; values: Dict } {
   const root = instantiate(release.defaults ? { ...chart, files: withoutValues(chart.files) } : chart, chart.name)
-  if (release.defaults) root.defaults = release.defaults.map(file => valuesOf(file)).reduce(mergeLayers, new Map())
+  if (release.defaults) root.defaults = release.defaults.map(file => valuesOf(file)).reduce(mergeValueLayers, new Map())
   const given = userValuesOf(release)
   removeDisabled(root, given, [])
   importValues(root)

@@ -3,10 +3,10 @@
 import { distinctBy } from '../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
-import { callGraphOf, isControl, type PathToStatement, type PlacedStatement } from './call-graph.ts'
-import { createBudget, RenderError } from './failure.ts'
+import { buildCallGraph, isControlStatement, type PathToStatement, type PlacedStatement } from './call-graph.ts'
+import { createRenderBudget, RenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
-import { attemptWithin, type RepositoryBudget } from './repository-budget.ts'
+import { attemptWithinRepository, type RepositoryBudget } from './repository-budget.ts'
 import type { Statement } from './template/parse.ts'
 import { type Assignment, type BranchTrace, traceBranches } from './trace-branches.ts'
 import type { ChartFile, Release } from './types.ts'
@@ -42,7 +42,7 @@ export function* coverStatements(
   goals: readonly CoverageGoal[],
   repository: RepositoryBudget,
 ): Task<Coverage> {
-  const graph = callGraphOf(chart)
+  const graph = buildCallGraph(chart)
   const successes: Attempt[] = []
   const renderings = new Map<string, Coverage['renderings'][number]>()
   const unreached: PlacedStatement[] = []
@@ -88,11 +88,13 @@ const formatAssignment = ({ path, text }: Assignment): string => `${path}=${text
 
 /** All attempts for one statement share their steps. */
 function createTrace(chart: LoadedChart, release: Release, repository: RepositoryBudget): Trace {
-  const budget = createBudget()
+  const budget = createRenderBudget()
   return (assignments, templates) => {
     if (budget.steps < 0) return undefined
     const values = [...release.values, ...assignments.map(assignment => ({ set: formatAssignment(assignment) }))]
-    const result = attemptWithin(repository, budget, () => traceBranches(chart, { ...release, values }, templates))
+    const result = attemptWithinRepository(repository, budget, () =>
+      traceBranches(chart, { ...release, values }, templates),
+    )
     return result instanceof RenderError ? undefined : result
   }
 }
@@ -137,7 +139,7 @@ function* flipsOf(
   path: PathToStatement,
   trace: Trace,
 ): Task<(readonly Assignment[])[] | undefined> {
-  if (isControl(statement)) return yield* flip(statement, start, path, trace)
+  if (isControlStatement(statement)) return yield* flip(statement, start, path, trace)
   return extensionsOf(start.assignments, start.trace.switchesOf(statement))
 }
 

@@ -15,11 +15,11 @@ export class RenderError extends Error {
 }
 
 /** Helm also fails here. */
-export function fail(message: string): never {
+export function failRendering(message: string): never {
   throw new RenderError(message)
 }
 
-export function unsupported(subject: string): never {
+export function failAsUnsupported(subject: string): never {
   throw new RenderError(`${subject} is not supported`, 'unsupported')
 }
 
@@ -32,17 +32,17 @@ export interface Budget {
   steps: number
 }
 
-export const createBudget = (): Budget => ({ steps: INPUT_LIMITS.chart.steps })
+export const createRenderBudget = (): Budget => ({ steps: INPUT_LIMITS.chart.steps })
 
 /** For reading one file. Aliases can make a small text a large value. */
-export const budgetForText = (text: string): Budget => ({
+export const createBudgetForText = (text: string): Budget => ({
   steps: Math.min(1_000 + 10 * text.length, INPUT_LIMITS.chart.steps),
 })
 
 /** Nearly every function spends steps, so the budget is not a parameter. Work never pauses within `attempt`. */
 let current: Budget = { steps: Number.POSITIVE_INFINITY }
 
-export function attempt<T>(budget: Budget, work: () => T): T | RenderError {
+export function attemptWithBudget<T>(budget: Budget, work: () => T): T | RenderError {
   const outer = current
   current = budget
   try {
@@ -55,9 +55,9 @@ export function attempt<T>(budget: Budget, work: () => T): T | RenderError {
 }
 
 /** Call it before the work, if the work can be much larger than its input. */
-export function spend(steps: number): void {
+export function spendSteps(steps: number): void {
   if (steps > 0) current.steps -= steps
   if (current.steps < 0) throw new RenderError('the chart takes too many steps to render', 'unsupported')
 }
 
-export const spendCharacters = (length: number): void => spend(length / 16)
+export const spendCharacters = (length: number): void => spendSteps(length / 16)

@@ -1,13 +1,13 @@
 /** Prints values like Go's fmt and encoding/json. */
 import { once } from '../base/memoize.ts'
-import { formatShortest } from '../yaml/key.ts'
+import { formatShortestFloat } from '../yaml/key.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
-import { fail, spend, spendCharacters, unsupported } from './failure.ts'
+import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from './failure.ts'
 import { ESCAPES } from './template/scan.ts'
-import { integerOf, isBytes, isDict, isList, NIL_LIST, sortedEntries, typeOf, type Value } from './value.ts'
+import { goTypeOf, integerOfValue, isBytes, isDict, isList, NIL_LIST, sortedEntries, type Value } from './value.ts'
 
-export function formatFloat(value: number): string {
-  if (Number.isFinite(value)) return formatShortest(value.toExponential())
+export function formatGoFloat(value: number): string {
+  if (Number.isFinite(value)) return formatShortestFloat(value.toExponential())
   return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
 }
 
@@ -35,24 +35,24 @@ function formatNested(value: Value, format: (value: Value) => string): string {
 }
 
 /** %v */
-export function formatValue(value: Value): string {
+export function formatGoValue(value: Value): string {
   if (typeof value === 'string') return value
-  if (typeof value === 'number') return formatFloat(value)
-  if (isList(value) || isDict(value)) return formatNested(value, formatValue)
+  if (typeof value === 'number') return formatGoFloat(value)
+  if (isList(value) || isDict(value)) return formatNested(value, formatGoValue)
   // Go prints each byte as a number, which only happens by mistake.
   if (isBytes(value)) return PLACEHOLDER
-  return value === null ? '<nil>' : String(integerOf(value) ?? value)
+  return value === null ? '<nil>' : String(integerOfValue(value) ?? value)
 }
 
 /** Sprig's strval. */
-export function toText(value: Value): string {
-  if (!isBytes(value)) return formatValue(value)
+export function toSprigString(value: Value): string {
+  if (!isBytes(value)) return formatGoValue(value)
   const text = value.read()
   spendCharacters(text.length)
   return text
 }
 
-export const hex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0')
+export const formatHex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0')
 
 /** As literals, classes of Unicode would delay each start by milliseconds. */
 const [letter, printable] = [unicodeClass('L'), unicodeClass('LMNPS')]
@@ -64,12 +64,12 @@ function unicodeClass(categories: string): () => RegExp {
 export const isLetter = (char: string): boolean => (char > '~' ? letter() : /[a-z]/i).test(char)
 
 /** strconv.Quote */
-export function quote(text: string): string {
+export function quoteTemplateString(text: string): string {
   const escaped = text.replace(/["\\]|[^ -~]/gu, char => {
     if (char === PLACEHOLDER || (char > '~' && printable().test(char))) return char
     const short = ESCAPES.letters[ESCAPES.characters.indexOf(char)]
     const code = char.codePointAt(0) ?? 0
-    return `\\${short ?? (code < 0x80 ? `x${hex(code, 2)}` : code < 0x10000 ? `u${hex(code, 4)}` : `U${hex(code, 8)}`)}`
+    return `\\${short ?? (code < 0x80 ? `x${formatHex(code, 2)}` : code < 0x10000 ? `u${formatHex(code, 4)}` : `U${formatHex(code, 8)}`)}`
   })
   return `"${escaped}"`
 }
@@ -78,22 +78,22 @@ const RADIXES: Readonly<Record<string, number>> = { d: 10, x: 16, o: 8, b: 2 }
 
 /** undefined if the verb is not for that type. */
 function applyVerb(verb: string, value: Value, precision: number | undefined): string | undefined {
-  const integer = integerOf(value)
+  const integer = integerOfValue(value)
   if (typeof value === 'string' || isBytes(value)) {
-    const text = precision === undefined ? toText(value) : [...toText(value)].slice(0, precision).join('')
+    const text = precision === undefined ? toSprigString(value) : [...toSprigString(value)].slice(0, precision).join('')
     if (verb === 's' || verb === 'v') return text
-    if (verb === 'q') return quote(text)
+    if (verb === 'q') return quoteTemplateString(text)
     if (hasPlaceholder(text)) return PLACEHOLDER
-    return verb === 'x' ? unsupported('%x for a string') : undefined
+    return verb === 'x' ? failAsUnsupported('%x for a string') : undefined
   }
-  if (verb === 'v' && precision === undefined) return formatValue(value)
+  if (verb === 'v' && precision === undefined) return formatGoValue(value)
   if (integer !== undefined) {
-    if (verb === 'q' || verb === 'v') unsupported(`this use of %${verb}`)
+    if (verb === 'q' || verb === 'v') failAsUnsupported(`this use of %${verb}`)
     return RADIXES[verb] ? integer.toString(RADIXES[verb]).padStart(precision ?? 0, '0') : undefined
   }
   if (typeof value !== 'number') return verb === 't' && value !== null ? String(value) : undefined
-  if (verb === 'g' && precision === undefined) return formatFloat(value)
-  if (verb !== 'f') return 'vgxb'.includes(verb) ? unsupported(`this use of %${verb}`) : undefined
+  if (verb === 'g' && precision === undefined) return formatGoFloat(value)
+  if (verb !== 'f') return 'vgxb'.includes(verb) ? failAsUnsupported(`this use of %${verb}`) : undefined
   // Go rounds an exact half to the even digit.
   const digits = precision ?? 6
   const isHalf = Math.abs(value * 2 ** (digits + 1)) % 2 === 1
@@ -101,7 +101,7 @@ function applyVerb(verb: string, value: Value, precision: number | undefined): s
   return isHalf && /[02468]$/.test(down) ? down : value.toFixed(digits)
 }
 
-const describe = (value: Value): string => (value === null ? '<nil>' : `${typeOf(value)}=${formatValue(value)}`)
+const describe = (value: Value): string => (value === null ? '<nil>' : `${goTypeOf(value)}=${formatGoValue(value)}`)
 
 export function printf(format: string, args: readonly Value[]): string {
   let next = 0
@@ -116,18 +116,18 @@ export function printf(format: string, args: readonly Value[]): string {
   ) => {
     if (verb === '%') return '%'
     if (verb === '') return '%!(NOVERB)'
-    if (/[*[ceEFGOpUX]/.test(verb) || flags.includes('#')) unsupported(`%${flags}${verb}`)
+    if (/[*[ceEFGOpUX]/.test(verb) || flags.includes('#')) failAsUnsupported(`%${flags}${verb}`)
     if (index) [next, isReordered] = [Number(index) - 1, true]
     const arg = args[next++]
     if (arg === undefined) return `%!${verb}(${index ? 'BADINDEX' : 'MISSING'})`
     const precision = digits === undefined ? undefined : Number(digits)
-    if (verb === 'T') return typeOf(arg)
+    if (verb === 'T') return goTypeOf(arg)
     return formatNested(arg, value => {
       // The flags, the width and the precision apply to each item of a list or map.
-      spend(Number(width) + (precision ?? 0) + flags.length / 16)
+      spendSteps(Number(width) + (precision ?? 0) + flags.length / 16)
       const text = applyVerb(verb, value, precision)
       if (text === undefined) return `%!${verb}(${describe(value)})`
-      const isNumber = typeof value === 'number' || integerOf(value) !== undefined
+      const isNumber = typeof value === 'number' || integerOfValue(value) !== undefined
       const sign = !isNumber ? '' : text[0] === '-' ? '-' : (verb !== 'v' && /[+ ]/.exec(flags)?.[0]) || ''
       const rest = sign === '-' ? text.slice(1) : text
       if (flags.includes('-')) return (sign + rest).padEnd(Number(width))
@@ -143,10 +143,11 @@ export function printf(format: string, args: readonly Value[]): string {
 /** With `indent`, the line break and the spaces before the value, each item gets a line. */
 export function toJson(value: Value, indent = ''): string {
   spendCharacters(16 + indent.length + (typeof value === 'string' ? value.length : 0))
-  if (isBytes(value)) unsupported('the content of a file as a value in JSON or YAML')
+  if (isBytes(value)) failAsUnsupported('the content of a file as a value in JSON or YAML')
   if (value === NIL_LIST) return 'null'
-  if (typeof value === 'number' && !Number.isFinite(value)) fail(`JSON cannot represent ${formatFloat(value)}`)
-  if (!isList(value) && !isDict(value)) return integerOf(value)?.toString() ?? JSON.stringify(value)
+  if (typeof value === 'number' && !Number.isFinite(value))
+    failRendering(`JSON cannot represent ${formatGoFloat(value)}`)
+  if (!isList(value) && !isDict(value)) return integerOfValue(value)?.toString() ?? JSON.stringify(value)
   const inner = indent && `${indent}  `
   const parts = isList(value)
     ? value.map(item => toJson(item.value, inner))

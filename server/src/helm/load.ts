@@ -2,10 +2,10 @@
 
 import type { RemoteChart } from '../api/download.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
-import { compareVersions, parseVersion, satisfies } from '../kubernetes/helm-constraint.ts'
-import { unpack } from './archive.ts'
-import { type Dependency, ignoreRulesOf, type Metadata, metadataOf } from './metadata.ts'
-import { remoteChart } from './remote-chart.ts'
+import { compareSemanticVersions, parseSemanticVersion, satisfiesConstraint } from '../kubernetes/helm-constraint.ts'
+import { unpackChartArchive } from './archive.ts'
+import { createHelmIgnoreReader, type Dependency, type Metadata, readChartMetadata } from './metadata.ts'
+import { parseRemoteChart } from './remote-chart.ts'
 import { OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
 import type { ChartFile, Origin } from './types.ts'
 
@@ -54,7 +54,7 @@ interface Context {
   archive?: Origin | undefined
 }
 
-export const createLoader = (repository: ChartFiles): Loader => ({
+export const createChartLoader = (repository: ChartFiles): Loader => ({
   repository,
   read: new Set(),
   charts: 0,
@@ -63,19 +63,19 @@ export const createLoader = (repository: ChartFiles): Loader => ({
 const inFolder = (folder: string, path: string): string => (folder === '' ? path : `${folder}/${path}`)
 const folderOf = ({ path }: ChartFile): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
 
-export function hasVersion({ version }: Pick<Metadata, 'version'>, constraint: string): boolean {
-  const parsed = parseVersion(version)
-  return parsed !== undefined && satisfies(parsed, constraint) === true
+export function hasMatchingVersion({ version }: Pick<Metadata, 'version'>, constraint: string): boolean {
+  const parsed = parseSemanticVersion(version)
+  return parsed !== undefined && satisfiesConstraint(parsed, constraint) === true
 }
 
 /** The .helmignore of this chart also applies to the folders in its charts/. */
-export function loadFolder(loader: Loader, folder: string, context: Context): LoadedChart | string {
+export function loadChartFolder(loader: Loader, folder: string, context: Context): LoadedChart | string {
   const { repository, read } = loader
   const chartFile = repository.at(inFolder(folder, 'Chart.yaml'))
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
   if (context.parents.includes(folder)) return `the chart in ${folder || '.'} depends on itself`
   const ignoreFile = repository.at(inFolder(folder, '.helmignore'))
-  const isIgnored = ignoreFile && ignoreRulesOf(repository.budget)(ignoreFile)
+  const isIgnored = ignoreFile && createHelmIgnoreReader(repository.budget)(ignoreFile)
   const start = inFolder(folder, '').length
   const files = repository
     .below(folder)
@@ -88,7 +88,7 @@ export function loadFolder(loader: Loader, folder: string, context: Context): Lo
 }
 
 function loadArchive(loader: Loader, archive: ChartFile, context: Context): LoadedChart | string {
-  const files = unpack(archive, loader.repository.budget)
+  const files = unpackChartArchive(archive, loader.repository.budget)
   if (files === 'damaged') return `${archive.path} is damaged`
   if (files === 'too large') return OVER_BUDGET.unpackedBytes
   return loadFiles(loader, archive.path, files, context)
@@ -112,8 +112,9 @@ function findElsewhere(
 ): string | undefined {
   const near = parents.at(-1) ?? ''
   const matchingCharts = repository.charts().flatMap(file => {
-    const [chart, folder] = [metadataOf(file), folderOf(file)]
-    const parsed = chart.name === name && hasVersion(chart, version || '*') && parseVersion(chart.version)
+    const [chart, folder] = [readChartMetadata(file), folderOf(file)]
+    const parsed =
+      chart.name === name && hasMatchingVersion(chart, version || '*') && parseSemanticVersion(chart.version)
     if (
       !parsed ||
       parents.includes(folder) ||
@@ -123,7 +124,7 @@ function findElsewhere(
     return { folder, parsed, shared: [...`${folder}\0`].findIndex((char, i) => char !== near[i]) }
   })
   return matchingCharts.sort(
-    (a, b) => compareVersions(b.parsed, a.parsed) || b.shared - a.shared || (a.folder < b.folder ? -1 : 1),
+    (a, b) => compareSemanticVersions(b.parsed, a.parsed) || b.shared - a.shared || (a.folder < b.folder ? -1 : 1),
   )[0]?.folder
 }
 
@@ -139,23 +140,23 @@ function loadDependency(
   if (repository.startsWith('file://') && !archive) {
     const target = resolve(folder, repository.slice('file://'.length))
     if (target === undefined) return `${repository} is not in these files`
-    const chart = loadFolder(loader, target, { parents, isBorrowed })
+    const chart = loadChartFolder(loader, target, { parents, isBorrowed })
     return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${target} is not named ${name}`
   }
   const borrowedFolder = findElsewhere(loader, dependency, parents)
-  if (borrowedFolder !== undefined) return loadFolder(loader, borrowedFolder, { parents, isBorrowed: true })
+  if (borrowedFolder !== undefined) return loadChartFolder(loader, borrowedFolder, { parents, isBorrowed: true })
   const downloaded = remote && loader.repository.downloaded?.(remote)
   if (downloaded === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
-  return loadFolder(loader, downloaded, { parents, isBorrowed: false })
+  return loadChartFolder(loader, downloaded, { parents, isBorrowed: false })
 }
 
 /** `helm dependency build` takes the version from the lock file, if that still fits. */
 function sourceOf({ name, version, repository }: Dependency, files: LoadedChart['files']): RemoteChart | undefined {
   const lockFile = files.get('Chart.lock') ?? files.get('requirements.lock')
-  const locked = (lockFile ? metadataOf(lockFile).dependencies : []).find(
-    entry => entry.name === name && entry.repository === repository && hasVersion(entry, version || '*'),
+  const locked = (lockFile ? readChartMetadata(lockFile).dependencies : []).find(
+    entry => entry.name === name && entry.repository === repository && hasMatchingVersion(entry, version || '*'),
   )
-  return remoteChart(repository, name, locked?.version ?? version)
+  return parseRemoteChart(repository, name, locked?.version ?? version)
 }
 
 /** A chart's own files, and those of each folder or archive in its charts/. */
@@ -182,10 +183,10 @@ function loadFiles(
   const { files, packed } = groupFiles(folder, folderFiles)
   const [chartFile, requirements] = [files.get('Chart.yaml'), files.get('requirements.yaml')]
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
-  const metadata = metadataOf(chartFile)
+  const metadata = readChartMetadata(chartFile)
   const dependencies =
-    requirements && metadataOf(requirements).dependencies.length > 0
-      ? metadataOf(requirements).dependencies
+    requirements && readChartMetadata(requirements).dependencies.length > 0
+      ? readChartMetadata(requirements).dependencies
       : metadata.dependencies
   const origin = context.archive ?? { file: chartFile, start: 0, end: 0 }
   const originOf = (dependency: Dependency | undefined): Origin =>
@@ -213,7 +214,7 @@ function loadFiles(
     if (
       packedNames.has(name) ||
       missing.has(key) ||
-      subcharts.some(chart => chart.name === name && hasVersion(chart, version))
+      subcharts.some(chart => chart.name === name && hasMatchingVersion(chart, version))
     )
       continue
     const remote = sourceOf(dependency, files)

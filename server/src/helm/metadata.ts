@@ -2,14 +2,14 @@
 
 import { memoize, memoizeByObject } from '../base/memoize.ts'
 import type { Span } from '../yaml/tree.ts'
-import { attempt, budgetForText, createBudget, RenderError } from './failure.ts'
-import { formatValue } from './format.ts'
+import { attemptWithBudget, createBudgetForText, createRenderBudget, RenderError } from './failure.ts'
+import { formatGoValue } from './format.ts'
 import { matchesGlob } from './pattern.ts'
-import { readValues } from './read-values.ts'
-import { attemptWithin, type RepositoryBudget } from './repository-budget.ts'
-import { sourceOf } from './trace.ts'
+import { readHelmValues } from './read-values.ts'
+import { attemptWithinRepository, type RepositoryBudget } from './repository-budget.ts'
+import { sourceOfChartFile } from './trace.ts'
 import type { ChartFile } from './types.ts'
-import { type Dict, isDict, isList, type Value, valueAt } from './value.ts'
+import { type Dict, helmValueAt, isDict, isList, type Value } from './value.ts'
 
 export interface Dependency {
   name: string
@@ -33,33 +33,42 @@ export interface Metadata {
 }
 
 /** A number is accepted for a string: `version: 1.2`. */
-export function textAt(fields: Value, key: string): string {
-  const value = valueAt(fields, [key]) ?? ''
-  return isDict(value) || isList(value) ? '' : formatValue(value)
+export function readTextValue(fields: Value, key: string): string {
+  const value = helmValueAt(fields, [key]) ?? ''
+  return isDict(value) || isList(value) ? '' : formatGoValue(value)
 }
 
-export function listAt(fields: Value, key: string): Value[] {
-  const list = valueAt(fields, [key])
+export function readListValue(fields: Value, key: string): Value[] {
+  const list = helmValueAt(fields, [key])
   return isList(list) ? list.map(({ value }) => value) : []
 }
 
-export const metadataOf = memoizeByObject((file: ChartFile): Metadata => {
-  const read = attempt(budgetForText(file.text()), () => readValues(file.text(), sourceOf(file)))
+export const readChartMetadata = memoizeByObject((file: ChartFile): Metadata => {
+  const read = attemptWithBudget(createBudgetForText(file.text()), () =>
+    readHelmValues(file.text(), sourceOfChartFile(file)),
+  )
   const [fields, error] = read instanceof RenderError ? [new Map(), read] : [read, undefined]
-  const dependencies = listAt(fields, 'dependencies')
+  const dependencies = readListValue(fields, 'dependencies')
     .filter(isDict)
     .map(fields => {
-      const name = textAt(fields, 'name')
+      const name = readTextValue(fields, 'name')
       const span = fields.get('name')?.place?.value ?? { start: 0, end: 0 }
-      const [version, repository] = [textAt(fields, 'version'), textAt(fields, 'repository')]
-      return { name, key: textAt(fields, 'alias') || name, version, repository, fields, file, span }
+      const [version, repository] = [readTextValue(fields, 'version'), readTextValue(fields, 'repository')]
+      return { name, key: readTextValue(fields, 'alias') || name, version, repository, fields, file, span }
     })
-  const isLibrary = textAt(fields, 'type') === 'library'
-  return { name: textAt(fields, 'name'), version: textAt(fields, 'version'), isLibrary, dependencies, fields, error }
+  const isLibrary = readTextValue(fields, 'type') === 'library'
+  return {
+    name: readTextValue(fields, 'name'),
+    version: readTextValue(fields, 'version'),
+    isLibrary,
+    dependencies,
+    fields,
+    error,
+  }
 })
 
 /** Whether a .helmignore excludes a path in its chart, or a folder above it (Helm's ignore/rules.go). */
-export const ignoreRulesOf = memoizeByObject((repository: RepositoryBudget) =>
+export const createHelmIgnoreReader = memoizeByObject((repository: RepositoryBudget) =>
   memoizeByObject((file: ChartFile) => readIgnoreRules(file, repository)),
 )
 
@@ -89,8 +98,9 @@ function readIgnoreRules(file: ChartFile, repository: RepositoryBudget): (path: 
   const isInExcluded = (path: string): boolean =>
     path.includes('/') && excludesFolder(path.slice(0, path.lastIndexOf('/')))
   const excludesFolder = memoize((path: string): boolean => isInExcluded(path) || excludes(path, true))
-  const budget = createBudget()
+  const budget = createRenderBudget()
   return memoize(
-    (path: string) => attemptWithin(repository, budget, () => isInExcluded(path) || excludes(path, false)) === true,
+    (path: string) =>
+      attemptWithinRepository(repository, budget, () => isInExcluded(path) || excludes(path, false)) === true,
   )
 }

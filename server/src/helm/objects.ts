@@ -1,13 +1,13 @@
 /** The built-in objects of templates, as `helm install` 4.2 has them in a cluster without add-ons. */
 import { memoize } from '../base/memoize.ts'
-import { builtInResources, servedAt } from '../kubernetes/resources.ts'
+import { builtInResources, isServedAt } from '../kubernetes/resources.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { Instance } from './coalesce.ts'
 import type { LoadedChart } from './load.ts'
-import { listAt, textAt } from './metadata.ts'
-import { NOWHERE, type Source, sourceOf } from './trace.ts'
+import { readListValue, readTextValue } from './metadata.ts'
+import { NOWHERE, type Source, sourceOfChartFile } from './trace.ts'
 import type { ChartFile, Release } from './types.ts'
-import { type Dict, dictOf, isDict, listOf, structOf, type Value, valueAt } from './value.ts'
+import { createDict, createList, createStruct, type Dict, helmValueAt, isDict, type Value } from './value.ts'
 
 /**
  * What discovery lists, with and without the kind (GetVersionSet in pkg/action/action.go). Alpha versions are off by default,
@@ -17,7 +17,7 @@ const servedApis = memoize((minor: Minor): string[] => {
   const apis = builtInResources.flatMap(({ group, kind, versions, origin }) => {
     const hasOldBeta = versions.some(({ version, introduced }) => version.includes('beta') && introduced < 24)
     return versions
-      .filter(version => origin !== 'metrics-server' && servedAt(version, minor))
+      .filter(version => origin !== 'metrics-server' && isServedAt(version, minor))
       .filter(({ version }) => !version.includes('alpha') && (hasOldBeta || !version.includes('beta')))
       .map(({ version }) => (group ? `${group}/${version}` : version))
       .flatMap(api => [api, `${api}/${kind}`])
@@ -26,14 +26,14 @@ const servedApis = memoize((minor: Minor): string[] => {
 })
 
 /** `asked` gets each API that a template asks for. */
-export function sharedObjectsOf(
+export function createSharedObjects(
   { name, namespace, kubernetesVersion }: Release,
   asked: string[],
 ): Record<string, Value> {
   const [Major = '', Minor = '', patch = '0'] = kubernetesVersion.split('.')
   const build = { Version: 'v4.2.0', GitCommit: '', GitTreeState: 'clean', GoVersion: 'go1.26' }
   return {
-    Release: dictOf({
+    Release: createDict({
       Name: name,
       Namespace: namespace,
       Service: 'Helm',
@@ -41,10 +41,10 @@ export function sharedObjectsOf(
       IsInstall: true,
       IsUpgrade: false,
     }),
-    Capabilities: structOf('*common.Capabilities', {
-      KubeVersion: structOf('common.KubeVersion', { Version: `v${Major}.${Minor}.${patch}`, Major, Minor }),
-      APIVersions: Object.assign(listOf(servedApis(Number(Minor)), 'common.VersionSet'), { asked }),
-      HelmVersion: structOf('version.BuildInfo', build),
+    Capabilities: createStruct('*common.Capabilities', {
+      KubeVersion: createStruct('common.KubeVersion', { Version: `v${Major}.${Minor}.${patch}`, Major, Minor }),
+      APIVersions: Object.assign(createList(servedApis(Number(Minor)), 'common.VersionSet'), { asked }),
+      HelmVersion: createStruct('version.BuildInfo', build),
     }),
   }
 }
@@ -54,49 +54,51 @@ const textsOf = (fields: Value, names: string): Record<string, Value> =>
   Object.fromEntries(
     names.split(' ').map(name => [
       name,
-      textAt(
+      readTextValue(
         fields,
         name.replace(/^(?:API|URL|.)/, start => start.toLowerCase()),
       ),
     ]),
   )
 
-export function chartObjectOf({ chart: { fields }, name, dependencies }: Instance, isRoot: boolean): Dict {
-  const annotations = valueAt(fields, ['annotations'])
+export function createChartObject({ chart: { fields }, name, dependencies }: Instance, isRoot: boolean): Dict {
+  const annotations = helmValueAt(fields, ['annotations'])
   const keys = isDict(annotations) ? [...annotations.keys()] : []
-  return dictOf({
+  return createDict({
     ...textsOf(fields, 'APIVersion AppVersion Condition Description Home Icon KubeVersion Tags Type Version'),
     Name: name,
     IsRoot: isRoot,
-    Deprecated: valueAt(fields, ['deprecated']) === true,
-    Annotations: dictOf(
-      Object.fromEntries(keys.map(key => [key, textAt(annotations ?? null, key)])),
+    Deprecated: helmValueAt(fields, ['deprecated']) === true,
+    Annotations: createDict(
+      Object.fromEntries(keys.map(key => [key, readTextValue(annotations ?? null, key)])),
       'map[string]string',
     ),
-    Keywords: listOf(listAt(fields, 'keywords')),
-    Sources: listOf(listAt(fields, 'sources')),
-    Maintainers: listOf(listAt(fields, 'maintainers').map(maintainer => dictOf(textsOf(maintainer, 'Name Email URL')))),
-    Dependencies: listOf(
+    Keywords: createList(readListValue(fields, 'keywords')),
+    Sources: createList(readListValue(fields, 'sources')),
+    Maintainers: createList(
+      readListValue(fields, 'maintainers').map(maintainer => createDict(textsOf(maintainer, 'Name Email URL'))),
+    ),
+    Dependencies: createList(
       dependencies.map(({ fields, key }) =>
-        dictOf({
+        createDict({
           ...textsOf(fields, 'Alias Condition Repository Version'),
           Name: key,
           Enabled: true,
-          Tags: listOf(listAt(fields, 'tags')),
+          Tags: createList(readListValue(fields, 'tags')),
         }),
       ),
     ),
   })
 }
 
-export const sourceIn = ({ isArchived }: LoadedChart, file: ChartFile): Source =>
-  isArchived ? NOWHERE : sourceOf(file)
+export const sourceOfFileInChart = ({ isArchived }: LoadedChart, file: ChartFile): Source =>
+  isArchived ? NOWHERE : sourceOfChartFile(file)
 
-export function filesObjectOf(chart: LoadedChart): Dict {
-  const files = dictOf({}, 'engine.files')
+export function createFilesObject(chart: LoadedChart): Dict {
+  const files = createDict({}, 'engine.files')
   for (const [path, file] of chart.files) {
     if (!/^(?:templates\/|(?:Chart\.(?:yaml|lock)|values\.(?:yaml|schema\.json))$)/.test(path))
-      files.set(path, { value: { read: () => file.text(), source: sourceIn(chart, file) } })
+      files.set(path, { value: { read: () => file.text(), source: sourceOfFileInChart(chart, file) } })
   }
   return files
 }

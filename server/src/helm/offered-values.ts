@@ -6,21 +6,21 @@ import { flatMapTask, type Task } from '../base/task.ts'
 import type { Json } from '../yaml/change.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import type { Node } from '../yaml/tree.ts'
-import { callGraphOf, isControl } from './call-graph.ts'
+import { buildCallGraph, isControlStatement } from './call-graph.ts'
 import type { Chart } from './chart.ts'
-import { switchOn } from './chart.ts'
+import { findArgumentsToSwitchOn } from './chart.ts'
 import type { Coverage } from './cover.ts'
 import { coverStatements } from './cover.ts'
-import { attempt, createBudget, RenderError } from './failure.ts'
+import { attemptWithBudget, createRenderBudget, RenderError } from './failure.ts'
 import { toJson } from './format.ts'
-import { definitionsOf, planOf, runTemplate } from './plan.ts'
-import { applySet } from './read-values.ts'
-import { attemptWithin } from './repository-budget.ts'
-import { escapeKey, prefixesOf } from './switch-on.ts'
+import { collectDefinitions, planRendering, runTemplate } from './plan.ts'
+import { applySetArgument } from './read-values.ts'
+import { attemptWithinRepository } from './repository-budget.ts'
+import { collectPathPrefixes, escapeSetKey } from './switch-on.ts'
 import type { Statement } from './template/parse.ts'
 import type { ChartFile, Release } from './types.ts'
 import type { Value } from './value.ts'
-import { copyDict, type Dict, type Item, isDict, isList, valueAt } from './value.ts'
+import { copyDict, type Dict, helmValueAt, type Item, isDict, isList } from './value.ts'
 
 export interface ValueChange {
   keys: readonly string[]
@@ -41,9 +41,9 @@ export function coverTemplates(
   { chart, release, templates }: ValueSearch,
   isWanted: (statement: Statement) => boolean,
 ): Task<Coverage> {
-  const graph = callGraphOf(chart.loaded)
+  const graph = buildCallGraph(chart.loaded)
   const goals = graph.statements
-    .filter(({ statement, parent }) => parent && !isControl(statement) && isWanted(statement))
+    .filter(({ statement, parent }) => parent && !isControlStatement(statement) && isWanted(statement))
     .filter(target => [...graph.pathTo(target).templates].some(file => templates.has(file)))
     .map(target => ({ target, needsBothBranches: false }))
   return coverStatements(chart.loaded, release, goals, chart.budget)
@@ -58,7 +58,8 @@ export function* findSwitchArguments(search: ValueSearch, isPromising: (text: st
   const sets = renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set)
   // A helper can store a condition in the scope for later use, which following the branches does not see.
   const unreachedFiles = new Set(unreached.map(({ file }) => file).filter(file => search.templates.has(file)))
-  for (const file of unreachedFiles) sets.push((yield* switchOn(search.chart, search.release, file)) ?? [])
+  for (const file of unreachedFiles)
+    sets.push((yield* findArgumentsToSwitchOn(search.chart, search.release, file)) ?? [])
   return distinctBy(
     sets.filter(({ length }) => length > 0),
     set => set.toSorted().join(),
@@ -76,7 +77,7 @@ export function* findSwitchValues(search: ValueSearch, isPromising: (text: strin
 function changeOf(setArgument: string, current: Dict | undefined): ValueChange {
   const keys: string[] = []
   const root: Dict = new Map()
-  attempt(createBudget(), () => applySet(root, setArgument, false))
+  attemptWithBudget(createRenderBudget(), () => applySetArgument(root, setArgument, false))
   let value: Value = root
   while (isDict(value)) {
     const [[key, item] = ['', { value: null }]]: Iterable<[string, Item]> = value
@@ -88,13 +89,13 @@ function changeOf(setArgument: string, current: Dict | undefined): ValueChange {
 }
 
 const asJson = (value: Value): Json => {
-  const text = attempt(createBudget(), () => toJson(value))
+  const text = attemptWithBudget(createRenderBudget(), () => toJson(value))
   return typeof text === 'string' ? JSON.parse(text) : null
 }
 
 /** Helm merges maps but replaces lists, so a list has to repeat the items that it has now. */
 function appendTo(keys: readonly string[], addedItems: readonly Json[], current: Dict | undefined): ValueChange {
-  const present = asJson(valueAt(current, keys) ?? null)
+  const present = asJson(helmValueAt(current, keys) ?? null)
   return { keys, value: [...(Array.isArray(present) ? present : []), ...addedItems], addedItems }
 }
 
@@ -121,14 +122,18 @@ export function* findListValues(
 /** undefined if a template fails. `possibleLists` are the paths of the lists and missing values that were read. */
 function readTemplates({ chart, release, templates }: ValueSearch, changes: readonly ValueChange[]) {
   const layer = { root: parseDocument(JSON.stringify(nestValues(changes))).root as Node, originOf: () => undefined }
-  const result = attemptWithin(chart.budget, createBudget(), () => {
-    const plan = planOf(chart.loaded, { ...release, values: [...release.values, layer] })
-    const [prefixes, definitions, values] = [prefixesOf(plan.values), definitionsOf(plan), copyDict(plan.values)]
+  const result = attemptWithinRepository(chart.budget, createRenderBudget(), () => {
+    const plan = planRendering(chart.loaded, { ...release, values: [...release.values, layer] })
+    const [prefixes, definitions, values] = [
+      collectPathPrefixes(plan.values),
+      collectDefinitions(plan),
+      copyDict(plan.values),
+    ]
     const possibleLists = new Set<string>()
     const onRead = (dict: Dict, key: string) => {
       const value = dict.get(key)?.value ?? null
       if (prefixes.has(dict) && (value === null || isList(value)))
-        possibleLists.add(prefixes.get(dict) + escapeKey(key))
+        possibleLists.add(prefixes.get(dict) + escapeSetKey(key))
     }
     const planned = plan.templates.filter(({ file }) => templates.has(file))
     const output = planned.map(template => runTemplate(template, definitions, onRead).text).join('\n')

@@ -2,7 +2,7 @@
 import { RE2JS } from 're2js'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeLast } from '../base/memoize.ts'
-import { fail, spend, spendCharacters, unsupported } from './failure.ts'
+import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from './failure.ts'
 
 /** RE2 copies the table of each Unicode class. To ignore case, it visits each character of a range, which can be 125,000. */
 function stepsToParse(pattern: string): number {
@@ -13,8 +13,8 @@ function stepsToParse(pattern: string): number {
 }
 
 const compile = memoizeLast((pattern): RE2JS | Error => {
-  if (pattern.length > INPUT_LIMITS.chart.patternLength) unsupported('a regular expression of this length')
-  spend(stepsToParse(pattern))
+  if (pattern.length > INPUT_LIMITS.chart.patternLength) failAsUnsupported('a regular expression of this length')
+  spendSteps(stepsToParse(pattern))
   try {
     return RE2JS.compile(pattern)
   } catch (error) {
@@ -22,7 +22,7 @@ const compile = memoizeLast((pattern): RE2JS | Error => {
   }
 }, 100)
 
-export const isValidPattern = (pattern: string): boolean => !(compile(pattern) instanceof Error)
+export const isValidGoPattern = (pattern: string): boolean => !(compile(pattern) instanceof Error)
 
 export interface Match {
   start: number
@@ -32,9 +32,9 @@ export interface Match {
 }
 
 /** Like Go's FindAll, it skips an empty match directly after another match. */
-export function* matchesOf(pattern: string, text: string): Generator<Match, undefined> {
+export function* findPatternMatches(pattern: string, text: string): Generator<Match, undefined> {
   const compiled = compile(pattern)
-  if (compiled instanceof Error) fail(compiled.message)
+  if (compiled instanceof Error) failRendering(compiled.message)
   // Each instruction can run for each character, and copies the offsets of all groups.
   spendCharacters(compiled.programSize() * (64 + text.length) * Math.max(1, compiled.groupCount() / 16))
   // With "a*b|a", each search reads the rest of the text. Without a loop, it reads at most a character for each instruction.
@@ -47,7 +47,7 @@ export function* matchesOf(pattern: string, text: string): Generator<Match, unde
   }
   for (let last = -1; matcher.find(); last = matcher.end()) {
     const [start, end] = [matcher.start(), matcher.end()]
-    spend(4 + Math.min(readAhead, text.length - end) * stepsPerCharacter)
+    spendSteps(4 + Math.min(readAhead, text.length - end) * stepsPerCharacter)
     if (end > start || start !== last) yield { start, end, group }
   }
 }
@@ -58,7 +58,7 @@ export const quotePattern = (text: string): string => text.replace(/[\\.+*?()|[\
 
 /** `*`, `**`, `?`, `[a-z]` and `{a,b}`. An invalid glob matches nothing. */
 export function matchesGlob(glob: string, path: string): boolean {
-  spend(1 + (glob.length + path.length) / 64)
+  spendSteps(1 + (glob.length + path.length) / 64)
   const suffix = /^\*?([^*?[{\\]*)$/.exec(glob)?.[1]
   // Most lines of a .helmignore are names or extensions.
   if (suffix === glob) return glob === path
@@ -73,5 +73,5 @@ export function matchesGlob(glob: string, path: string): boolean {
     return GLOB_PARTS[part] ?? quotePattern(part.slice(-1))
   })
   const whole = `(?s)^${pattern}$`
-  return isValidPattern(whole) && !matchesOf(whole, path).next().done
+  return isValidGoPattern(whole) && !findPatternMatches(whole, path).next().done
 }

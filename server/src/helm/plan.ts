@@ -1,15 +1,15 @@
 /** The templates of an installation, in the order in which Helm's engine.go runs them. */
 
 import { memoizeByObject } from '../base/memoize.ts'
-import { type Instance, install } from './coalesce.ts'
-import { RenderError, spend } from './failure.ts'
+import { type Instance, instantiateRelease } from './coalesce.ts'
+import { RenderError, spendSteps } from './failure.ts'
 import type { LoadedChart } from './load.ts'
-import { chartObjectOf, filesObjectOf, sharedObjectsOf, sourceIn } from './objects.ts'
-import { type Environment, execute, type Template, type Tracer, withoutNoValue } from './template/execute.ts'
-import { isBlank, parseTemplate } from './template/parse.ts'
+import { createChartObject, createFilesObject, createSharedObjects, sourceOfFileInChart } from './objects.ts'
+import { type Environment, executeTemplate, type Template, type Tracer, withoutNoValue } from './template/execute.ts'
+import { isBlankTemplate, parseTemplate } from './template/parse.ts'
 import type { Traced } from './trace.ts'
 import type { ChartFile, Release } from './types.ts'
-import { type Dict, dictOf, isDict } from './value.ts'
+import { createDict, type Dict, isDict } from './value.ts'
 
 export interface PlannedTemplate {
   file: ChartFile
@@ -33,15 +33,15 @@ export interface Plan {
 
 export type Definitions = ReadonlyMap<string, Template>
 
-export const parsedOf = memoizeByObject((file: ChartFile) => parseTemplate(file.text()))
+export const parseTemplateFile = memoizeByObject((file: ChartFile) => parseTemplate(file.text()))
 
-export function planOf(chart: LoadedChart, release: Release): Plan {
-  const { root, values } = install(chart, release)
+export function planRendering(chart: LoadedChart, release: Release): Plan {
+  const { root, values } = instantiateRelease(chart, release)
   const plan: Plan = { instances: [], templates: [], values, asked: [] }
-  const shared = sharedObjectsOf(release, plan.asked)
+  const shared = createSharedObjects(release, plan.asked)
   const add = (instance: Instance, path: string, instanceValues: Dict): Dict => {
     const { chart, children } = instance
-    spend(10 * chart.files.size)
+    spendSteps(10 * chart.files.size)
     plan.instances.push(instance)
     const Subcharts: Dict = new Map()
     for (const child of children) {
@@ -54,8 +54,14 @@ export function planOf(chart: LoadedChart, release: Release): Plan {
     const Values = Object.assign(instanceValues, {
       type: instance === root ? 'common.Values' : 'map[string]interface {}',
     })
-    const scope = dictOf(
-      { ...shared, Values, Subcharts, Chart: chartObjectOf(instance, instance === root), Files: filesObjectOf(chart) },
+    const scope = createDict(
+      {
+        ...shared,
+        Values,
+        Subcharts,
+        Chart: createChartObject(instance, instance === root),
+        Files: createFilesObject(chart),
+      },
       'common.Values',
     )
     for (const [name, file] of chart.files) {
@@ -72,15 +78,15 @@ export function planOf(chart: LoadedChart, release: Release): Plan {
 }
 
 /** Definitions are global, and the last one that is not empty wins. */
-export function definitionsOf({ templates }: Plan): Definitions {
+export function collectDefinitions({ templates }: Plan): Definitions {
   const templatesByName = new Map<string, Template>()
   for (const { file, chart, name } of templates) {
-    const { body, definitions, error } = parsedOf(file)
-    const source = sourceIn(chart, file)
-    spend(definitions.size)
+    const { body, definitions, error } = parseTemplateFile(file)
+    const source = sourceOfFileInChart(chart, file)
+    spendSteps(definitions.size)
     if (!error) templatesByName.set(name, { body, source })
     for (const [name, body] of definitions)
-      if (!templatesByName.has(name) || !isBlank(body)) templatesByName.set(name, { body, source })
+      if (!templatesByName.has(name) || !isBlankTemplate(body)) templatesByName.set(name, { body, source })
   }
   return templatesByName
 }
@@ -92,13 +98,13 @@ export function runTemplate(
   tracer?: Tracer,
 ): Traced {
   const { file, chart, name, basePath, scope, isPartial } = template
-  const { body, error } = parsedOf(file)
-  const source = sourceIn(chart, file)
+  const { body, error } = parseTemplateFile(file)
+  const source = sourceOfFileInChart(chart, file)
   if (error) throw new RenderError(error.message, 'failure', source.locate(error.span))
-  scope.set('Template', { value: dictOf({ Name: name, BasePath: basePath }, 'common.Values') })
+  scope.set('Template', { value: createDict({ Name: name, BasePath: basePath }, 'common.Values') })
   const environment = { find: (name: string) => definitions.get(name), onRead, tracer, depth: 0 }
-  return withoutNoValue(execute({ body: isPartial ? [] : body, source }, scope, environment))
+  return withoutNoValue(executeTemplate({ body: isPartial ? [] : body, source }, scope, environment))
 }
 
 /** Whether an output has more than comments and "---". */
-export const hasContent = (text: string): boolean => /^(?:---)?[ \t]*(?!---)[^\s#]/m.test(text)
+export const hasRenderedContent = (text: string): boolean => /^(?:---)?[ \t]*(?!---)[^\s#]/m.test(text)

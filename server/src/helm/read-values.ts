@@ -4,15 +4,15 @@ import { deref, fieldsOf } from '../yaml/fields.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import type { Path } from '../yaml/path.ts'
 import type { Node, Span } from '../yaml/tree.ts'
-import { fail, RenderError, spend } from './failure.ts'
+import { failRendering, RenderError, spendSteps } from './failure.ts'
 import type { Source } from './trace.ts'
-import { type Dict, type Item, int64, isDict, isList, listOf, type Value } from './value.ts'
+import { createList, type Dict, type Item, int64, isDict, isList, type Value } from './value.ts'
 
 /** `sourceAt` is asked for each entry and item. `offset` is that of the document. */
-export function readNode(root: Node | undefined, sourceAt: (path: () => Path) => Source, offset = 0): Value {
+export function nodeToHelmValue(root: Node | undefined, sourceAt: (path: () => Path) => Source, offset = 0): Value {
   const spanOf = ({ start, end }: Span): Span => ({ start: start + offset, end: end + offset })
   const read = (written: Node | undefined, path: () => Path): Value => {
-    spend(1)
+    spendSteps(1)
     const node = deref(written)
     if (!node || node.type === 'scalar') return node?.value ?? null
     const itemOf = (step: string | number, value: Node, key?: Node): Item => {
@@ -27,7 +27,7 @@ export function readNode(root: Node | undefined, sourceAt: (path: () => Path) =>
 }
 
 /** The value of each document. */
-export function* readYaml(text: string, source: Source): Generator<Value, undefined> {
+export function* readYamlValues(text: string, source: Source): Generator<Value, undefined> {
   for (const { start, end } of cutDocuments(text)) {
     const { root, problems } = parseDocument(text.slice(start, end))
     const [problem] = problems
@@ -35,24 +35,27 @@ export function* readYaml(text: string, source: Source): Generator<Value, undefi
       const origin = source.locate({ start: start + problem.start, end: start + problem.end })
       throw new RenderError(`invalid YAML: ${problem.message}`, 'failure', origin)
     }
-    if (root) yield readNode(root, () => source, start)
+    if (root) yield nodeToHelmValue(root, () => source, start)
   }
 }
 
 /** Maps merge, and everything else in `upper` replaces what is in `lower`. Changes neither. */
-export function mergeLayers(lower: Dict, upper: Dict): Dict {
+export function mergeValueLayers(lower: Dict, upper: Dict): Dict {
   const merged = new Map(lower)
   for (const [key, item] of upper) {
     const below = lower.get(key)?.value
-    merged.set(key, isDict(below) && isDict(item.value) ? { ...item, value: mergeLayers(below, item.value) } : item)
+    merged.set(
+      key,
+      isDict(below) && isDict(item.value) ? { ...item, value: mergeValueLayers(below, item.value) } : item,
+    )
   }
   return merged
 }
 
-export function readValues(text: string, source: Source): Dict {
+export function readHelmValues(text: string, source: Source): Dict {
   let values: Dict = new Map()
-  for (const value of readYaml(text, source)) {
-    if (isDict(value)) values = mergeLayers(values, value)
+  for (const value of readYamlValues(text, source)) {
+    if (isDict(value)) values = mergeValueLayers(values, value)
     else if (value !== null)
       throw new RenderError('the file must contain a mapping', 'failure', source.locate({ start: 0, end: 0 }))
   }
@@ -73,7 +76,7 @@ function setAt(container: Value | undefined, [step, ...rest]: Path, value: Value
     const dict: Dict = isDict(container) ? container : new Map()
     return dict.set(step, { value: setAt(dict.get(step)?.value, rest, value) })
   }
-  spend(step)
+  spendSteps(step)
   const list = isList(container) ? container : []
   while (list.length < step) list.push({ value: null })
   list[step] = { value: setAt(list[step]?.value, rest, value) }
@@ -81,7 +84,7 @@ function setAt(container: Value | undefined, [step, ...rest]: Path, value: Value
 }
 
 /** Changes the values as "a.b[0]=1,c={x,y}" says (Helm's strvals/parser.go). */
-export function applySet(values: Dict, text: string, isString: boolean): void {
+export function applySetArgument(values: Dict, text: string, isString: boolean): void {
   let at = 0
   let stop: string | undefined
   const readUntil = (stops: string): string => {
@@ -91,7 +94,7 @@ export function applySet(values: Dict, text: string, isString: boolean): void {
     return part
   }
   const readScalar = (stops: string): Value => (isString ? readUntil(stops) : parseScalar(readUntil(stops)))
-  const invalid = (): never => fail(`--set ${text} is not in the form KEY=VALUE`)
+  const invalid = (): never => failRendering(`--set ${text} is not in the form KEY=VALUE`)
   while (at < text.length) {
     const path: (string | number)[] = []
     do {
@@ -106,7 +109,7 @@ export function applySet(values: Dict, text: string, isString: boolean): void {
       const items: Value[] = []
       for (at++; stop !== '}'; ) items.push(stop === undefined ? invalid() : readScalar(',}'))
       if (text[at] === ',') at++
-      setAt(values, path, listOf(items))
+      setAt(values, path, createList(items))
     } else setAt(values, path, readScalar(','))
   }
 }

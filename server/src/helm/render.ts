@@ -1,26 +1,26 @@
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
-import { shorten } from '../base/wording.ts'
+import { truncate } from '../base/wording.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Span } from '../yaml/tree.ts'
-import { canPrint } from './can-print.ts'
-import { attempt, createBudget, RenderError, toRenderError } from './failure.ts'
+import { canPrintContent } from './can-print.ts'
+import { attemptWithBudget, createRenderBudget, RenderError, toRenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
-import { sourceIn } from './objects.ts'
+import { sourceOfFileInChart } from './objects.ts'
 import {
+  collectDefinitions,
   type Definitions,
-  definitionsOf,
-  hasContent,
+  hasRenderedContent,
   type Plan,
   type PlannedTemplate,
-  parsedOf,
-  planOf,
+  parseTemplateFile,
+  planRendering,
   runTemplate,
 } from './plan.ts'
-import { attemptWithin, OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
-import { isBlank } from './template/parse.ts'
-import { filesOf, replaceSpans, rewrite, type Traced, traced } from './trace.ts'
+import { attemptWithinRepository, OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
+import { isBlankTemplate } from './template/parse.ts'
+import { collectSourceFiles, createTraced, replaceInTraced, replaceTracedSpans, type Traced } from './trace.ts'
 import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from './types.ts'
 
 const originOf = (chart: LoadedChart, file: ChartFile): Origin =>
@@ -31,10 +31,10 @@ const originOf = (chart: LoadedChart, file: ChartFile): Origin =>
  * end of the last one, and adds a line break (SplitManifests).
  */
 function separateDocuments(printed: Traced): Traced {
-  const separated = replaceSpans(printed, separatorsIn(printed.text), '\n---\n')
-  const trimmed = rewrite(separated, /^\s+/g, '')
+  const separated = replaceTracedSpans(printed, separatorsIn(printed.text), '\n---\n')
+  const trimmed = replaceInTraced(separated, /^\s+/g, '')
   const end = trimmed.text.length
-  return replaceSpans(trimmed, [{ start: end, end }], '\n')
+  return replaceTracedSpans(trimmed, [{ start: end, end }], '\n')
 }
 
 /** Each has the white space around it. The search is for the dashes, because much of a large output is white space. */
@@ -50,14 +50,14 @@ function separatorsIn(text: string): Span[] {
 }
 
 function outputOf(printed: Traced, origin: Origin): Output {
-  const result = rewrite(printed, /\ue000{2,}/g, PLACEHOLDER)
-  const files = once(() => filesOf(result).add(origin.file))
+  const result = replaceInTraced(printed, /\ue000{2,}/g, PLACEHOLDER)
+  const files = once(() => collectSourceFiles(result).add(origin.file))
   return {
     origin,
     text: result.text,
     originOf(span) {
       // A loop can derive a text from another one more often than the stack has room for.
-      const locatedOrigin = attempt(createBudget(), () => result.locate(span))
+      const locatedOrigin = attemptWithBudget(createRenderBudget(), () => result.locate(span))
       return locatedOrigin instanceof RenderError ? origin : (locatedOrigin ?? origin)
     },
     get files() {
@@ -74,7 +74,7 @@ function gapOf({ message, kind, origin }: RenderError, fallback: Origin): Render
     .trim()
     .replace(/\s+/g, ' ')
     .replace(/\ue000+/g, '…')
-  return { origin: origin ?? fallback, reason: shorten(line, DISPLAY_LIMITS.hintLength), cause: kind }
+  return { origin: origin ?? fallback, reason: truncate(line, DISPLAY_LIMITS.hintLength), cause: kind }
 }
 
 function gapsOfCharts({ instances }: Plan): RenderingGap[] {
@@ -109,7 +109,7 @@ function crdsOf({ instances }: Plan, { skips }: Release): Output[] {
   return [...new Set(instances.map(({ chart }) => chart))].flatMap(chart =>
     [...chart.files]
       .filter(([path, file]) => /^crds\/.*\.(?:ya?ml|json)$/i.test(path) && !skips?.(file))
-      .map(([, file]) => outputOf(traced(file.text(), sourceIn(chart, file)), originOf(chart, file))),
+      .map(([, file]) => outputOf(createTraced(file.text(), sourceOfFileInChart(chart, file)), originOf(chart, file))),
   )
 }
 
@@ -129,8 +129,12 @@ function rangesIn({ instances }: Plan): Rendering['ranges'] {
   })
 }
 
-export function* render(chart: LoadedChart, release: Release, repository: RepositoryBudget): Task<Rendering> {
-  const budget = createBudget()
+export function* renderLoadedChart(
+  chart: LoadedChart,
+  release: Release,
+  repository: RepositoryBudget,
+): Task<Rendering> {
+  const budget = createRenderBudget()
   const failed = (error: RenderError): Rendering => ({
     outputs: [],
     gaps: [gapOf(error, chart.origin)],
@@ -139,13 +143,13 @@ export function* render(chart: LoadedChart, release: Release, repository: Reposi
     silent: [],
     asked: [],
   })
-  const plan = chart.error ?? attemptWithin(repository, budget, () => planOf(chart, release))
+  const plan = chart.error ?? attemptWithinRepository(repository, budget, () => planRendering(chart, release))
   if (plan instanceof RenderError) return failed(plan)
   for (const { file } of plan.templates) {
-    attemptWithin(repository, budget, () => parsedOf(file))
+    attemptWithinRepository(repository, budget, () => parseTemplateFile(file))
     yield
   }
-  const definitions = attemptWithin(repository, budget, () => definitionsOf(plan))
+  const definitions = attemptWithinRepository(repository, budget, () => collectDefinitions(plan))
   if (definitions instanceof RenderError) return failed(definitions)
   const gaps = gapsOfCharts(plan)
   const missing = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
@@ -155,22 +159,22 @@ export function* render(chart: LoadedChart, release: Release, repository: Reposi
   for (const template of plan.templates) {
     const { chart, file, name, isPartial } = template
     if (release.skips?.(file)) continue
-    const printed = attemptWithin(repository, budget, () => runOrExplain(template, definitions, missing))
+    const printed = attemptWithinRepository(repository, budget, () => runOrExplain(template, definitions, missing))
     if (plan.asked.length > 0) asked.push({ file, apis: plan.asked.splice(0) })
     if (printed instanceof RenderError) {
       isSilent.set(file, false)
       const isAlone = !isPartial && budget.steps >= 0
-      const { body, error } = parsedOf(file)
-      const printsNothing = name.endsWith('NOTES.txt') || (!error && !canPrint(body, definitions))
+      const { body, error } = parseTemplateFile(file)
+      const printsNothing = name.endsWith('NOTES.txt') || (!error && !canPrintContent(body, definitions))
       gaps.push({ ...gapOf(printed, originOf(chart, file)), ...(isAlone && { template: file.text(), printsNothing }) })
       if (budget.steps < 0) break
-    } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlank(parsedOf(file).body)) {
+    } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlankTemplate(parseTemplateFile(file).body)) {
       // This pays for keeping the text. Whoever parses it pays for its values.
       if (!repository.charge('output', printed.text.length / 64)) {
         gaps.push({ origin: originOf(chart, file), reason: OVER_BUDGET.output, cause: 'unsupported' })
         break
       }
-      const prints = hasContent(printed.text)
+      const prints = hasRenderedContent(printed.text)
       isSilent.set(file, !prints && isSilent.get(file) !== false)
       if (prints) outputs.push(outputOf(separateDocuments(printed), originOf(chart, file)))
     }

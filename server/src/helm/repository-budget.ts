@@ -3,7 +3,7 @@
  * for thousands of releases.
  */
 import { INPUT_LIMITS } from '../base/limits.ts'
-import { attempt, type Budget, RenderError } from './failure.ts'
+import { attemptWithBudget, type Budget, RenderError } from './failure.ts'
 import type { ChartFile } from './types.ts'
 
 export type Cost = 'steps' | 'output' | 'unpackedBytes'
@@ -59,10 +59,14 @@ export const OVER_BUDGET: Record<Cost, string> = {
 }
 
 /** Runs one part of a rendering. Its steps count for that rendering and for the repository. */
-export function attemptWithin<T>(repository: RepositoryBudget, rendering: Budget, work: () => T): T | RenderError {
+export function attemptWithinRepository<T>(
+  repository: RepositoryBudget,
+  rendering: Budget,
+  work: () => T,
+): T | RenderError {
   const granted = repository.available('steps', rendering.steps)
   const part = { steps: granted }
-  const result = attempt(part, work)
+  const result = attemptWithBudget(part, work)
   const isRepositoryShort = part.steps < 0 && granted < rendering.steps
   const used = part.steps < 0 ? granted + 1 : granted - part.steps
   repository.charge('steps', used)

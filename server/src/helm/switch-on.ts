@@ -2,10 +2,10 @@
 
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
-import { createBudget, RenderError } from './failure.ts'
+import { createRenderBudget, RenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
-import { definitionsOf, hasContent, planOf, runTemplate } from './plan.ts'
-import { attemptWithin, type RepositoryBudget } from './repository-budget.ts'
+import { collectDefinitions, hasRenderedContent, planRendering, runTemplate } from './plan.ts'
+import { attemptWithinRepository, type RepositoryBudget } from './repository-budget.ts'
 import type { ChartFile, Release } from './types.ts'
 import { type Dict, isDict } from './value.ts'
 
@@ -17,15 +17,15 @@ interface Switch {
   isNew: boolean
 }
 
-export const escapeKey = (key: string): string => key.replace(/[\\.,=[]/g, '\\$&')
+export const escapeSetKey = (key: string): string => key.replace(/[\\.,=[]/g, '\\$&')
 const formatSwitch = ({ path, value }: Switch): string => `${path}=${value}`
 
 /** The start of the paths in each map. A subchart's globals are set at the top. */
-export function prefixesOf(values: Dict): Map<Dict, string> {
+export function collectPathPrefixes(values: Dict): Map<Dict, string> {
   const prefixes = new Map([[values, '']])
   for (const [dict, prefix] of prefixes) {
     for (const [key, { value }] of dict)
-      if (isDict(value)) prefixes.set(value, `${key === 'global' && dict.type ? '' : prefix}${escapeKey(key)}.`)
+      if (isDict(value)) prefixes.set(value, `${key === 'global' && dict.type ? '' : prefix}${escapeSetKey(key)}.`)
   }
   return prefixes
 }
@@ -37,22 +37,22 @@ function trySwitches(
   file: ChartFile,
   switches: readonly Switch[],
 ): true | Switch[] {
-  const plan = planOf(chart, {
+  const plan = planRendering(chart, {
     ...release,
     values: [...release.values, ...switches.map(valueSwitch => ({ set: formatSwitch(valueSwitch) }))],
   })
-  const [prefixes, definitions] = [prefixesOf(plan.values), definitionsOf(plan)]
+  const [prefixes, definitions] = [collectPathPrefixes(plan.values), collectDefinitions(plan)]
   const nextSwitches = new Map<string, Switch>()
   const usedAsValue = new Set<string>()
   const onRead = (dict: Dict, key: string, isCondition: boolean) => {
     if (!prefixes.has(dict)) return
-    const [path, value] = [prefixes.get(dict) + escapeKey(key), dict.get(key)?.value ?? null]
+    const [path, value] = [prefixes.get(dict) + escapeSetKey(key), dict.get(key)?.value ?? null]
     if (!isCondition) usedAsValue.add(path)
     if (typeof value === 'boolean' || (value === null && isCondition))
       nextSwitches.set(path, { path, value: !value, isNew: value === null })
   }
   const prints = plan.templates.some(
-    template => template.file === file && hasContent(runTemplate(template, definitions, onRead).text),
+    template => template.file === file && hasRenderedContent(runTemplate(template, definitions, onRead).text),
   )
   if (switches.some(({ path, isNew }) => isNew && usedAsValue.has(path))) return []
   for (const { path } of switches) nextSwitches.delete(path)
@@ -61,16 +61,16 @@ function trySwitches(
 }
 
 /** A breadth-first search, so the first result has the fewest switches. */
-export function* findSwitches(
+export function* findFewestSwitches(
   chart: LoadedChart,
   release: Release,
   file: ChartFile,
   repository: RepositoryBudget,
 ): Task<string[] | undefined> {
-  const budget = createBudget()
+  const budget = createRenderBudget()
   const queue = new Map<string, readonly Switch[]>([['', []]])
   for (const switches of queue.values()) {
-    const result = attemptWithin(repository, budget, () => trySwitches(chart, release, file, switches))
+    const result = attemptWithinRepository(repository, budget, () => trySwitches(chart, release, file, switches))
     if (budget.steps < 0) return undefined
     if (result === true) return switches.map(formatSwitch)
     for (const next of result instanceof RenderError ? [] : result) {

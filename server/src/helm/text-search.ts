@@ -35,7 +35,7 @@ function offsetsOf(text: string, part: string): number[] {
 export const containsText = (text: string, part: string): boolean =>
   part.length <= SHORT_PART ? text.includes(part) : offsetsOf(text, part).length > 0
 
-export function splitText(text: string, separator: string): string[] {
+export function splitAtSeparator(text: string, separator: string): string[] {
   if (separator.length <= SHORT_PART) return text.split(separator)
   const parts: string[] = []
   let start = 0

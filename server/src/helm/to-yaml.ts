@@ -2,13 +2,13 @@
  * Prints YAML like go-yaml v2.4 (encode.go, sorter.go, emitterc.go). Each character counts, because charts take checksums of
  * the result and embed it in strings.
  */
-import { resolvePlain } from '../yaml/resolve.ts'
-import { resolveTagged } from '../yaml/resolve-tag.ts'
+import { resolvePlainScalar } from '../yaml/resolve.ts'
+import { resolveTaggedScalar } from '../yaml/resolve-tag.ts'
 import type { Span } from '../yaml/tree.ts'
-import { spendCharacters, unsupported } from './failure.ts'
-import { formatFloat, hex, isLetter, toJson } from './format.ts'
-import { joinPieces, NOWHERE, type Piece, type Traced } from './trace.ts'
-import { type Dict, type Item, isDict, isList, isTrue, type Value } from './value.ts'
+import { failAsUnsupported, spendCharacters } from './failure.ts'
+import { formatGoFloat, formatHex, isLetter, toJson } from './format.ts'
+import { joinTracedPieces, NOWHERE, type Piece, type Traced } from './trace.ts'
+import { type Dict, type Item, isDict, isList, isTruthy, type Value } from './value.ts'
 
 /** Numbers in keys are compared by their value, and letters come after other characters. */
 function compareKeys(a: string, b: string): number {
@@ -28,7 +28,7 @@ function compareKeys(a: string, b: string): number {
 /** Long keys are rejected first, because sorting can read one key once for each of the others. */
 function entriesInOrder(dict: Dict): [string, Item][] {
   for (const key of dict.keys())
-    if (key.length > 128 || key.includes('\n')) unsupported('a key in toYaml that needs several lines')
+    if (key.length > 128 || key.includes('\n')) failAsUnsupported('a key in toYaml that needs several lines')
   return [...dict].sort(([a], [b]) => compareKeys(a, b))
 }
 
@@ -41,16 +41,16 @@ const BASE_60 = /^[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?$/
 function escapeCharacter(char: string): string {
   const code = char.codePointAt(0) ?? 0
   const [letter, digits] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8]
-  return `\\${ESCAPES.letters[ESCAPES.characters.indexOf(char)] ?? letter + hex(code, digits).toUpperCase()}`
+  return `\\${ESCAPES.letters[ESCAPES.characters.indexOf(char)] ?? letter + formatHex(code, digits).toUpperCase()}`
 }
 
 const isOtherType = (text: string): boolean =>
-  resolvePlain(text) !== text ||
+  resolvePlainScalar(text) !== text ||
   BASE_60.test(text) ||
-  (/^\d{4}-/.test(text) && 'value' in resolveTagged('tag:yaml.org,2002:timestamp', text))
+  (/^\d{4}-/.test(text) && 'value' in resolveTaggedScalar('tag:yaml.org,2002:timestamp', text))
 
 function quoteIfNeeded(text: string): string {
-  if (/[\u0085\u2028\u2029]/.test(text)) unsupported('a Unicode line break in toYaml')
+  if (/[\u0085\u2028\u2029]/.test(text)) failAsUnsupported('a Unicode line break in toYaml')
   if (text.includes('\n') || UNPRINTABLE.test(text) || isOtherType(text))
     return `"${text.replace(ESCAPED, escapeCharacter)}"`
   return NOT_PLAIN.test(text) ? `'${text.replaceAll("'", "''")}'` : text
@@ -74,7 +74,7 @@ function fold(scalar: string, column: number, indent: string): string {
 function formatScalar(value: Value, column: number, indent: string, isPretty: boolean): string {
   // toYaml converts to JSON first, which makes integers of whole numbers.
   if (typeof value === 'number' && (isPretty || !Number.isInteger(value) || value >= 2 ** 64 || value < -(2 ** 63)))
-    return formatFloat(value)
+    return formatGoFloat(value)
   if (typeof value !== 'string') return toJson(value)
   if (!value.includes('\n') || UNPRINTABLE.test(value) || / (?:\n|$)/.test(value))
     return isPretty ? quoteIfNeeded(value) : fold(quoteIfNeeded(value), column, indent)
@@ -93,7 +93,7 @@ export function toYaml(root: Value, isPretty = false): Traced {
     pieces.push({ start: text.length, source: place?.source ?? NOWHERE, span: span ?? { start: 0, end: 0 } })
     text += part
   }
-  const isBlock = (value: Value) => (isList(value) || isDict(value)) && isTrue(value)
+  const isBlock = (value: Value) => (isList(value) || isDict(value)) && isTruthy(value)
   /** The first line is already indented. */
   const writeValue = (item: Item, indent: string, column: number): void => {
     const { value } = item
@@ -115,7 +115,7 @@ export function toYaml(root: Value, isPretty = false): Traced {
     }
   }
   writeValue({ value: root }, '', 0)
-  return joinPieces(text, pieces)
+  return joinTracedPieces(text, pieces)
 }
 
 const firstCharacter = ({ start, end }: Span): Span => ({ start, end: Math.min(end, start + 1) })

@@ -1,15 +1,15 @@
 /** Runs some templates, and records their branches with the values that could decide them otherwise. */
 
 import { distinctBy } from '../base/distinct-by.ts'
-import { operandsIn } from './call-graph.ts'
+import { listOperands } from './call-graph.ts'
 import type { LoadedChart } from './load.ts'
-import { textAt } from './metadata.ts'
-import { definitionsOf, planOf, runTemplate } from './plan.ts'
-import { escapeKey, prefixesOf } from './switch-on.ts'
+import { readTextValue } from './metadata.ts'
+import { collectDefinitions, planRendering, runTemplate } from './plan.ts'
+import { collectPathPrefixes, escapeSetKey } from './switch-on.ts'
 import type { Branch, Tracer } from './template/execute.ts'
 import type { Control, Statement } from './template/parse.ts'
 import type { ChartFile, Release } from './types.ts'
-import { type Dict, isDict, isList, isTrue, type Value } from './value.ts'
+import { type Dict, isDict, isList, isTruthy, type Value } from './value.ts'
 
 /** An argument of --set. */
 export interface Assignment {
@@ -43,8 +43,8 @@ interface Read {
 
 /** Throws a RenderError if one of the templates fails. */
 export function traceBranches(chart: LoadedChart, release: Release, templates: ReadonlySet<ChartFile>): BranchTrace {
-  const plan = planOf(chart, release)
-  const [prefixes, definitions] = [prefixesOf(plan.values), definitionsOf(plan)]
+  const plan = planRendering(chart, release)
+  const [prefixes, definitions] = [collectPathPrefixes(plan.values), collectDefinitions(plan)]
   const reached = new Set<Statement>()
   const decisions: Decision[] = []
   const reads: Read[] = []
@@ -57,7 +57,7 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
 
   function onRead(dict: Dict, key: string): void {
     if (prefixes.has(dict))
-      reads.push({ path: prefixes.get(dict) + escapeKey(key), value: dict.get(key)?.value ?? null })
+      reads.push({ path: prefixes.get(dict) + escapeSetKey(key), value: dict.get(key)?.value ?? null })
   }
   const tracer: Tracer = {
     onStatement(statement) {
@@ -90,17 +90,17 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
 
 /** `$` and `.` with fields read the values themselves. */
 const usesVariable = (control: Control): boolean =>
-  operandsIn(control).some(
+  listOperands(control).some(
     operand => (operand.type === 'variable' || operand.type === 'dot') && operand.fields.length === 0,
   )
 
 function conditionsOf({ dependencies, subcharts }: LoadedChart, prefix: string): Assignment[] {
   return dependencies.flatMap(({ name, key, fields }) => {
-    const [condition = ''] = textAt(fields, 'condition').trim().split(',')
+    const [condition = ''] = readTextValue(fields, 'condition').trim().split(',')
     const subchart = subcharts.find(candidate => candidate.name === name)
     return [
       ...(condition === '' ? [] : [{ path: prefix + condition, text: 'true' }]),
-      ...(subchart ? conditionsOf(subchart, `${prefix}${escapeKey(key)}.`) : []),
+      ...(subchart ? conditionsOf(subchart, `${prefix}${escapeSetKey(key)}.`) : []),
     ]
   })
 }
@@ -123,7 +123,7 @@ function assignmentsFor({ path, value }: Read, words: readonly string[]): Assign
   if (typeof value === 'string') return [...to(words.filter(word => word !== value)), madeUp(value === '' ? ANY : '')]
   if (value === null) return [...to(['true', ...words]), madeUp(`{${ANY}}`)]
   if (isDict(value)) return [value.size === 0 ? madeUp(ANY, `${path}.${ANY}`) : madeUp('null')]
-  if (!isList(value)) return [madeUp(isTrue(value) ? '0' : '1')]
+  if (!isList(value)) return [madeUp(isTruthy(value) ? '0' : '1')]
   const withWord = to(words.map(word => `{${word}}`))
   if (value.length > 0) return [...withWord, madeUp('null')]
   return [...withWord, madeUp(`{${ANY}}`), madeUp(ANY, `${path}[0].name`)]

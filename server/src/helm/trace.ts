@@ -1,9 +1,9 @@
 /** Where the parts of a text come from. Rendering only links texts; the search starts when someone asks. */
 import { groupBy } from '../base/group-by.ts'
 import { once } from '../base/memoize.ts'
-import { lastBefore } from '../base/search.ts'
+import { findLastIndexBefore } from '../base/search.ts'
 import type { Span } from '../yaml/tree.ts'
-import { spend } from './failure.ts'
+import { spendSteps } from './failure.ts'
 import type { ChartFile, Origin } from './types.ts'
 
 export interface Source {
@@ -22,9 +22,9 @@ export const isTraced = (value: unknown): value is Traced => typeof value === 'o
 
 export const NOWHERE: Source = { locate: () => undefined }
 
-export const sourceOf = (file: ChartFile): Source => ({ locate: ({ start, end }) => ({ file, start, end }) })
+export const sourceOfChartFile = (file: ChartFile): Source => ({ locate: ({ start, end }) => ({ file, start, end }) })
 
-export const traced = (text: string, source: Source): Traced => ({
+export const createTraced = (text: string, source: Source): Traced => ({
   text,
   locate: source.locate,
   inputs: () => [source],
@@ -51,12 +51,12 @@ function locateIn({ start, source, span, isLiteral }: Piece, part: Span): Origin
 }
 
 /** `onlyComputes`: a definition without text of its own, for example for a name. The action that includes it says more. */
-export function joinPieces(text: string, pieces: readonly Piece[], onlyComputes = false): Traced {
+export function joinTracedPieces(text: string, pieces: readonly Piece[], onlyComputes = false): Traced {
   const locate = (span: Span): Origin | undefined => {
     // A search can branch at each text that `tpl` made of another one.
-    spend(1)
-    const first = pieces[lastBefore(pieces, span.start)]
-    const last = pieces[lastBefore(pieces, Math.max(span.start, span.end - 1))]
+    spendSteps(1)
+    const first = pieces[findLastIndexBefore(pieces, span.start)]
+    const last = pieces[findLastIndexBefore(pieces, Math.max(span.start, span.end - 1))]
     if (!first || !last) return undefined
     const inner = first === last ? first.inner?.locate(shift(span, -first.start)) : undefined
     if (inner || onlyComputes) return inner
@@ -75,19 +75,19 @@ const linesOf = (input: Traced) =>
  * The result of a function of texts, such as nindent, trim or printf. A line that is as often in the result as in the
  * arguments comes from there, in the same order.
  */
-export function derive(text: string, inputs: readonly Traced[]): Traced {
+export function deriveTraced(text: string, inputs: readonly Traced[]): Traced {
   const index = once(() => {
     const lines = linesOf(result)
     const before = groupBy(inputs.flatMap(linesOf), line => line.text)
     return { lines, before, after: groupBy(lines, line => line.text) }
   })
   const locate = (span: Span): Origin | undefined => {
-    spend(1)
+    spendSteps(1)
     const { lines, before, after } = index()
-    const line = lines[lastBefore(lines, span.start)]
+    const line = lines[findLastIndexBefore(lines, span.start)]
     if (!line) return undefined
     const [old = [], same = []] = [before.get(line.text), after.get(line.text)]
-    const twin = old.length === same.length ? old[lastBefore(same, line.start)] : undefined
+    const twin = old.length === same.length ? old[findLastIndexBefore(same, line.start)] : undefined
     const end = Math.min(span.end, line.start + line.text.length)
     return twin?.input.locate(shift({ start: Math.min(span.start, end), end }, twin.start - line.start))
   }
@@ -96,16 +96,16 @@ export function derive(text: string, inputs: readonly Traced[]): Traced {
 }
 
 /** Replaces what a global pattern matches. */
-export function rewrite(input: Traced, pattern: RegExp, replacement: string): Traced {
+export function replaceInTraced(input: Traced, pattern: RegExp, replacement: string): Traced {
   const spans = Array.from(input.text.matchAll(pattern), ({ 0: match, index }) => ({
     start: index,
     end: index + match.length,
   }))
-  return replaceSpans(input, spans, replacement)
+  return replaceTracedSpans(input, spans, replacement)
 }
 
 /** The spans are in order, and do not overlap. */
-export function replaceSpans(input: Traced, spans: readonly Span[], replacement: string): Traced {
+export function replaceTracedSpans(input: Traced, spans: readonly Span[], replacement: string): Traced {
   if (spans.length === 0) return input
   const moves = [{ start: 0, by: 0 }]
   let text = ''
@@ -116,13 +116,13 @@ export function replaceSpans(input: Traced, spans: readonly Span[], replacement:
     moves.push({ start: text.length, by: end - text.length })
   }
   text += input.text.slice(reached)
-  const back = (offset: number) => offset + (moves[lastBefore(moves, offset)]?.by ?? 0)
+  const back = (offset: number) => offset + (moves[findLastIndexBefore(moves, offset)]?.by ?? 0)
   const locate = ({ start, end }: Span) =>
     input.locate({ start: back(start), end: end > start ? back(end - 1) + 1 : back(start) })
   return { text, locate, inputs: () => [input] }
 }
 
-export function filesOf(root: Source): Set<ChartFile> {
+export function collectSourceFiles(root: Source): Set<ChartFile> {
   const files = new Set<ChartFile>()
   const sources = new Set([root])
   for (const source of sources) {

@@ -1,6 +1,6 @@
 /** Go's values, as templates see them. */
 import type { Span } from '../yaml/tree.ts'
-import { spend } from './failure.ts'
+import { spendSteps } from './failure.ts'
 import type { Source } from './trace.ts'
 
 /** A number is a float64 and a bigint is an int. */
@@ -33,7 +33,7 @@ export const isBytes = (value: unknown): value is Bytes => typeof value === 'obj
 export const int64 = (value: bigint): Int64 => ({ int64: BigInt.asIntN(64, value) })
 
 /** The value of an int or an int64. */
-export function integerOf(value: Value): bigint | undefined {
+export function integerOfValue(value: Value): bigint | undefined {
   if (typeof value === 'bigint') return value
   return typeof value === 'object' && value && 'int64' in value ? value.int64 : undefined
 }
@@ -41,33 +41,33 @@ export function integerOf(value: Value): bigint | undefined {
 /** A list that is empty, but null in JSON and YAML. */
 export const NIL_LIST: List = []
 
-export function listOf(values: readonly Value[], type?: string): List {
+export function createList(values: readonly Value[], type?: string): List {
   const list: List = values.map(value => ({ value }))
   if (type) list.type = type
   return list
 }
 
-export const stringsOf = (values: readonly string[]): List => listOf(values, '[]string')
+export const createStringList = (values: readonly string[]): List => createList(values, '[]string')
 
-export function dictOf(entries: Record<string, Value>, type?: string): Dict {
+export function createDict(entries: Record<string, Value>, type?: string): Dict {
   const dict: Dict = new Map(Object.entries(entries).map(([key, value]) => [key, { value }]))
   if (type) dict.type = type
   return dict
 }
 
-export const structOf = (type: string, fields: Record<string, Value>): Dict =>
-  Object.assign(dictOf(fields, type), { isStruct: true })
+export const createStruct = (type: string, fields: Record<string, Value>): Dict =>
+  Object.assign(createDict(fields, type), { isStruct: true })
 
 /** The value below some keys; undefined if one is missing. */
-export function valueAt(root: Value | undefined, keys: readonly string[]): Value | undefined {
+export function helmValueAt(root: Value | undefined, keys: readonly string[]): Value | undefined {
   return keys.reduce((value, key) => (isDict(value) ? value.get(key)?.value : undefined), root)
 }
 
 /** Looking up or sorting a key compares its characters, which is much faster than other work on them. */
-export const spendKey = (key: string): void => spend(key.length / 64)
+export const spendKey = (key: string): void => spendSteps(key.length / 64)
 
 export function spendEntries(dict: Dict): void {
-  spend(dict.size)
+  spendSteps(dict.size)
   for (const key of dict.keys()) spendKey(key)
 }
 
@@ -77,7 +77,7 @@ export function sortedEntries(dict: Dict): [string, Item][] {
 }
 
 /** reflect.Kind */
-export function kindOf(value: Value): string {
+export function goKindOf(value: Value): string {
   if (value === null) return 'invalid'
   if (typeof value === 'string') return 'string'
   if (typeof value === 'boolean') return 'bool'
@@ -88,14 +88,14 @@ export function kindOf(value: Value): string {
 }
 
 /** What %T prints. */
-export function typeOf(value: Value): string {
+export function goTypeOf(value: Value): string {
   if (isDict(value)) return value.type ?? 'map[string]interface {}'
   if (isList(value)) return value.type ?? '[]interface {}'
   if (isBytes(value)) return '[]uint8'
-  return value === null ? '<nil>' : kindOf(value)
+  return value === null ? '<nil>' : goKindOf(value)
 }
 
-export function isTrue(value: Value): boolean {
+export function isTruthy(value: Value): boolean {
   if (typeof value !== 'object' || value === null) return Boolean(value)
   if (isDict(value)) return value.size > 0
   if (isList(value)) return value.length > 0
@@ -103,14 +103,14 @@ export function isTrue(value: Value): boolean {
 }
 
 /** reflect.DeepEqual */
-export function isEqual(a: Value, b: Value): boolean {
-  spend(typeof a === 'string' ? 1 + a.length / 256 : 1)
+export function isDeepEqual(a: Value, b: Value): boolean {
+  spendSteps(typeof a === 'string' ? 1 + a.length / 256 : 1)
   if (a === b) return true
-  if (typeof a !== 'object' || typeOf(a) !== typeOf(b)) return false
+  if (typeof a !== 'object' || goTypeOf(a) !== goTypeOf(b)) return false
   if (isList(a) && isList(b))
-    return a.length === b.length && a.every(({ value }, i) => isEqual(value, b[i]?.value ?? null))
+    return a.length === b.length && a.every(({ value }, i) => isDeepEqual(value, b[i]?.value ?? null))
   if (isDict(a) && isDict(b)) return hasEqualEntries(a, b)
-  return isBytes(a) && isBytes(b) ? isEqual(a.read(), b.read()) : integerOf(a) === integerOf(b)
+  return isBytes(a) && isBytes(b) ? isDeepEqual(a.read(), b.read()) : integerOfValue(a) === integerOfValue(b)
 }
 
 function hasEqualEntries(a: Dict, b: Dict): boolean {
@@ -118,7 +118,7 @@ function hasEqualEntries(a: Dict, b: Dict): boolean {
   for (const [key, { value }] of a) {
     spendKey(key)
     const counterpart = b.get(key)
-    if (!counterpart || !isEqual(value, counterpart.value)) return false
+    if (!counterpart || !isDeepEqual(value, counterpart.value)) return false
   }
   return true
 }
@@ -127,13 +127,13 @@ export function copyItem(item: Item): Item {
   const { value, place } = item
   if (isDict(value)) return { value: copyDict(value), place }
   if (!isList(value) || value.length === 0) return item
-  spend(value.length)
+  spendSteps(value.length)
   return { value: Object.assign(value.map(copyItem), value.type && { type: value.type }), place }
 }
 
 /** A deep copy. */
 export function copyDict(dict: Dict): Dict {
-  spend(1)
+  spendSteps(1)
   spendEntries(dict)
   const copy: Dict = new Map()
   for (const [key, item] of dict) copy.set(key, copyItem(item))

@@ -1,16 +1,16 @@
 import { isDns1123Subdomain } from './names.ts'
-import { distance, nearest } from './nearest.ts'
+import { editDistance, findNearestWord } from './nearest.ts'
 import {
   builtInGroups,
-  groupGoneAt,
+  findResourceInGroup,
+  groupRemovedIn,
   isKnownGroup,
-  resourceIn,
   resourcesInGroup,
-  servedNamed,
+  servedResourcesNamed,
   suggestResources,
 } from './resources.ts'
 import { type Minor, NEWEST } from './version.ts'
-import { groupWithoutResources, isOpenGroup, suggestGroup } from './well-known.ts'
+import { describeRequestlessGroup, isOpenGroup, suggestApiGroup } from './well-known.ts'
 
 /** Why no request can have an API group that the server accepts silently, and the group that was probably meant. */
 export interface GroupFault {
@@ -21,10 +21,10 @@ export interface GroupFault {
 const VERSION = /^v\d+(?:(?:alpha|beta)\d+)?$/
 
 /** undefined for groups that exist or may exist: custom resources can have any group with a dot. */
-export function groupFault(group: string, resources: readonly string[]): GroupFault | undefined {
+export function findGroupFault(group: string, resources: readonly string[]): GroupFault | undefined {
   if (group === '' || !isDns1123Subdomain(group) || isRealGroup(group)) return undefined
   const fault = withoutVersion(group) === undefined ? 'unknown' : 'versioned'
-  const couldBeCustom = group.includes('.') && suggestGroup(group) === undefined && nearGroup(group) === undefined
+  const couldBeCustom = group.includes('.') && suggestApiGroup(group) === undefined && nearGroup(group) === undefined
   return fault === 'unknown' && couldBeCustom ? undefined : { fault, suggestion: nearestGroup(group, resources) }
 }
 
@@ -36,7 +36,7 @@ export function nearestGroup(written: string, resources: readonly string[] = [])
   const text = written.trim().toLowerCase()
   const base = withoutVersion(text) ?? text
   const suggestion =
-    base === '' && text !== 'v1' ? undefined : isRealGroup(base) ? base : (suggestGroup(base) ?? nearGroup(base))
+    base === '' && text !== 'v1' ? undefined : isRealGroup(base) ? base : (suggestApiGroup(base) ?? nearGroup(base))
   const home = commonHome(resources)
   if (home !== undefined && (suggestion === undefined || !resources.every(name => groupHasResource(suggestion, name))))
     return home
@@ -46,21 +46,21 @@ export function nearestGroup(written: string, resources: readonly string[] = [])
 }
 
 /** "the core group", or the group in quotes. */
-export const nameOfGroup = (group: string): string => (group === '' ? 'the core group' : `group "${group}"`)
+export const apiGroupInWords = (group: string): string => (group === '' ? 'the core group' : `group "${group}"`)
 
 /** What to write for the group: "apps", or "" with its meaning. */
-export const valueOfGroup = (group: string): string => (group === '' ? '"" (the core group)' : `"${group}"`)
+export const formatGroupValue = (group: string): string => (group === '' ? '"" (the core group)' : `"${group}"`)
 
 /** If the group has no resources in this minor version: the version that removed it, or the one that adds it. */
-export function groupAbsence(group: string, minor: Minor): { gone: Minor } | { comes: Minor } | undefined {
-  const gone = groupGoneAt(group)
+export function findGroupAbsence(group: string, minor: Minor): { gone: Minor } | { comes: Minor } | undefined {
+  const gone = groupRemovedIn(group)
   if (gone !== undefined && gone <= minor) return { gone }
   const first = Math.min(...resourcesInGroup(group).map(({ introduced }) => introduced))
   return Number.isFinite(first) && first > minor ? { comes: first } : undefined
 }
 
 const isRealGroup = (group: string): boolean =>
-  isKnownGroup(group) || isOpenGroup(group) || groupWithoutResources(group) !== undefined
+  isKnownGroup(group) || isOpenGroup(group) || describeRequestlessGroup(group) !== undefined
 
 /** "apps/v1", "apps.v1" and "v1.apps" to "apps", "v1" to ""; undefined if it contains no version. */
 function withoutVersion(text: string): string | undefined {
@@ -79,23 +79,24 @@ const PLAIN_GROUPS = builtInGroups.filter(name => name !== '' && !name.includes(
 function nearGroup(group: string): string | undefined {
   if (group.endsWith('x-k8s.io')) return undefined
   const dotted = group.includes('.')
-  const similarGroup = nearest(group, dotted ? DOTTED_GROUPS : PLAIN_GROUPS)
+  const similarGroup = findNearestWord(group, dotted ? DOTTED_GROUPS : PLAIN_GROUPS)
   // Early add-ons also used k8s.io, and two letters turn keda into node.
   if (similarGroup === undefined || !dotted || /^.{6,}\.k8s\.io$/.test(group) || `${group}.io` === similarGroup)
     return similarGroup
-  return distance(group, similarGroup, 1) === undefined ? undefined : similarGroup
+  return editDistance(group, similarGroup, 1) === undefined ? undefined : similarGroup
 }
 
 /** The group that serves all of these resources; undefined if there is none. */
 function commonHome(resources: readonly string[]): string | undefined {
   const [first, ...more] = resources.map(plain)
   if (first === undefined) return undefined
-  return servedNamed(first, NEWEST).find(({ group }) => more.every(name => resourceIn(group, name)))?.group
+  return servedResourcesNamed(first, NEWEST).find(({ group }) => more.every(name => findResourceInGroup(group, name)))
+    ?.group
 }
 
 /** Also if it is written as the singular, the kind or the short name, which has its own problem. */
 const groupHasResource = (group: string, pattern: string): boolean =>
-  resourceIn(group, plain(pattern)) !== undefined ||
+  findResourceInGroup(group, plain(pattern)) !== undefined ||
   suggestResources(plain(pattern)).some(({ resource }) => resource.group === group)
 
 const plain = (pattern: string): string => pattern.split('/', 1)[0] ?? ''

@@ -9,11 +9,11 @@ export interface CidrSet {
 }
 
 /** Two networks only overlap if one contains the other, so the outermost ones are enough. */
-export function cidrSet(networks: readonly Cidr[]): CidrSet {
+export function createCidrSet(networks: readonly Cidr[]): CidrSet {
   const outermost: Cidr[] = []
   for (const network of networks.toSorted(byStart)) {
     const last = outermost.at(-1)
-    if (!last || !contains(last, network)) outermost.push(network)
+    if (!last || !containsCidr(last, network)) outermost.push(network)
   }
   /** The last network that starts at or before the address. */
   const before = ({ family }: Cidr, address: bigint): Cidr | undefined => {
@@ -30,7 +30,7 @@ export function cidrSet(networks: readonly Cidr[]): CidrSet {
   return {
     containsCidr(range) {
       const network = before(range, range.first)
-      return network !== undefined && contains(network, range)
+      return network !== undefined && containsCidr(network, range)
     },
     overlaps(range) {
       const network = before(range, range.last)
@@ -42,5 +42,5 @@ export function cidrSet(networks: readonly Cidr[]): CidrSet {
 const byStart = (a: Cidr, b: Cidr): number =>
   a.family - b.family || Number(a.first > b.first) - Number(a.first < b.first) || a.prefix - b.prefix
 
-export const contains = (outer: Cidr, inner: Cidr): boolean =>
+export const containsCidr = (outer: Cidr, inner: Cidr): boolean =>
   outer.family === inner.family && outer.first <= inner.first && inner.last <= outer.last

@@ -1,4 +1,4 @@
-import { formatIp, type IpAddress, ipOf, isMapped, parseIpSloppy } from './ip.ts'
+import { formatIp, type IpAddress, ipFromBits, isIpv4Mapped, parseIpSloppy } from './ip.ts'
 
 /** The result of ParseCIDRSloppy in k8s.io/utils/net. */
 export interface Cidr {
@@ -32,23 +32,23 @@ export function parseCidr(text: string): Cidr | undefined {
   const wide = BigInt(128 - bits + prefix)
   const hosts = (1n << (128n - wide)) - 1n
   const network = ip.bits - (ip.bits & hosts)
-  const family = isMapped(network) ? 4 : 6
-  const { value: first } = ipOf(network)
+  const family = isIpv4Mapped(network) ? 4 : 6
+  const { value: first } = ipFromBits(network)
   return {
     text,
-    address: ipOf(ip.bits),
+    address: ipFromBits(ip.bits),
     family,
     first,
     last: first | hosts,
     prefix: family === 4 ? Number(wide) - 96 : Number(wide),
     written: { prefix, bits },
     strict: ip.strict && (digits === '0' || !digits.startsWith('0')),
-    mapped: ip.family === 6 && isMapped(ip.bits),
+    mapped: ip.family === 6 && isIpv4Mapped(ip.bits),
   }
 }
 
 /** net.IPNet.String: "10.0.0.0/8". */
-export const networkText = ({ family, first, prefix }: Cidr): string =>
+export const formatNetwork = ({ family, first, prefix }: Cidr): string =>
   `${formatIp({ family, value: first })}/${prefix}`
 
 /** Bits beyond the prefix are set, so either the network or a single address was meant. */
@@ -59,5 +59,5 @@ export const containsIp = ({ family, first, last }: Cidr, ip: IpAddress): boolea
   ip.family === family && first <= ip.value && ip.value <= last
 
 /** Whether `inner` can be an exception of `outer`: inside its network, with a longer prefix as written. */
-export const isStrictSubset = (inner: Cidr, outer: Cidr): boolean =>
+export const isStrictSubnet = (inner: Cidr, outer: Cidr): boolean =>
   containsIp(outer, { family: inner.family, value: inner.first }) && outer.written.prefix < inner.written.prefix

@@ -5,7 +5,7 @@
  * ("*" without a group), "=" and a name, and the versions that have it (">=1.34", "<1.35").
  */
 import data from './data/default-roles.json' with { type: 'json' }
-import { type Minor, minorOf } from './version.ts'
+import { type Minor, minorOfVersion } from './version.ts'
 
 export interface DefaultRule {
   verbs: string[]
@@ -37,8 +37,8 @@ const linesAt = (lines: readonly string[], version: Minor): string[][] =>
   lines.map(line => line.split(' ')).filter(words => words.every(word => existsInVersion(word, version)))
 
 function existsInVersion(word: string, version: Minor): boolean {
-  if (word.startsWith('>=')) return version >= minorOf(word)
-  return !word.startsWith('<') || version < minorOf(word)
+  if (word.startsWith('>=')) return version >= minorOfVersion(word)
+  return !word.startsWith('<') || version < minorOfVersion(word)
 }
 
 function readRule([verbs = '', ...words]: string[]): DefaultRule {

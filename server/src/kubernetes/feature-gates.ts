@@ -1,6 +1,6 @@
 import rows from './data/feature-gates.json' with { type: 'json' }
-import { nearest } from './nearest.ts'
-import { type Minor, minorOf } from './version.ts'
+import { findNearestWord } from './nearest.ts'
+import { type Minor, minorOfVersion } from './version.ts'
 
 export type FeatureGate = keyof typeof rows
 
@@ -11,7 +11,7 @@ interface GateStage {
 }
 
 const stepOf = ([version, stage, on]: readonly unknown[]): GateStage => ({
-  since: minorOf(String(version)),
+  since: minorOfVersion(String(version)),
   stage: stage as GateStage['stage'],
   on: on === true,
 })
@@ -26,13 +26,13 @@ const GATES: ReadonlyMap<string, readonly GateStage[]> = new Map(
  * many more gates.
  */
 export const suggestGate = (name: string): string | undefined =>
-  GATES.has(name) ? undefined : nearest(name, GATES.keys())
+  GATES.has(name) ? undefined : findNearestWord(name, GATES.keys())
 
 /**
  * Whether a gate is on: its value in --feature-gates, or else its default in that version. A gate that is generally
  * available can no longer be changed; one that does not exist yet, or was removed with its feature, is off.
  */
-export function isEnabled(gate: FeatureGate, version: Minor, flags: Readonly<Record<string, boolean>>): boolean {
+export function isGateEnabled(gate: FeatureGate, version: Minor, flags: Readonly<Record<string, boolean>>): boolean {
   const step = GATES.get(gate)?.findLast(({ since }) => since <= version)
   if (step === undefined || step.stage === 'gone') return false
   return step.stage === 'GA' ? step.on : (flags[gate] ?? step.on)

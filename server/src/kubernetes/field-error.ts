@@ -13,7 +13,7 @@ export interface FieldError {
   at: Place
 }
 
-export const required = (path: string, at: Place, detail = ''): FieldError => ({
+export const requiredError = (path: string, at: Place, detail = ''): FieldError => ({
   type: 'Required',
   path,
   message: detail === '' ? 'Required value' : `Required value: ${detail}`,
@@ -21,7 +21,7 @@ export const required = (path: string, at: Place, detail = ''): FieldError => ({
 })
 
 /** The message for strings, numbers and booleans is the same in every version. */
-export const invalidValue = (
+export const invalidValueError = (
   path: string,
   at: Place,
   value: string | number | boolean,
@@ -33,14 +33,19 @@ export const invalidValue = (
   at,
 })
 
-export const notSupported = (path: string, at: Place, value: string, supported: readonly string[]): FieldError => ({
+export const notSupportedError = (
+  path: string,
+  at: Place,
+  value: string,
+  supported: readonly string[],
+): FieldError => ({
   type: 'NotSupported',
   path,
   message: `Unsupported value: ${goQuote(value)}: supported values: ${supported.map(supportedValue => goJson(supportedValue)).join(', ')}`,
   at,
 })
 
-export const forbidden = (path: string, at: Place, detail: string): FieldError => ({
+export const forbiddenError = (path: string, at: Place, detail: string): FieldError => ({
   type: 'Forbidden',
   path,
   message: `Forbidden: ${detail}`,

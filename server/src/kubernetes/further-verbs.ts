@@ -1,4 +1,4 @@
-import { type FeatureGate, isEnabled } from './feature-gates.ts'
+import { type FeatureGate, isGateEnabled } from './feature-gates.ts'
 import type { Minor } from './version.ts'
 
 /** A verb that kube-apiserver authorizes in addition to the one of the request. */
@@ -26,7 +26,7 @@ const ROWS: readonly FurtherVerbRow[] = [
 ]
 
 /** The further verb for a request for "pods/exec" of the core group in this version; undefined if there is none. */
-export const furtherVerb = (
+export const findFurtherVerb = (
   verb: string,
   apiGroup: string,
   resource: string,
@@ -35,5 +35,5 @@ export const furtherVerb = (
 ): FurtherVerb | undefined =>
   ROWS.find(
     ({ resources, of, gate }) =>
-      apiGroup === '' && of === verb && resources.includes(resource) && isEnabled(gate, version, gates),
+      apiGroup === '' && of === verb && resources.includes(resource) && isGateEnabled(gate, version, gates),
   )

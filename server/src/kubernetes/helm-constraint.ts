@@ -12,7 +12,7 @@ const VERSION = new RegExp(`^v?(\\d{1,19})(?:\\.(\\d{1,19}))?(?:\\.(\\d{1,19}))?
 const PART = '(\\d{1,19}|[xX*])'
 const COMPARATOR = new RegExp(`^(>=|=>|<=|=<|!=|>|<|=|~>|~|\\^)?v?${PART}(?:\\.${PART})?(?:\\.${PART})?${SUFFIXES}`)
 
-export function parseVersion(text: string): SemanticVersion | undefined {
+export function parseSemanticVersion(text: string): SemanticVersion | undefined {
   const [match, major, minor = 0, patch = 0, prerelease = '', metadata = ''] = VERSION.exec(text) ?? []
   return match ? { numbers: [Number(major), Number(minor), Number(patch)], prerelease, metadata } : undefined
 }
@@ -33,7 +33,7 @@ const compareNumbers = (a: SemanticVersion, b: SemanticVersion, count: number): 
   a.numbers.map((number, i) => (i < count ? number - (b.numbers[i] ?? 0) : 0)).find(Boolean) ?? 0
 
 /** -1, 0 or 1. */
-export const compareVersions = (a: SemanticVersion, b: SemanticVersion): number =>
+export const compareSemanticVersions = (a: SemanticVersion, b: SemanticVersion): number =>
   Math.sign(compareNumbers(a, b, 3) || comparePrereleases(a.prerelease, b.prerelease))
 
 interface Comparator extends SemanticVersion {
@@ -52,7 +52,7 @@ function parseComparator(word: string): Comparator | undefined {
 
 function holds(version: SemanticVersion, comparator: Comparator): boolean {
   const { sign, given, numbers } = comparator
-  const order = compareVersions(version, comparator)
+  const order = compareSemanticVersions(version, comparator)
   const roughOrder = given === 3 || given === 0 ? order : compareNumbers(version, comparator, given)
   const shares = (count: number) => order >= 0 && compareNumbers(version, comparator, Math.min(count, given)) === 0
   switch (sign) {
@@ -78,7 +78,7 @@ function holds(version: SemanticVersion, comparator: Comparator): boolean {
 }
 
 /** For constraints such as ">=1.25.0-0 <1.40.0", "^1.24 || ~1.20" and "1.2 - 1.4". undefined: it is invalid. */
-export function satisfies(version: SemanticVersion, constraint: string): boolean | undefined {
+export function satisfiesConstraint(version: SemanticVersion, constraint: string): boolean | undefined {
   const alternatives = constraint.split('||').map(part => {
     // There can be spaces between the operator and its version.
     const words = part
@@ -99,9 +99,9 @@ export function satisfies(version: SemanticVersion, constraint: string): boolean
 }
 
 /** Whether a patch release of 1.MINOR meets a constraint. undefined: the constraint is invalid. */
-export function meetsConstraint(minor: Minor, constraint: string): boolean | undefined {
+export function minorMeetsConstraint(minor: Minor, constraint: string): boolean | undefined {
   const results = Array.from({ length: 40 }, (_, patch) =>
-    satisfies({ numbers: [1, minor, patch], prerelease: '', metadata: '' }, constraint),
+    satisfiesConstraint({ numbers: [1, minor, patch], prerelease: '', metadata: '' }, constraint),
   )
   return results.includes(true) || results[0]
 }

@@ -8,7 +8,7 @@ const NODE = 'system:node:'
 const BOOTSTRAP = 'system:bootstrap:'
 
 /** The service account of a user name: SplitUsername of k8s.io/apiserver pkg/authentication/serviceaccount/util.go. */
-export function serviceAccountOf(user: string): { namespace: string; name: string } | undefined {
+export function parseServiceAccountUser(user: string): { namespace: string; name: string } | undefined {
   if (!user.startsWith(SERVICE_ACCOUNT)) return undefined
   const [namespace = '', name = '', ...more] = user.slice(SERVICE_ACCOUNT.length).split(':')
   return more.length === 0 && isDns1123Label(namespace) && isDns1123Subdomain(name) ? { namespace, name } : undefined
@@ -19,7 +19,7 @@ export const userOfAccount = (namespace: string, name: string): string => `${SER
 /** The groups that a user has because of its name. */
 export function impliedGroups(user: string): string[] {
   if (user === ANONYMOUS) return [UNAUTHENTICATED]
-  const account = serviceAccountOf(user)
+  const account = parseServiceAccountUser(user)
   if (account) return ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`, AUTHENTICATED]
   if (isNamed(user, NODE)) return ['system:nodes', AUTHENTICATED]
   if (isNamed(user, BOOTSTRAP)) return ['system:bootstrappers', AUTHENTICATED]
@@ -50,7 +50,8 @@ export function impersonatedGroups(
 }
 
 /** Whether the name decides all groups of the user. Those of other users come from a certificate or a token. */
-export const hasFixedGroups = (user: string): boolean => user === ANONYMOUS || serviceAccountOf(user) !== undefined
+export const hasFixedGroups = (user: string): boolean =>
+  user === ANONYMOUS || parseServiceAccountUser(user) !== undefined
 
 /** Whether the members of this group are known from their names. */
 export const isImpliedGroup = (group: string): boolean =>

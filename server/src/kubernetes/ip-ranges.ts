@@ -27,7 +27,7 @@ export const countAddresses = (ranges: readonly IpRange[]): bigint =>
   ranges.reduce((size, { first, last }) => size + last - first + 1n, 0n)
 
 /** "172.17.0.0-172.17.0.255", or one address. */
-export const formatRange = ({ family, first, last }: IpRange): string => {
+export const formatIpRange = ({ family, first, last }: IpRange): string => {
   const start = formatIp({ family, value: first })
   return first === last ? start : `${start}-${formatIp({ family, value: last })}`
 }

@@ -16,16 +16,16 @@ export interface ParsedIp {
 
 const MAPPED = 0xffffn << 32n
 
-export const isMapped = (bits: bigint): boolean => bits >> 32n === 0xffffn
+export const isIpv4Mapped = (bits: bigint): boolean => bits >> 32n === 0xffffn
 
 /** The address of a pod, a Service or a request; undefined if it is invalid. */
 export function parseIp(text: string): IpAddress | undefined {
   const parsed = parseIpSloppy(text)
-  return parsed && ipOf(parsed.bits)
+  return parsed && ipFromBits(parsed.bits)
 }
 
-export const ipOf = (bits: bigint): IpAddress =>
-  isMapped(bits) ? { family: 4, value: bits & 0xffffffffn } : { family: 6, value: bits }
+export const ipFromBits = (bits: bigint): IpAddress =>
+  isIpv4Mapped(bits) ? { family: 4, value: bits & 0xffffffffn } : { family: 6, value: bits }
 
 /** k8s.io/utils/internal/third_party/forked/golang/net/ip.go: like Go before 1.17, without zones. */
 export function parseIpSloppy(text: string): ParsedIp | undefined {

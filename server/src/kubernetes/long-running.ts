@@ -9,7 +9,7 @@ export const LONG_RUNNING_URL_PREFIX = '/debug/pprof/'
  * BasicLongRunningRequestCheck with the verbs and subresources in its configuration
  * (k8s.io/apiserver pkg/server/filters/longrunning.go, kube-apiserver 1.24 to 1.37).
  */
-export function longRunning(request: {
+export function isLongRunning(request: {
   verb: string
   resourceRequest: boolean
   subresource: string

@@ -58,4 +58,4 @@ function trimDashes(text: string): string {
 const GENERATED = 58
 
 /** An example of a name that the server generates from metadata.generateName. */
-export const generatedName = (prefix: string): string => `${prefix.slice(0, GENERATED)}x5x5x`
+export const exampleGeneratedName = (prefix: string): string => `${prefix.slice(0, GENERATED)}x5x5x`

@@ -2,11 +2,15 @@
  * The candidate that `word` was probably meant to be, ignoring case; undefined if none is similar. If several are equally
  * similar, the first one.
  */
-export const nearest = (word: string, candidates: Iterable<string>): string | undefined =>
-  nearestOf(word, candidates, candidate => candidate)
+export const findNearestWord = (word: string, candidates: Iterable<string>): string | undefined =>
+  findNearestBy(word, candidates, candidate => candidate)
 
 /** The candidate whose name `word` was probably meant to be: see nearest. */
-export function nearestOf<T>(word: string, candidates: Iterable<T>, nameOf: (candidate: T) => string): T | undefined {
+export function findNearestBy<T>(
+  word: string,
+  candidates: Iterable<T>,
+  nameOf: (candidate: T) => string,
+): T | undefined {
   const written = word.toLowerCase()
   const letters = lettersOf(written)
   let best: T | undefined
@@ -16,7 +20,7 @@ export function nearestOf<T>(word: string, candidates: Iterable<T>, nameOf: (can
     if (Math.abs(name.length - written.length) >= least) continue
     const right = name.toLowerCase()
     if (hasMoreOthers(right, letters, least - 1)) continue
-    const editCount = distance(written, right, least - 1)
+    const editCount = editDistance(written, right, least - 1)
     if (editCount === undefined) continue
     if (editCount === 0) return candidate
     best = candidate
@@ -26,7 +30,11 @@ export function nearestOf<T>(word: string, candidates: Iterable<T>, nameOf: (can
 }
 
 /** The candidate that `word` shortens by leaving out a part in the middle: "replicacontrollers", "persistentclaims". */
-export function unshortened<T>(word: string, candidates: Iterable<T>, nameOf: (candidate: T) => string): T | undefined {
+export function findUnshortened<T>(
+  word: string,
+  candidates: Iterable<T>,
+  nameOf: (candidate: T) => string,
+): T | undefined {
   const written = word.toLowerCase()
   for (const candidate of candidates) {
     const name = nameOf(candidate)
@@ -65,7 +73,7 @@ function hasMoreOthers(text: string, letters: number, bound: number): boolean {
  * Damerau-Levenshtein distance (optimal string alignment): omitted, added, changed or swapped letters.
  * undefined if it is greater than `bound`; costs at most length * (2 * bound + 1).
  */
-export function distance(a: string, b: string, bound: number): number | undefined {
+export function editDistance(a: string, b: string, bound: number): number | undefined {
   if (Math.abs(a.length - b.length) > bound) return undefined
   const far = bound + 1
   const newRow = () => new Array<number>(b.length + 2).fill(far)

@@ -27,7 +27,7 @@ export interface RequestInfo {
 }
 
 /** Mirrors RequestInfoFactory.NewRequestInfo of k8s.io/apiserver pkg/endpoints/request/requestinfo.go (1.26 to 1.37). */
-export function requestInfo(method: string, url: string): RequestInfo | { error: string } {
+export function parseRequestInfo(method: string, url: string): RequestInfo | { error: string } {
   const parsed = parseRequestUrl(url)
   if ('error' in parsed) return parsed
   const { target, ...prefix } = splitPrefix(segmentsOf(parsed.path))

@@ -1,19 +1,19 @@
-import { nearest, nearestOf, unshortened } from './nearest.ts'
+import { findNearestBy, findNearestWord, findUnshortened } from './nearest.ts'
 import type { GroupResource, Served } from './resource-table.ts'
 import {
   type ApiResource,
   builtInResources,
   extraResources,
+  findResourceInGroup,
   isBuiltInGroup,
   isExtraGroup,
-  resourceIn,
+  isServedAt,
   resourcesInGroup,
   resourcesNamed,
-  servedAt,
   suggestResources,
 } from './resources.ts'
 import type { Minor } from './version.ts'
-import { isOpenGroup, virtualResource } from './well-known.ts'
+import { findVirtualResource, isOpenGroup } from './well-known.ts'
 
 /** Why an entry in `resources` matches no request for its group in this minor version. */
 export type ResourceFault =
@@ -28,14 +28,14 @@ export type ResourceFault =
   | { fault: 'upper-case' }
 
 /** Only for patterns that can match (dead-pattern.ts), and for groups that can exist (api-groups.ts). */
-export function resourceFault(group: string, pattern: string, minor: Minor): ResourceFault | undefined {
+export function findResourceFault(group: string, pattern: string, minor: Minor): ResourceFault | undefined {
   const slash = pattern.indexOf('/')
   const name = slash < 0 ? pattern : pattern.slice(0, slash)
   const subresource = slash < 0 ? '' : pattern.slice(slash + 1)
-  if (isOpenGroup(group) || virtualResource(group, pattern)) return undefined
+  if (isOpenGroup(group) || findVirtualResource(group, pattern)) return undefined
   if (name === '*') return faultOfAny(group, subresource)
   if (group === '*') return faultInAnyGroup(name, pattern)
-  const known = resourceIn(group, name)
+  const known = findResourceInGroup(group, name)
   if (known) return faultOfKnown(known, subresource, minor)
   if (isBuiltInGroup(group)) return faultOfUnknown(group, name, pattern, minor)
   if (isExtraGroup(group)) {
@@ -54,9 +54,9 @@ const SUBRESOURCES: ReadonlySet<string> = new Set(
 
 /** "*" with a subresource that does not exist. */
 function faultOfAny(group: string, subresource: string): ResourceFault | undefined {
-  if (subresource === '' || SUBRESOURCES.has(subresource) || virtualResource(group, `*/${subresource}`))
+  if (subresource === '' || SUBRESOURCES.has(subresource) || findVirtualResource(group, `*/${subresource}`))
     return undefined
-  const suggestion = nearest(subresource, SUBRESOURCES)
+  const suggestion = findNearestWord(subresource, SUBRESOURCES)
   return suggestion ? { fault: 'subresource', resource: '*', subresource, suggestion: `*/${suggestion}` } : undefined
 }
 
@@ -69,19 +69,19 @@ function faultInAnyGroup(name: string, pattern: string): ResourceFault | undefin
 }
 
 function faultOfKnown(resource: ApiResource, subresource: string, minor: Minor): ResourceFault | undefined {
-  if (!servedAt(resource, minor)) return { fault: 'not-served', served: resource, resource }
+  if (!isServedAt(resource, minor)) return { fault: 'not-served', served: resource, resource }
   if (subresource === '' || subresource === '*') return undefined
   const known = resource.subresources.get(subresource)
-  if (known) return servedAt(known, minor) ? undefined : { fault: 'not-served', served: known, resource }
+  if (known) return isServedAt(known, minor) ? undefined : { fault: 'not-served', served: known, resource }
   if (!isBuiltInGroup(resource.group)) return undefined
-  const near = nearest(subresource, resource.subresources.keys())
+  const near = findNearestWord(subresource, resource.subresources.keys())
   const suggestion = near && `${resource.resource}/${near}`
   return { fault: 'subresource', resource: resource.resource, subresource, suggestion }
 }
 
 function faultOfUnknown(group: string, name: string, pattern: string, minor: Minor): ResourceFault {
   const [home, ...homes] = resourcesNamed(name)
-  if (home && ![home, ...homes].some(resource => servedAt(resource, minor))) {
+  if (home && ![home, ...homes].some(resource => isServedAt(resource, minor))) {
     return { fault: 'not-served', served: home, resource: home }
   }
   const suggestion = suggestResource(name, group, minor)
@@ -106,7 +106,7 @@ const renamed = (pattern: string, name: string, suggestion: GroupResource): stri
  * ("tokenrequests": serviceaccounts/token); a typo.
  */
 function suggestResource(word: string, group: string, minor: Minor): GroupResource | undefined {
-  const served = (resource: ApiResource) => servedAt(resource, minor)
+  const served = (resource: ApiResource) => isServedAt(resource, minor)
   const words = wordFor(word).filter(served)
   return (
     qualifiedResource(word) ??
@@ -114,9 +114,9 @@ function suggestResource(word: string, group: string, minor: Minor): GroupResour
     resourcesNamed(word).find(served) ??
     words[0] ??
     KINDS.get(kindKey(word)) ??
-    nearestOf(word, resourcesInGroup(group).filter(served), nameOf) ??
-    unshortened(word, resourcesInGroup(group).filter(served), nameOf) ??
-    nearestOf(word, builtInResources.filter(served), nameOf)
+    findNearestBy(word, resourcesInGroup(group).filter(served), nameOf) ??
+    findUnshortened(word, resourcesInGroup(group).filter(served), nameOf) ??
+    findNearestBy(word, builtInResources.filter(served), nameOf)
   )
 }
 
@@ -129,7 +129,7 @@ const nameOf = ({ resource }: ApiResource): string => resource
 // deployments.apps, as in kubectl
 function qualifiedResource(word: string): ApiResource | undefined {
   const dot = word.indexOf('.')
-  return dot < 0 ? undefined : resourceIn(word.slice(dot + 1), word.slice(0, dot))
+  return dot < 0 ? undefined : findResourceInGroup(word.slice(dot + 1), word.slice(0, dot))
 }
 
 const kindKey = (word: string): string => word.toLowerCase().replace(/s$/, '')

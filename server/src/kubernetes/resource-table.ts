@@ -1,4 +1,4 @@
-import { type Minor, minorOf } from './version.ts'
+import { type Minor, minorOfVersion } from './version.ts'
 
 /** When something is served: in `introduced` and later, and before `removed`, which can be a future version. */
 export interface Served {
@@ -96,7 +96,7 @@ export interface NamedResource {
   as: 'plural' | 'singular' | 'kind' | 'short name'
 }
 
-export function resourceTable(rows: readonly ResourceRow[], origin: string): ResourceTable {
+export function createResourceTable(rows: readonly ResourceRow[], origin: string): ResourceTable {
   const resources = rows.map(row => resourceOf(row, origin))
   const byGroup = new Map<string, Map<string, ApiResource>>()
   const byPlural = new Map<string, ApiResource[]>()
@@ -126,7 +126,7 @@ function wordsFor(resource: ApiResource): Map<string, NamedResource['as']> {
 
 const ALWAYS: Minor = 0
 
-const minor = (text: string | undefined): Minor | undefined => (text === undefined ? undefined : minorOf(text))
+const minor = (text: string | undefined): Minor | undefined => (text === undefined ? undefined : minorOfVersion(text))
 
 function resourceOf(row: ResourceRow, origin: string): ApiResource {
   const introduced = minor(row.introduced) ?? ALWAYS

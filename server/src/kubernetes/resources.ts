@@ -7,9 +7,9 @@ import extraRows from './data/extra-resources.json' with { type: 'json' }
 import builtInRows from './data/resources.json' with { type: 'json' }
 import {
   type ApiResource,
+  createResourceTable,
   type NamedResource,
   type ResourceTable,
-  resourceTable,
   type Served,
   type Subresource,
 } from './resource-table.ts'
@@ -17,14 +17,14 @@ import type { Minor } from './version.ts'
 
 export type { ApiResource, NamedResource, Subresource } from './resource-table.ts'
 
-const builtIn: ResourceTable = resourceTable(builtInRows, 'kube-apiserver')
-const extra: ResourceTable = resourceTable(extraRows, 'crd')
+const builtIn: ResourceTable = createResourceTable(builtInRows, 'kube-apiserver')
+const extra: ResourceTable = createResourceTable(extraRows, 'crd')
 
 export const builtInResources: readonly ApiResource[] = builtIn.all
 export const extraResources: readonly ApiResource[] = extra.all
 
 /** By group and plural, exactly. */
-export const resourceIn = (group: string, resource: string): ApiResource | undefined =>
+export const findResourceInGroup = (group: string, resource: string): ApiResource | undefined =>
   builtIn.byGroup.get(group)?.get(resource) ?? extra.byGroup.get(group)?.get(resource)
 
 /** All resources of a group, including removed ones. */
@@ -35,7 +35,7 @@ export const resourcesInGroup = (group: string): readonly ApiResource[] => [
 /** What a version serves of a group, by kind: "roles" come before "rolebindings". */
 export const resourcesServedAt = (version: Minor, group: string): readonly ApiResource[] =>
   resourcesInGroup(group)
-    .filter(resource => servedAt(resource, version))
+    .filter(resource => isServedAt(resource, version))
     .sort((a, b) => (a.kind < b.kind ? -1 : 1))
 
 /** The resources of this plural in all groups, built-in ones first, including removed ones. */
@@ -58,32 +58,32 @@ function joined<T>(
 }
 
 /** A known resource or subresource: "pods", "pods/log". */
-export function lookUp(
+export function lookUpResource(
   group: string,
   name: string,
 ): { resource: ApiResource; subresource: Subresource | undefined } | undefined {
   const slash = name.indexOf('/')
-  const resource = resourceIn(group, slash < 0 ? name : name.slice(0, slash))
+  const resource = findResourceInGroup(group, slash < 0 ? name : name.slice(0, slash))
   const subresource = slash < 0 ? undefined : resource?.subresources.get(name.slice(slash + 1))
   return resource && (slash < 0 || subresource) ? { resource, subresource } : undefined
 }
 
 /** Whether a resource, version or subresource exists in this minor version, including alpha and beta ones. */
-export const servedAt = ({ introduced, removed }: Served, minor: Minor): boolean =>
+export const isServedAt = ({ introduced, removed }: Served, minor: Minor): boolean =>
   introduced <= minor && (removed === undefined || minor < removed)
 
 /** The resources with this plural in all groups that this minor version serves. */
-export const servedNamed = (plural: string, minor: Minor): readonly ApiResource[] =>
-  resourcesNamed(plural).filter(resource => servedAt(resource, minor))
+export const servedResourcesNamed = (plural: string, minor: Minor): readonly ApiResource[] =>
+  resourcesNamed(plural).filter(resource => isServedAt(resource, minor))
 
 /** The built-in groups with resources in this minor version. */
 export const groupsServedAt = (minor: Minor): readonly string[] =>
   [...builtIn.byGroup]
-    .filter(([, ofGroup]) => [...ofGroup.values()].some(r => servedAt(r, minor)))
+    .filter(([, ofGroup]) => [...ofGroup.values()].some(r => isServedAt(r, minor)))
     .map(([group]) => group)
 
 /** The minor version that removed a built-in group; undefined if it still exists, and for other groups. */
-export function groupGoneAt(group: string): Minor | undefined {
+export function groupRemovedIn(group: string): Minor | undefined {
   let last: Minor | undefined
   for (const { removed } of builtIn.byGroup.get(group)?.values() ?? []) {
     if (removed === undefined) return undefined

@@ -1,4 +1,4 @@
-import { nearest, nearestOf } from './nearest.ts'
+import { findNearestBy, findNearestWord } from './nearest.ts'
 
 interface Named {
   /** undefined in a question: any namespace. */
@@ -17,7 +17,7 @@ function hasPartsOf(longer: string, shorter: string): boolean {
 }
 
 /** The object that a name which does not exist probably means: one with a similar name, or in a similar namespace. */
-export function similarName<T extends Required<Named>>(asked: Named, known: readonly T[]): T | undefined {
+export function findSimilarlyNamed<T extends Required<Named>>(asked: Named, known: readonly T[]): T | undefined {
   const { namespace, name } = asked
   const objectsInNamespace = known.filter(
     object => object.name !== '' && (namespace === undefined || object.namespace === namespace),
@@ -25,7 +25,9 @@ export function similarName<T extends Required<Named>>(asked: Named, known: read
   const [affixed] = objectsInNamespace
     .filter(object => isAffixed(object.name, name))
     .sort((a, b) => Math.abs(a.name.length - name.length) - Math.abs(b.name.length - name.length))
-  const similarObject = nearestOf(name, objectsInNamespace, object => object.name) ?? affixed
+  const similarObject = findNearestBy(name, objectsInNamespace, object => object.name) ?? affixed
   if (similarObject || objectsInNamespace.length > 0 || namespace === undefined) return similarObject
-  return known.find(object => object.name === name && nearest(namespace, [object.namespace ?? '']) !== undefined)
+  return known.find(
+    object => object.name === name && findNearestWord(namespace, [object.namespace ?? '']) !== undefined,
+  )
 }

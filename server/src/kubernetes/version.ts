@@ -52,7 +52,7 @@ export function versionProblem(text: string | undefined): string {
 export const formatMinor = (minor: Minor): string => `1.${minor}`
 
 /** "1.9" to 9, for the tables, which have minor versions as strings. */
-export const minorOf = (version: string): Minor => Number(version.slice(version.indexOf('.') + 1))
+export const minorOfVersion = (version: string): Minor => Number(version.slice(version.indexOf('.') + 1))
 
 /** The supported versions, for messages. */
 export const KNOWN_VERSIONS = `${formatMinor(OLDEST)} to ${formatMinor(NEWEST)}`

@@ -68,23 +68,23 @@ const openGroups = new Map(data.openGroups.map(({ group, why }) => [group, why])
 const virtual = new Map(virtualResources.map(entry => [`${entry.group}/${entry.resource}`, entry]))
 
 /** By exact name, including controllers' service accounts. */
-export const wellKnownUser = (name: string): WellKnownName | undefined => users.get(name)
-export const wellKnownGroup = (name: string): WellKnownName | undefined => groups.get(name)
+export const findWellKnownUser = (name: string): WellKnownName | undefined => users.get(name)
+export const findWellKnownGroup = (name: string): WellKnownName | undefined => groups.get(name)
 
 /** What was probably meant by a word that is not a verb: "read" gives "get, list, watch". */
 export const suggestVerb = (word: string): string | undefined => verbMistakes.get(word)?.suggestion
 
 /** The API group that was meant by a word that is not one: "core" gives "", "rbac" gives "rbac.authorization.k8s.io". */
-export const suggestGroup = (written: string): string | undefined => aliases.get(written)
+export const suggestApiGroup = (written: string): string | undefined => aliases.get(written)
 
 /** The purpose of a group that only files and webhooks use, such as audit.k8s.io. There are no requests for it. */
-export const groupWithoutResources = (group: string): string | undefined => groupsOfFiles.get(group)
+export const describeRequestlessGroup = (group: string): string | undefined => groupsOfFiles.get(group)
 
 /** Groups whose resources are created dynamically, such as custom.metrics.k8s.io: they can have any name. */
 export const isOpenGroup = (group: string): boolean => openGroups.has(group)
 
 /** "nodes/metrics", "signers", "userextras/scopes", "<anything>/finalizers". */
-export function virtualResource(group: string, name: string): VirtualResource | undefined {
+export function findVirtualResource(group: string, name: string): VirtualResource | undefined {
   const resource = virtual.get(`${group}/${name}`)
   if (resource) return resource
   if (name.startsWith('userextras/')) return virtual.get(`${group}/userextras/<key>`)

@@ -5,26 +5,26 @@ import { AUDIT_LEVELS } from '../api/explanation.ts'
 import type { Task } from '../base/task.ts'
 import { allowRequests } from '../features/allow/allow.ts'
 import { logRequest } from '../features/allow/log.ts'
-import { objectsToApply, sideEffectsComment, titleComment } from '../output/edit-comments.ts'
+import { formatEditTitleComment, formatObjectsToApply, formatSideEffectsComment } from '../output/edit-comments.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { requestFilesIn } from '../workspace/request-files.ts'
-import { type Asked, askedIn, askedNow } from './asked.ts'
-import { splitText } from './edited-text.ts'
-import { loneObjects } from './explain.ts'
-import { optionalTextIn, textParam } from './params.ts'
+import { getOpenRequestFiles } from '../workspace/request-files.ts'
+import { type Asked, awaitQueryContext, currentQueryContext } from './asked.ts'
+import { splitLinesWithBreaks } from './edited-text.ts'
+import { listStandaloneObjects } from './explain.ts'
+import { readOptionalTextParam, readTextParam } from './params.ts'
 import type { AllowResult, EditedFile } from './protocol.ts'
-import { rejection } from './requests.ts'
+import { createResponseError } from './requests.ts'
 import type { OpenText } from './session.ts'
 
-export const allowRequest = async (text: OpenText, params: unknown): Promise<Task<AllowResult>> =>
-  editsFrom(await askedIn(text), text, params)
+export const handleAllow = async (text: OpenText, params: unknown): Promise<Task<AllowResult>> =>
+  editsFrom(await awaitQueryContext(text), text, params)
 
 function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknown): Task<AllowResult> {
-  const files = requestFilesIn(snapshot, options)
-  const parsed = parseRequest(textParam(params, 'request'), files, options.namespace, options.kubernetesVersion)
+  const files = getOpenRequestFiles(snapshot, options)
+  const parsed = parseRequest(readTextParam(params, 'request'), files, options.namespace, options.kubernetesVersion)
   if ('problem' in parsed) return { edits: [], reason: parsed.problem.message }
-  const level = AUDIT_LEVELS.find(auditLevel => auditLevel === optionalTextIn(params, 'level'))
-  const policy = { uri: text.uri, document: loneObjects(text.uri, text.stream, params)[0]?.object.index ?? 0 }
+  const level = AUDIT_LEVELS.find(auditLevel => auditLevel === readOptionalTextParam(params, 'level'))
+  const policy = { uri: text.uri, document: listStandaloneObjects(text.uri, text.stream, params)[0]?.object.index ?? 0 }
   const {
     edits,
     remaining,
@@ -37,7 +37,8 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
   return {
     edits: edits.map(edit => ({
       title: edit.title,
-      objects: edit.objects && titleComment(edit) + sideEffectsComment(edit) + objectsToApply(edit),
+      objects:
+        edit.objects && formatEditTitleComment(edit) + formatSideEffectsComment(edit) + formatObjectsToApply(edit),
       files: edit.files.map(({ uri, text: after }) => editedFile(uri, snapshot.files.get(uri)?.text(), after, text)),
     })),
     reason: [...reasons, ...advice].join(' ') || (edits.length === 0 ? done : undefined),
@@ -48,14 +49,14 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
 const withoutMark = (text: string): string => text.replace(/^\uFEFF/, '')
 
 function editedFile(uri: string, before: string | undefined, after: string, { session }: OpenText): EditedFile {
-  const lines = splitText(withoutMark(before ?? ''))
+  const lines = splitLinesWithBreaks(withoutMark(before ?? ''))
   const last = lines.at(-1) ?? ''
   const character = session.client.encoding === 'utf-8' ? new TextEncoder().encode(last).length : last.length
   const startOf = (line: number) => (line < lines.length ? { line, character: 0 } : { line: line - 1, character })
   const edits: TextEdit[] = []
   let line = 0
   let open: TextEdit | undefined
-  for (const { added, removed, value } of diffArrays(lines, splitText(withoutMark(after)))) {
+  for (const { added, removed, value } of diffArrays(lines, splitLinesWithBreaks(withoutMark(after)))) {
     if (!added && !removed) open = undefined
     else if (!open) {
       open = { range: { start: startOf(line), end: startOf(line) }, newText: '' }
@@ -69,12 +70,17 @@ function editedFile(uri: string, before: string | undefined, after: string, { se
 }
 
 /** The best edit, for a client without the extension's commands. If it cannot apply one, the error says why. */
-export function* bestEdit(text: OpenText, params: unknown): Task<WorkspaceEdit | Error> {
+export function* findBestAllowEdit(text: OpenText, params: unknown): Task<WorkspaceEdit | Error> {
   const { client, documents, workspace } = text.session
-  const { edits, reason } = yield* editsFrom(askedNow(text, workspace.current(text.uri).snapshot), text, params)
+  const { edits, reason } = yield* editsFrom(
+    currentQueryContext(text, workspace.current(text.uri).snapshot),
+    text,
+    params,
+  )
   const canApply = ({ before }: EditedFile) => before !== undefined || client.createsFiles
   const files = edits.find(({ objects, files }) => !objects && files.every(canApply))?.files
-  if (!files) return rejection(LSPErrorCodes.RequestFailed, reason ?? 'Run "whichrule allow" for this request.')
+  if (!files)
+    return createResponseError(LSPErrorCodes.RequestFailed, reason ?? 'Run "whichrule allow" for this request.')
   if (!client.versionedEdits) return { changes: Object.fromEntries(files.map(({ uri, edits }) => [uri, edits])) }
   return {
     documentChanges: files.flatMap(({ uri, before, edits }) => [

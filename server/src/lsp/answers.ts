@@ -17,25 +17,31 @@ import {
   ReferencesRequest,
   RenameRequest,
 } from 'vscode-languageserver'
-import { allowRequest } from './allow.ts'
-import { auditLogRequest } from './audit-log.ts'
+import { handleAllow } from './allow.ts'
+import { handleAuditLog } from './audit-log.ts'
 import { resolveChangeLens } from './change-lens.ts'
 import { checkWorkspaceRequest } from './check-workspace.ts'
-import { actionUri, codeActions, resolveAction } from './code-actions.ts'
-import { codeLenses, lensUri, resolveLens } from './code-lens.ts'
-import { completion, completionUri, resolveCompletion } from './completion.ts'
-import { coverageRequest } from './coverage.ts'
-import { pullDiagnostics } from './diagnostics.ts'
-import { diffRequest } from './diff.ts'
-import { documentInfo } from './document-info.ts'
-import { downloadRequest } from './download.ts'
-import { explainRequest, requestExamples } from './explain.ts'
-import { foldingRanges } from './folding.ts'
-import { hover } from './hover.ts'
-import { inlayHints } from './inlay-hints.ts'
-import { markerFixes } from './markers.ts'
-import { definition, highlights, prepareRename, references, rename } from './navigation.ts'
-import { holders, permissions, subjects } from './permissions.ts'
+import { handleCodeActions, resolveCodeAction, uriOfCodeAction } from './code-actions.ts'
+import { handleCodeLenses, resolveCodeLens, uriOfCodeLens } from './code-lens.ts'
+import { handleCompletion, resolveCompletion, uriOfCompletionItem } from './completion.ts'
+import { handleCoverage } from './coverage.ts'
+import { createPullDiagnosticsHandler } from './diagnostics.ts'
+import { handleDiff } from './diff.ts'
+import { handleDocumentInfo } from './document-info.ts'
+import { handleDownload } from './download.ts'
+import { handleExplain, handleRequestExamples } from './explain.ts'
+import { handleFoldingRanges } from './folding.ts'
+import { handleHover } from './hover.ts'
+import { handleInlayHints } from './inlay-hints.ts'
+import { handleMarkerFixes } from './markers.ts'
+import {
+  handleDefinition,
+  handleDocumentHighlights,
+  handlePrepareRename,
+  handleReferences,
+  handleRename,
+} from './navigation.ts'
+import { handleHolders, handlePermissions, handleSubjects } from './permissions.ts'
 import {
   AllowRequest,
   AuditLogRequest,
@@ -55,52 +61,52 @@ import {
   SubjectsRequest,
   WorkloadsRequest,
 } from './protocol.ts'
-import { questions, requestCompletions } from './questions.ts'
-import { reachRequest } from './reach.ts'
+import { handleQuestions, handleRequestCompletions } from './questions.ts'
+import { handleReach } from './reach.ts'
 import type { Requests } from './requests.ts'
 import type { Session } from './session.ts'
-import { documentSymbols } from './symbols.ts'
-import { formatOnType } from './type-formatting.ts'
-import { workloads } from './workloads.ts'
+import { handleDocumentSymbols } from './symbols.ts'
+import { handleOnTypeFormatting } from './type-formatting.ts'
+import { handleWorkloads } from './workloads.ts'
 
 /** The requests about a file, with their handlers. */
-export function answerRequests({ answer, answerText, answerItem }: Requests, session: Session): void {
-  answer(DocumentDiagnosticRequest.type, pullDiagnostics(session))
-  answerText(HoverRequest.type, null, hover, 'recent files')
-  answerText(DefinitionRequest.type, [], definition)
-  answerText(ReferencesRequest.type, [], references)
-  answerText(DocumentHighlightRequest.type, null, highlights)
-  answerText(PrepareRenameRequest.type, null, prepareRename)
-  answerText(RenameRequest.type, null, rename)
-  answerText(CompletionRequest.type, [], completion, 'recent files')
-  answerItem(CompletionResolveRequest.type, completionUri, resolveCompletion, 'recent files')
-  answerText(CodeActionRequest.type, [], codeActions)
-  answerItem(CodeActionResolveRequest.type, actionUri, resolveAction)
-  answerText(DocumentOnTypeFormattingRequest.type, [], formatOnType, 'recent files')
-  answerText(DocumentSymbolRequest.type, [], documentSymbols, 'own text')
-  answerText(FoldingRangeRequest.type, [], foldingRanges, 'own text')
-  answerText(CodeLensRequest.type, [], codeLenses)
+export function registerFileRequests({ answer, answerText, answerItem }: Requests, session: Session): void {
+  answer(DocumentDiagnosticRequest.type, createPullDiagnosticsHandler(session))
+  answerText(HoverRequest.type, null, handleHover, 'recent files')
+  answerText(DefinitionRequest.type, [], handleDefinition)
+  answerText(ReferencesRequest.type, [], handleReferences)
+  answerText(DocumentHighlightRequest.type, null, handleDocumentHighlights)
+  answerText(PrepareRenameRequest.type, null, handlePrepareRename)
+  answerText(RenameRequest.type, null, handleRename)
+  answerText(CompletionRequest.type, [], handleCompletion, 'recent files')
+  answerItem(CompletionResolveRequest.type, uriOfCompletionItem, resolveCompletion, 'recent files')
+  answerText(CodeActionRequest.type, [], handleCodeActions)
+  answerItem(CodeActionResolveRequest.type, uriOfCodeAction, resolveCodeAction)
+  answerText(DocumentOnTypeFormattingRequest.type, [], handleOnTypeFormatting, 'recent files')
+  answerText(DocumentSymbolRequest.type, [], handleDocumentSymbols, 'own text')
+  answerText(FoldingRangeRequest.type, [], handleFoldingRanges, 'own text')
+  answerText(CodeLensRequest.type, [], handleCodeLenses)
   answerItem(
     CodeLensResolveRequest.type,
-    lensUri,
-    (text, lens) => resolveChangeLens(text, lens) ?? resolveLens(text, lens),
+    uriOfCodeLens,
+    (text, lens) => resolveChangeLens(text, lens) ?? resolveCodeLens(text, lens),
   )
-  answerText(InlayHintRequest.type, [], inlayHints)
-  answerText(ExplainRequest, null, explainRequest)
-  answerText(AllowRequest, null, allowRequest)
-  answerText(MarkerFixesRequest, [], markerFixes)
-  answerText(PermissionsRequest, null, permissions)
-  answerText(SubjectsRequest, [], subjects)
-  answerText(HoldersRequest, null, holders)
-  answerText(ReachRequest, null, reachRequest)
-  answerText(WorkloadsRequest, null, workloads)
-  answerText(CoverageRequest, null, coverageRequest)
-  answer(DiffRequest, (_, token) => diffRequest(session, token))
-  answer(DownloadRequest, (params, token) => downloadRequest(session, params, token))
+  answerText(InlayHintRequest.type, [], handleInlayHints)
+  answerText(ExplainRequest, null, handleExplain)
+  answerText(AllowRequest, null, handleAllow)
+  answerText(MarkerFixesRequest, [], handleMarkerFixes)
+  answerText(PermissionsRequest, null, handlePermissions)
+  answerText(SubjectsRequest, [], handleSubjects)
+  answerText(HoldersRequest, null, handleHolders)
+  answerText(ReachRequest, null, handleReach)
+  answerText(WorkloadsRequest, null, handleWorkloads)
+  answerText(CoverageRequest, null, handleCoverage)
+  answer(DiffRequest, (_, token) => handleDiff(session, token))
+  answer(DownloadRequest, (params, token) => handleDownload(session, params, token))
   answer(CheckWorkspaceRequest, (params, token) => checkWorkspaceRequest(session, params, token))
-  answerText(AuditLogRequest, null, auditLogRequest)
-  answerText(RequestExamplesRequest, [], requestExamples)
-  answerText(QuestionsRequest, null, questions)
-  answerText(RequestCompletionsRequest, [], requestCompletions)
-  answerText(DocumentInfoRequest, null, documentInfo)
+  answerText(AuditLogRequest, null, handleAuditLog)
+  answerText(RequestExamplesRequest, [], handleRequestExamples)
+  answerText(QuestionsRequest, null, handleQuestions)
+  answerText(RequestCompletionsRequest, [], handleRequestCompletions)
+  answerText(DocumentInfoRequest, null, handleDocumentInfo)
 }

@@ -1,12 +1,12 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Task } from '../base/task.ts'
-import { isChart, isFileOf } from '../workspace/charts/chart-deployment.ts'
+import { isChart, isFileOfChart } from '../workspace/charts/chart-deployment.ts'
 import { type OpenDeployment, openDeployment } from '../workspace/choice/open-deployment.ts'
 import type { Deployment } from '../workspace/deployment.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { snapshotFor } from '../workspace/snapshot.ts'
-import { deploymentFor } from './selection.ts'
+import { snapshotForDeployment } from '../workspace/snapshot.ts'
+import { deploymentOptionForChoice } from './selection.ts'
 import type { OpenText } from './session.ts'
 
 /** What a question in a file is about: the selected deployment, or else those that contain the file. */
@@ -16,34 +16,37 @@ export interface Asked {
 }
 
 /** Waits until all files were read. */
-export async function askedIn(text: OpenText): Promise<Asked> {
+export async function awaitQueryContext(text: OpenText): Promise<Asked> {
   const { session, uri, options } = text
   const { choice, cluster } = session.selections.of(uri) ?? {}
   if (cluster) {
     const kubernetesVersion = cluster.cluster?.version ?? options.kubernetesVersion
     return { snapshot: cluster.snapshot, options: { ...options, kubernetesVersion, namespace: choice?.namespace } }
   }
-  return askedNow(text, await session.workspace.whenRead(uri))
+  return currentQueryContext(text, await session.workspace.whenRead(uri))
 }
 
-export function askedNow({ session, uri, options }: OpenText, snapshot: Snapshot): Asked {
+export function currentQueryContext({ session, uri, options }: OpenText, snapshot: Snapshot): Asked {
   const { choice } = session.selections.of(uri) ?? {}
-  const deployment = choice && choice.context === undefined ? deploymentFor(choice, snapshot) : undefined
-  return { snapshot: snapshotFor(snapshot, { deployment }), options: { ...options, deployment, openFile: uri } }
+  const deployment = choice && choice.context === undefined ? deploymentOptionForChoice(choice, snapshot) : undefined
+  return {
+    snapshot: snapshotForDeployment(snapshot, { deployment }),
+    options: { ...options, deployment, openFile: uri },
+  }
 }
 
 /**
  * What the lenses, hints and links of a chart's file are about; undefined for other files, whose text has the names. If
  * the selected deployment does not contain the file, it is the file's own.
  */
-export function* renderingOf(text: OpenText): Task<OpenDeployment | undefined> {
+export function* openChartDeployment(text: OpenText): Task<OpenDeployment | undefined> {
   const { session, uri, options, fileContext } = text
-  const path = pathOf(uri)
+  const path = resolvePath(uri)
   if (fileContext.isIncomplete || fileContext.snapshot.project().charts.folders.size === 0) return undefined
   const { snapshot } = session.workspace.current(uri)
-  const asked = askedNow(text, snapshot)
+  const asked = currentQueryContext(text, snapshot)
   const { charts } = yield* asked.snapshot.deployments()
-  const isOfChart = snapshot.project().charts.isOfChart(path) || charts.some(chart => isFileOf(chart, path))
+  const isOfChart = snapshot.project().charts.isOfChart(path) || charts.some(chart => isFileOfChart(chart, path))
   if (!isOfChart && asked.options.deployment === undefined) return undefined
   const selected = yield* openDeployment(asked.snapshot, asked.options)
   const isOwn = asked.options.deployment === undefined || selected.chosen.some(({ files }) => files.has(path))
@@ -58,7 +61,7 @@ export function* deploymentWithOtherNames(text: OpenText): Task<OpenDeployment |
   const { snapshot } = fileContext
   const { built } = yield* snapshot.deployments()
   const isDownloaded = (path: string) => snapshot.project().fileAt(path)?.download !== undefined
-  const deployments = built.filter(({ files }) => files.has(pathOf(uri)))
+  const deployments = built.filter(({ files }) => files.has(resolvePath(uri)))
   const hasDownloads = deployments.some(({ files }) => [...files].some(isDownloaded))
   return hasDownloads || deployments.some(hasRenamedObjects)
     ? yield* openDeployment(snapshot, { ...options, openFile: uri })

@@ -1,9 +1,9 @@
 import type { CheckOptions } from '../api/problem.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
-import { acceptedBaseline, type FindOld } from '../workspace/baseline.ts'
+import { createAcceptedBaseline, type FindOld } from '../workspace/baseline.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { parseStream } from '../yaml/stream.ts'
-import { type Content, decodeContent } from './file-source.ts'
+import { type Content, decodeFileContent } from './file-source.ts'
 import { isObject, type Params } from './params.ts'
 
 /** The versions of files before the current changes, such as in the last commit, if the client sends them. */
@@ -36,7 +36,7 @@ export function createBaselines(): Baselines {
 
 function contentIn(sent: unknown): Content {
   const { text, base64 } = isObject(sent) ? sent : {}
-  return decodeContent(typeof text === 'string' ? { text } : typeof base64 === 'string' ? { base64 } : null)
+  return decodeFileContent(typeof text === 'string' ? { text } : typeof base64 === 'string' ? { base64 } : null)
 }
 
 function readBefore(uri: string, content: Content) {
@@ -44,7 +44,9 @@ function readBefore(uri: string, content: Content) {
   return {
     documents: once(() => new Set(parseStream(text).documents.map(({ document }) => textOf(document)))),
     find:
-      text === '' ? undefined : memoizeByObject((options: CheckOptions) => acceptedBaseline([{ uri, text }], options)),
+      text === ''
+        ? undefined
+        : memoizeByObject((options: CheckOptions) => createAcceptedBaseline([{ uri, text }], options)),
   }
 }
 

@@ -5,7 +5,7 @@ import type { Client } from './client.ts'
 export const FIX_ALL = `${CodeActionKind.SourceFixAll}.whichrule`
 
 /** The features for this client. */
-export function capabilitiesFor(client: Client): ServerCapabilities {
+export function buildServerCapabilities(client: Client): ServerCapabilities {
   const { codeActions, completion } = client
   return {
     positionEncoding: client.encoding,

@@ -4,16 +4,21 @@ import type { CodeLens } from 'vscode-languageserver'
 import type { Diff, DiffLocation } from '../api/diff.ts'
 import type { Range } from '../api/text.ts'
 import type { Task } from '../base/task.ts'
-import { entriesOf, filterDiff, totalsOf } from '../output/diff/plan.ts'
+import { filterDiff, formatDiffTotals, listDiffEntries } from '../output/diff/plan.ts'
 import type { StreamDocument } from '../yaml/document.ts'
-import { diffOf } from './diff.ts'
+import { diffOfFileGroup } from './diff.ts'
 import type { OpenDocument } from './documents.ts'
-import { isCount, isObject } from './params.ts'
-import { modified } from './requests.ts'
+import { isNonNegativeInteger, isObject } from './params.ts'
+import { contentModifiedError } from './requests.ts'
 import type { OpenText, Session } from './session.ts'
 
 /** `ranges`: the starts of the document's objects. Each lens has the lines of its object, and needs no diff yet. */
-export function changeLenses({ baselines }: Session, uri: string, at: StreamDocument, ranges: Range[]): CodeLens[] {
+export function createChangeLenses(
+  { baselines }: Session,
+  uri: string,
+  at: StreamDocument,
+  ranges: Range[],
+): CodeLens[] {
   // After a syntax error, the rest of the object seems to be gone.
   if (ranges.length === 0 || at.document.problems.length > 0 || !baselines.isChanged(uri, at.document)) return []
   const end = at.line + at.document.lineStarts.length - (at.document.text.endsWith('\n') ? 1 : 0)
@@ -27,12 +32,12 @@ export function changeLenses({ baselines }: Session, uri: string, at: StreamDocu
 export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<CodeLens>> | undefined {
   const { session, uri } = text
   const { from, to } = isObject(lens.data) ? lens.data : {}
-  if (!isCount(from) || !isCount(to)) return undefined
+  if (!isNonNegativeInteger(from) || !isNonNegativeInteger(to)) return undefined
   const isHere = (place: DiffLocation | undefined) =>
     place?.uri === uri && !place.isRemoved && place.range.start.line >= from && place.range.start.line < to
   const diffAfterPause = async () => {
-    if (!(await hasPaused(text.document))) throw modified()
-    return diffOf(session, session.workspace.groupOf(uri))
+    if (!(await hasPaused(text.document))) throw contentModifiedError()
+    return diffOfFileGroup(session, session.workspace.groupOf(uri))
   }
   return diffAfterPause().then(function* (compare) {
     const title = titleOf(yield* compare(), isHere)
@@ -56,8 +61,8 @@ const SHOW = 'Show what changed'
 function titleOf(diff: Diff, isHere: (place: DiffLocation | undefined) => boolean): string {
   const objectDiff = filterDiff(diff, ({ location, relatedLocations }) => [location, ...relatedLocations].some(isHere))
   const notCompared = diff.notCompared.filter(({ location }) => isHere(location))
-  const isEmpty = (changes: Diff) => entriesOf(changes).length + changes.notCompared.length === 0
-  if (!isEmpty({ ...objectDiff, notCompared })) return totalsOf({ ...objectDiff, notCompared })
+  const isEmpty = (changes: Diff) => listDiffEntries(changes).length + changes.notCompared.length === 0
+  if (!isEmpty({ ...objectDiff, notCompared })) return formatDiffTotals({ ...objectDiff, notCompared })
   // An entry can be at another object that takes part in it, such as the workload of a new policy.
   return diff.notes.length === 0 && isEmpty(diff) ? 'No change in effect' : SHOW
 }

@@ -9,7 +9,7 @@ import { listDeployments } from '../features/query/deployments.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { diagnosticsOfGoFiles } from './markers.ts'
 import type { CheckWorkspaceResult } from './protocol.ts'
-import { cancelled } from './requests.ts'
+import { requestCancelledError } from './requests.ts'
 import type { Session } from './session.ts'
 import { runCancellable } from './turn.ts'
 
@@ -50,9 +50,9 @@ async function listFiles(
 ): Promise<SourceFile[]> {
   const files: SourceFile[] = []
   for (const group of groups) {
-    if (!(await workspace.whenBuilt(group, () => token.isCancellationRequested))) throw cancelled()
+    if (!(await workspace.whenBuilt(group, () => token.isCancellationRequested))) throw requestCancelledError()
     for (const file of workspace.current(group).snapshot.files.values()) {
-      if (token.isCancellationRequested) throw cancelled()
+      if (token.isCancellationRequested) throw requestCancelledError()
       // A values file also belongs to each group that names it.
       const isWanted = workspace.isChecked(file.uri) && workspace.groupOf(file.uri) === group
       if (isWanted && !(await scopes.of(file.uri)).silent) files.push(file)
@@ -73,7 +73,7 @@ async function checkFiles(
   for (const [index, uri] of uris.entries()) {
     if (index % filesPerPercent === 0) report(`${formatCount(index + 1)} of ${formatCount(uris.length)}`)
     const diagnostics = await workspaceProblems.check(uri, () => token.isCancellationRequested)
-    if (!diagnostics) throw cancelled()
+    if (!diagnostics) throw requestCancelledError()
     ofFiles.push(diagnostics)
   }
   workspaceProblems.update()
@@ -102,7 +102,7 @@ async function listIncomplete(
     if (settings.enable === false) continue
     const listing = listDeployments(await workspace.whenRead(group), options)
     const deployments = await runCancellable(listing, () => token.isCancellationRequested)
-    if (!deployments) throw cancelled()
+    if (!deployments) throw requestCancelledError()
     for (const { name, gaps, source } of deployments) {
       // The gaps of plain files are the files that were not read.
       if (gaps.length > 0 && source !== 'files') incomplete.push({ name, gaps })

@@ -4,13 +4,13 @@ import { once } from '../base/memoize.ts'
 import { runSync, type Task } from '../base/task.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { readConfig } from '../config/read-config.ts'
-import { checkTask } from '../features/check/diagnostics.ts'
-import { finishedProblems } from '../features/check/unfinished.ts'
+import { checkDocumentTask } from '../features/check/diagnostics.ts'
+import { findFinishedProblems } from '../features/check/unfinished.ts'
 import { hasExpectations } from '../features/query/comments/read.ts'
 import { ruleIds } from '../rules/index.ts'
 import type { FindOld } from '../workspace/baseline.ts'
-import { isFileOf } from '../workspace/charts/chart-deployment.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { isFileOfChart } from '../workspace/charts/chart-deployment.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { createSnapshot } from '../workspace/snapshot.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
@@ -18,11 +18,11 @@ import { parseDocument } from '../yaml/parse-document.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { Baselines } from './baselines.ts'
 import type { Converter } from './convert.ts'
-import { placeOf } from './located-object.ts'
-import { perDocument, type Results } from './per-document.ts'
+import { findDocumentOfObject } from './located-object.ts'
+import { cachePerDocument, type Results } from './per-document.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
-import { type Selections, snapshotWith } from './selection.ts'
-import { optionsFor } from './server-version.ts'
+import { type Selections, snapshotWithDeployment } from './selection.ts'
+import { optionsWithApiServerVersion } from './server-version.ts'
 import { type DiagnosticWriter, moveRange, toDiagnostic } from './to-diagnostic.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -59,7 +59,7 @@ export interface FileContext {
 export type Checker = Results<Checked, FileContext>
 
 export const createChecker = (converter: Converter, writer: DiagnosticWriter): Checker =>
-  perDocument(
+  cachePerDocument(
     converter,
     function* ({ uri, at, fileContext, toClient, before }) {
       let isDependent = hasExpectations(at.document)
@@ -83,7 +83,7 @@ export const createChecker = (converter: Converter, writer: DiagnosticWriter): C
 
 /** Such a file is never edited, and the ranges of its objects count from its start. */
 const isDownloaded = (uri: string, snapshot: Snapshot): boolean =>
-  snapshot.project().fileAt(pathOf(uri))?.download !== undefined
+  snapshot.project().fileAt(resolvePath(uri))?.download !== undefined
 
 function* finishedIn(
   uri: string,
@@ -98,14 +98,14 @@ function* finishedIn(
   const fileContext = { options, old, snapshot, isIncomplete: true }
   const check = (text: string) =>
     problemsOf(uri, { ...at, document: parseDocument(text, { templates: true, format }) }, fileContext)
-  return format === 'json' || isConfiguration(uri) ? problems : yield* finishedProblems(text, line, problems, check)
+  return format === 'json' || isConfiguration(uri) ? problems : yield* findFinishedProblems(text, line, problems, check)
 }
 
 const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): boolean =>
   a.length === b.length && JSON.stringify(a) === JSON.stringify(b)
 
 /** The problems of a file that is one document, without related files. */
-export const problemsIn = (uri: string, text: string, options: CheckOptions): Problem[] =>
+export const checkSingleDocument = (uri: string, text: string, options: CheckOptions): Problem[] =>
   parseStream(text).documents.flatMap(at => runSync(problemsOf(uri, at, { options })))
 
 const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`)
@@ -117,7 +117,7 @@ function* problemsOf(
   onLookUp?: () => void,
 ): Task<Problem[]> {
   if (!isConfiguration(uri))
-    return yield* checkTask(uri, at, { ...options, snapshot, isIncomplete, findOld: old, onLookUp })
+    return yield* checkDocumentTask(uri, at, { ...options, snapshot, isIncomplete, findOld: old, onLookUp })
   return at.index === 0 ? readConfig({ uri, text: at.document.text }, ruleIds).problems : []
 }
 
@@ -129,19 +129,19 @@ export interface LookupSources {
 }
 
 /** A file with its current related files. */
-export function fileContextOf(
+export function createFileContext(
   { workspace, selections, baselines, converter }: LookupSources,
   uri: string,
   options: CheckOptions,
 ): FileContext {
   const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
-  const snapshot = snapshotWith(selections.of(uri)?.choice, workspaceSnapshot, uri)
+  const snapshot = snapshotWithDeployment(selections.of(uri)?.choice, workspaceSnapshot, uri)
   const { cover, charts } = runSync(snapshot.deployments())
   const { layout } = runSync(cover())
   // A values file looks like a plain one, but has the problems of the objects that print its lines.
-  const isOfChart = once(() => charts.some(chart => isFileOf(chart, pathOf(uri))))
+  const isOfChart = once(() => charts.some(chart => isFileOfChart(chart, resolvePath(uri))))
   return {
-    options: optionsFor(uri, snapshot, options),
+    options: optionsWithApiServerVersion(uri, snapshot, options),
     snapshot,
     isIncomplete: !isRead,
     layout,
@@ -155,16 +155,16 @@ export function fileContextOf(
     },
     locate(uri, outer) {
       if (isDownloaded(uri, snapshot)) return { toClient: range => range }
-      const at = placeOf({ uri, outer }, snapshot)
+      const at = findDocumentOfObject({ uri, outer }, snapshot)
       return at && { toClient: range => moveRange(converter.toClient(alone(outer), range), at.line) }
     },
   }
 }
 
 /** For a request that does not wait for the related files. */
-export function contextWithoutBuild({ workspace }: LookupSources, uri: string, given: CheckOptions): FileContext {
+export function fileContextWithoutBuild({ workspace }: LookupSources, uri: string, given: CheckOptions): FileContext {
   const snapshot = workspace.lastBuilt(uri) ?? createSnapshot([])
-  const options = optionsFor(uri, snapshot, given)
+  const options = optionsWithApiServerVersion(uri, snapshot, given)
   return { options, snapshot, isIncomplete: true, layout: undefined, revisionOf: () => UNREAD, locate: () => undefined }
 }
 

@@ -38,7 +38,7 @@ interface CompletionFeatures {
   adjustsIndentation: boolean
 }
 
-export function readClient({ capabilities }: Pick<InitializeParams, 'capabilities'>): Client {
+export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 'capabilities'>): Client {
   const { workspace, textDocument, general } = capabilities
   return {
     encoding: encodingOf(general?.positionEncodings),

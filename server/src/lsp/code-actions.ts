@@ -10,14 +10,14 @@ import type { Range, TextEdit } from '../api/text.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import { refactoringsAt } from '../features/editor/refactorings.ts'
-import { bestEdit } from './allow.ts'
+import { findBestAllowEdit } from './allow.ts'
 import { FIX_ALL } from './capabilities.ts'
-import { lineText } from './convert.ts'
-import { isCount, isObject, range, rangeIn } from './params.ts'
-import { type LocatedProblem, problemsAt } from './problems-at.ts'
-import { safeEdits } from './safe-edits.ts'
+import { streamLineText } from './convert.ts'
+import { isNonNegativeInteger, isObject, readRangeParam, readRangeValue } from './params.ts'
+import { findProblemsInRange, type LocatedProblem } from './problems-at.ts'
+import { collectSafeEdits } from './safe-edits.ts'
 import type { OpenText } from './session.ts'
-import { suppression } from './suppress.ts'
+import { createSuppressionEdit } from './suppress.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** An action before its edits are computed. They are in the lines of the file. */
@@ -43,8 +43,8 @@ interface ActionData {
   rule?: string
 }
 
-export function* codeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
-  const asked = rangeIn(params)
+export function* handleCodeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
+  const asked = readRangeParam(params)
   // Editors ask when the cursor has moved.
   text.session.documents.finish(text.uri, asked.start.line)
   const offers = yield* offersFor(text, asked, wantedKinds(params))
@@ -67,7 +67,7 @@ export function* codeActions(text: OpenText, params: CodeActionParams): Task<Cod
 }
 
 /** The action with its edits. It has none if the file has changed since, or if another server offered it. */
-export function* resolveAction(text: OpenText, action: CodeAction): Task<CodeAction> {
+export function* resolveCodeAction(text: OpenText, action: CodeAction): Task<CodeAction> {
   const data = dataOf(action)
   if (data?.revision !== text.document.revision) return action
   const offers = yield* offersFor(text, data.range, kind => kind === action.kind)
@@ -81,13 +81,13 @@ function* editOf(text: OpenText, { search, edits }: PendingAction): Task<Workspa
   return search ? yield* search() : workspaceEdit(text, edits ? yield* edits() : [])
 }
 
-export const actionUri = (action: CodeAction): string | undefined => dataOf(action)?.uri
+export const uriOfCodeAction = (action: CodeAction): string | undefined => dataOf(action)?.uri
 
 function dataOf(action: unknown): ActionData | undefined {
   const data: unknown = isObject(action) ? action.data : undefined
-  if (!isObject(data) || typeof data.uri !== 'string' || !isCount(data.revision)) return undefined
+  if (!isObject(data) || typeof data.uri !== 'string' || !isNonNegativeInteger(data.revision)) return undefined
   const rule = typeof data.rule === 'string' ? { rule: data.rule } : {}
-  return { uri: data.uri, revision: data.revision, range: range(data.range, 'data.range'), ...rule }
+  return { uri: data.uri, revision: data.revision, range: readRangeValue(data.range, 'data.range'), ...rule }
 }
 
 type KindFilter = (kind: CodeActionKind) => boolean
@@ -112,7 +112,7 @@ const fixAll = (text: OpenText): PendingAction => ({
   title: 'Apply all safe fixes',
   kind: FIX_ALL,
   preferred: false,
-  edits: () => safeEdits(text),
+  edits: () => collectSafeEdits(text),
 })
 
 /** The refactorings at the start of a range. */
@@ -125,7 +125,7 @@ const refactorings = ({ uri, stream, features }: OpenText, { start }: Range): Pe
   }))
 
 function* quickFixes(text: OpenText, at: Range): Task<PendingAction[]> {
-  const problems = (yield* problemsAt(text, at)).slice(0, DISPLAY_LIMITS.rows)
+  const problems = (yield* findProblemsInRange(text, at)).slice(0, DISPLAY_LIMITS.rows)
   const fixes = problems.flatMap(problem => [
     ...remedyOf(text, problem),
     ...fixesOf(problem),
@@ -157,7 +157,7 @@ function explanationOf({ session, uri }: OpenText, problem: LocatedProblem): Pen
 function remedyOf(text: OpenText, problem: LocatedProblem): PendingAction[] {
   const { request, range } = problem.problem
   if (request === undefined) return []
-  const expected = lineText(text.stream, problem.at.line + range.start.line).slice(
+  const expected = streamLineText(text.stream, problem.at.line + range.start.line).slice(
     range.start.character,
     range.end.character,
   )
@@ -173,7 +173,7 @@ function remedyOf(text: OpenText, problem: LocatedProblem): PendingAction[] {
           command: { title, command: 'whichrule.meetExpectation', arguments: level ? [asked, level] : [asked] },
         },
       ]
-    : [{ ...action, search: () => bestEdit(text, { ...asked, level }) }]
+    : [{ ...action, search: () => findBestAllowEdit(text, { ...asked, level }) }]
 }
 
 /** From the lines of a problem's document to those of the file. */
@@ -186,7 +186,7 @@ const moved = ({ range, newText }: TextEdit, { at }: LocatedProblem): TextEdit =
 function suppressions(problems: readonly LocatedProblem[]): PendingAction[] {
   const offered = new Set<string>()
   return problems.flatMap(problem => {
-    const edit = suppression(problem)
+    const edit = createSuppressionEdit(problem)
     const { rule, tags } = problem.problem
     const key = `${rule} ${problem.diagnostic.range.start.line}`
     if (!edit || offered.has(key) || tags?.includes('consequence')) return []

@@ -1,25 +1,30 @@
 import type { CodeLens } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../base/task.ts'
-import { type LensPlace, lensPlacesOf, renderedSummaryAt, summaryOf } from '../features/editor/code-lens.ts'
-import { objectAt } from '../features/editor/object-at.ts'
+import {
+  findLensPlaces,
+  type LensPlace,
+  summarizePolicy,
+  summarizeRenderedPolicy,
+} from '../features/editor/code-lens.ts'
+import { findPolicyAt } from '../features/editor/object-at.ts'
 import type { OpenDeployment } from '../workspace/choice/open-deployment.ts'
 import { documentAt } from '../yaml/position.ts'
-import { deploymentWithOtherNames, renderingOf } from './asked.ts'
-import { changeLenses } from './change-lens.ts'
+import { deploymentWithOtherNames, openChartDeployment } from './asked.ts'
+import { createChangeLenses } from './change-lens.ts'
 import type { Converter } from './convert.ts'
-import { isObject, rangeIn } from './params.ts'
-import { type PerDocument, perSettings } from './per-document.ts'
+import { isObject, readRangeParam } from './params.ts'
+import { cachePerDocumentSettings, type PerDocument } from './per-document.ts'
 import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** The places of lenses in the client's characters. */
 const createLenses = (converter: Converter): PerDocument<LensPlace[]> =>
-  perSettings(converter, ({ uri, stream, fileContext, toClient }) =>
-    lensPlacesOf(uri, stream, fileContext).map(place => ({ ...place, range: toClient(place.range) })),
+  cachePerDocumentSettings(converter, ({ uri, stream, fileContext, toClient }) =>
+    findLensPlaces(uri, stream, fileContext).map(place => ({ ...place, range: toClient(place.range) })),
   )
 
 /** Only if the setting is on: the commands belong to the client, and most clients do not have them. */
-export function* codeLenses({ session, uri, stream, scope, options }: OpenText): Task<CodeLens[]> {
+export function* handleCodeLenses({ session, uri, stream, scope, options }: OpenText): Task<CodeLens[]> {
   if (scope.settings.codeLens !== true) return []
   const lenses = session.memo(createLenses)
   return yield* flatMapTask(stream.documents, at => {
@@ -32,7 +37,7 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
     )
     // A long summary would push the change out of view.
     return [
-      ...changeLenses(
+      ...createChangeLenses(
         session,
         uri,
         at,
@@ -43,17 +48,17 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
   })
 }
 
-export const lensUri = (lens: unknown): string | undefined =>
+export const uriOfCodeLens = (lens: unknown): string | undefined =>
   isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
 
 function* deploymentOfLens(text: OpenText): Task<OpenDeployment | undefined> {
-  return (yield* renderingOf(text)) ?? (yield* deploymentWithOtherNames(text))
+  return (yield* openChartDeployment(text)) ?? (yield* deploymentWithOtherNames(text))
 }
 
 /** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
-export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
+export function* resolveCodeLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const { session, uri, stream, scope, fileContext, features } = text
-  const { start } = rangeIn(lens)
+  const { start } = readRangeParam(lens)
   const { shows } = isObject(lens.data) ? lens.data : {}
   const explain = { title: 'Explain...', command: 'whichrule.explain', arguments: [uri, start] }
   if (shows === 'explain') return { ...lens, command: explain }
@@ -62,15 +67,15 @@ export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
     bucketPermission: features.bucketPermission,
     findKustomizeUse: fileContext.snapshot.findKustomizeUse,
   }
-  const lensObject = objectAt(uri, stream, position, settings)
+  const lensObject = findPolicyAt(uri, stream, position, settings)
   const options = { ...features, operations: scope.settings.operations }
   const deployed =
     lensObject?.analyzer.relations && !lensObject.object.embedding ? yield* deploymentOfLens(text) : undefined
   const at = documentAt(stream, position)
   const summary =
     deployed && at
-      ? renderedSummaryAt(at, position, { ...options, deployed })
-      : lensObject && summaryOf(lensObject, options)
+      ? summarizeRenderedPolicy(at, position, { ...options, deployed })
+      : lensObject && summarizePolicy(lensObject, options)
   if (shows === 'bindings')
     return {
       ...lens,

@@ -9,11 +9,11 @@ import {
 import type { Position } from '../api/text.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Completion } from '../features/editor/completion/completion.ts'
-import { completionsAt } from '../features/editor/completion.ts'
+import { completeAtPosition } from '../features/editor/completion.ts'
 import type { YamlStream } from '../yaml/document.ts'
 import type { Client } from './client.ts'
-import { lineText } from './convert.ts'
-import { isCount, isObject, positionIn } from './params.ts'
+import { streamLineText } from './convert.ts'
+import { isNonNegativeInteger, isObject, readPositionParam } from './params.ts'
 import type { OpenText } from './session.ts'
 
 const KINDS: Record<Completion['kind'], CompletionItemKind> = {
@@ -38,17 +38,17 @@ export interface CompletionData {
  * While the list is incomplete, the client asks again after each character: for the rest, and because a complete value
  * ends the list.
  */
-export function completion(text: OpenText, params: unknown): CompletionList {
+export function handleCompletion(text: OpenText, params: unknown): CompletionList {
   const { session, document, uri, stream, features } = text
   const { client, converter } = session
-  const position = positionIn(params)
+  const position = readPositionParam(params)
   const at = { uri, revision: document.revision, position }
   const serverPosition = converter.position(stream, position)
   if (!isAsked(params, stream, serverPosition)) return { isIncomplete: false, items: [] }
-  const completions = completionsAt(uri, stream, serverPosition, features)
+  const completions = completeAtPosition(uri, stream, serverPosition, features)
   if (completions.length > 0) document.suggestedAt = position.line
   const isLong = completions.length > DISPLAY_LIMITS.entries
-  const isShown = isLong ? isTyped(lineText(stream, serverPosition.line), serverPosition) : () => true
+  const isShown = isLong ? isTyped(streamLineText(stream, serverPosition.line), serverPosition) : () => true
   const shown = completions
     .flatMap((completion, index) => (isShown(completion) ? [{ found: completion, index }] : []))
     .slice(0, DISPLAY_LIMITS.entries)
@@ -73,7 +73,7 @@ export function completion(text: OpenText, params: unknown): CompletionList {
  */
 function isAsked(params: unknown, stream: YamlStream, { line, character }: Position): boolean {
   const context = isObject(params) && isObject(params.context) ? params.context : {}
-  const before = lineText(stream, line).slice(0, character)
+  const before = streamLineText(stream, line).slice(0, character)
   switch (context.triggerCharacter) {
     case ' ':
       return before.trim() !== ''
@@ -83,7 +83,7 @@ function isAsked(params: unknown, stream: YamlStream, { line, character }: Posit
       return (
         line > 0 &&
         before.trim() === '' &&
-        lineText(stream, line - 1)
+        streamLineText(stream, line - 1)
           .trimEnd()
           .endsWith(':')
       )
@@ -103,17 +103,22 @@ export function resolveCompletion(text: OpenText, item: CompletionItem): Complet
   const data = dataOf(item)
   if (data?.revision !== document.revision) return item
   const position = session.converter.position(stream, data.position)
-  const completion = completionsAt(uri, stream, position, features)[data.index]
+  const completion = completeAtPosition(uri, stream, position, features)[data.index]
   return completion?.label === item.label ? { ...item, ...documentation(completion, session.client) } : item
 }
 
-export const completionUri = (item: CompletionItem): string | undefined => dataOf(item)?.uri
+export const uriOfCompletionItem = (item: CompletionItem): string | undefined => dataOf(item)?.uri
 
 function dataOf(item: unknown): CompletionData | undefined {
   const data: unknown = isObject(item) ? item.data : undefined
-  if (!isObject(data) || typeof data.uri !== 'string' || !isCount(data.revision) || !isCount(data.index))
+  if (
+    !isObject(data) ||
+    typeof data.uri !== 'string' ||
+    !isNonNegativeInteger(data.revision) ||
+    !isNonNegativeInteger(data.index)
+  )
     return undefined
-  return { uri: data.uri, revision: data.revision, index: data.index, position: positionIn(data) }
+  return { uri: data.uri, revision: data.revision, index: data.index, position: readPositionParam(data) }
 }
 
 function insertion(completion: Completion, { session, stream }: OpenText): Partial<CompletionItem> {
@@ -128,7 +133,7 @@ function insertion(completion: Completion, { session, stream }: OpenText): Parti
   }
   if (adjustsIndentation) return { ...removed, textEdit: { range, newText: completion.newText }, ...ADJUSTED }
   const { line, character } = completion.range.start
-  const indent = /^ */.exec(lineText(stream, line).slice(0, character))?.[0] ?? ''
+  const indent = /^ */.exec(streamLineText(stream, line).slice(0, character))?.[0] ?? ''
   return { ...removed, textEdit: { range, newText: completion.newText.replaceAll('\n', `\n${indent}`) } }
 }
 

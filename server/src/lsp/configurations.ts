@@ -1,8 +1,8 @@
 import { CONFIG_FILE, type Config } from '../config/config.ts'
-import { compileIgnore } from '../config/ignore.ts'
+import { compileIgnoreList } from '../config/ignore.ts'
 import { readConfig } from '../config/read-config.ts'
 import { ruleIds } from '../rules/index.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 
 export interface ConfigurationFile {
   /** In the encoding of the client. */
@@ -28,7 +28,7 @@ export async function readConfigurations(
     if (typeof text !== 'string') continue
     const { config } = readConfig({ uri, text }, ruleIds)
     const folder = uri.slice(0, -CONFIG_FILE.length)
-    const isIgnored = compileIgnore(config.ignore ?? [])
+    const isIgnored = compileIgnoreList(config.ignore ?? [])
     // The client shows neither links nor .git, so the boundary is the folder that is open.
     const top = folders.map(open => open.replace(/\/?$/, '/')).find(open => uri.startsWith(open)) ?? folder
     const whyOutside = (file: string) => (file.startsWith(top) ? undefined : 'it is outside the folder')
@@ -37,7 +37,7 @@ export async function readConfigurations(
       folder,
       config,
       whyOutside,
-      ignores: file => isIgnored(pathOf(file.slice(folder.length))),
+      ignores: file => isIgnored(resolvePath(file.slice(folder.length))),
     })
   }
   configurations.sort((a, b) => b.folder.length - a.folder.length)

@@ -20,16 +20,16 @@ export interface Converter {
   units(line: string, character: number): number
 }
 
-export function converterFor(encoding: PositionEncoding): Converter {
+export function createPositionConverter(encoding: PositionEncoding): Converter {
   const units =
     encoding === 'utf-8' ? unitsOfBytes : (line: string, character: number) => Math.min(character, line.length)
   const position = (stream: YamlStream, { line, character }: Position): Position => {
-    const last = lineCountOf(stream) - 1
-    if (line > last) return { line: last, character: lineText(stream, last).length }
-    return { line, character: units(lineText(stream, line), character) }
+    const last = countStreamLines(stream) - 1
+    if (line > last) return { line: last, character: streamLineText(stream, last).length }
+    return { line, character: units(streamLineText(stream, line), character) }
   }
   const toClientPosition = (stream: YamlStream, { line, character }: Position): Position =>
-    encoding === 'utf-16' ? { line, character } : { line, character: bytesOf(lineText(stream, line), character) }
+    encoding === 'utf-16' ? { line, character } : { line, character: bytesOf(streamLineText(stream, line), character) }
   return {
     units,
     position,
@@ -46,13 +46,13 @@ const ordered = (a: Position, b: Position): Range =>
   a.line < b.line || (a.line === b.line && a.character <= b.character) ? { start: a, end: b } : { start: b, end: a }
 
 /** The lines of a text. The last one has no line break, and can be empty. */
-export function lineCountOf({ documents }: YamlStream): number {
+export function countStreamLines({ documents }: YamlStream): number {
   const last = documents.at(-1)
   return last ? last.line + last.document.lineStarts.length : 1
 }
 
 /** A line without its break; '' if it does not exist. */
-export function lineText(stream: YamlStream, line: number): string {
+export function streamLineText(stream: YamlStream, line: number): string {
   const at = documentAtLine(stream, line)
   if (!at) return ''
   const { text, lineStarts } = at.document

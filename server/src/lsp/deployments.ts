@@ -1,16 +1,16 @@
 /** Lets a client show, select and save what answers are about. */
 
 import { flatMapTask, type Task } from '../base/task.ts'
-import { addDeployment } from '../config/add-deployment.ts'
-import { valuesFilesFor } from '../features/editor/values-files.ts'
+import { addDeploymentToConfig } from '../config/add-deployment.ts'
+import { findValuesFiles } from '../features/editor/values-files.ts'
 import { isChart } from '../workspace/charts/chart-deployment.ts'
 import { relativePath } from '../workspace/charts/find-charts.ts'
 import { openDeployment } from '../workspace/choice/open-deployment.ts'
-import { folderPath, pathOf } from '../workspace/kustomize/kustomization.ts'
+import { folderPath, resolvePath } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { type Asked, askedIn } from './asked.ts'
-import { definitionsIn, mapPaths } from './file-groups.ts'
-import { isObject, objectParam, optionalTextIn, textParam, uriIn } from './params.ts'
+import { type Asked, awaitQueryContext } from './asked.ts'
+import { mapDeploymentPaths, readDeploymentDefinitions } from './file-groups.ts'
+import { isObject, readObjectParam, readOptionalTextParam, readTextParam, readUriParam } from './params.ts'
 import {
   type CurrentDeployment,
   CurrentDeploymentRequest,
@@ -26,27 +26,31 @@ import type { Requests } from './requests.ts'
 import type { OpenText, Session } from './session.ts'
 
 /** `onSelected` is called when problems and hints can be different. */
-export function answerDeployments({ answer, answerText }: Requests, session: Session, onSelected: () => void): void {
+export function registerDeploymentRequests(
+  { answer, answerText }: Requests,
+  session: Session,
+  onSelected: () => void,
+): void {
   const { workspace, selections } = session
-  answerText(CurrentDeploymentRequest, null, async text => describe(text, await askedIn(text)))
+  answerText(CurrentDeploymentRequest, null, async text => describe(text, await awaitQueryContext(text)))
   answerText(DeploymentsRequest, [], async (text, params) => {
     const contexts = isObject(params) && params.clusters === true ? await session.host.clusters?.contexts() : undefined
     return offersFor(text, await workspace.whenRead(text.uri), contexts)
   })
   answer(ValuesFilesRequest, async params => {
-    const snapshot = await workspace.whenRead(uriIn(params))
-    return valuesFilesFor(snapshot, folderPath(textParam(params, 'helm'))).map(({ uri }) => uri)
+    const snapshot = await workspace.whenRead(readUriParam(params))
+    return findValuesFiles(snapshot, folderPath(readTextParam(params, 'helm'))).map(({ uri }) => uri)
   })
-  answer(RenderedTextRequest, params => ({ text: selections.of(uriIn(params))?.cluster?.text ?? '' }))
+  answer(RenderedTextRequest, params => ({ text: selections.of(readUriParam(params))?.cluster?.text ?? '' }))
   answer(SaveDeploymentRequest, params => {
-    const folder = pathOf(workspace.groupOf(uriIn(params)), '..')
-    const { name, ...deployment } = mapPaths(choiceIn(params), uri => relativePath(folder, folderPath(uri)))
-    const text = addDeployment(textParam(params, 'text'), name ?? '', deployment)
+    const folder = resolvePath(workspace.groupOf(readUriParam(params)), '..')
+    const { name, ...deployment } = mapDeploymentPaths(choiceIn(params), uri => relativePath(folder, folderPath(uri)))
+    const text = addDeploymentToConfig(readTextParam(params, 'text'), name ?? '', deployment)
     return text === undefined ? null : { text }
   })
   let latest: AbortController | undefined
   answer(SelectDeploymentRequest, async (params, token) => {
-    const [uri, choice] = [uriIn(params), params.choice ? choiceIn(params) : undefined]
+    const [uri, choice] = [readUriParam(params), params.choice ? choiceIn(params) : undefined]
     // The last choice counts, even if an earlier one takes longer.
     latest?.abort()
     const aborting = new AbortController()
@@ -64,8 +68,8 @@ export function answerDeployments({ answer, answerText }: Requests, session: Ses
 
 /** The keys are always in the same order, because equal definitions share what is built. */
 function choiceIn(params: unknown): DeploymentChoice {
-  const choice = objectParam(objectParam(params, 'params').choice, 'choice')
-  const text = (key: string) => optionalTextIn(choice, key)
+  const choice = readObjectParam(readObjectParam(params, 'params').choice, 'choice')
+  const text = (key: string) => readOptionalTextParam(choice, key)
   const list = (key: string) => {
     const texts = [choice[key]].flat().filter(value => typeof value === 'string')
     return texts.length > 0 ? texts : undefined
@@ -108,7 +112,7 @@ function titleOf(path: string, snapshot: Snapshot): string {
 function* offersFor({ session, uri }: OpenText, snapshot: Snapshot, contexts?: string[]): Task<DeploymentOffer[]> {
   const search = snapshot.settings.deployments ? snapshot.withDefinitions(undefined) : snapshot
   const { built: deployments, charts } = yield* search.deployments()
-  const named = definitionsIn(session.workspace.configurationFor(uri)).filter(
+  const named = readDeploymentDefinitions(session.workspace.configurationFor(uri)).filter(
     definition => contexts || definition.context === undefined,
   )
   const describeNamed = ({ kustomize, helm, context, values = [] }: DeploymentChoice) =>

@@ -6,23 +6,23 @@ import {
   PublishDiagnosticsNotification,
 } from 'vscode-languageserver'
 import type { OpenDocument } from './documents.ts'
-import { type Params, uriIn } from './params.ts'
+import { type Params, readUriParam } from './params.ts'
 import type { Report } from './reports.ts'
-import { rejection } from './requests.ts'
+import { createResponseError } from './requests.ts'
 import type { Session } from './session.ts'
-import { nextTurn } from './turn.ts'
+import { yieldToEventLoop } from './turn.ts'
 
 const NONE: DocumentDiagnosticReport = { kind: 'full', items: [] }
 
 /** Answers textDocument/diagnostic, for clients that request diagnostics. */
-export function pullDiagnostics({ documents, scopes, reports }: Session) {
+export function createPullDiagnosticsHandler({ documents, scopes, reports }: Session) {
   return async (params: unknown, token: CancellationToken): Promise<DocumentDiagnosticReport> => {
-    const uri = uriIn(params)
+    const uri = readUriParam(params)
     const document = documents.get(uri)
     if (!document) return NONE
     const isStale = () => token.isCancellationRequested || documents.get(uri) !== document
     const report = await reports.make(document, await scopes.of(uri), isStale)
-    if (!report) throw rejection(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
+    if (!report) throw createResponseError(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
     const { previousResultId } = params as Params
     return previousResultId === report.id
       ? { kind: 'unchanged', resultId: report.id }
@@ -40,7 +40,7 @@ export interface Publisher {
  * Sends diagnostics to clients that do not request them, after all waiting messages were handled. Then sends those of
  * the other open files that the edit has affected.
  */
-export function publisher(connection: Connection, { documents, scopes, reports }: Session): Publisher {
+export function createDiagnosticsPublisher(connection: Connection, { documents, scopes, reports }: Session): Publisher {
   const sent = new Map<string, string>()
 
   async function publish(uri: string): Promise<void> {
@@ -50,8 +50,8 @@ export function publisher(connection: Connection, { documents, scopes, reports }
     const isStale = () => documents.get(uri) !== document || document.revision !== revision
     // The next message waits for the first turn. If it changes the file, its own diagnostics are the ones that are
     // sent.
-    await nextTurn()
-    await nextTurn()
+    await yieldToEventLoop()
+    await yieldToEventLoop()
     if (isStale()) return
     const report = await reports.make(document, await scopes.of(uri), isStale)
     if (report) await send(uri, report)

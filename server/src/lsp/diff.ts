@@ -4,21 +4,21 @@ import type { Diff } from '../api/diff.ts'
 import { createReuse } from '../base/reuse.ts'
 import { mapTask, onceTask, type Task } from '../base/task.ts'
 import { diffSnapshots } from '../features/diff/diff.ts'
-import { forVersions } from '../objects/changes.ts'
+import { mapVersions } from '../objects/changes.ts'
 import type { Locate } from '../objects/object.ts'
-import { blocksOf, notesOf, totalsOf } from '../output/diff/plan.ts'
+import { buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../output/diff/plan.ts'
 import { type Snapshot, withAllFiles } from '../workspace/snapshot.ts'
 import { isSameFile } from '../workspace/source-file.ts'
-import { locatedObject } from './located-object.ts'
+import { relocateObject } from './located-object.ts'
 import type { DiffResult } from './protocol.ts'
-import { cancelled } from './requests.ts'
-import { deploymentFor } from './selection.ts'
+import { requestCancelledError } from './requests.ts'
+import { deploymentOptionForChoice } from './selection.ts'
 import type { Session } from './session.ts'
 import { isWalkthroughUri } from './shared-uris.ts'
 import { runCancellable } from './turn.ts'
 
 /** Answers whichrule/diff for the whole workspace. */
-export const diffRequest = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>
+export const handleDiff = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>
   diffFiles(session, uri => !isWalkthroughUri(uri), token)
 
 /** Answers whichrule/walkthroughDiff. */
@@ -36,12 +36,12 @@ async function diffFiles(
   if (!contents) return null
   const versions = workspace.versionsOf(contents).filter(({ uri }) => isCompared(uri))
   const groups = new Set(versions.map(({ group }) => group))
-  const tasks = await Promise.all(Array.from(groups, group => diffOf(session, group)))
+  const tasks = await Promise.all(Array.from(groups, group => diffOfFileGroup(session, group)))
   const diffs = await runCancellable(
     mapTask(tasks, task => task()),
     () => token.isCancellationRequested,
   )
-  if (!diffs) throw cancelled()
+  if (!diffs) throw requestCancelledError()
   const mergeLists = <List extends keyof Diff>(list: List) =>
     diffs.flatMap<Diff[List][number]>(groupDiff => groupDiff[list])
   const diff: Diff = {
@@ -53,13 +53,13 @@ async function diffFiles(
       notes: mergeLists('notes'),
     },
   }
-  return { totals: totalsOf(diff), blocks: blocksOf(diff), notes: notesOf(diff) }
+  return { totals: formatDiffTotals(diff), blocks: buildDiffBlocks(diff), notes: listDiffNotes(diff) }
 }
 
 const createCache = () => ({ reuse: createReuse(), befores: new Map<string, Snapshot>() })
 
 /** The diff of a group of related files. The page and all lenses share it until something changes. */
-export async function diffOf(session: Session, group: string): Promise<() => Task<Diff>> {
+export async function diffOfFileGroup(session: Session, group: string): Promise<() => Task<Diff>> {
   const { workspace, baselines, selections, scopes, converter } = session
   const { options } = await scopes.of(group)
   const after = await workspace.whenRead(group)
@@ -67,8 +67,8 @@ export async function diffOf(session: Session, group: string): Promise<() => Tas
   return session.memo(createCache).reuse(group, [after, baselines.contents(), options, choice], () =>
     onceTask(function* () {
       const snapshots = { before: beforeOf(session, group, after), after }
-      const deployment = choice && choice.context === undefined ? deploymentFor(choice, after) : undefined
-      const locate = forVersions<Locate>(version => object => locatedObject(object, snapshots[version], converter))
+      const deployment = choice && choice.context === undefined ? deploymentOptionForChoice(choice, after) : undefined
+      const locate = mapVersions<Locate>(version => object => relocateObject(object, snapshots[version], converter))
       const diff = yield* diffSnapshots(snapshots, { ...options, deployment, locate })
       return deployment === undefined ? diff : { ...diff, notes: [ONLY_SELECTED, ...diff.notes] }
     }),

@@ -1,10 +1,10 @@
 import { flatMapTask, type Task } from '../base/task.ts'
 import { describeNewerVersion, type Minor } from '../kubernetes/version.ts'
 import { rangeOfPlace } from '../objects/ranges.ts'
-import { formatMinors, minorsOf, versionsOf } from '../workspace/options.ts'
+import { formatMinors, listMinors, resolveVersionRange } from '../workspace/options.ts'
 import { supportedObjects } from '../workspace/supported-objects.ts'
 import type { Converter } from './convert.ts'
-import { type PerDocument, perSettings } from './per-document.ts'
+import { cachePerDocumentSettings, type PerDocument } from './per-document.ts'
 import type { DocumentInfo, ObjectInfo } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
@@ -14,13 +14,13 @@ interface Inventoried extends ObjectInfo {
 }
 
 /** The supported objects in a document. */
-export const createInventory = (converter: Converter): PerDocument<Inventoried[]> =>
-  perSettings(converter, ({ uri, at, fileContext, toClient }) =>
+export const createObjectInventory = (converter: Converter): PerDocument<Inventoried[]> =>
+  cachePerDocumentSettings(converter, ({ uri, at, fileContext, toClient }) =>
     supportedObjects(uri, at).map(({ object, analyzer: { id } }) => ({
       kind: id,
       title: kindInWords(id),
       document: object.index,
-      minors: minorsOf(versionsOf(fileContext.kubernetesVersion, object)),
+      minors: listMinors(resolveVersionRange(fileContext.kubernetesVersion, object)),
       start: toClient(rangeOfPlace(object, { path: object.path, part: 'value' })).start,
     })),
   )
@@ -30,8 +30,8 @@ const kindInWords = (id: string): string =>
   id === 'kube-apiserver' ? id : id.replaceAll('-', ' ').replace(/^(?:rbac|csi)\b|^./, first => first.toUpperCase())
 
 /** Answers whichrule/document: the objects in a file, and the Kubernetes versions that apply to them. */
-export function* documentInfo({ session, uri, stream, options }: OpenText): Task<DocumentInfo> {
-  const inventory = session.memo(createInventory)
+export function* handleDocumentInfo({ session, uri, stream, options }: OpenText): Task<DocumentInfo> {
+  const inventory = session.memo(createObjectInventory)
   const minors = new Set<Minor>()
   const objects = yield* flatMapTask(stream.documents, at =>
     inventory.of(uri, at, options).map(({ start, minors: objectMinors, ...object }) => {
@@ -43,7 +43,8 @@ export function* documentInfo({ session, uri, stream, options }: OpenText): Task
       }
     }),
   )
-  const checked = minors.size > 0 ? [...minors].sort((a, b) => a - b) : minorsOf(versionsOf(options.kubernetesVersion))
+  const checked =
+    minors.size > 0 ? [...minors].sort((a, b) => a - b) : listMinors(resolveVersionRange(options.kubernetesVersion))
   const isNewer = describeNewerVersion(options.kubernetesVersion) !== undefined
   return {
     kubernetesVersion: formatMinors(checked),

@@ -1,7 +1,7 @@
 import type { YamlStream } from '../yaml/document.ts'
 import type { Converter } from './convert.ts'
-import { editText, type TextChange } from './edited-text.ts'
-import { isObject, range } from './params.ts'
+import { createEditableText, type TextChange } from './edited-text.ts'
+import { isObject, readRangeValue } from './params.ts'
 
 /** A file that is open in the editor. */
 export interface OpenDocument {
@@ -48,7 +48,7 @@ interface WrittenLines {
   to: number
 }
 
-export function createDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
+export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
   const open = new Map<string, EditableDocument>()
   const listeners: ((uri: string) => void)[] = []
   let revisions = 0
@@ -60,7 +60,7 @@ export function createDocuments({ units }: Pick<Converter, 'units'>): OpenDocume
       const isNew = version > 1 && !/[\r\n]/.test(text)
       const lines = isNew ? { line: 0, from: 0, to: 0 } : undefined
       open.set(uri, {
-        ...{ uri, version, revision: ++revisions, lines, ...editText(text, units) },
+        ...{ uri, version, revision: ++revisions, lines, ...createEditableText(text, units) },
         get writing() {
           return this.lines?.line
         },
@@ -125,7 +125,7 @@ function isChange(change: unknown): change is TextChange {
   if (!isObject(change) || typeof change.text !== 'string') return false
   if (change.range === undefined || change.range === null) return true
   try {
-    range(change.range, 'range')
+    readRangeValue(change.range, 'range')
     return true
   } catch {
     return false

@@ -2,21 +2,21 @@
 import { type CancellationToken, LSPErrorCodes, type WorkDoneProgressParams } from 'vscode-languageserver'
 import type { FindDownload, RemoteSource } from '../api/download.ts'
 import { findMissingSources } from '../features/query/missing-sources.ts'
-import { snapshotFor } from '../workspace/snapshot.ts'
+import { snapshotForDeployment } from '../workspace/snapshot.ts'
 import type { DownloadResult } from './protocol.ts'
-import { cancelled, rejection } from './requests.ts'
-import { deploymentFor } from './selection.ts'
+import { createResponseError, requestCancelledError } from './requests.ts'
+import { deploymentOptionForChoice } from './selection.ts'
 import type { Session } from './session.ts'
 import { runCancellable } from './turn.ts'
 
 /** Answers whichrule/download for the whole workspace. After a cancellation, finished downloads stay in the cache. */
-export async function downloadRequest(
+export async function handleDownload(
   session: Session,
   params: WorkDoneProgressParams | undefined,
   token: CancellationToken,
 ): Promise<DownloadResult> {
   const { downloads } = session.host
-  if (!downloads) throw rejection(LSPErrorCodes.RequestFailed, 'Helm and kubectl cannot run here.')
+  if (!downloads) throw createResponseError(LSPErrorCodes.RequestFailed, 'Helm and kubectl cannot run here.')
   const aborting = new AbortController()
   token.onCancellationRequested(() => aborting.abort())
   const progress = session.progress.attach(params?.workDoneToken)
@@ -32,7 +32,7 @@ export async function downloadRequest(
     aborting.signal.throwIfAborted()
     return result
   } catch (error) {
-    throw token.isCancellationRequested ? cancelled() : error
+    throw token.isCancellationRequested ? requestCancelledError() : error
   } finally {
     progress.done()
   }
@@ -59,10 +59,10 @@ async function missingInGroup(
   const { options } = await scopes.of(group)
   const current = await workspace.whenRead(group)
   const { choice } = selections.of(group) ?? {}
-  const deployment = choice && choice.context === undefined ? deploymentFor(choice, current) : undefined
+  const deployment = choice && choice.context === undefined ? deploymentOptionForChoice(choice, current) : undefined
   const snapshot = current.withDownloads(findDownload)
   const missing: RemoteSource[] = []
-  for (const asked of new Set([snapshot, snapshotFor(snapshot, { deployment })])) {
+  for (const asked of new Set([snapshot, snapshotForDeployment(snapshot, { deployment })])) {
     const sources = await runCancellable(findMissingSources(asked, options), () => token.isCancellationRequested)
     missing.push(...(sources ?? []))
   }

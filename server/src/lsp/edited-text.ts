@@ -13,8 +13,8 @@ export interface TextChange {
 type ToUnits = (line: string, character: number) => number
 
 /** A text as its lines, so that one of thousands of changes costs no more than its own lines. */
-export function editText(text: string, units: ToUnits) {
-  let lines = splitText(text)
+export function createEditableText(text: string, units: ToUnits) {
+  let lines = splitLinesWithBreaks(text)
   let stream: YamlStream | undefined
   /** The number of lines at the start and at the end that are the same as in `stream`. */
   let [head, tail] = [lines.length, lines.length]
@@ -38,7 +38,7 @@ export function editText(text: string, units: ToUnits) {
     },
     edit({ range, text }: TextChange): void {
       if (!range) {
-        lines = splitText(text)
+        lines = splitLinesWithBreaks(text)
         head = tail = 0
         return
       }
@@ -46,7 +46,7 @@ export function editText(text: string, units: ToUnits) {
       const end = isBefore(range.end, range.start) ? start : place(range.end)
       // A line feed can complete the break of the line above.
       const above = lines[start.line - 1]?.endsWith('\r') ? lines[start.line - 1] : undefined
-      const changed = splitText((above ?? '') + start.before + text + end.after)
+      const changed = splitLinesWithBreaks((above ?? '') + start.before + text + end.after)
       // The next line is already there.
       if (end.line < lines.length - 1) changed.pop()
       const from = above === undefined ? start.line : start.line - 1
@@ -61,7 +61,7 @@ export function editText(text: string, units: ToUnits) {
 }
 
 /** Each line with its break. The last one has none, and can be empty. */
-export const splitText = (text: string): string[] =>
+export const splitLinesWithBreaks = (text: string): string[] =>
   lineStartsOf(text).map((start, line, starts) => text.slice(start, starts[line + 1]))
 
 const isBefore = (a: Position, b: Position): boolean =>

@@ -2,7 +2,7 @@
 
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { Deployment } from '../config/deployments.ts'
-import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot, type SnapshotSettings } from '../workspace/snapshot.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { unreadFile } from '../workspace/source-file.ts'
@@ -26,9 +26,9 @@ export interface FileGroup {
 }
 
 /** `configurationUri` is where the configuration is, or would be. */
-export function createGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
-  const named = definitionsIn(configuration).filter(({ context }) => context === undefined)
-  const settings = { root: pathOf(configurationUri, '..'), deployments: named.length > 0 ? named : undefined }
+export function createFileGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
+  const named = readDeploymentDefinitions(configuration).filter(({ context }) => context === undefined)
+  const settings = { root: resolvePath(configurationUri, '..'), deployments: named.length > 0 ? named : undefined }
   const changed = new Map<string, SourceFile | undefined>()
   let snapshot = createSnapshot([], settings)
   const fileAt = (uri: string) => (changed.has(uri) ? changed : snapshot.files).get(uri)
@@ -61,16 +61,18 @@ export function createGroup(configurationUri: string, configuration: Configurati
 }
 
 /** The deployments of a configuration, with URIs in place of paths. */
-export function definitionsIn(configuration: ConfigurationFile | undefined): (DeploymentDefinition & Deployment)[] {
+export function readDeploymentDefinitions(
+  configuration: ConfigurationFile | undefined,
+): (DeploymentDefinition & Deployment)[] {
   if (!configuration) return []
   const toUri = (path: string) => uriNextTo(configuration.uri, path)
   return Object.entries(configuration.config.deployments ?? {}).map(([name, deployment]) => ({
     name,
-    ...mapPaths(deployment, toUri),
+    ...mapDeploymentPaths(deployment, toUri),
   }))
 }
 
-export function mapPaths<T extends DeploymentDefinition>(definition: T, change: (path: string) => string): T {
+export function mapDeploymentPaths<T extends DeploymentDefinition>(definition: T, change: (path: string) => string): T {
   const { kustomize, helm, values } = definition
   return {
     ...definition,

@@ -5,7 +5,7 @@ export const isArchive = (uri: string): boolean => uri.endsWith('.tgz')
 
 export const isChartYaml = (uri: string): boolean => uri.endsWith('/Chart.yaml')
 
-export const mostBytesOf = (uri: string): number =>
+export const maxBytesForFile = (uri: string): number =>
   isArchive(uri) ? INPUT_LIMITS.charts.archiveBytes : INPUT_LIMITS.foundFileBytes
 
 /** Hidden folders, and those of tools, do not contain the user's manifests. */
@@ -23,7 +23,7 @@ export interface ChartFolders {
   isForHelm(uri: string): boolean
 }
 
-export function chartFoldersIn(uris: readonly string[]): ChartFolders {
+export function findChartFolders(uris: readonly string[]): ChartFolders {
   const chartUris = new Set(uris.filter(isChartYaml))
   const around = (uri: string): string[] =>
     chartUris.size === 0
@@ -47,10 +47,10 @@ export function uriNextTo(file: string, path: string): string {
   const steps = file.split('/').slice(0, /^\/|^[a-z]:/i.test(path) ? 3 : -1)
   for (const step of path.split(/[/\\]/)) {
     if (step === '..' && steps.length > 3) steps.pop()
-    else if (!['', '.', '..'].includes(step)) steps.push(encodeName(step))
+    else if (!['', '.', '..'].includes(step)) steps.push(encodeUriSegment(step))
   }
   return steps.join('/')
 }
 
-export const encodeName = (name: string): string =>
+export const encodeUriSegment = (name: string): string =>
   encodeURIComponent(name).replaceAll(/[!'()*]/g, mark => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)

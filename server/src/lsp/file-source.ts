@@ -1,5 +1,5 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
-import { isGoFile, isManifest, mayBeData, mayHaveMarkers } from '../base/file-names.ts'
+import { isGoFile, isManifestFileName, mayBeDataFile, mayHaveGoMarkers } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { formatCount } from '../base/wording.ts'
@@ -7,7 +7,7 @@ import { createManifestRoom } from '../workspace/manifest-room.ts'
 import { type SourceFile, savedFile, unreadFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
 import { type FindConfiguration, readConfigurations } from './configurations.ts'
-import { type ChartFolders, chartFoldersIn } from './file-kinds.ts'
+import { type ChartFolders, findChartFolders } from './file-kinds.ts'
 import { type FileContent, FileRequest, FilesRequest } from './protocol.ts'
 
 /** Bytes for an archive. undefined: there is no such file. */
@@ -25,15 +25,15 @@ export interface FileSource {
 }
 
 /** The files of a client that provides them: in a browser, or if the workspace is not in a local file system. */
-export const clientFiles = (connection: Connection): FileSource => ({
+export const createClientFileSource = (connection: Connection): FileSource => ({
   async list() {
     const { uris } = await connection.sendRequest(FilesRequest, {}).catch(() => ({ uris: [] }))
     return uris
   },
-  read: async uri => decodeContent(await connection.sendRequest(FileRequest, { uri })),
+  read: async uri => decodeFileContent(await connection.sendRequest(FileRequest, { uri })),
 })
 
-export const decodeContent = (sent: FileContent): Content =>
+export const decodeFileContent = (sent: FileContent): Content =>
   sent && 'base64' in sent ? Uint8Array.from(atob(sent.base64), char => char.charCodeAt(0)) : sent?.text
 
 /** The files of the folders at one time, up to a total size. */
@@ -56,7 +56,7 @@ export type ListFiles = (folders: readonly string[]) => Promise<ListedFiles>
  * The log names the omitted files. The user gets one message about each limit, without file names, because editors turn some
  * text into links.
  */
-export function limitedFiles(source: FileSource, connection: Connection, isOfClient: boolean): ListFiles {
+export function createLimitedFileLister(source: FileSource, connection: Connection, isOfClient: boolean): ListFiles {
   const warn = memoize(
     (message: string) =>
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message }),
@@ -68,20 +68,20 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
 
   return async folders => {
     const listed = await source.list(folders)
-    const listedCharts = chartFoldersIn(listed)
+    const listedCharts = findChartFolders(listed)
     const goUris = new Set(listed.filter(uri => isOnlyForMarkers(uri, listedCharts)))
     const counted = listed.filter(uri => !goUris.has(uri))
     const isCut = counted.length > INPUT_LIMITS.workspaceFiles
     if (isCut) warn(TOO_MANY)
     const uris = counted.slice(0, INPUT_LIMITS.workspaceFiles)
-    const charts = chartFoldersIn(uris)
+    const charts = findChartFolders(uris)
     const [hasRoom, hasRoomForData] = [createManifestRoom(), createDataRoom()]
 
     async function read(uri: string, isValues: boolean): Promise<SourceFile | undefined> {
       const content = await source.read(uri).catch(error => (error instanceof Error ? error : new Error(`${error}`)))
       if (content instanceof Error) return skip(uri, content.message)
       if (content === undefined) return undefined
-      const { file, isData } = fileOfContent(uri, content, charts, isValues)
+      const { file, isData } = toSourceFile(uri, content, charts, isValues)
       if (isData === undefined || (isData ? hasRoomForData(uri, content.length) : hasRoom(uri, file.text())))
         return file
       warn(isData ? TOO_MUCH_DATA : TOO_LARGE)
@@ -103,18 +103,19 @@ export const isOnlyForMarkers = (uri: string, charts: ChartFolders): boolean =>
   isGoFile(uri) && charts.chartFileOf(uri) === undefined
 
 /** `isData`: only a chart or a kustomization reads it. Absent if its content cannot matter. */
-export function fileOfContent(
+export function toSourceFile(
   uri: string,
   content: NonNullable<Content>,
   charts: ChartFolders,
   isValues: boolean,
 ): { file: SourceFile; isData?: boolean } {
   const text = typeof content === 'string' ? content : ''
-  if (isGoFile(uri) && mayHaveMarkers(text)) return { file: savedFile(uri, text, 'none'), isData: true }
+  if (isGoFile(uri) && mayHaveGoMarkers(text)) return { file: savedFile(uri, text, 'none'), isData: true }
   const isInChart = charts.chartFileOf(uri) !== undefined
-  const hasObjects = isManifest(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
+  const hasObjects =
+    isManifestFileName(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
   // Any YAML file can have the values of a release. Other files count as empty, and not as missing resources.
-  if (!hasObjects && !isInChart && !isValues && !mayBeData(uri)) return { file: savedFile(uri, '', 'none') }
+  if (!hasObjects && !isInChart && !isValues && !mayBeDataFile(uri)) return { file: savedFile(uri, '', 'none') }
   const objects = !hasObjects ? 'none' : charts.isForHelm(uri) ? 'if named' : 'all'
   return { file: savedFile(uri, content, objects), isData: objects !== 'all' }
 }

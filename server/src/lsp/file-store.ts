@@ -1,13 +1,19 @@
 /** Keeps the saved and the open files of some folders in their groups. It is discarded as a whole if configurations change. */
 
-import { isGoFile, isGoSource, isManifest, mayHaveMarkers, otherToolOf } from '../base/file-names.ts'
+import {
+  findOtherToolByFileName,
+  isGoFile,
+  isGoSource,
+  isManifestFileName,
+  mayHaveGoMarkers,
+} from '../base/file-names.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { editedFile, type SourceFile } from '../workspace/source-file.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
-import { createGroup, type FileGroup } from './file-groups.ts'
-import { chartFoldersIn, isSkippedFolder, mayHaveRole } from './file-kinds.ts'
-import { type Content, fileOfContent, isOnlyForMarkers, type ListedFiles } from './file-source.ts'
+import { createFileGroup, type FileGroup } from './file-groups.ts'
+import { findChartFolders, isSkippedFolder, mayHaveRole } from './file-kinds.ts'
+import { type Content, isOnlyForMarkers, type ListedFiles, toSourceFile } from './file-source.ts'
 import { PREVIEW_SCHEME, RENDERED_SCHEME } from './protocol.ts'
 import { isWalkthroughUri, WALKTHROUGH_SCHEME } from './shared-uris.ts'
 
@@ -45,13 +51,18 @@ export interface FileVersion {
   file: SourceFile | undefined
 }
 
-const NOT_LISTED: ListedFiles = { uris: [], goUris: new Set(), charts: chartFoldersIn([]), read: async () => undefined }
+const NOT_LISTED: ListedFiles = {
+  uris: [],
+  goUris: new Set(),
+  charts: findChartFolders([]),
+  read: async () => undefined,
+}
 
 /** What a cluster, a commit or a preview has is another state of the same objects. */
 const isOtherState = (uri: string): boolean =>
   [RENDERED_SCHEME, PREVIEW_SCHEME, 'git'].some(scheme => uri.startsWith(`${scheme}:`))
 
-export function createStore(
+export function createFileStore(
   folders: readonly string[],
   find: FindConfiguration,
   documents: OpenDocuments,
@@ -84,7 +95,7 @@ export function createStore(
 
   function groupOf(uri: string): FileGroup {
     const name = groupNameOf(uri)
-    const group = groups.get(name) ?? createGroup(name, configurationFor(uri))
+    const group = groups.get(name) ?? createFileGroup(name, configurationFor(uri))
     groups.set(name, group)
     return group
   }
@@ -98,7 +109,7 @@ export function createStore(
     const kept = file && unlessIgnored(file)
     groupOf(uri).put(uri, isWanted(uri) ? kept : undefined)
     for (const group of groupsNaming(uri)) group.put(uri, kept)
-    if (file && isGoFile(uri) && mayHaveMarkers(file.text())) markerFiles.add(uri)
+    if (file && isGoFile(uri) && mayHaveGoMarkers(file.text())) markerFiles.add(uri)
     else markerFiles.delete(uri)
   }
 
@@ -119,7 +130,7 @@ export function createStore(
       return false
     }
     const saved = await files.read(uri, false)
-    const file = saved && mayHaveMarkers(saved.text()) ? saved : undefined
+    const file = saved && mayHaveGoMarkers(saved.text()) ? saved : undefined
     if (file?.text() === fileAt(uri)?.text()) return false
     put(uri, file)
     return true
@@ -135,8 +146,8 @@ export function createStore(
   async function readManifest(uri: string): Promise<boolean> {
     const isValues = groupsNaming(uri).length > 0
     const canMatter =
-      isManifest(uri) ||
-      otherToolOf(uri) !== undefined ||
+      isManifestFileName(uri) ||
+      findOtherToolByFileName(uri) !== undefined ||
       files.charts.chartFileOf(uri) !== undefined ||
       fileAt(uri) !== undefined
     const file = isValues || (canMatter && isWanted(uri)) ? await files.read(uri, isValues) : undefined
@@ -168,13 +179,14 @@ export function createStore(
 
   function versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[] {
     // A whole chart can be deleted.
-    const charts = chartFoldersIn([...files.charts.all, ...contents.keys()])
+    const charts = findChartFolders([...files.charts.all, ...contents.keys()])
     return [...contents].flatMap(([uri, content]) => {
       const naming = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
-      const isListed = isInFolders(uri) && isWanted(uri) && (isManifest(uri) || charts.chartFileOf(uri) !== undefined)
+      const isListed =
+        isInFolders(uri) && isWanted(uri) && (isManifestFileName(uri) || charts.chartFileOf(uri) !== undefined)
       const homeGroups = isListed || groupOf(uri).fileAt(uri) ? [groupNameOf(uri)] : []
       const file =
-        content === undefined ? undefined : unlessIgnored(fileOfContent(uri, content, charts, naming.length > 0).file)
+        content === undefined ? undefined : unlessIgnored(toSourceFile(uri, content, charts, naming.length > 0).file)
       return [...homeGroups, ...naming].map(group => ({ group, uri, file }))
     })
   }
@@ -192,7 +204,7 @@ export function createStore(
     },
     groupNames: () => [...groups.keys()].filter(name => !standsAlone(name) && !isWalkthroughUri(name)),
     uris: () => [...groups.values()].flatMap(group => group.uris()),
-    isChecked: uri => isInFolders(uri) && (isManifest(uri) || isTemplate(uri)),
+    isChecked: uri => isInFolders(uri) && (isManifestFileName(uri) || isTemplate(uri)),
     valuesFiles: () => [...groups.values()].flatMap(({ values }) => [...values]),
   }
 }

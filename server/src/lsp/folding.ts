@@ -1,17 +1,17 @@
 import type { FoldingRange } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../base/task.ts'
-import { foldingRangesIn } from '../features/editor/folding.ts'
+import { findDocumentFoldingRanges } from '../features/editor/folding.ts'
 import type { Converter } from './convert.ts'
-import { createInventory } from './document-info.ts'
-import { type PerDocument, perSettings } from './per-document.ts'
+import { createObjectInventory } from './document-info.ts'
+import { cachePerDocumentSettings, type PerDocument } from './per-document.ts'
 import type { OpenText } from './session.ts'
 
 const openFolder = (converter: Converter): PerDocument<FoldingRange[]> =>
-  perSettings(converter, ({ at }) => foldingRangesIn(at))
+  cachePerDocumentSettings(converter, ({ at }) => findDocumentFoldingRanges(at))
 
 /** Whole lines, in files with supported objects. If there is another YAML server, it already folds the whole file. */
-export function* foldingRanges({ session, uri, stream, scope, options }: OpenText): Task<FoldingRange[]> {
-  const isSupported = stream.documents.some(at => session.memo(createInventory).of(uri, at, options).length > 0)
+export function* handleFoldingRanges({ session, uri, stream, scope, options }: OpenText): Task<FoldingRange[]> {
+  const isSupported = stream.documents.some(at => session.memo(createObjectInventory).of(uri, at, options).length > 0)
   if (!isSupported || scope.settings.otherYamlServer) return []
   const folder = session.memo(openFolder)
   const ranges = yield* flatMapTask(stream.documents, at =>

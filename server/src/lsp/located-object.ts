@@ -5,7 +5,7 @@ import type { Converter } from './convert.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** The current place of an object's document; undefined if it no longer exists. */
-export const placeOf = (
+export const findDocumentOfObject = (
   { uri, outer }: Pick<KubernetesObject, 'uri' | 'outer'>,
   { files }: Snapshot,
 ): StreamDocument | undefined =>
@@ -15,12 +15,12 @@ export const placeOf = (
     .documents.find(({ document }) => document === outer)
 
 /** An object whose document was read as a whole file, at its current place, with ranges in the client's characters. */
-export function locatedObject(
+export function relocateObject(
   object: KubernetesObject,
   snapshot: Snapshot,
   { toClient }: Pick<Converter, 'toClient'>,
 ): KubernetesObject {
-  const at = placeOf(object, snapshot)
+  const at = findDocumentOfObject(object, snapshot)
   if (!at) return object
   const alone: YamlStream = { documents: [{ document: at.document, index: 0, offset: 0, line: 0 }] }
   const placed = <T extends { toRange: KubernetesObject['toRange'] }>(target: T): T => ({

@@ -3,12 +3,12 @@ import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from
 import type { Problem } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { goFileProblems } from '../features/markers/go-problems.ts'
-import { mostDiagnostics } from './most-diagnostics.ts'
-import { rangeIn } from './params.ts'
+import { limitDiagnostics } from './most-diagnostics.ts'
+import { readRangeParam } from './params.ts'
 import type { MarkerFix } from './protocol.ts'
 import type { OpenText, Session } from './session.ts'
 import { toDiagnostic } from './to-diagnostic.ts'
-import { waitInLine } from './turn.ts'
+import { waitInWorkQueue } from './turn.ts'
 
 /**
  * Returns a function that checks the Go files again, and sends what has changed. This also applies to clients that request
@@ -43,13 +43,13 @@ export async function diagnosticsOfGoFiles(session: Session): Promise<Map<string
   const problems: Problem[] = []
   for (const group of groups) {
     // Requests about the file that is being edited come first.
-    await waitInLine()
+    await waitInWorkQueue()
     problems.push(...(await problemsInGroup(session, group)))
   }
   // Markers are ASCII, so their ranges are the same in each encoding.
   const convert = (problem: Problem) => toDiagnostic(problem, range => range, writer)
   const byUri = groupBy(problems, ({ uri }) => uri)
-  return new Map(Array.from(byUri, ([uri, inFile]) => [uri, mostDiagnostics(inFile.map(convert))]))
+  return new Map(Array.from(byUri, ([uri, inFile]) => [uri, limitDiagnostics(inFile.map(convert))]))
 }
 
 async function problemsInGroup({ workspace, scopes }: Session, group: string): Promise<Problem[]> {
@@ -58,8 +58,8 @@ async function problemsInGroup({ workspace, scopes }: Session, group: string): P
 }
 
 /** Answers whichrule/markerFixes. */
-export function markerFixes({ uri, fileContext: { snapshot }, options }: OpenText, params: unknown): MarkerFix[] {
-  const { start, end } = rangeIn(params)
+export function handleMarkerFixes({ uri, fileContext: { snapshot }, options }: OpenText, params: unknown): MarkerFix[] {
+  const { start, end } = readRangeParam(params)
   const before = snapshot.files.get(uri)?.text()
   if (before === undefined) return []
   return goFileProblems(snapshot, options)

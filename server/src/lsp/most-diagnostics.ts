@@ -5,7 +5,7 @@ import { DISPLAY_LIMITS } from '../base/limits.ts'
  * The most severe problems of a file, in their order. The last one says how many others there are, at the place of the
  * first of these.
  */
-export function mostDiagnostics(diagnostics: Diagnostic[]): Diagnostic[] {
+export function limitDiagnostics(diagnostics: Diagnostic[]): Diagnostic[] {
   if (diagnostics.length <= DISPLAY_LIMITS.entries) return diagnostics
   const worst = diagnostics.toSorted((a, b) => severityOf(a) - severityOf(b)).slice(0, DISPLAY_LIMITS.entries - 1)
   const shown = new Set(worst)

@@ -10,17 +10,17 @@ import { groupBy } from '../base/group-by.ts'
 import type { Task } from '../base/task.ts'
 import { navigationAt } from '../features/editor/navigation.ts'
 import { prepareRenaming, renameEdits } from '../features/editor/rename.ts'
-import { valuesDefinitions, valuesReferenceAt } from '../features/editor/values-definition.ts'
+import { findValuesDefinitions, valuesReferenceAt } from '../features/editor/values-definition.ts'
 import { markerLinksAtPosition } from '../features/markers/links.ts'
-import { answeringPlaces } from '../features/query/comments/definition.ts'
-import { type KubernetesObject, sourceOf } from '../objects/object.ts'
+import { findAnsweringPlaces } from '../features/query/comments/definition.ts'
+import { findWrittenPlace, type KubernetesObject } from '../objects/object.ts'
 import { rangeOfPlace } from '../objects/ranges.ts'
-import { renderingOf } from './asked.ts'
-import { fileContextOf } from './checker.ts'
+import { openChartDeployment } from './asked.ts'
+import { createFileContext } from './checker.ts'
 import { documentAtLine } from './convert.ts'
-import { locatedObject } from './located-object.ts'
-import { positionIn, textParam } from './params.ts'
-import { rejection } from './requests.ts'
+import { relocateObject } from './located-object.ts'
+import { readPositionParam, readTextParam } from './params.ts'
+import { createResponseError } from './requests.ts'
 import type { OpenText } from './session.ts'
 
 type Cursor = ReturnType<typeof navigate> extends Task<infer T> ? T : never
@@ -33,49 +33,56 @@ const atCursor =
     await session.workspace.whenRead(uri)
     return (function* () {
       return answer(
-        yield* navigate({ ...text, fileContext: fileContextOf(session, uri, scope.options) }, params),
+        yield* navigate({ ...text, fileContext: createFileContext(session, uri, scope.options) }, params),
         params,
       )
     })()
   }
 
 /** On a line of a template with a reference and a value, the cursor decides. */
-export const definition = atCursor(({ found: navigation, answering, values, markers, toLocations }): Location[] => {
-  if (markers().length > 0) return markers()
-  const objects = navigation?.origin ? navigation.definitions : []
-  const { places = [], isAtCursor = false } = values() ?? {}
-  return toLocations([answering(), isAtCursor ? places : [], objects, places].find(targets => targets.length > 0) ?? [])
-})
+export const handleDefinition = atCursor(
+  ({ found: navigation, answering, values, markers, toLocations }): Location[] => {
+    if (markers().length > 0) return markers()
+    const objects = navigation?.origin ? navigation.definitions : []
+    const { places = [], isAtCursor = false } = values() ?? {}
+    return toLocations(
+      [answering(), isAtCursor ? places : [], objects, places].find(targets => targets.length > 0) ?? [],
+    )
+  },
+)
 
-export const references = atCursor(({ found: navigation, toLocations }, { context }: ReferenceParams): Location[] =>
-  navigation
-    ? toLocations([...(context?.includeDeclaration ? navigation.definitions : []), ...navigation.references()])
-    : [],
+export const handleReferences = atCursor(
+  ({ found: navigation, toLocations }, { context }: ReferenceParams): Location[] =>
+    navigation
+      ? toLocations([...(context?.includeDeclaration ? navigation.definitions : []), ...navigation.references()])
+      : [],
 )
 
 /** null lets the editor highlight equal words, as it does without a server. */
-export const highlights = atCursor(({ uri, found: navigation, toLocations }): DocumentHighlight[] | null => {
-  if (!navigation?.word) return null
-  const isSelector = navigation.word.at.part === 'entry'
-  const places = [
-    ...navigation.definitions.filter(({ object }) => object.uri === uri),
-    ...(isSelector ? [] : navigation.references(uri)),
-  ]
-  const ranges = toLocations(places).flatMap(location => (location.uri === uri ? { range: location.range } : []))
-  return ranges.length === 0 ? null : ranges
-})
+export const handleDocumentHighlights = atCursor(
+  ({ uri, found: navigation, toLocations }): DocumentHighlight[] | null => {
+    if (!navigation?.word) return null
+    const isSelector = navigation.word.at.part === 'entry'
+    const places = [
+      ...navigation.definitions.filter(({ object }) => object.uri === uri),
+      ...(isSelector ? [] : navigation.references(uri)),
+    ]
+    const ranges = toLocations(places).flatMap(location => (location.uri === uri ? { range: location.range } : []))
+    return ranges.length === 0 ? null : ranges
+  },
+)
 
-export const prepareRename = atCursor(({ found: navigation, snapshot, toLocations }) => {
+export const handlePrepareRename = atCursor(({ found: navigation, snapshot, toLocations }) => {
   const [word] = toLocations(navigation?.word ? [navigation.word] : [])
   return navigation && word
     ? { range: word.range, placeholder: orReject(prepareRenaming(navigation, snapshot)).name }
     : null
 })
 
-export const rename = atCursor(({ found: navigation, snapshot, placed }, params): WorkspaceEdit | null => {
+export const handleRename = atCursor(({ found: navigation, snapshot, placed }, params): WorkspaceEdit | null => {
   if (!navigation) return null
   const { edits } = orReject(
-    renameEdits(orReject(prepareRenaming(navigation, snapshot)), textParam(params, 'newName'), navigation, placed),
+    renameEdits(orReject(prepareRenaming(navigation, snapshot)), readTextParam(params, 'newName'), navigation, placed),
   )
   const byFile = Array.from(
     groupBy(edits, ({ uri }) => uri),
@@ -85,20 +92,20 @@ export const rename = atCursor(({ found: navigation, snapshot, placed }, params)
 })
 
 function orReject<T extends object>(result: T | { problem: string }): T {
-  if ('problem' in result) throw rejection(LSPErrorCodes.RequestFailed, result.problem)
+  if ('problem' in result) throw createResponseError(LSPErrorCodes.RequestFailed, result.problem)
   return result
 }
 
 function* navigate(text: OpenText, params: unknown) {
   const { session, uri, document, options } = text
   const { snapshot } = text.fileContext
-  const { line, character } = session.converter.position(document.stream(), positionIn(params))
+  const { line, character } = session.converter.position(document.stream(), readPositionParam(params))
   const at = documentAtLine(document.stream(), line)
   const position = { line: line - (at?.line ?? 0), character }
-  const deployed = yield* renderingOf(text)
-  const placed = (object: KubernetesObject) => locatedObject(object, snapshot, session.converter)
+  const deployed = yield* openChartDeployment(text)
+  const placed = (object: KubernetesObject) => relocateObject(object, snapshot, session.converter)
   const toLocation = (place: ObjectPlace): Location => {
-    const { object, at } = sourceOf(place.object, place.at)
+    const { object, at } = findWrittenPlace(place.object, place.at)
     return { uri: object.uri, range: rangeOfPlace(placed(object), at) }
   }
   return {
@@ -107,7 +114,7 @@ function* navigate(text: OpenText, params: unknown) {
     placed,
     found: at && navigationAt(snapshot, at.document, position, deployed),
     answering: () =>
-      at ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, position.line, { ...options, snapshot }) : [],
+      at ? findAnsweringPlaces(uri, { ...at, offset: 0, line: 0 }, position.line, { ...options, snapshot }) : [],
     markers: (): Location[] =>
       markerLinksAtPosition(uri, document.stream(), { line, character }, snapshot).map(({ uri, range }) => ({
         uri,
@@ -115,7 +122,7 @@ function* navigate(text: OpenText, params: unknown) {
       })),
     values() {
       const reference = deployed && at && valuesReferenceAt(at.document, position)
-      return reference && { ...reference, places: valuesDefinitions(deployed, uri, reference.keys) }
+      return reference && { ...reference, places: findValuesDefinitions(deployed, uri, reference.keys) }
     },
     /** A template can print several objects from one line. */
     toLocations: (places: readonly ObjectPlace[]): Location[] => [

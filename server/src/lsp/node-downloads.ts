@@ -1,26 +1,26 @@
 import { statSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import { entriesFolder, openCache } from '../node/download/cache.ts'
-import { addressOf, downloadAll } from '../node/download/download.ts'
-import { isWithin } from '../node/files/boundary.ts'
+import { cacheEntriesFolder, openDownloadCache } from '../node/download/cache.ts'
+import { addressOf, downloadRemoteSources } from '../node/download/download.ts'
+import { isPathWithin } from '../node/files/boundary.ts'
 import type { Downloads } from './environment.ts'
 import { pathOfFileUri } from './node-files.ts'
 
 const toUri = (path: string): string => pathToFileURL(path).href
 
 /** The cache in a folder of this machine. */
-export function nodeDownloads(folder: string): Downloads {
-  const entries = entriesFolder(folder)
+export function createNodeDownloads(folder: string): Downloads {
+  const entries = cacheEntriesFolder(folder)
   return {
     uri: toUri(entries),
     contains(uri) {
       const path = pathOfFileUri(uri)
-      return path !== undefined && isWithin(entries, path)
+      return path !== undefined && isPathWithin(entries, path)
     },
     readStamp: () => stampOf(entries),
-    open: () => openCache(folder, toUri),
+    open: () => openDownloadCache(folder, toUri),
     async downloadAll({ findMissing, signal, onProgress }) {
-      const { downloaded, failed } = await downloadAll({
+      const { downloaded, failed } = await downloadRemoteSources({
         folder,
         toUri,
         findMissing,

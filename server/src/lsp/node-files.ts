@@ -2,11 +2,11 @@ import { type Dirent, existsSync, statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isGoFile, isManifest, otherToolOf } from '../base/file-names.ts'
+import { findOtherToolByFileName, isGoFile, isManifestFileName } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { readFile } from '../node/files/read-file.ts'
-import { encodeName, isArchive, isChartYaml, isSkippedFolder, mostBytesOf } from './file-kinds.ts'
+import { readRegularFile } from '../node/files/read-file.ts'
+import { encodeUriSegment, isArchive, isChartYaml, isSkippedFolder, maxBytesForFile } from './file-kinds.ts'
 import type { FileSource } from './file-source.ts'
 
 interface Folder {
@@ -32,12 +32,12 @@ export const nodeFiles: FileSource = {
       const entries = await entriesOf(folder.path)
       const isInChart = folder.isInChart || entries.some(({ name }) => isChartYaml(`/${name}`))
       for (const entry of entries) {
-        const uri = `${folder.uri}/${encodeName(entry.name)}`
+        const uri = `${folder.uri}/${encodeUriSegment(entry.name)}`
         if (entry.isDirectory()) {
           if (!isSkippedFolder(entry.name)) waiting.push({ path: join(folder.path, entry.name), uri, isInChart })
-        } else if (isManifest(uri)) manifests.push(uri)
+        } else if (isManifestFileName(uri)) manifests.push(uri)
         else if (isInChart || isGoFile(uri)) others.push(uri)
-        else if (otherToolOf(uri)) samples.set(otherToolOf(uri), uri)
+        else if (findOtherToolByFileName(uri)) samples.set(findOtherToolByFileName(uri), uri)
       }
     }
     return [...manifests, ...others, ...samples.values()]
@@ -46,7 +46,7 @@ export const nodeFiles: FileSource = {
     const path = pathOfFileUri(uri)
     // A watcher also reports folders.
     if (path === undefined || !existsSync(path) || statSync(path).isDirectory()) return undefined
-    const bytes = readFile(path, mostBytesOf(uri))
+    const bytes = readRegularFile(path, maxBytesForFile(uri))
     return isArchive(uri) ? bytes : decodeText(bytes).text
   },
 }

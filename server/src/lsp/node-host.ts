@@ -1,8 +1,8 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { type CheckPath, createPathCheck, isWithin } from '../node/files/boundary.ts'
-import { configurationFinder } from '../node/files/configuration.ts'
+import { type CheckPath, createPathCheck, isPathWithin } from '../node/files/boundary.ts'
+import { createConfigFinder } from '../node/files/configuration.ts'
 import { DISK } from '../node/files/tree.ts'
 import type { Environment } from './environment.ts'
 import { uriNextTo } from './file-kinds.ts'
@@ -13,9 +13,12 @@ import { nodeFiles } from './node-files.ts'
  * A process with a file system; `script` is the file that started it. `report` gets a sentence about each configuration
  * file that cannot be read.
  */
-export function nodeHost(script: string | undefined, report: (problem: string) => void = () => {}): Environment {
+export function createNodeEnvironment(
+  script: string | undefined,
+  report: (problem: string) => void = () => {},
+): Environment {
   let checkPath = checkInFolders([])
-  const createFinder = () => configurationFinder(process.cwd(), report, (path, origin) => checkPath(path, origin))
+  const createFinder = () => createConfigFinder(process.cwd(), report, (path, origin) => checkPath(path, origin))
   let find = createFinder()
   const base = script === undefined ? undefined : docsBase(script)
   const configurationFor: Environment['configurationFor'] = uri => {
@@ -58,7 +61,7 @@ export function nodeHost(script: string | undefined, report: (problem: string) =
 function checkInFolders(folders: readonly string[]): CheckPath {
   const opened = folders.map(path => ({ path, real: quietly(() => realpathSync(path)) ?? path }))
   const inRealFolder = (path: string) => {
-    const folder = opened.find(folder => isWithin(folder.path, path))
+    const folder = opened.find(folder => isPathWithin(folder.path, path))
     return folder ? join(folder.real, relative(folder.path, path)) : path
   }
   const checkPath = createPathCheck(DISK, { named: opened.map(({ real }) => real) })

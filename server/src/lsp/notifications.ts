@@ -20,16 +20,16 @@ import {
 import { isGoFile } from '../base/file-names.ts'
 import { once } from '../base/memoize.ts'
 import { CONFIG_FILE } from '../config/config.ts'
-import { publisher } from './diagnostics.ts'
+import { createDiagnosticsPublisher } from './diagnostics.ts'
 import { createMarkerPublisher } from './markers.ts'
-import { isCount, isObject, type Params, urisIn } from './params.ts'
+import { isNonNegativeInteger, isObject, type Params, readItemUris } from './params.ts'
 import { AnswersChangedNotification, BaselineNotification } from './protocol.ts'
 import { SECTION, type Session } from './session.ts'
 
 /** Handles the client's notifications about its files, its settings and the files related to them. */
 export function handleNotifications(connection: Connection, session: Session): { lookAgain(): void } {
   const { client, host, documents, scopes, reports, workspace, baselines, workspaceProblems } = session
-  const published = client.pullsDiagnostics ? undefined : publisher(connection, session)
+  const published = client.pullsDiagnostics ? undefined : createDiagnosticsPublisher(connection, session)
   const checkMarkers = createMarkerPublisher(connection, session)
 
   connection.onNotification(InitializedNotification.type, () => {
@@ -150,16 +150,18 @@ const WATCHED_FILES: FileSystemWatcher[] = [
 
 const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`)
 
-const changedFiles = (params: unknown): string[] => urisIn(isObject(params) ? params.changes : undefined)
+const changedFiles = (params: unknown): string[] => readItemUris(isObject(params) ? params.changes : undefined)
 
 function deletedFiles(params: unknown): string[] {
   const changes = isObject(params) && Array.isArray(params.changes) ? params.changes : []
-  return urisIn(changes.filter(change => isObject(change) && change.type === FileChangeType.Deleted))
+  return readItemUris(changes.filter(change => isObject(change) && change.type === FileChangeType.Deleted))
 }
 
 function folderChanges(params: unknown): { added: string[]; removed: string[] } {
   const event: unknown = isObject(params) ? params.event : undefined
-  return isObject(event) ? { added: urisIn(event.added), removed: urisIn(event.removed) } : { added: [], removed: [] }
+  return isObject(event)
+    ? { added: readItemUris(event.added), removed: readItemUris(event.removed) }
+    : { added: [], removed: [] }
 }
 
 const textDocument = (params: unknown): Params => {
@@ -167,7 +169,7 @@ const textDocument = (params: unknown): Params => {
   return isObject(document) ? document : {}
 }
 
-const numberOf = (version: unknown): number => (isCount(version) ? version : 0)
+const numberOf = (version: unknown): number => (isNonNegativeInteger(version) ? version : 0)
 
 /** Asks a client that provides settings or watches files for notifications of changes. */
 function register(connection: Connection, { client: { registers } }: Session): void {

@@ -14,42 +14,45 @@ const rejectParams = (what: string): never => {
   throw new ResponseError(ErrorCodes.InvalidParams, `${what} is missing or malformed.`)
 }
 
-export const objectParam = (value: unknown, what: string): Params => (isObject(value) ? value : rejectParams(what))
+export const readObjectParam = (value: unknown, what: string): Params => (isObject(value) ? value : rejectParams(what))
 
-export function textParam(params: unknown, key: string): string {
-  const value = objectParam(params, 'params')[key]
+export function readTextParam(params: unknown, key: string): string {
+  const value = readObjectParam(params, 'params')[key]
   return typeof value === 'string' ? value : rejectParams(key)
 }
 
 /** undefined if it is absent. */
-export function optionalTextIn(params: unknown, key: string): string | undefined {
-  const value = objectParam(params, 'params')[key]
+export function readOptionalTextParam(params: unknown, key: string): string | undefined {
+  const value = readObjectParam(params, 'params')[key]
   return value === undefined || value === null || typeof value === 'string' ? (value ?? undefined) : rejectParams(key)
 }
 
 /** `params.textDocument.uri` */
-export function uriIn(params: unknown): string {
-  const { textDocument } = objectParam(params, 'params')
-  const uri = objectParam(textDocument, 'textDocument').uri
+export function readUriParam(params: unknown): string {
+  const { textDocument } = readObjectParam(params, 'params')
+  const uri = readObjectParam(textDocument, 'textDocument').uri
   return typeof uri === 'string' ? uri : rejectParams('textDocument.uri')
 }
 
-export const positionIn = (params: unknown): Position => position(objectParam(params, 'params').position, 'position')
+export const readPositionParam = (params: unknown): Position =>
+  position(readObjectParam(params, 'params').position, 'position')
 
-export const rangeIn = (params: unknown): Range => range(objectParam(params, 'params').range, 'range')
+export const readRangeParam = (params: unknown): Range =>
+  readRangeValue(readObjectParam(params, 'params').range, 'range')
 
-export function range(value: unknown, what: string): Range {
-  const { start, end } = objectParam(value, what)
+export function readRangeValue(value: unknown, what: string): Range {
+  const { start, end } = readObjectParam(value, what)
   return { start: position(start, `${what}.start`), end: position(end, `${what}.end`) }
 }
 
 function position(value: unknown, what: string): Position {
-  const { line, character } = objectParam(value, what)
-  return isCount(line) && isCount(character) ? { line, character } : rejectParams(what)
+  const { line, character } = readObjectParam(value, what)
+  return isNonNegativeInteger(line) && isNonNegativeInteger(character) ? { line, character } : rejectParams(what)
 }
 
-export const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0
+export const isNonNegativeInteger = (value: unknown): value is number =>
+  Number.isSafeInteger(value) && (value as number) >= 0
 
 /** The URIs of items that have one: files, folders. */
-export const urisIn = (list: unknown): string[] =>
+export const readItemUris = (list: unknown): string[] =>
   Array.isArray(list) ? list.flatMap(item => (isObject(item) && typeof item.uri === 'string' ? [item.uri] : [])) : []

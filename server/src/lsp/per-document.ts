@@ -38,7 +38,7 @@ export interface DependsOn {
   layout?: unknown
 }
 
-export function perDocument<T, Look extends DependsOn>(
+export function cachePerDocument<T, Look extends DependsOn>(
   converter: Converter,
   workOut: (alone: StandaloneDocument<Look, T>) => Task<T>,
   /** Whether everything else that the value depends on is still the same. */
@@ -85,11 +85,11 @@ export function perDocument<T, Look extends DependsOn>(
 }
 
 /** For results that only depend on the document and the settings. */
-export function perSettings<T>(
+export function cachePerDocumentSettings<T>(
   converter: Converter,
   workOut: (alone: StandaloneDocument<CheckOptions>) => T,
 ): PerDocument<T> {
-  const results = perDocument<T, DependsOn>(converter, function* (alone) {
+  const results = cachePerDocument<T, DependsOn>(converter, function* (alone) {
     yield
     return workOut({ ...alone, fileContext: alone.fileContext.options })
   })

@@ -2,29 +2,30 @@ import type { Holders, Permissions } from '../api/permissions.ts'
 import type { ParsedRequest, Request, RequestProblem } from '../api/request.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
-import { namesIn } from '../features/editor/questions/names.ts'
+import { listRequestNames } from '../features/editor/questions/names.ts'
 import { listHolders, listPermissions } from '../features/query/permissions.ts'
-import { serviceAccountOf } from '../kubernetes/identities.ts'
+import { parseServiceAccountUser } from '../kubernetes/identities.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { requestTitle } from '../request/format-request.ts'
+import { formatRequestTitle } from '../request/format-request.ts'
 import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestProblem } from '../request/problem.ts'
 import { deploymentWithNames } from '../workspace/choice/open-deployment.ts'
-import { requestFilesIn } from '../workspace/request-files.ts'
+import { getOpenRequestFiles } from '../workspace/request-files.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { type Asked, askedIn } from './asked.ts'
-import { locatedObject } from './located-object.ts'
-import { isObject, textParam } from './params.ts'
+import { type Asked, awaitQueryContext } from './asked.ts'
+import { relocateObject } from './located-object.ts'
+import { isObject, readTextParam } from './params.ts'
 import type { Limited, SubjectsResult } from './protocol.ts'
 import type { OpenText } from './session.ts'
 import { WHO_CAN } from './who-can.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
-export const permissions = async (text: OpenText, params: unknown) => permissionsFrom(await askedIn(text), text, params)
+export const handlePermissions = async (text: OpenText, params: unknown) =>
+  permissionsFrom(await awaitQueryContext(text), text, params)
 
 function* permissionsFrom(asked: Asked, text: OpenText, params: unknown): Task<Limited<Permissions>> {
-  const user = textParam(params, 'user')
+  const user = readTextParam(params, 'user')
   const groups = groupsIn(params)
   const userPermissions = yield* listPermissions(
     { user, ...(groups && { groups }) },
@@ -44,12 +45,13 @@ const leftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
 type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem }
 
 /** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
-export const holders = async (text: OpenText, params: unknown) => holdersFrom(await askedIn(text), text, params)
+export const handleHolders = async (text: OpenText, params: unknown) =>
+  holdersFrom(await awaitQueryContext(text), text, params)
 
 function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<HoldersAnswer> {
   const { namespace = ANY_NAMESPACE, kubernetesVersion } = asked.options
-  const files = requestFilesIn(asked.snapshot, asked.options)
-  const parsed = parseAccessQuestion(textParam(params, 'request'), line =>
+  const files = getOpenRequestFiles(asked.snapshot, asked.options)
+  const parsed = parseAccessQuestion(readTextParam(params, 'request'), line =>
     parseRequest(line, files, namespace, kubernetesVersion),
   )
   if ('problem' in parsed) return parsed
@@ -61,7 +63,7 @@ function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<Holde
   const shown = { holders, byOtherVerbs: others.slice(0, DISPLAY_LIMITS.entries - holders.length) }
   return {
     request,
-    title: requestTitle(request),
+    title: formatRequestTitle(request),
     ...holdersResult,
     ...shown,
     ...leftOut([...holdersResult.holders, ...others]),
@@ -79,13 +81,13 @@ function parseAccessQuestion(question: string, parse: (line: string) => ParsedRe
 }
 
 /** Answers whichrule/subjects. */
-export const subjects = async (text: OpenText) => subjectsFrom(await askedIn(text))
+export const handleSubjects = async (text: OpenText) => subjectsFrom(await awaitQueryContext(text))
 
 function* subjectsFrom({ snapshot, options }: Asked): Task<SubjectsResult> {
   const deployed = yield* deploymentWithNames(snapshot, options)
   const named = (kind: 'User' | 'Group') =>
-    [...new Set(namesIn(snapshot, kind, { deployed }))].sort().map(name => {
-      const account = kind === 'User' && serviceAccountOf(name)
+    [...new Set(listRequestNames(snapshot, kind, { deployed }))].sort().map(name => {
+      const account = kind === 'User' && parseServiceAccountUser(name)
       return account ? { kind: 'ServiceAccount', name: `${account.namespace}/${account.name}` } : { kind, name }
     })
   const users = named('User').sort((a, b) => a.kind.localeCompare(b.kind))
@@ -94,7 +96,7 @@ function* subjectsFrom({ snapshot, options }: Asked): Task<SubjectsResult> {
 
 const settingsFor = ({ session }: OpenText, { snapshot, options }: Asked) => ({
   ...options,
-  locate: (object: KubernetesObject) => locatedObject(object, snapshot, session.converter),
+  locate: (object: KubernetesObject) => relocateObject(object, snapshot, session.converter),
 })
 
 /** Only strings; undefined if there are none. */

@@ -1,7 +1,7 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver'
 import type { Problem } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import { documentOf, type Related } from '../features/check/related.ts'
+import { findRelatedDocument, type Related } from '../features/check/related.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { moveRange } from './to-diagnostic.ts'
 
@@ -14,7 +14,7 @@ interface RangeConverter {
 }
 
 /** Moves a document's diagnostic to a document that is `lines` further down. */
-export function placeDiagnostic(
+export function moveDiagnostic(
   diagnostic: Diagnostic,
   { related = [] }: Problem,
   lines: number,
@@ -35,7 +35,7 @@ function placeInformation(
   locate: Locate,
 ): DiagnosticRelatedInformation[] {
   const { uri } = location
-  const document = related && documentOf(related)
+  const document = related && findRelatedDocument(related)
   if (!related || !document) return [{ location: { uri, range: moveRange(location.range, lines) }, message }]
   const at = locate(uri, document)
   return at ? [{ location: { uri, range: at.toClient(related.range) }, message }] : []
@@ -45,7 +45,7 @@ function placeInformation(
 export const documentsOfProblems = (problems: readonly Problem[]): { uri: string; document: YamlDocument }[] =>
   problems.flatMap(({ related = [] }) =>
     related.flatMap(place => {
-      const document = documentOf(place)
+      const document = findRelatedDocument(place)
       return document ? [{ uri: place.uri, document }] : []
     }),
   )

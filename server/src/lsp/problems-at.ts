@@ -4,7 +4,7 @@ import type { Range } from '../api/text.ts'
 import type { Task } from '../base/task.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { documentAtLine } from './convert.ts'
-import { placeDiagnostic } from './place-diagnostic.ts'
+import { moveDiagnostic } from './place-diagnostic.ts'
 import type { OpenText } from './session.ts'
 
 /** A problem and the place of its document. The ranges of `problem` count from the document's own first line. */
@@ -16,7 +16,10 @@ export interface LocatedProblem {
 }
 
 /** The problems that overlap a range of the file, the most severe first. */
-export function* problemsAt({ session, uri, stream, fileContext }: OpenText, range: Range): Task<LocatedProblem[]> {
+export function* findProblemsInRange(
+  { session, uri, stream, fileContext }: OpenText,
+  range: Range,
+): Task<LocatedProblem[]> {
   const from = documentAtLine(stream, range.start.line)?.index ?? 0
   const to = documentAtLine(stream, range.end.line)?.index ?? -1
   const overlappingProblems: LocatedProblem[] = []
@@ -28,7 +31,7 @@ export function* problemsAt({ session, uri, stream, fileContext }: OpenText, ran
         overlappingProblems.push({
           at,
           problem,
-          diagnostic: placeDiagnostic(diagnostic, problem, at.line, fileContext.locate),
+          diagnostic: moveDiagnostic(diagnostic, problem, at.line, fileContext.locate),
         })
     }
     yield

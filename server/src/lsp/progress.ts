@@ -43,7 +43,7 @@ const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
   [HoldersRequest.method, 'Listing permissions'],
 ])
 
-export function createProgress(window: ProgressWindow): Progress {
+export function createProgressReporter(window: ProgressWindow): Progress {
   const running = new Map<string, { count: number; end(): void }>()
   return {
     async ofSharedWork(title, work) {

@@ -2,15 +2,15 @@ import type { Task } from '../base/task.ts'
 import { type Questions, questionsAt } from '../features/editor/questions/at-position.ts'
 import { completeRequest } from '../features/editor/questions/complete-request.ts'
 import { deploymentWithNames, openDeployment } from '../workspace/choice/open-deployment.ts'
-import { type Asked, askedIn, askedNow } from './asked.ts'
-import { optionalTextIn, positionIn, textParam } from './params.ts'
+import { type Asked, awaitQueryContext, currentQueryContext } from './asked.ts'
+import { readOptionalTextParam, readPositionParam, readTextParam } from './params.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/questions. Only a template waits for other files, so that the input box usually opens at once. */
-export async function questions(text: OpenText, params: unknown): Promise<Task<Questions>> {
+export async function handleQuestions(text: OpenText, params: unknown): Promise<Task<Questions>> {
   const { session, uri, stream } = text
   if (stream.documents.some(({ document }) => document.template)) await session.workspace.whenRead(uri)
-  return questionsIn(askedNow(text, session.workspace.current(uri).snapshot), text, params)
+  return questionsIn(currentQueryContext(text, session.workspace.current(uri).snapshot), text, params)
 }
 
 function* questionsIn(
@@ -18,21 +18,21 @@ function* questionsIn(
   { session, uri, stream }: OpenText,
   params: unknown,
 ): Task<Questions> {
-  const position = session.converter.position(stream, positionIn(params))
+  const position = session.converter.position(stream, readPositionParam(params))
   const deployed = yield* openDeployment(snapshot, options)
   return questionsAt(uri, stream, position, { ...options, deployed, findKustomizeUse: snapshot.findKustomizeUse })
 }
 
 /** Answers whichrule/requestCompletions. */
-export const requestCompletions = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
-  completionsIn(await askedIn(text), params)
+export const handleRequestCompletions = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
+  completionsIn(await awaitQueryContext(text), params)
 
 function* completionsIn({ snapshot, options }: Asked, params: unknown): Task<string[]> {
   const deployed = yield* deploymentWithNames(snapshot, options)
   return completeRequest(
-    textParam(params, 'request'),
+    readTextParam(params, 'request'),
     snapshot,
     { ...options, deployed },
-    optionalTextIn(params, 'kind'),
+    readOptionalTextParam(params, 'kind'),
   )
 }

@@ -10,9 +10,9 @@ import {
   findConnections,
 } from '../output/connections/matrix/cells.ts'
 import { ADDRESSES, chooseHeadings, type Heading } from '../output/connections/matrix/headings.ts'
-import { listNotesOf, reachTitle } from '../output/connections/picture/notes.ts'
-import { allowedPortsInWords, reasonParts } from '../output/connections/words.ts'
-import { readEnd } from '../request/connection.ts'
+import { formatReachTitle, reachListNotes } from '../output/connections/picture/notes.ts'
+import { allowedPortsInWords, verdictReasonParts } from '../output/connections/words.ts'
+import { parseConnectionEnd } from '../request/connection.ts'
 import type { ReachCell, ReachHeading, ReachMatrix } from './protocol.ts'
 
 /** Sources by destinations. Each cell has the request that explains it. */
@@ -23,11 +23,11 @@ export function* toMatrix(reach: Reach): Task<ReachMatrix> {
     destinations.map(destination => toCell(reach, findConnections(reach, source, destination), nameEnd)),
   ])
   return {
-    title: reachTitle(reach),
+    title: formatReachTitle(reach),
     sources: sources.map(source => toHeading(reach, source)),
     destinations: destinations.map(destination => toHeading(reach, destination)),
     cells,
-    notes: listNotesOf({ ...reach, leftOut }),
+    notes: reachListNotes({ ...reach, leftOut }),
   }
 }
 
@@ -59,7 +59,7 @@ function toCell(reach: Reach, connections: readonly CellConnection[], nameEnd: t
 
 /** The first rule or policy of the reason. If there is none, it is the workload that no policy selects. */
 function findDecidingPlace(reach: Reach, { from, to, verdict }: CellConnection): Pick<ReachCell, 'place'> {
-  const named = reasonParts(reach, verdict).flatMap(
+  const named = verdictReasonParts(reach, verdict).flatMap(
     ({ rule = -1, policy = -1 }) => reach.rules[rule] ?? reach.policies[policy] ?? [],
   )
   const [deciding] = [...named, ...[from, to].filter(end => 'uri' in end)]
@@ -80,7 +80,7 @@ function nameInRequest(end: CellEnd): string | undefined {
   return isHostName ? end.title : CLUSTER_ENDS.get(end.title)
 }
 
-const isValidEnd = (text: string): boolean => !('problem' in readEnd({ text, offset: 0, quoted: false }))
+const isValidEnd = (text: string): boolean => !('problem' in parseConnectionEnd({ text, offset: 0, quoted: false }))
 
 /** It is reserved for documentation, so it stands for the internet and is no pod's address. */
 const EXAMPLE_ADDRESS = '203.0.113.1'

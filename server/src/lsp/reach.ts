@@ -4,28 +4,28 @@ import type { Task } from '../base/task.ts'
 import { listConnections, READABLE } from '../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../output/connections/lists.ts'
 import { needsMatrix } from '../output/connections/matrix/headings.ts'
-import { notesOf, reachTitle } from '../output/connections/picture/notes.ts'
+import { formatReachTitle, reachNotes } from '../output/connections/picture/notes.ts'
 import { shortenLists } from '../output/connections/short-lists.ts'
-import { svgOf } from '../output/connections/svg/svg.ts'
+import { renderReachSvg } from '../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../output/connections/words.ts'
-import { type Asked, askedIn } from './asked.ts'
-import { locatedObject } from './located-object.ts'
-import { isObject, optionalTextIn } from './params.ts'
+import { type Asked, awaitQueryContext } from './asked.ts'
+import { relocateObject } from './located-object.ts'
+import { isObject, readOptionalTextParam } from './params.ts'
 import type { ReachList, ReachPart, ReachPicture, ReachResult, ReachRow } from './protocol.ts'
 import { toMatrix } from './reach-matrix.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
-export async function reachRequest(text: OpenText, params: unknown): Promise<Task<ReachResult>> {
-  return reachFrom(await askedIn(text), text, params)
+export async function handleReach(text: OpenText, params: unknown): Promise<Task<ReachResult>> {
+  return reachFrom(await awaitQueryContext(text), text, params)
 }
 
 function* reachFrom({ snapshot, options }: Asked, { session }: OpenText, params: unknown): Task<ReachResult> {
-  const [place, workload] = [optionalTextIn(params, 'namespace'), optionalTextIn(params, 'workload')]
+  const [place, workload] = [readOptionalTextParam(params, 'namespace'), readOptionalTextParam(params, 'workload')]
   const reach = yield* listConnections(snapshot, {
     ...options,
     workload: workload ?? (place === undefined ? undefined : `${place}/*`),
-    locate: object => locatedObject(object, snapshot, session.converter),
+    locate: object => relocateObject(object, snapshot, session.converter),
     mostConnections: READABLE,
   })
   return needsMatrix(reach) ? yield* toMatrix(reach) : toPicture(reach, params)
@@ -33,9 +33,9 @@ function* reachFrom({ snapshot, options }: Asked, { session }: OpenText, params:
 
 function toPicture(reach: Reach, params: unknown): ReachPicture {
   const short = shortenLists(reach)
-  const notes = [...short.notes, ...notesOf(reach, { edges: 0, workloads: reach.leftOut })]
+  const notes = [...short.notes, ...reachNotes(reach, { edges: 0, workloads: reach.leftOut })]
   return {
-    title: reachTitle(reach),
+    title: formatReachTitle(reach),
     svg: pictureOf(reach, params, notes),
     lists: short.lists.map(list => toList(reach, list)),
     notes,
@@ -46,10 +46,10 @@ function toPicture(reach: Reach, params: unknown): ReachPicture {
 function pictureOf(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
   const { revealCommand, nonce } = isObject(params) ? params : {}
   const pageOptions = typeof nonce === 'string' ? { nonce, pageNotes } : {}
-  if (typeof revealCommand !== 'string') return svgOf(reach, pageOptions)
+  if (typeof revealCommand !== 'string') return renderReachSvg(reach, pageOptions)
   const link = (place: FileRange | undefined) =>
     place && `command:${revealCommand}?${encodeURIComponent(JSON.stringify([place.uri, place.range]))}`
-  return svgOf(reach, {
+  return renderReachSvg(reach, {
     ...pageOptions,
     ruleLink: rule => link(placeOfRule(reach, rule)),
     endLink: end => link(placeOfEnd(reach, end)),

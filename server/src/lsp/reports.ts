@@ -1,14 +1,14 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { Task } from '../base/task.ts'
 import type { Checked, Checker, FileContext } from './checker.ts'
-import { fileContextOf, type LookupSources } from './checker.ts'
+import { createFileContext, type LookupSources } from './checker.ts'
 import type { Client } from './client.ts'
 import { documentAtLine } from './convert.ts'
 import type { OpenDocument } from './documents.ts'
-import { mostDiagnostics } from './most-diagnostics.ts'
-import { placeDiagnostic } from './place-diagnostic.ts'
+import { limitDiagnostics } from './most-diagnostics.ts'
+import { moveDiagnostic } from './place-diagnostic.ts'
 import type { FileSettings } from './scopes.ts'
-import { nextTurn, runCancellable } from './turn.ts'
+import { runCancellable, yieldToEventLoop } from './turn.ts'
 import type { Workspace } from './workspace.ts'
 
 /** The problems of a file in one of its states. */
@@ -39,7 +39,7 @@ export interface Reports {
 /** A client that cannot be notified of further problems has to wait for all of them. */
 const canBeTold = ({ pullsDiagnostics, refreshes }: Client): boolean => !pullsDiagnostics || refreshes.diagnostics
 
-export function createReports(
+export function createDiagnosticReports(
   client: Client,
   checker: Checker,
   sources: LookupSources & { workspace: Workspace },
@@ -58,7 +58,7 @@ export function createReports(
     if (before?.line === line && elsewhere.length === 0) return before.items
     const items = problems.flatMap((problem, i) => {
       const diagnostic = diagnostics[i]
-      return diagnostic ? [placeDiagnostic(diagnostic, problem, line, locate)] : []
+      return diagnostic ? [moveDiagnostic(diagnostic, problem, line, locate)] : []
     })
     placed.set(diagnostics, { line, items })
     return items
@@ -97,7 +97,7 @@ export function createReports(
   /** Checks the documents that an answer left out. If the file changes meanwhile, the next answer includes them. */
   async function catchUp(document: OpenDocument, fileContext: FileContext): Promise<void> {
     const { uri, revision } = document
-    await nextTurn()
+    await yieldToEventLoop()
     const isOver = () => document.revision !== revision || !last.has(uri)
     const checked = isOver()
       ? undefined
@@ -114,7 +114,7 @@ export function createReports(
         if (!(await sources.workspace.whenBuilt(document.uri, isStale))) return undefined
         const { revision, version, uri } = document
         const fileContext = {
-          ...fileContextOf(sources, uri, options),
+          ...createFileContext(sources, uri, options),
           ...(tells && { writingIn: writingIn(document) }),
         }
         const checked = silent
@@ -123,7 +123,7 @@ export function createReports(
         if (!checked) return undefined
         if (document.revision !== revision) continue
         const items = checked.parts.map(part => itemsOf(part, fileContext))
-        const report = { version, id: idOf(uri, items), items: mostDiagnostics(items.flat()) }
+        const report = { version, id: idOf(uri, items), items: limitDiagnostics(items.flat()) }
         if (checked.isBehind) void catchUp(document, fileContext)
         return report
       }

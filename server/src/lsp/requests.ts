@@ -9,9 +9,9 @@ import {
 } from 'vscode-languageserver'
 import { isGoFile } from '../base/file-names.ts'
 import type { Task } from '../base/task.ts'
-import { contextWithoutBuild, fileContextOf } from './checker.ts'
+import { createFileContext, fileContextWithoutBuild } from './checker.ts'
 import type { OpenDocument } from './documents.ts'
-import { uriIn } from './params.ts'
+import { readUriParam } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
 import { isConfigurationUri } from './shared-uris.ts'
 import { runCancellable } from './turn.ts'
@@ -50,13 +50,13 @@ export interface Requests {
   ): void
 }
 
-export function createRequests(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
+export function createRequestRouter(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
   const answer: Requests['answer'] = (type, handler) => {
     // A request without parameters adds no argument before the token.
     connection.onRequest(type.method, async (...given: unknown[]): Promise<unknown> => {
       const token = given.pop() as CancellationToken
       const params = given[0] as Parameters<typeof handler>[0]
-      if (lifecycle.state === 'down') throw rejection(ErrorCodes.InvalidRequest, 'The server was shut down.')
+      if (lifecycle.state === 'down') throw createResponseError(ErrorCodes.InvalidRequest, 'The server was shut down.')
       throwIfCancelled(token)
       return session.progress.ofRequest(type.method, token, workToken => handler(params, workToken))
     })
@@ -65,7 +65,7 @@ export function createRequests(connection: Connection, session: Session, lifecyc
     answer,
     answerText: (type, nothing, handler, needs) =>
       answer(type, async (params, token) => {
-        const text = await openText(session, uriIn(params), token, needs)
+        const text = await openText(session, readUriParam(params), token, needs)
         return text ? inFull(handler(text, params, token), text, token) : nothing
       }),
     answerItem: (type, uriOf, handler, needs) =>
@@ -87,7 +87,7 @@ async function inFull<R>(answer: HandlerResult<R>, { document }: OpenText, token
   )
   if (result !== undefined) return result
   throwIfCancelled(token)
-  throw modified()
+  throw contentModifiedError()
 }
 
 export const isTask = <R>(answer: R | Task<R>): answer is Task<R> =>
@@ -109,10 +109,10 @@ async function openText(
   const isChanged = () => documentAt(session, uri)?.revision !== revision
   const isBuilt = await build(session.workspace, uri, needs, () => token.isCancellationRequested || isChanged())
   throwIfCancelled(token)
-  if (isChanged()) throw modified()
+  if (isChanged()) throw contentModifiedError()
   const fileContext = isBuilt
-    ? fileContextOf(session, uri, scope.options)
-    : contextWithoutBuild(session, uri, scope.options)
+    ? createFileContext(session, uri, scope.options)
+    : fileContextWithoutBuild(session, uri, scope.options)
   const { options } = fileContext
   const current = fileContext.isIncomplete ? undefined : fileContext.snapshot
   const features = { ...options, snapshot: isBuilt ? current : session.workspace.lastBuilt(uri) }
@@ -131,13 +131,14 @@ async function build(workspace: Workspace, uri: string, needs: Needs, isStale: (
   return needs === 'recent files' ? workspace.tryBuild(uri) : workspace.whenBuilt(uri, isStale)
 }
 
-export const rejection = (code: number, message: string): ResponseError<void> => new ResponseError(code, message)
+export const createResponseError = (code: number, message: string): ResponseError<void> =>
+  new ResponseError(code, message)
 
-export const modified = () => rejection(LSPErrorCodes.ContentModified, 'The text has changed.')
+export const contentModifiedError = () => createResponseError(LSPErrorCodes.ContentModified, 'The text has changed.')
 
-export const cancelled = (): ResponseError<void> =>
-  rejection(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
+export const requestCancelledError = (): ResponseError<void> =>
+  createResponseError(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
 
 function throwIfCancelled(token: CancellationToken): void {
-  if (token.isCancellationRequested) throw cancelled()
+  if (token.isCancellationRequested) throw requestCancelledError()
 }

@@ -1,12 +1,12 @@
 import type { TextEdit } from '../api/text.ts'
 import type { Task } from '../base/task.ts'
 import { fixDocument } from '../features/fix/fix-document.ts'
-import { problemsIn } from './checker.ts'
+import { checkSingleDocument } from './checker.ts'
 import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** The safe fixes of the whole file. Documents without problems are not checked again. */
-export function* safeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
+export function* collectSafeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
   const fileEdits: TextEdit[] = []
   for (const at of stream.documents) {
     const { problems } = yield* session.checker.asTask(uri, at, fileContext)
@@ -15,7 +15,7 @@ export function* safeEdits({ session, uri, stream, fileContext }: OpenText): Tas
     // The related files include the current version of this one, which would look like another object next to the fixed
     // one.
     const edits = yield* fixDocument(at.document, text =>
-      text === at.document.text ? problems : problemsIn(uri, text, fileContext.options),
+      text === at.document.text ? problems : checkSingleDocument(uri, text, fileContext.options),
     )
     for (const { range, newText } of edits) fileEdits.push({ range: moveRange(range, at.line), newText })
   }

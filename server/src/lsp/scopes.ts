@@ -1,6 +1,6 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { DownloadCache } from './download-cache.ts'
-import { checkOptions, combineSettings, type EditorSettings, readSettings } from './settings.ts'
+import { combineSettings, type EditorSettings, readEditorSettings, toCheckOptions } from './settings.ts'
 import type { Workspace } from './workspace.ts'
 
 /** The settings for one file: the editor's settings override those of the configuration file above it. */
@@ -29,18 +29,18 @@ export interface SettingsSource {
   ask: ((uri: string) => Promise<unknown>) | undefined
 }
 
-export function createScopes({ workspace, downloadCache, initial, ask }: SettingsSource): Scopes {
+export function createSettingsScopes({ workspace, downloadCache, initial, ask }: SettingsSource): Scopes {
   const known = new Map<string, Promise<FileSettings>>()
-  const base = readSettings(initial)
+  const base = readEditorSettings(initial)
   let pushed: EditorSettings = {}
 
   const read = async (uri: string): Promise<FileSettings> => {
-    const editorSettings = ask ? readSettings(await ask(uri).catch(() => undefined)) : pushed
+    const editorSettings = ask ? readEditorSettings(await ask(uri).catch(() => undefined)) : pushed
     const file = workspace.configurationFor(uri)
     const settings = combineSettings(editorSettings, base, file?.config)
     const silent = settings.enable === false || file?.ignores(uri) === true || downloadCache.contains(uri)
     workspace.setVersion(uri, settings.kubernetesVersion)
-    return { settings, options: checkOptions(settings), silent }
+    return { settings, options: toCheckOptions(settings), silent }
   }
 
   return {
@@ -50,7 +50,7 @@ export function createScopes({ workspace, downloadCache, initial, ask }: Setting
       return fileSettings
     },
     push(settings) {
-      pushed = readSettings(settings)
+      pushed = readEditorSettings(settings)
       known.clear()
     },
     forget(uri) {

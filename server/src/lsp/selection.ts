@@ -3,8 +3,8 @@ import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { runSync } from '../base/task.ts'
-import { isFileOf } from '../workspace/charts/chart-deployment.ts'
-import { folderPath, pathOf } from '../workspace/kustomize/kustomization.ts'
+import { isFileOfChart } from '../workspace/charts/chart-deployment.ts'
+import { folderPath, resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { editedFile } from '../workspace/source-file.ts'
 import { parseStream } from '../yaml/stream.ts'
@@ -30,7 +30,7 @@ export interface Selections {
   select(uri: string, choice: DeploymentChoice | undefined, signal: AbortSignal): Promise<void>
 }
 
-export function createSelections(host: Environment, workspace: Workspace): Selections {
+export function createDeploymentSelections(host: Environment, workspace: Workspace): Selections {
   let selected: (Selected & { uri: string }) | undefined
   // The workspace forgets these files whenever it is read again.
   workspace.onListed(() => selected && void workspace.addValues(selected.uri, selected.choice.values ?? []))
@@ -71,7 +71,7 @@ async function readCluster(
 }
 
 /** The option `deployment` for a choice; undefined if the files do not have it any more. */
-export function deploymentFor(choice: DeploymentChoice, snapshot: Snapshot): ExplainOptions['deployment'] {
+export function deploymentOptionForChoice(choice: DeploymentChoice, snapshot: Snapshot): ExplainOptions['deployment'] {
   const { name, kustomize, helm } = choice
   if (name !== undefined)
     return snapshot.settings.deployments?.some(deployment => deployment.name === name) ? name : undefined
@@ -84,9 +84,13 @@ export function deploymentFor(choice: DeploymentChoice, snapshot: Snapshot): Exp
 }
 
 /** The files of a selected chart are also checked with its values and release name. Others keep their own deployments. */
-export function snapshotWith(choice: DeploymentDefinition | undefined, snapshot: Snapshot, uri: string): Snapshot {
+export function snapshotWithDeployment(
+  choice: DeploymentDefinition | undefined,
+  snapshot: Snapshot,
+  uri: string,
+): Snapshot {
   if (choice?.helm === undefined || choice.name !== undefined) return snapshot
   const defined = snapshot.withDefinitions([choice])
   const { charts } = runSync(defined.deployments())
-  return charts.some(chart => isFileOf(chart, pathOf(uri))) ? defined : snapshot
+  return charts.some(chart => isFileOfChart(chart, resolvePath(uri))) ? defined : snapshot
 }

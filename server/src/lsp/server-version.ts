@@ -6,7 +6,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { supportedObjects } from '../workspace/supported-objects.ts'
 
 /** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
-export function optionsFor(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
+export function optionsWithApiServerVersion(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
   const first = snapshot.files.get(uri)?.stream().documents[0]
   const [policy] =
     options.kubernetesVersion === undefined && first && /audit\.k8s\.io|\blevel\b/.test(first.document.text)

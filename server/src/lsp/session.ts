@@ -5,17 +5,17 @@ import type { FeatureOptions } from '../workspace/feature-options.ts'
 import type { YamlStream } from '../yaml/document.ts'
 import { type Baselines, createBaselines } from './baselines.ts'
 import { type Checker, createChecker, type FileContext } from './checker.ts'
-import { type Client, readClient } from './client.ts'
-import { type Converter, converterFor } from './convert.ts'
-import { createDocuments, type OpenDocument, type OpenDocuments } from './documents.ts'
+import { type Client, readClientCapabilities } from './client.ts'
+import { type Converter, createPositionConverter } from './convert.ts'
+import { createOpenDocuments, type OpenDocument, type OpenDocuments } from './documents.ts'
 import { type DownloadCache, watchDownloadCache } from './download-cache.ts'
 import type { Environment } from './environment.ts'
-import { clientFiles, limitedFiles } from './file-source.ts'
-import { isObject, urisIn } from './params.ts'
-import { createProgress, type Progress } from './progress.ts'
-import { createReports, type Reports } from './reports.ts'
-import { createScopes, type FileSettings, type Scopes } from './scopes.ts'
-import { createSelections, type Selections } from './selection.ts'
+import { createClientFileSource, createLimitedFileLister } from './file-source.ts'
+import { isObject, readItemUris } from './params.ts'
+import { createProgressReporter, type Progress } from './progress.ts'
+import { createDiagnosticReports, type Reports } from './reports.ts'
+import { createSettingsScopes, type FileSettings, type Scopes } from './scopes.ts'
+import { createDeploymentSelections, type Selections } from './selection.ts'
 import type { DiagnosticWriter } from './to-diagnostic.ts'
 import { type Workspace, watchWorkspace } from './workspace.ts'
 import { createWorkspaceProblems, type WorkspaceProblems } from './workspace-problems.ts'
@@ -64,26 +64,31 @@ export interface OpenText {
 
 export const SECTION = 'whichrule'
 
-export function createSession(connection: Connection, host: Environment, params: InitializeParams): Session {
+export function createServerSession(connection: Connection, host: Environment, params: InitializeParams): Session {
   const initial: unknown = params.initializationOptions
-  const client = readClient(params)
-  const converter = converterFor(client.encoding)
+  const client = readClientCapabilities(params)
+  const converter = createPositionConverter(client.encoding)
   const writer = { client, docsBase: docsBase(initial) ?? host.docsBase }
   const checker = createChecker(converter, writer)
   const ask = (uri: string) =>
     connection
       .sendRequest(ConfigurationRequest.type, { items: [{ scopeUri: uri, section: SECTION }] })
       .then(([settings]): unknown => settings)
-  const documents = createDocuments(converter)
+  const documents = createOpenDocuments(converter)
   const isOfClient = isObject(initial) && initial.files === true
-  const files = isOfClient ? clientFiles(connection) : host.files
-  const progress = createProgress(connection.window)
-  const list = files && limitedFiles(files, connection, isOfClient)
+  const files = isOfClient ? createClientFileSource(connection) : host.files
+  const progress = createProgressReporter(connection.window)
+  const list = files && createLimitedFileLister(files, connection, isOfClient)
   const downloadCache = watchDownloadCache(host.downloads)
   const workspace = watchWorkspace({ host, list, documents, progress, downloadCache })
-  const selections = createSelections(host, workspace)
+  const selections = createDeploymentSelections(host, workspace)
   const baselines = createBaselines()
-  const scopes = createScopes({ workspace, downloadCache, initial, ask: client.answersConfiguration ? ask : undefined })
+  const scopes = createSettingsScopes({
+    workspace,
+    downloadCache,
+    initial,
+    ask: client.answersConfiguration ? ask : undefined,
+  })
   const lookupSources = { workspace, selections, baselines, converter }
   return {
     client,
@@ -99,7 +104,7 @@ export function createSession(connection: Connection, host: Environment, params:
     scopes,
     checker,
     writer,
-    reports: createReports(client, checker, lookupSources),
+    reports: createDiagnosticReports(client, checker, lookupSources),
     workspaceProblems: createWorkspaceProblems(connection, { ...lookupSources, documents, scopes, checker }),
     memo: createMemo(converter),
     folders: foldersIn(params),
@@ -114,6 +119,6 @@ function docsBase(initial: unknown): string | undefined {
 
 /** The folders that are open in the client. Older clients send a single one. */
 function foldersIn({ workspaceFolders, rootUri }: InitializeParams): string[] {
-  const folders = urisIn(workspaceFolders)
+  const folders = readItemUris(workspaceFolders)
   return folders.length === 0 && typeof rootUri === 'string' ? [rootUri] : folders
 }

@@ -19,7 +19,7 @@ export interface EditorSettings
 }
 
 /** Reads settings of any type. Invalid values are treated as not set. */
-export function readSettings(value: unknown): EditorSettings {
+export function readEditorSettings(value: unknown): EditorSettings {
   if (!isObject(value)) return {}
   const version = text(value.kubernetesVersion)
   const settings: EditorSettings = {
@@ -61,7 +61,7 @@ export function combineSettings(
 }
 
 /** The options for the engine. If there is another YAML server, it reports the syntax errors. */
-export function checkOptions(settings: EditorSettings): CheckOptions {
+export function toCheckOptions(settings: EditorSettings): CheckOptions {
   const { kubernetesVersion, featureGates, namespace, presets, rules, bucketPermission, otherYamlServer } = settings
   const syntax: Record<string, RuleSetting> = otherYamlServer ? { 'yaml/syntax': 'off' } : {}
   return {

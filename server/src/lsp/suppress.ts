@@ -9,7 +9,7 @@ import type { LocatedProblem } from './problems-at.ts'
  * The comment that disables a problem's rule, on a separate line above the problem, in lines of the document. undefined
  * if a comment is not possible there or would have no effect.
  */
-export function suppression({ at, problem }: LocatedProblem): TextEdit | undefined {
+export function createSuppressionEdit({ at, problem }: LocatedProblem): TextEdit | undefined {
   const { document } = at
   const { line } = problem.range.start
   const start = document.lineStarts[line]

@@ -1,19 +1,19 @@
 import { type DocumentSymbol, type SymbolInformation, SymbolKind } from 'vscode-languageserver'
 import type { Range } from '../api/text.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
-import { shorten, type TreeShape } from '../base/shorten.ts'
+import { shortenTree, type TreeShape } from '../base/shorten.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
-import { type DocumentSymbolData, symbolsOf } from '../features/editor/symbols.ts'
+import { type DocumentSymbolData, listDocumentSymbols } from '../features/editor/symbols.ts'
 import type { Converter } from './convert.ts'
-import { type PerDocument, perSettings } from './per-document.ts'
+import { cachePerDocumentSettings, type PerDocument } from './per-document.ts'
 import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 const KINDS: Record<DocumentSymbolData['kind'], SymbolKind> = { object: SymbolKind.Object, item: SymbolKind.Key }
 
 const createOutliner = (converter: Converter): PerDocument<DocumentSymbol[]> =>
-  perSettings(converter, ({ uri, stream, fileContext, toClient }) =>
-    symbolsOf(uri, stream, fileContext).map(symbol => toSymbol(symbol, toClient)),
+  cachePerDocumentSettings(converter, ({ uri, stream, fileContext, toClient }) =>
+    listDocumentSymbols(uri, stream, fileContext).map(symbol => toSymbol(symbol, toClient)),
   )
 
 function toSymbol(symbol: DocumentSymbolData, toClient: (range: Range) => Range): DocumentSymbol {
@@ -39,7 +39,7 @@ const OUTLINE: TreeShape<DocumentSymbol> = {
 }
 
 /** The outline, or a flat list for clients without support for trees. */
-export function* documentSymbols({
+export function* handleDocumentSymbols({
   session,
   uri,
   stream,
@@ -49,7 +49,7 @@ export function* documentSymbols({
   const fullOutline = yield* flatMapTask(stream.documents, at =>
     outliner.of(uri, at, options).map(symbol => moved(symbol, at.line)),
   )
-  const symbols = [...shorten(fullOutline, DISPLAY_LIMITS.entries, OUTLINE)]
+  const symbols = [...shortenTree(fullOutline, DISPLAY_LIMITS.entries, OUTLINE)]
   return session.client.nestedSymbols ? symbols : symbols.flatMap(flat(uri, undefined))
 }
 

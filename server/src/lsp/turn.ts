@@ -1,7 +1,7 @@
 import type { Task } from '../base/task.ts'
 
 /** Lets waiting messages be handled first, including cancellations. */
-export const nextTurn = (): Promise<void> =>
+export const yieldToEventLoop = (): Promise<void> =>
   new Promise(resolve => {
     if (typeof setImmediate === 'function') setImmediate(resolve)
     else setTimeout(resolve, 0)
@@ -19,9 +19,9 @@ let lastInLine: Promise<void> = Promise.resolve()
  * Long work goes on after a quick request could be answered. It waits in one line, because a hover would otherwise wait for a
  * step of each running task in each of its turns.
  */
-export function waitInLine(): Promise<void> {
+export function waitInWorkQueue(): Promise<void> {
   lastInLine = lastInLine.then(async () => {
-    for (let turn = 0; turn < TURNS_OF_A_REQUEST; turn++) await nextTurn()
+    for (let turn = 0; turn < TURNS_OF_A_REQUEST; turn++) await yieldToEventLoop()
   })
   return lastInLine
 }
@@ -31,7 +31,7 @@ export function createPause(): () => Promise<void> {
   let begun = performance.now()
   return async () => {
     if (performance.now() - begun < BREATH_MS) return
-    await waitInLine()
+    await waitInWorkQueue()
     begun = performance.now()
   }
 }
@@ -46,7 +46,7 @@ export async function runCancellable<T>(steps: Task<T>, isStale: () => boolean):
     const step = steps.next()
     if (step.done) return step.value
     if (performance.now() - begun < BREATH_MS) continue
-    await waitInLine()
+    await waitInWorkQueue()
     if (isStale()) return undefined
     begun = performance.now()
   }

@@ -9,10 +9,10 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { mapTask } from '../base/task.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
-import { type Checker, fileContextOf, type LookupSources } from './checker.ts'
+import { type Checker, createFileContext, type LookupSources } from './checker.ts'
 import type { OpenDocuments } from './documents.ts'
-import { mostDiagnostics } from './most-diagnostics.ts'
-import { placeDiagnostic } from './place-diagnostic.ts'
+import { limitDiagnostics } from './most-diagnostics.ts'
+import { moveDiagnostic } from './place-diagnostic.ts'
 import type { Scopes } from './scopes.ts'
 import { createPause, runCancellable } from './turn.ts'
 import type { Workspace } from './workspace.ts'
@@ -50,7 +50,7 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
     const json = JSON.stringify(diagnostics)
     if (json === (sent.get(uri) ?? NONE)) return diagnostics
     sent.set(uri, json)
-    const params = { uri, diagnostics: mostDiagnostics(diagnostics) }
+    const params = { uri, diagnostics: limitDiagnostics(diagnostics) }
     await connection.sendNotification(PublishDiagnosticsNotification.type, params)
     return diagnostics
   }
@@ -91,12 +91,12 @@ async function findDiagnostics(
   const { options, silent } = await scopes.of(uri)
   const file = (await workspace.whenRead(uri)).files.get(uri)
   if (silent || !file || !workspace.isChecked(uri) || isLargeData(file)) return []
-  const fileContext = fileContextOf(sources, uri, options)
+  const fileContext = createFileContext(sources, uri, options)
   const checking = mapTask(file.stream().documents, function* (at) {
     const { problems, diagnostics } = yield* checker.asTask(uri, at, fileContext)
     return problems.flatMap((problem, index) => {
       const diagnostic = diagnostics[index]
-      return diagnostic ? [placeDiagnostic(diagnostic, problem, at.line, fileContext.locate)] : []
+      return diagnostic ? [moveDiagnostic(diagnostic, problem, at.line, fileContext.locate)] : []
     })
   })
   const ofDocuments = await runCancellable(checking, isStale)

@@ -1,13 +1,13 @@
 import type { Task } from '../base/task.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { readWritten } from '../workspace/snapshot.ts'
+import { preloadWritten } from '../workspace/snapshot.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { DownloadCache } from './download-cache.ts'
 import type { Environment } from './environment.ts'
 import { isChartYaml } from './file-kinds.ts'
 import type { ListedFiles, ListFiles } from './file-source.ts'
-import { createStore, type FileStore } from './file-store.ts'
+import { createFileStore, type FileStore } from './file-store.ts'
 import type { Progress } from './progress.ts'
 import { createPause, runCancellable } from './turn.ts'
 
@@ -82,7 +82,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   const listListeners: ((files: ListedFiles) => void)[] = []
   const versions = new Map<string, string | undefined>()
   const begin = (folders: readonly string[], wasAsked = false): Reading => ({
-    store: createStore(folders, host.configurationFor, documents, downloadCache.contains),
+    store: createFileStore(folders, host.configurationFor, documents, downloadCache.contains),
     isRead: false,
     wasAsked,
   })
@@ -104,7 +104,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       const snapshot = snapshotOf(uri)
       yield* (yield* snapshot.deployments()).cover()
       // The first hover would otherwise have to read all objects. Later ones find most of them read.
-      if (!now.store.groupOf(uri).lastBuilt) yield* readWritten(snapshot)
+      if (!now.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
       if (snapshot !== snapshotOf(uri)) continue
       if (now.isRead) now.store.groupOf(uri).lastBuilt = snapshot
       return true

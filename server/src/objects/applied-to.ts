@@ -2,8 +2,8 @@ import { builtInResources, extraResources } from '../kubernetes/resources.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
 import { displayText } from '../yaml/placeholder.ts'
 import type { MappingNode } from '../yaml/tree.ts'
-import { withText } from './changed-tree.ts'
-import { createObject, type KubernetesObject } from './object.ts'
+import { withTextAt } from './changed-tree.ts'
+import { createKubernetesObject, type KubernetesObject } from './object.ts'
 
 /**
  * The namespace that files are applied to, as long as it is unknown. Objects that name no namespace are in it. No
@@ -15,31 +15,31 @@ export const FILES_NAMESPACE = 'the namespace of these files'
 export const FILES_NAMESPACE_REASON = 'the namespace that these files are applied to'
 
 /** "shop/web", or "web" if the namespace is unknown. Template values are {{…}}. */
-export const titleIn = (namespace: string, name: string): string =>
+export const formatNamespacedName = (namespace: string, name: string): string =>
   displayText(namespace === FILES_NAMESPACE ? name : `${namespace}/${name}`)
 
 /** The object after its file is applied to a namespace. Returns the same object if it has one, or needs none. */
-export function appliedTo(object: KubernetesObject, namespace: string): KubernetesObject {
+export function applyToNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
   const root = isNamespaced(object) ? withNamespace(object.root, namespace) : object.root
-  return root === object.root ? object : createObject({ ...object, root })
+  return root === object.root ? object : createKubernetesObject({ ...object, root })
 }
 
 /** The object with a namespace, if it needs one and names none. */
 export function inDefaultNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
   const root = isNamespaced(object) ? withNamespace(object.root, namespace) : object.root
-  return root === object.root ? object : createObject({ ...object, root })
+  return root === object.root ? object : createKubernetesObject({ ...object, root })
 }
 
 /** The object after a kustomization sets its namespace, which replaces that in the file, and the name of a Namespace. */
 export function inTargetNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
   const field = object.kind === 'Namespace' ? 'name' : 'namespace'
   if (field === 'namespace' ? !isNamespaced(object) : namespace === '') return object
-  return createObject({ ...object, root: withText(object.root, ['metadata', field], namespace) })
+  return createKubernetesObject({ ...object, root: withTextAt(object.root, ['metadata', field], namespace) })
 }
 
 /** Whether the object depends on the namespace that its file is applied to. */
 export const dependsOnTargetNamespace = (object: KubernetesObject): boolean =>
-  appliedTo(object, FILES_NAMESPACE) !== object
+  applyToNamespace(object, FILES_NAMESPACE) !== object
 
 const CLUSTER_SCOPED: ReadonlySet<string> = new Set(
   [...builtInResources, ...extraResources].flatMap(({ group, kind, namespaced }) =>
@@ -57,5 +57,5 @@ function withNamespace(root: MappingNode, namespace: string): MappingNode {
   const metadata = deref(fieldOf(root, 'metadata')?.value)
   const written = metadata?.type === 'mapping' ? deref(fieldOf(metadata, 'namespace')?.value) : undefined
   if (written && !(written.type === 'scalar' && written.text === '')) return root
-  return withText(root, ['metadata', 'namespace'], namespace)
+  return withTextAt(root, ['metadata', 'namespace'], namespace)
 }

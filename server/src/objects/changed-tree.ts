@@ -8,7 +8,11 @@ export type FieldChange = (old: Node | undefined) => Node | undefined
  * The mapping with another value at the path, if the mappings above it exist. Lists on the way are changed in each item.
  * Returns the same mapping if nothing changes.
  */
-export function changedAt(root: MappingNode, [key = '', ...rest]: readonly string[], change: FieldChange): MappingNode {
+export function changeFieldAt(
+  root: MappingNode,
+  [key = '', ...rest]: readonly string[],
+  change: FieldChange,
+): MappingNode {
   const field = fieldOf(root, key)
   const old = deref(field?.value)
   const value = rest.length === 0 ? change(old) : old && changedBelow(old, rest, change)
@@ -16,21 +20,21 @@ export function changedAt(root: MappingNode, [key = '', ...rest]: readonly strin
   if (field && !field.merged) {
     return { ...root, entries: root.entries.map(entry => (entry === field.entry ? { ...entry, value } : entry)) }
   }
-  return { ...root, entries: [...root.entries, { ...NOWHERE, key: scalar(key), value }] }
+  return { ...root, entries: [...root.entries, { ...NOWHERE, key: createScalarNode(key), value }] }
 }
 
 function changedBelow(node: Node, path: readonly string[], change: FieldChange): Node {
-  if (node.type === 'mapping') return changedAt(node, path, change)
+  if (node.type === 'mapping') return changeFieldAt(node, path, change)
   return node.type === 'sequence' ? changedItems(node, item => item && changedBelow(item, path, change)) : node
 }
 
-export const withText = (root: MappingNode, path: readonly string[], text: string): MappingNode =>
-  changedAt(root, path, old => scalar(text, old))
+export const withTextAt = (root: MappingNode, path: readonly string[], text: string): MappingNode =>
+  changeFieldAt(root, path, old => createScalarNode(text, old))
 
 /** The place of new nodes, which the file does not contain. */
 const NOWHERE = { start: 0, end: 0 }
 
-export const scalar = (text: string, { start, end } = NOWHERE): ScalarNode => ({
+export const createScalarNode = (text: string, { start, end } = NOWHERE): ScalarNode => ({
   type: 'scalar',
   style: 'plain',
   text,
@@ -40,21 +44,24 @@ export const scalar = (text: string, { start, end } = NOWHERE): ScalarNode => ({
 })
 
 /** The mapping with these texts as fields. */
-export function withTexts(old: MappingNode | undefined, texts: readonly (readonly [string, string])[]): MappingNode {
+export function withTextFields(
+  old: MappingNode | undefined,
+  texts: readonly (readonly [string, string])[],
+): MappingNode {
   const mapping: MappingNode = old ?? { type: 'mapping', flow: false, entries: [], open: false, ...NOWHERE }
   const changed = new Map<Entry, Entry>()
   const added: Entry[] = []
   for (const [key, text] of new Map(texts)) {
     const field = fieldOf(mapping, key)
-    const value = scalar(text, deref(field?.value))
+    const value = createScalarNode(text, deref(field?.value))
     if (field && !field.merged) changed.set(field.entry, { ...field.entry, value })
-    else added.push({ ...NOWHERE, key: scalar(key), value })
+    else added.push({ ...NOWHERE, key: createScalarNode(key), value })
   }
   return { ...mapping, entries: [...mapping.entries.map(entry => changed.get(entry) ?? entry), ...added] }
 }
 
 /** Changes each item of a list. */
-export const eachItem =
+export const changeEachItem =
   (change: FieldChange): FieldChange =>
   old =>
     old?.type === 'sequence' ? changedItems(old, change) : old
@@ -74,7 +81,7 @@ export const replaceTexts =
   old => {
     if (old?.type === 'sequence') return changedItems(old, replaceTexts(rename))
     const text = old?.type === 'scalar' ? rename(old.text) : ''
-    return old?.type !== 'scalar' || text === old.text ? old : scalar(text, old)
+    return old?.type !== 'scalar' || text === old.text ? old : createScalarNode(text, old)
   }
 
 /** The text of a field; "" if it has none. */

@@ -3,10 +3,10 @@
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { nodeAt } from '../yaml/locate.ts'
 import { atEntry, atValue, type Path, type Place } from '../yaml/path.ts'
-import { toValue } from '../yaml/value.ts'
-import { titleIn } from './applied-to.ts'
+import { nodeToValue } from '../yaml/value.ts'
+import { formatNamespacedName } from './applied-to.ts'
 import type { KubernetesObject } from './object.ts'
-import { readerOf } from './struct-reader.ts'
+import { createReader } from './struct-reader.ts'
 
 export interface Versions<T> {
   before: T
@@ -19,7 +19,7 @@ export const VERSIONS: readonly Version[] = ['before', 'after']
 
 export const otherVersion = (version: Version): Version => (version === 'before' ? 'after' : 'before')
 
-export const forVersions = <T>(make: (version: Version) => T): Versions<T> => ({
+export const mapVersions = <T>(make: (version: Version) => T): Versions<T> => ({
   before: make('before'),
   after: make('after'),
 })
@@ -48,23 +48,23 @@ export interface ObjectChanges {
 }
 
 /** "Role shop/reader" */
-export function objectTitle({ kind = 'Object', root }: KubernetesObject): string {
-  const metadata = readerOf(root, []).struct('metadata')
+export function formatKindAndName({ kind = 'Object', root }: KubernetesObject): string {
+  const metadata = createReader(root, []).struct('metadata')
   const [namespace, name] = [metadata?.text('namespace'), metadata?.text('name') ?? '']
-  return `${kind} ${namespace ? titleIn(namespace, name) : name}`.trimEnd()
+  return `${kind} ${namespace ? formatNamespacedName(namespace, name) : name}`.trimEnd()
 }
 
 /** `identityOf` is equal for the two versions of an object. */
 export function createObjectChanges(
   objects: Versions<readonly KubernetesObject[]>,
-  identityOf: (object: KubernetesObject) => string = objectTitle,
+  identityOf: (object: KubernetesObject) => string = formatKindAndName,
 ): ObjectChanges {
-  const byIdentity = forVersions(version =>
+  const byIdentity = mapVersions(version =>
     once(() => new Map(objects[version].map(object => [object.memo(identityOf), object]))),
   )
   const counterpart: ObjectChanges['counterpart'] = (version, object) =>
     byIdentity[otherVersion(version)]().get(object.memo(identityOf))
-  const causeIn = forVersions(version =>
+  const causeIn = mapVersions(version =>
     memoizeByObject((object: KubernetesObject) =>
       memoize((steps: string): Cause => {
         const relativePath: Path = JSON.parse(steps)
@@ -111,7 +111,7 @@ export function createObjectChanges(
 /** In a document that go-yaml rejects, aliases can form a cycle or expand without limit. */
 const contentOf = memoizeByObject(({ root, document }: KubernetesObject): unknown => {
   if (document.problems.length > 0) return document.text
-  const value = toValue(root)
+  const value = nodeToValue(root)
   try {
     keyOf(value)
     return value

@@ -1,6 +1,6 @@
 import type { Path } from '../yaml/path.ts'
 import type { Labels } from './selectors.ts'
-import { readerOf, type StructReader } from './struct-reader.ts'
+import { createReader, type StructReader } from './struct-reader.ts'
 
 /** metav1.ObjectMeta after decoding: the fields that files contain and the server validates. */
 export interface ObjectMeta {
@@ -34,7 +34,7 @@ export interface OwnerReference {
 
 /** `object` reads the object that has the metadata. */
 export function readObjectMeta(object: StructReader): ObjectMeta {
-  const reader = object.struct('metadata') ?? readerOf(undefined, [...object.path, 'metadata'])
+  const reader = object.struct('metadata') ?? createReader(undefined, [...object.path, 'metadata'])
   const meta = {
     path: reader.path,
     name: reader.text('name'),
@@ -50,8 +50,8 @@ export function readObjectMeta(object: StructReader): ObjectMeta {
   return { ...meta, incomplete }
 }
 
-function readOwner({ node, path, index }: { node: Parameters<typeof readerOf>[0]; path: Path; index: number }) {
-  const reader = readerOf(node, path)
+function readOwner({ node, path, index }: { node: Parameters<typeof createReader>[0]; path: Path; index: number }) {
+  const reader = createReader(node, path)
   return {
     index,
     path,

@@ -3,7 +3,7 @@ import { createMemo } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded.ts'
-import { spanOf } from '../yaml/locate.ts'
+import { spanOfPlace } from '../yaml/locate.ts'
 import type { Path, Place } from '../yaml/path.ts'
 import type { MappingNode, Span } from '../yaml/tree.ts'
 
@@ -70,12 +70,15 @@ export interface WrittenSpan {
 }
 
 /** Where a place of an object is written: in its own file, in a patch, or in a template or its values. */
-export function sourceOf(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
+export function findWrittenPlace(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
   const relativePath = at.path.slice(object.path.length)
   const patch = object.patches?.findLast(({ path }) => isSamePath(path, relativePath.slice(0, path.length)))
   if (patch)
-    return sourceOf(patch.object, { part: at.part, path: [...patch.at, ...relativePath.slice(patch.path.length)] })
-  const written = object.rendered?.sourceOf(at.span ?? spanOf(object.document.root, at))
+    return findWrittenPlace(patch.object, {
+      part: at.part,
+      path: [...patch.at, ...relativePath.slice(patch.path.length)],
+    })
+  const written = object.rendered?.sourceOf(at.span ?? spanOfPlace(object.document.root, at))
   return written ? { object: written.object, at: { ...at, span: written.span } } : { object, at }
 }
 
@@ -86,7 +89,7 @@ export interface AddedLabels {
 }
 
 /** An object that caches values computed from it. */
-export function createObject(given: Omit<KubernetesObject, 'memo'>): KubernetesObject {
+export function createKubernetesObject(given: Omit<KubernetesObject, 'memo'>): KubernetesObject {
   // A spread that adds a property gives each object a shape of its own in V8, which slows down all code that reads them.
   const object: KubernetesObject = Object.assign({}, given, {
     memo: <T>(work: (object: KubernetesObject) => T): T => memo(work),
@@ -96,14 +99,15 @@ export function createObject(given: Omit<KubernetesObject, 'memo'>): KubernetesO
 }
 
 /** Whether the object may differ from what is written: it is a template or a patch, or some text is unreadable. */
-export const canDiffer = ({ document, root }: Pick<KubernetesObject, 'document' | 'root'>): boolean =>
+export const canDifferFromText = ({ document, root }: Pick<KubernetesObject, 'document' | 'root'>): boolean =>
   document.template || document.problems.length > 0 || root.open
 
 /** Whether something changes the object in an unknown way before the cluster gets it. */
 export const hasUnknownChanges = ({ changedBy }: KubernetesObject): boolean => changedBy !== undefined
 
 /** Whether the cluster gets exactly this object. */
-export const isFinal = (object: KubernetesObject): boolean => !canDiffer(object) && !hasUnknownChanges(object)
+export const isFinalObject = (object: KubernetesObject): boolean =>
+  !canDifferFromText(object) && !hasUnknownChanges(object)
 
 /** The labels that each matchLabels of the object gets in addition to its text, also one that a fix adds. */
 export const labelsAddedToSelectors = ({ addedLabels = [] }: KubernetesObject): ReadonlyMap<string, string> =>

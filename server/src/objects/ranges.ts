@@ -1,5 +1,5 @@
 import type { Range } from '../api/text.ts'
-import { locatorOf } from '../yaml/locate.ts'
+import { createNodeLocator } from '../yaml/locate.ts'
 import type { Place } from '../yaml/path.ts'
 import type { Span } from '../yaml/tree.ts'
 import type { KubernetesObject } from './object.ts'
@@ -8,9 +8,9 @@ import type { KubernetesObject } from './object.ts'
 export type FindRange = (place: Place, extent?: 'all' | 'line') => Range
 
 /** For many places of one object at once. */
-export function rangeFinder(object: KubernetesObject): FindRange {
+export function createRangeFinder(object: KubernetesObject): FindRange {
   const { root, text } = object.document
-  const { spanOf } = locatorOf(root)
+  const { spanOf } = createNodeLocator(root)
   return (place, extent = 'all') => {
     const span = place.span ?? spanOf(place)
     return object.toRange(extent === 'all' ? span : firstLineOf(text, span))
@@ -23,4 +23,4 @@ function firstLineOf(text: string, { start, end }: Span): Span {
 }
 
 /** One place of an object. */
-export const rangeOfPlace = (object: KubernetesObject, place: Place): Range => rangeFinder(object)(place)
+export const rangeOfPlace = (object: KubernetesObject, place: Place): Range => createRangeFinder(object)(place)

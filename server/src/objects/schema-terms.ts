@@ -1,5 +1,5 @@
 import type { FeatureGate } from '../kubernetes/feature-gates.ts'
-import { type Minor, minorOf } from '../kubernetes/version.ts'
+import { type Minor, minorOfVersion } from '../kubernetes/version.ts'
 import type { Path } from '../yaml/path.ts'
 
 /**
@@ -51,92 +51,93 @@ export type SchemaType = 'string' | 'boolean' | 'integer' | 'array' | 'object'
 /** A schema whose values have this type in TypeScript. `value` only exists for the compiler. */
 export type SchemaOf<Value> = Schema & { value?: Value }
 
-export const text = (description: string): SchemaOf<string> => ({ type: ['string', 'null'], description })
+export const textSchema = (description: string): SchemaOf<string> => ({ type: ['string', 'null'], description })
 
-export const enumeration = (description: string, values: Readonly<Record<string, string>>): SchemaOf<string> => ({
-  ...text(description),
+export const enumSchema = (description: string, values: Readonly<Record<string, string>>): SchemaOf<string> => ({
+  ...textSchema(description),
   'x-values': values,
 })
 
-export const bool = (description: string): SchemaOf<boolean> => ({ type: ['boolean', 'null'], description })
+export const boolSchema = (description: string): SchemaOf<boolean> => ({ type: ['boolean', 'null'], description })
 
-export const integer = (description: string): SchemaOf<number> => ({ type: ['integer', 'null'], description })
+export const integerSchema = (description: string): SchemaOf<number> => ({ type: ['integer', 'null'], description })
 
 const INT32 = { minimum: -(2 ** 31), maximum: 2 ** 31 - 1 }
 
-export const int32 = (description: string): SchemaOf<number> => ({ ...integer(description), ...INT32 })
+export const int32Schema = (description: string): SchemaOf<number> => ({ ...integerSchema(description), ...INT32 })
 
 /** intstr.IntOrString: a 32-bit number or a string. */
-export const intOrString = (description: string): Schema => ({
+export const intOrStringSchema = (description: string): Schema => ({
   type: ['string', 'integer', 'null'],
   description,
   ...INT32,
 })
 
-export const time = (description: string): Schema => ({ ...text(description), format: 'date-time' })
+export const timeSchema = (description: string): Schema => ({ ...textSchema(description), format: 'date-time' })
 
-export const list = <Value>(description: string, items: SchemaOf<Value>): SchemaOf<Value[]> => ({
+export const listSchema = <Value>(description: string, items: SchemaOf<Value>): SchemaOf<Value[]> => ({
   type: ['array', 'null'],
   description,
   items,
 })
 
-export const texts = (description: string, item: string): SchemaOf<string[]> => list(description, text(item))
+export const textListSchema = (description: string, item: string): SchemaOf<string[]> =>
+  listSchema(description, textSchema(item))
 
-export const struct = (description: string, properties: Record<string, Schema>): SchemaOf<object> => ({
+export const structSchema = (description: string, properties: Record<string, Schema>): SchemaOf<object> => ({
   type: ['object', 'null'],
   description,
   properties,
   additionalProperties: false,
 })
 
-export const textMap = (description: string, value: string): Schema => ({
+export const textMapSchema = (description: string, value: string): Schema => ({
   type: ['object', 'null'],
   description,
-  additionalProperties: text(value),
+  additionalProperties: textSchema(value),
 })
 
 /** A mapping with any content. */
-export const anyStruct = (description: string): Schema => ({ type: ['object', 'null'], description })
+export const anyStructSchema = (description: string): Schema => ({ type: ['object', 'null'], description })
 
-export const since = <S extends Schema>(version: string, schema: S): S => ({ ...schema, 'x-since': version })
+export const sinceVersion = <S extends Schema>(version: string, schema: S): S => ({ ...schema, 'x-since': version })
 
-export const until = <S extends Schema>(version: string, schema: S): S => ({ ...schema, 'x-until': version })
+export const untilVersion = <S extends Schema>(version: string, schema: S): S => ({ ...schema, 'x-until': version })
 
 /** `value` is what the server stores if the field is unset. */
-export const defaulted = <S extends Schema, const Value extends Schema['default']>(value: Value, schema: S) => ({
+export const withDefault = <S extends Schema, const Value extends Schema['default']>(value: Value, schema: S) => ({
   ...schema,
   default: value,
 })
 
 /** The server drops the field while the feature gate is off. */
-export const gated = <S extends Schema>(gate: FeatureGate, schema: S) => ({ ...schema, 'x-gate': gate })
+export const withFeatureGate = <S extends Schema>(gate: FeatureGate, schema: S) => ({ ...schema, 'x-gate': gate })
 
-export const constrained = (constraints: Constraints, schema: Schema): Schema => ({
+export const withConstraints = (constraints: Constraints, schema: Schema): Schema => ({
   ...schema,
   'x-constraints': constraints,
 })
 
-export const byServer = (schema: Schema): Schema => ({ ...schema, readOnly: true })
+export const setByServer = (schema: Schema): Schema => ({ ...schema, readOnly: true })
 
 /** The words of a schema about the versions that have a field. */
 export type FieldVersions = Pick<Schema, 'x-since' | 'x-until'>
 
 /** Whether a version has a field. */
-export const isIn = (minor: Minor, { 'x-since': since, 'x-until': until }: FieldVersions): boolean =>
-  (since === undefined || minorOf(since) <= minor) && (until === undefined || minor < minorOf(until))
+export const isFieldInVersion = (minor: Minor, { 'x-since': since, 'x-until': until }: FieldVersions): boolean =>
+  (since === undefined || minorOfVersion(since) <= minor) && (until === undefined || minor < minorOfVersion(until))
 
 /** The schema with the fields that a version has. */
-export function schemaIn(minor: Minor, schema: Schema): Schema {
+export function schemaForVersion(minor: Minor, schema: Schema): Schema {
   const { properties, items } = schema
   return {
     ...schema,
-    ...(items && { items: schemaIn(minor, items) }),
+    ...(items && { items: schemaForVersion(minor, items) }),
     ...(properties && {
       properties: Object.fromEntries(
         Object.entries(properties)
-          .filter(([, field]) => isIn(minor, field))
-          .map(([key, field]) => [key, schemaIn(minor, field)]),
+          .filter(([, field]) => isFieldInVersion(minor, field))
+          .map(([key, field]) => [key, schemaForVersion(minor, field)]),
       ),
     }),
   }

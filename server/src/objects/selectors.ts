@@ -1,5 +1,5 @@
 import type { Path } from '../yaml/path.ts'
-import { readerOf, type StructReader } from './struct-reader.ts'
+import { createReader, type StructReader } from './struct-reader.ts'
 
 /**
  * metav1.LabelSelector after decoding. Objects must meet all conditions; without conditions, every object matches. Strings
@@ -30,13 +30,13 @@ export const selectsAll = ({ matchLabels, matchExpressions, incomplete }: LabelS
   matchLabels.size === 0 && matchExpressions.length === 0 && !incomplete
 
 /** Whether an object with these labels is selected: LabelSelectorAsSelector and Requirement.Matches of apimachinery. */
-export const selects = (selector: LabelSelector, labels: Labels): boolean => {
+export const selectsLabels = (selector: LabelSelector, labels: Labels): boolean => {
   for (const [key, value] of selector.matchLabels) if (labels.get(key) !== value) return false
-  return selector.matchExpressions.every(requirement => meets(labels, requirement))
+  return selector.matchExpressions.every(requirement => meetsRequirement(labels, requirement))
 }
 
 /** Tests one condition. A missing label is "not in" every list; an unknown operator matches nothing. */
-export function meets(
+export function meetsRequirement(
   labels: Labels,
   { key, operator, values }: Pick<SelectorRequirement, 'key' | 'operator' | 'values'>,
 ): boolean {
@@ -55,9 +55,9 @@ export function meets(
   }
 }
 
-export function readSelector(reader: StructReader): LabelSelector {
+export function readLabelSelector(reader: StructReader): LabelSelector {
   const matchLabels = reader.textMap('matchLabels')
-  const requirements = reader.items('matchExpressions').map(item => readRequirement(readerOf(item.node, item.path)))
+  const requirements = reader.items('matchExpressions').map(item => readRequirement(createReader(item.node, item.path)))
   return {
     path: reader.path,
     matchLabels,

@@ -8,5 +8,5 @@ export interface SourceDocument {
   document: StreamDocument
 }
 
-export const sourceDocuments = (texts: readonly SourceText[]): SourceDocument[] =>
+export const listSourceDocuments = (texts: readonly SourceText[]): SourceDocument[] =>
   texts.flatMap(({ uri, text }) => parseStream(text).documents.map(document => ({ uri, document })))

@@ -37,7 +37,7 @@ export interface StructReader {
 
 type ValueNode = ReturnType<typeof deref>
 
-export const readerOf = (node: Node | undefined, path: Path): StructReader => new NodeReader(deref(node), path)
+export const createReader = (node: Node | undefined, path: Path): StructReader => new NodeReader(deref(node), path)
 
 /** A class, because closures would need fifteen functions for each of thousands of structs. */
 class NodeReader implements StructReader {
@@ -50,8 +50,8 @@ class NodeReader implements StructReader {
     readonly path: Path,
   ) {
     this.#mapping = node?.type === 'mapping' ? node : undefined
-    this.empty = this.#mapping ? isEmptyStruct(this.#mapping) : isNothing(node)
-    this.#incomplete = this.#mapping ? this.#mapping.open || mergesPlaceholder(this.#mapping) : !isNothing(node)
+    this.empty = this.#mapping ? isEmptyStruct(this.#mapping) : isUnsetNode(node)
+    this.#incomplete = this.#mapping ? this.#mapping.open || mergesPlaceholder(this.#mapping) : !isUnsetNode(node)
   }
 
   given(key: string): boolean {
@@ -102,13 +102,13 @@ class NodeReader implements StructReader {
   }
 
   structs(key: string): StructReader[] {
-    return this.items(key).map(({ node, path }) => readerOf(node, path))
+    return this.items(key).map(({ node, path }) => createReader(node, path))
   }
 
   struct(key: string): StructReader | undefined {
     const node = this.#at(key)
     if (!node) return undefined
-    return node.type === 'mapping' ? readerOf(node, [...this.path, key]) : this.#lost(undefined)
+    return node.type === 'mapping' ? createReader(node, [...this.path, key]) : this.#lost(undefined)
   }
 
   incomplete(): boolean {
@@ -122,7 +122,7 @@ class NodeReader implements StructReader {
 
   #at(key: string): ValueNode {
     const node = this.#mapping && deref(fieldOf(this.#mapping, key)?.value)
-    return isNothing(node) ? undefined : node
+    return isUnsetNode(node) ? undefined : node
   }
 
   #scalar<T>(key: string, take: (value: unknown, text: string) => T | undefined): T | undefined {
@@ -156,7 +156,7 @@ const int32Value = (value: unknown): number | undefined =>
 
 /** A list item or map value: null is ""; template placeholders are kept. undefined: the wrong type. */
 function decodeString(node: ValueNode): string | undefined {
-  if (isNothing(node)) return ''
+  if (isUnsetNode(node)) return ''
   return node?.type === 'scalar' ? textValue(node.value, node.text) : undefined
 }
 
@@ -187,5 +187,5 @@ const isEmptyStruct = (mapping: MappingNode): boolean =>
   (mapping.entries.every(({ key }) => isMergeKey(key)) && fieldsOf(mapping).all.length === 0)
 
 /** Missing or null, and not filled in by a template. */
-export const isNothing = (node: ValueNode): boolean =>
+export const isUnsetNode = (node: ValueNode): boolean =>
   node === undefined || (node.type === 'scalar' && node.value === null && !hasPlaceholder(node.text))

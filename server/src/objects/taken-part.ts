@@ -1,27 +1,28 @@
 /** The tree of a template that is not rendered has all of its branches. */
 
-import { isDeep } from '../yaml/deep.ts'
-import { type Branch, branchesIn } from '../yaml/template/branches.ts'
-import { findParts } from '../yaml/template/find-parts.ts'
-import { regionsOf } from '../yaml/template/regions.ts'
+import { isDeepTree } from '../yaml/deep.ts'
+import { type Branch, createBranchFinder } from '../yaml/template/branches.ts'
+import { findTemplateParts } from '../yaml/template/find-parts.ts'
+import { pairTemplateRegions } from '../yaml/template/regions.ts'
 import type { Node, Span } from '../yaml/tree.ts'
-import { createObject, type KubernetesObject } from './object.ts'
-import { readerOf } from './struct-reader.ts'
+import { createKubernetesObject, type KubernetesObject } from './object.ts'
+import { createReader } from './struct-reader.ts'
 
-export const regionsIn = ({ document }: KubernetesObject) => regionsOf(findParts(document.text))
+export const findTemplateRegions = ({ document }: KubernetesObject) =>
+  pairTemplateRegions(findTemplateParts(document.text))
 const UNSEEN: Branch = ['a condition in a document that was not read']
 
 /** The object with some of the branches; its document starts in `before`. Returns the same object if nothing is omitted. */
-export function takenPart(
+export function keepTakenBranches(
   object: KubernetesObject,
   isTaken: (branch: Branch) => boolean,
   before: Branch = [],
 ): KubernetesObject | undefined {
-  const branchAt = branchesIn(object.document.text, before)
+  const branchAt = createBranchFinder(object.document.text, before)
   let isWhole = true
   const isKept = ({ start }: Span): boolean => {
     const branch = branchAt(start)
-    const is = isTaken(branch.length === 0 && object.memo(regionsIn).at(start).id !== 0 ? UNSEEN : branch)
+    const is = isTaken(branch.length === 0 && object.memo(findTemplateRegions).at(start).id !== 0 ? UNSEEN : branch)
     isWhole &&= is
     return is
   }
@@ -31,9 +32,9 @@ export function takenPart(
   }
   const kept = <T extends Span & { value: Node }>(parts: T[]): T[] =>
     parts.filter(isKept).map(part => ({ ...part, value: taken(part.value) }))
-  if (isDeep(object.root)) return isTaken(UNSEEN) ? object : undefined
+  if (isDeepTree(object.root)) return isTaken(UNSEEN) ? object : undefined
   const root = taken(object.root)
   if (isWhole) return object
-  const kind = readerOf(root, []).optionalText('kind')
-  return root.entries.length > 0 ? createObject({ ...object, root, kind: kind ?? object.kind }) : undefined
+  const kind = createReader(root, []).optionalText('kind')
+  return root.entries.length > 0 ? createKubernetesObject({ ...object, root, kind: kind ?? object.kind }) : undefined
 }

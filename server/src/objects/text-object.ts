@@ -1,10 +1,10 @@
 import type { StreamDocument } from '../yaml/document.ts'
-import { rangeOf } from '../yaml/lines.ts'
-import { createObject, type KubernetesObject } from './object.ts'
+import { rangeOfSpan } from '../yaml/lines.ts'
+import { createKubernetesObject, type KubernetesObject } from './object.ts'
 
 /** The text of a document as an object, because its comments and syntax errors belong to no other one. */
-export const textObject = (uri: string, document: StreamDocument): KubernetesObject =>
-  createObject({
+export const createTextObject = (uri: string, document: StreamDocument): KubernetesObject =>
+  createKubernetesObject({
     uri,
     index: document.index,
     outer: document.document,
@@ -14,5 +14,5 @@ export const textObject = (uri: string, document: StreamDocument): KubernetesObj
     outerPath: [],
     apiVersion: undefined,
     kind: undefined,
-    toRange: span => rangeOf(document, span),
+    toRange: span => rangeOfSpan(document, span),
   })

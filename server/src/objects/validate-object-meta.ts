@@ -1,12 +1,12 @@
-import { type FieldError, invalidValue, required } from '../kubernetes/field-error.ts'
-import { generatedName, type NameRule } from '../kubernetes/name-rules.ts'
+import { type FieldError, invalidValueError, requiredError } from '../kubernetes/field-error.ts'
+import { exampleGeneratedName, type NameRule } from '../kubernetes/name-rules.ts'
 import { isAnnotationKey, isDns1123Label, isLabelKey, utf8Length } from '../kubernetes/names.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import type { ObjectMeta } from './object-meta.ts'
-import { type OwnerFault, ownerErrors } from './validate-owners.ts'
-import { labelErrors } from './validate-selector.ts'
+import { type OwnerFault, validateOwnerReferences } from './validate-owners.ts'
+import { validateLabels } from './validate-selector.ts'
 
 export type ObjectMetaFault =
   | { fault: 'name-missing' }
@@ -38,9 +38,9 @@ export function validateObjectMeta(meta: ObjectMeta, rules: ObjectMetaRules): Ob
   return [
     ...nameErrors(meta, rules.name),
     ...(rules.namespaced ? namespaceErrors(meta) : []),
-    ...labelErrors(meta.labels, [...meta.path, 'labels'], 'metadata.labels'),
+    ...validateLabels(meta.labels, [...meta.path, 'labels'], 'metadata.labels'),
     ...annotationErrors(meta),
-    ...ownerErrors(meta, rules.version),
+    ...validateOwnerReferences(meta, rules.version),
     ...finalizerErrors(meta),
     ...(rules.old ? uidErrors(meta, rules.old) : []),
   ]
@@ -56,10 +56,10 @@ function nameErrors(meta: ObjectMeta, rule: NameRule): ObjectMetaError[] {
   }
   if (name === '' && prefix === '') {
     if (incomplete) return errors
-    const error = required('metadata.name', atEntry(meta.path), 'name or generateName is required')
+    const error = requiredError('metadata.name', atEntry(meta.path), 'name or generateName is required')
     return [{ fault: 'name-missing', ...error }]
   }
-  const made = name === '' ? generatedName(prefix) : name
+  const made = name === '' ? exampleGeneratedName(prefix) : name
   if (hasPlaceholder(made) || rule.isName(made)) return errors
   const place = name === '' ? at : atValue([...meta.path, 'name'])
   return [...errors, { fault: 'name-invalid', name: made, rule, type: 'Invalid', path: 'metadata.name', at: place }]
@@ -102,7 +102,7 @@ function finalizerErrors({ finalizers, path }: ObjectMeta): ObjectMetaError[] {
       errors.push({ fault: 'finalizer-unqualified', finalizer, type: 'Invalid', path: 'metadata.finalizers', at })
     }
     if (!finalizer.includes('/') && !STANDARD_FINALIZERS.includes(finalizer)) {
-      const error = invalidValue(`metadata.finalizers[${i}]`, at, finalizer, detail)
+      const error = invalidValueError(`metadata.finalizers[${i}]`, at, finalizer, detail)
       errors.push({ fault: 'finalizer-unqualified', finalizer, ...error })
     }
   }
@@ -116,6 +116,6 @@ function finalizerErrors({ finalizers, path }: ObjectMeta): ObjectMetaError[] {
 /** Only if both files contain it, because the server sets it. */
 function uidErrors({ uid, path }: ObjectMeta, old: ObjectMeta): ObjectMetaError[] {
   if (uid === '' || old.uid === '' || uid === old.uid || hasPlaceholder(uid) || hasPlaceholder(old.uid)) return []
-  const error = invalidValue('metadata.uid', atValue([...path, 'uid']), uid, 'field is immutable')
+  const error = invalidValueError('metadata.uid', atValue([...path, 'uid']), uid, 'field is immutable')
   return [{ fault: 'uid-changed', ...error }]
 }

@@ -1,4 +1,4 @@
-import { type FieldError, invalidValue, required } from '../kubernetes/field-error.ts'
+import { type FieldError, invalidValueError, requiredError } from '../kubernetes/field-error.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
@@ -22,7 +22,7 @@ const WITH_INDEX: Minor = 37
 const WITHOUT_FIELD: Minor = 34
 
 /** ValidateOwnerReferences of apimachinery, pkg/api/validation/objectmeta.go. */
-export function ownerErrors({ ownerReferences }: ObjectMeta, version: Minor): OwnerError[] {
+export function validateOwnerReferences({ ownerReferences }: ObjectMeta, version: Minor): OwnerError[] {
   const controllers = ownerReferences.filter(({ controller }) => controller)
   return [
     ...ownerReferences.flatMap(owner => [...fieldErrors(owner, version), ...eventErrors(owner)]),
@@ -43,14 +43,14 @@ function fieldErrors(owner: OwnerReference, version: Minor): OwnerError[] {
     const at = atEntry(owner.path)
     const error =
       version >= WITH_INDEX
-        ? required(`${prefix}.${field}`, at)
-        : invalidValue(`${prefix}.${field}`, at, '', describeEmpty(field, version))
+        ? requiredError(`${prefix}.${field}`, at)
+        : invalidValueError(`${prefix}.${field}`, at, '', describeEmpty(field, version))
     return { fault: 'owner-field-missing', field, ...error }
   })
   const { apiVersion } = owner
   if (apiVersion === '' || hasPlaceholder(apiVersion) || isGroupVersion(apiVersion)) return missing
   const at = atValue([...owner.path, 'apiVersion'])
-  const error = invalidValue(`${prefix}.apiVersion`, at, apiVersion, 'version must not be empty')
+  const error = invalidValueError(`${prefix}.apiVersion`, at, apiVersion, 'version must not be empty')
   return [...missing, { fault: 'owner-version-invalid', apiVersion, ...error }]
 }
 

@@ -1,4 +1,4 @@
-import { type FieldError, forbidden, invalidValue, required } from '../kubernetes/field-error.ts'
+import { type FieldError, forbiddenError, invalidValueError, requiredError } from '../kubernetes/field-error.ts'
 import { isLabelKey, isLabelValue } from '../kubernetes/names.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
@@ -24,7 +24,7 @@ export function validateSelector(
   { values }: { values: boolean },
 ): SelectorError[] {
   return [
-    ...labelErrors(selector.matchLabels, [...selector.path, 'matchLabels'], `${path}.matchLabels`),
+    ...validateLabels(selector.matchLabels, [...selector.path, 'matchLabels'], `${path}.matchLabels`),
     ...selector.matchExpressions.flatMap((requirement, i) => {
       const requirementPath = `${path}.matchExpressions[${i}]`
       return [
@@ -37,7 +37,7 @@ export function validateSelector(
 }
 
 /** ValidateLabels: every error has the path of the whole map. */
-export function labelErrors(
+export function validateLabels(
   labels: ReadonlyMap<string, string>,
   at: LabelSelector['path'],
   path: string,
@@ -60,12 +60,12 @@ function operatorErrors(requirement: SelectorRequirement, path: string): Selecto
   if (!Object.hasOwn(OPERATOR_WORDS, operator)) {
     if (hasPlaceholder(operator) || (operator === '' && incomplete)) return []
     const place = operator === '' ? atEntry(requirement.path) : atValue([...requirement.path, 'operator'])
-    const error = invalidValue(`${path}.operator`, place, operator, 'not a valid selector operator')
+    const error = invalidValueError(`${path}.operator`, place, operator, 'not a valid selector operator')
     return [{ fault: 'operator-unknown', requirement, ...error }]
   }
   if (WITH_VALUES.includes(operator)) {
     if (values.length > 0 || incomplete) return []
-    const error = required(
+    const error = requiredError(
       `${path}.values`,
       atEntry(requirement.path),
       "must be specified when `operator` is 'In' or 'NotIn'",
@@ -73,7 +73,7 @@ function operatorErrors(requirement: SelectorRequirement, path: string): Selecto
     return [{ fault: 'values-missing', requirement, ...error }]
   }
   if (values.length === 0) return []
-  const error = forbidden(
+  const error = forbiddenError(
     `${path}.values`,
     atKey(at),
     "may not be specified when `operator` is 'Exists' or 'DoesNotExist'",

@@ -1,27 +1,28 @@
 /** An edit in words, as comments of YAML or of a patch. */
 import type { AllowEdit } from '../api/allow.ts'
-import { printable } from '../base/printable.ts'
-import { blocksOf } from './diff/plan.ts'
+import { toPrintableLine } from '../base/printable.ts'
+import { buildDiffBlocks } from './diff/plan.ts'
 
-export const comment = (text: string): string => `# ${printable(text)}\n`
+export const formatCommentLine = (text: string): string => `# ${toPrintableLine(text)}\n`
 
-export const section = (title: string, lines: readonly string[]): string =>
-  lines.length === 0 ? '' : [title, ...lines.map(line => `  ${line}`)].map(comment).join('')
+export const formatCommentSection = (title: string, lines: readonly string[]): string =>
+  lines.length === 0 ? '' : [title, ...lines.map(line => `  ${line}`)].map(formatCommentLine).join('')
 
 /** One sentence per line, so that the danger is not beyond the edge of the window. */
-export const titleComment = ({ title }: AllowEdit): string =>
+export const formatEditTitleComment = ({ title }: AllowEdit): string =>
   title
     .split(/\. (?=[A-Z])/)
-    .map(comment)
+    .map(formatCommentLine)
     .join('')
 
-export const sideEffectsComment = (edit: AllowEdit): string => section('It also changes:', sideEffectsOf(edit))
+export const formatSideEffectsComment = (edit: AllowEdit): string =>
+  formatCommentSection('It also changes:', sideEffectsOf(edit))
 
-export const objectsToApply = ({ objects }: AllowEdit): string | undefined =>
-  objects && comment('Apply these objects, which have no place in the files:') + objects
+export const formatObjectsToApply = ({ objects }: AllowEdit): string | undefined =>
+  objects && formatCommentLine('Apply these objects, which have no place in the files:') + objects
 
 const sideEffectsOf = ({ alsoOpens }: AllowEdit): string[] =>
-  blocksOf(alsoOpens).flatMap(({ titles, lines }) => [
+  buildDiffBlocks(alsoOpens).flatMap(({ titles, lines }) => [
     ...titles,
     ...lines.map(
       ({ sign, text, danger, gap }) => `  ${sign} ${text}${danger ? `  ! ${danger}` : ''}${gap ? `  (${gap})` : ''}`,

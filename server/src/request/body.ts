@@ -1,17 +1,17 @@
 /** The parts of a request's body that kube-apiserver checks against the user's permissions after authorization. */
 import type { ApiRequest, GrantedRule, RequestBody } from '../api/request.ts'
-import { isFields, isText } from './document/value.ts'
+import { isRequestMapping, isText } from './document/value.ts'
 import { type Arguments, flagValue } from './flags.ts'
 import type { KubectlCommand } from './kubectl/commands.ts'
 import type { LineObject, RequestFiles } from './kubectl/objects.ts'
-import { type FindResource, resourceNamed } from './resource-words.ts'
+import { type FindResource, resolveResourceName } from './resource-words.ts'
 
 const RBAC = 'rbac.authorization.k8s.io'
 export const SIGNING_REQUEST = 'CertificateSigningRequest'
 const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch'])
 
 /** Which check applies to the body of a request. */
-export function checkedBody(
+export function findBodyCheck(
   request: Pick<ApiRequest, 'verb' | 'apiGroup' | 'resource' | 'subresource'>,
 ): 'role' | 'binding' | 'approval' | undefined {
   const { verb, apiGroup, resource, subresource } = request
@@ -23,14 +23,14 @@ export function checkedBody(
 }
 
 /** A request of kubectl with the body that the object's file or the flags of "kubectl create" describe. */
-export function withBody(
+export function withRequestBody(
   request: ApiRequest,
   { change, names }: KubectlCommand,
   about: LineObject | undefined,
   args: Arguments,
   files: RequestFiles | undefined,
 ): ApiRequest {
-  const checked = checkedBody(request)
+  const checked = findBodyCheck(request)
   const setsOwners = names !== undefined && WRITES.has(request.verb) && about?.body?.ownerReferences
   if (!about || !(checked || setsOwners)) return request
   const { name } = about
@@ -64,22 +64,24 @@ function rulesInFlags({ flags }: Arguments, find: FindResource | undefined): Par
   const resourceNames = listOf('--resource-name')
   const rules = listOf('--resource').map((text): GrantedRule => {
     const [type = '', ...subresource] = text.split('/')
-    const { apiGroup, resource } = resourceNamed(type, find)
+    const { apiGroup, resource } = resolveResourceName(type, find)
     return { verbs, apiGroups: [apiGroup], resources: [[resource, ...subresource].join('/')], resourceNames }
   })
   return { rules: [...rules, { verbs, nonResourceURLs: listOf('--non-resource-url') }] }
 }
 
 const isRule = (rule: unknown): boolean =>
-  isFields(rule) && Object.values(rule).every(list => Array.isArray(list) && list.every(isText))
+  isRequestMapping(rule) && Object.values(rule).every(list => Array.isArray(list) && list.every(isText))
 
-const isOwner = (owner: unknown): boolean => isFields(owner) && [owner.apiGroup, owner.kind, owner.name].every(isText)
+const isOwner = (owner: unknown): boolean =>
+  isRequestMapping(owner) && [owner.apiGroup, owner.kind, owner.name].every(isText)
 
 /** Documents and callers without types can pass anything. */
-export const isBody = (body: unknown): body is RequestBody =>
-  isFields(body) &&
+export const isRequestBody = (body: unknown): body is RequestBody =>
+  isRequestMapping(body) &&
   (body.rules === undefined || (Array.isArray(body.rules) && body.rules.every(isRule))) &&
   (body.signerName === undefined || isText(body.signerName)) &&
   (body.ownerReferences === undefined ||
     (Array.isArray(body.ownerReferences) && body.ownerReferences.every(isOwner))) &&
-  (body.roleRef === undefined || (isFields(body.roleRef) && isText(body.roleRef.kind) && isText(body.roleRef.name)))
+  (body.roleRef === undefined ||
+    (isRequestMapping(body.roleRef) && isText(body.roleRef.kind) && isText(body.roleRef.name)))

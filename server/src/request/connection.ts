@@ -1,9 +1,9 @@
 import type { Connection, End } from '../api/request.ts'
 import { isLoopbackIp, parseIp } from '../kubernetes/ip.ts'
 import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../kubernetes/names.ts'
-import { type FieldType, isFields, isText, isTextMap } from './document/value.ts'
+import { type FieldType, isRequestMapping, isText, isTextMap } from './document/value.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
-import { resourceNamed } from './resource-words.ts'
+import { resolveResourceName } from './resource-words.ts'
 import type { Word } from './words.ts'
 
 const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
@@ -23,14 +23,14 @@ export function parseConnectionLine(words: readonly Word[]): { requests: [Connec
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
   }
-  const source = readEnd(from)
+  const source = parseConnectionEnd(from)
   if ('problem' in source) return source
-  const address = behind.length === 0 ? addressOf(to.text) : undefined
-  const toUrl = address && connectionTo(address, source, to.offset)
+  const address = behind.length === 0 ? parseUrlAddress(to.text) : undefined
+  const toUrl = address && connectionToAddress(address, source, to.offset)
   if (toUrl) return 'problem' in toUrl ? toUrl : { requests: [toUrl] }
-  const target = readEnd(to)
+  const target = parseConnectionEnd(to)
   if ('problem' in target) return target
-  const service = readService(behind)
+  const service = parseProtocolAndPort(behind)
   if ('problem' in service) return service
   return { requests: [{ from: source, to: target, ...service }] }
 }
@@ -41,7 +41,7 @@ export interface Address {
 }
 
 /** undefined if the text is not a URL. */
-export function addressOf(url = ''): Address | undefined {
+export function parseUrlAddress(url = ''): Address | undefined {
   const [, scheme, host, port] = /^([a-z][\w+.-]*):\/\/(?:[^/@]*@)?(\[[^\]]*\]|[\w.-]+)(?::(\d+))?/i.exec(url) ?? []
   if (host === undefined) return undefined
   const usual = scheme === 'https' ? 443 : scheme === 'http' ? 80 : undefined
@@ -49,11 +49,12 @@ export function addressOf(url = ''): Address | undefined {
 }
 
 /** As DNS resolves it, a host without a dot is a Service in the namespace of the source. */
-export function connectionTo({ host, port }: Address, from: End, offset: number): Connection | Rejected {
+export function connectionToAddress({ host, port }: Address, from: End, offset: number): Connection | Rejected {
   const namespace = 'namespace' in from && isDns1123Label(host) && host !== LOCALHOST ? from.namespace : undefined
-  const to = namespace === undefined ? readEnd({ text: host, offset, quoted: false }) : { namespace, service: host }
+  const to =
+    namespace === undefined ? parseConnectionEnd({ text: host, offset, quoted: false }) : { namespace, service: host }
   if ('problem' in to) return to
-  const service = readService([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
+  const service = parseProtocolAndPort([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
   return 'problem' in service ? service : { from, to, ...service }
 }
 
@@ -62,7 +63,7 @@ const ICMP = /^ICMP(?:v[46])?$/i
 const ICMP_IS_UNDEFINED =
   'Kubernetes leaves ICMP undefined, so the network plugin decides whether a NetworkPolicy blocks it. Ask about TCP, UDP or SCTP.'
 
-export function readService(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {
+export function parseProtocolAndPort(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {
   const [first, second] = words
   if (!first) return {}
   if (ICMP.test(first.text)) return requestProblem(first.offset, ICMP_IS_UNDEFINED)
@@ -79,7 +80,7 @@ export function readService(words: readonly Word[]): Pick<Connection, 'protocol'
   return { protocol: named ?? 'TCP', port }
 }
 
-export function readEnd(word: Word): End | Rejected {
+export function parseConnectionEnd(word: Word): End | Rejected {
   const { text, offset } = word
   if (text === LOCALHOST) return { ip: '127.0.0.1' }
   if (looksLikeAddress(text)) {
@@ -93,7 +94,7 @@ export function readEnd(word: Word): End | Rejected {
   if (named) return { namespace: named[2] ?? '', service: named[1] ?? '' }
   if (isDns1123Subdomain(text)) return { podName: text }
   const host = text.toLowerCase().replace(/\.$/, '')
-  if (host.includes('.') && isDns1123Subdomain(host)) return readEnd({ ...word, text: host })
+  if (host.includes('.') && isDns1123Subdomain(host)) return parseConnectionEnd({ ...word, text: host })
   const [namespace = '', first = '', second, ...more] = text.split('/')
   if (!isDns1123Label(namespace) || first === '' || more.length > 0) {
     return requestProblem(
@@ -121,7 +122,7 @@ function readLabels(text: string, offset: number): End | Rejected {
   return { namespace, podLabels: Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value])) }
 }
 
-const kindOf = (word: string): string => resourceNamed(word).known?.kind ?? word
+const kindOf = (word: string): string => resolveResourceName(word).known?.kind ?? word
 
 const looksLikeAddress = (text: string): boolean =>
   /^(?:\d+\.){3}\d+$/.test(text) || (/^\[?[0-9A-Fa-f:.]+\]?$/.test(text) && text.includes(':'))
@@ -132,7 +133,7 @@ const PORT_OF_END = /^(?:[^:[]|\[[^\]]*\])+:(?=\d{1,5}(?:\/|$))/
 const PORT_AND_PROTOCOL = /^(?:\d{1,5}(?=\/(?:tcp|udp|sctp)$)|(?:tcp|udp|sctp)(?=[/:]\d{1,5}$))/i
 
 /** The words of a connection, also if the notation has no spaces between them. */
-export function connectionWords(words: readonly Word[]): Word[] {
+export function splitConnectionWords(words: readonly Word[]): Word[] {
   const apart = words.flatMap(word => (ARROW.test(word.text) ? atArrow(word) : [word]))
   const arrow = apart.findIndex(({ text }) => text === '->' || text === '→')
   return apart.flatMap((word, i) => {
@@ -182,8 +183,8 @@ function formatEnd(end: End): string {
 }
 
 /** Whether an untyped value can be the source or destination of a connection. */
-export function isEnd(value: unknown): value is End {
-  if (!isFields(value)) return false
+export function isConnectionEnd(value: unknown): value is End {
+  if (!isRequestMapping(value)) return false
   const { ip, namespace, podName, workload, service, podLabels, namespaceLabels } = value
   if (ip !== undefined) return isText(ip)
   if (service !== undefined) return isText(service) && isText(namespace)
@@ -194,11 +195,11 @@ export function isEnd(value: unknown): value is End {
 }
 
 const isTextMapOrNone = (value: unknown): boolean => value === undefined || isTextMap(value)
-const isWorkload = (value: unknown): boolean => isFields(value) && isText(value.kind) && isText(value.name)
+const isWorkload = (value: unknown): boolean => isRequestMapping(value) && isText(value.kind) && isText(value.name)
 
 const END: FieldType = {
   what: '{ip}, {namespace, podName}, {namespace, workload: {kind, name}}, {namespace, service} or {namespace, podLabels}',
-  holds: isEnd,
+  holds: isConnectionEnd,
 }
 
 /** The types of the fields of a Connection. */
@@ -220,7 +221,7 @@ export function isLoopbackHost(host: string): boolean {
 }
 
 /** Whether a connection stays inside its pod, where no policy applies. */
-export function isToLoopback({ to }: Connection): boolean {
+export function isLoopbackConnection({ to }: Connection): boolean {
   if ('ip' in to) return isLoopbackHost(to.ip)
   return 'podName' in to && to.namespace === undefined && isLoopbackHost(to.podName)
 }

@@ -1,4 +1,4 @@
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { type Rejected, requestProblem } from './problem.ts'
 import type { Word } from './words.ts'
 
@@ -19,7 +19,7 @@ export interface Arguments {
 }
 
 /** From "-n --namespace NAME, -A --all-namespaces": an uppercase word means that the flag has a value. */
-export function flagTable(text: string): FlagTable {
+export function parseFlagTable(text: string): FlagTable {
   const table = new Map<string, FlagSpec>()
   for (const flag of text.split(',')) {
     const words = flag.trim().split(/\s+/)
@@ -34,7 +34,7 @@ export function flagTable(text: string): FlagTable {
 }
 
 /** Reads "--name value", "--name=value", "-nvalue", "-it" and "--" as command-line tools do. */
-export function readFlags(words: readonly Word[], table: FlagTable, end: number): Arguments | Rejected {
+export function parseFlags(words: readonly Word[], table: FlagTable, end: number): Arguments | Rejected {
   const positional: Word[] = []
   const flags = new Map<string, Word[]>()
   for (let i = 0; i < words.length; i++) {
@@ -56,7 +56,7 @@ export function readFlags(words: readonly Word[], table: FlagTable, end: number)
 }
 
 /** The number of flags and their values before the first other word. */
-export function leadingFlags(words: readonly Word[], table: FlagTable, end: number): number | Rejected {
+export function countLeadingFlags(words: readonly Word[], table: FlagTable, end: number): number | Rejected {
   let at = 0
   for (let word = words[0]; word && !word.quoted && word.text.startsWith('-'); word = words[at]) {
     const read = readFlag(word, words[at + 1], table, end)
@@ -102,7 +102,7 @@ function readCluster(word: Word, next: Word | undefined, table: FlagTable, end: 
 }
 
 function unknownFlag(spelling: string, table: FlagTable): string {
-  const suggestion = nearest(spelling, table.keys())
+  const suggestion = findNearestWord(spelling, table.keys())
   return `Unknown flag "${spelling}".${suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`}`
 }
 
@@ -110,7 +110,7 @@ function unknownFlag(spelling: string, table: FlagTable): string {
 export const flagValue = ({ flags }: Arguments, name: string): string | undefined => flags.get(name)?.at(-1)?.text
 
 /** "--watch" and "--watch=true", not "--watch=false". */
-export function flagSet({ flags }: Arguments, name: string): boolean {
+export function isBooleanFlagOn({ flags }: Arguments, name: string): boolean {
   const text = flags.get(name)?.at(-1)?.text
   return text !== undefined && text !== 'false'
 }

@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../api/request.ts'
 import { hasFixedGroups } from '../kubernetes/identities.ts'
 import { type Rejected, requestProblem } from './problem.ts'
-import { userNamed } from './user.ts'
+import { createUser } from './user.ts'
 
 /**
  * What kube-apiserver answers to a request that is not allowed (forbiddenMessage of k8s.io/apiserver
@@ -20,7 +20,7 @@ const OLD_WORDING =
   /(?:"([^"\\]*)\\*" is forbidden: )?User \\*"?([^\s"\\]+)\\*"? cannot (\S+) ([\w-]+)(?:\.([\w.-]+))?(\/[\w-]+)? (?:in the namespace \\*"?([a-z0-9-]+)|at the cluster scope)/g
 
 /** The requests that the errors in a text are about, each once. A terminal breaks lines anywhere, also in a name. */
-export function forbiddenRequests(lines: readonly string[]): ApiRequest[] {
+export function parseForbiddenErrors(lines: readonly string[]): ApiRequest[] {
   const unquoted = Array.from(lines.join(' ').matchAll(UNQUOTED), match => {
     const request = requestOf(match)
     const { name, resource, apiGroup } = request
@@ -51,7 +51,7 @@ const quotedIn = (text = ''): string[] => Array.from(text.matchAll(/"([^"]*)"/g)
  * The writes that errors of escalation prevention are about, with the missing rules. The error has no namespace, but kubectl
  * apply prints it before. Otherwise it is `namespace`, where "" means that it is unknown.
  */
-export function escalatingRequests(given: string, namespace: string): ApiRequest[] {
+export function parseEscalationErrors(given: string, namespace: string): ApiRequest[] {
   const text = given.replace(/\\+("?)/g, (_, quote) => quote || '\\')
   const requests = Array.from(text.matchAll(ESCALATION), (match): ApiRequest => {
     const [, resource = '', name = '', user = '', groups, missing = ''] = match
@@ -61,7 +61,7 @@ export function escalatingRequests(given: string, namespace: string): ApiRequest
       .map(rule => Object.fromEntries(RULE_LISTS.map(list => [list, listIn(rule, list)])))
     const printed = text.split(`Name: "${name}", Namespace: "`, 2)[1]?.split('"', 1)[0]
     return {
-      ...userNamed(user, quotedIn(groups)),
+      ...createUser(user, quotedIn(groups)),
       ...{ isResourceRequest: true, verb: 'create', apiGroup: 'rbac.authorization.k8s.io', resource },
       namespace: resource.startsWith('cluster') ? '' : (printed ?? namespace),
       body: { name, rules, isAuthorized: true },
@@ -133,7 +133,7 @@ const REJECTIONS: readonly [RegExp, string][] = [
 ]
 
 /** What an error means that does not name a user and a request; undefined if the text is not such an error. */
-export function rejectionIn(text: string): Rejected | undefined {
+export function describeUnusableError(text: string): Rejected | undefined {
   for (const [words, message] of REJECTIONS) {
     const at = text.search(words)
     if (at >= 0) return requestProblem(at, message)
@@ -146,7 +146,7 @@ function requestOf([, name = '', user = '', verb = '', path, what = '', apiGroup
   | undefined
 )[]): ApiRequest {
   const sender = {
-    ...userNamed(user.replace(/\\+/g, '\\')),
+    ...createUser(user.replace(/\\+/g, '\\')),
     ...(!hasFixedGroups(user) && { hasUnknownGroups: true }),
     isPasted: true,
     wasDenied: true,

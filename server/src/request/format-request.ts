@@ -1,6 +1,6 @@
 import type { ApiRequest, Request } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
-import { resourceIn } from '../kubernetes/resources.ts'
+import { findResourceInGroup } from '../kubernetes/resources.ts'
 import { formatConnection } from './connection.ts'
 import { formatMount } from './mount.ts'
 import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from './normalize.ts'
@@ -9,15 +9,15 @@ import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from './norma
 export function formatRequest(request: ApiRequest): string {
   const attributes = normalizeRequest(request)
   const who = formatUser(attributes)
-  return `${formatTarget(attributes)} ${who === undefined ? 'without a user' : `by ${who}`}${formatActing(request)}`
+  return `${formatVerbAndTarget(attributes)} ${who === undefined ? 'without a user' : `by ${who}`}${formatActing(request)}`
 }
 
 /** For a title: "get pods/log web-0 in shop · alice (dev)", "shop/web → db/postgres TCP 5432". */
-export function requestTitle(request: Request): string {
+export function formatRequestTitle(request: Request): string {
   if ('from' in request) return formatConnection(request)
   if ('volume' in request) return formatMount(request)
   const attributes = normalizeRequest(request)
-  return `${formatTarget(attributes)} · ${formatUser(attributes) ?? 'no user'}${formatActing(request)}`
+  return `${formatVerbAndTarget(attributes)} · ${formatUser(attributes) ?? 'no user'}${formatActing(request)}`
 }
 
 /** "deployments.apps/scale": plural, group unless it is the core group, subresource. */
@@ -26,7 +26,7 @@ export function formatResource(request: Pick<RequestAttributes, 'apiGroup' | 're
   return resource + (apiGroup && `.${apiGroup}`) + (subresource && `/${subresource}`)
 }
 
-export function formatTarget(request: RequestAttributes): string {
+export function formatVerbAndTarget(request: RequestAttributes): string {
   const verb = request.verb || '(no verb)'
   if (!request.resourceRequest) return `${verb} ${request.path || '(no path)'}`
   return [verb, formatResource(request), request.name, formatPlace(request)].filter(Boolean).join(' ')
@@ -38,7 +38,7 @@ const OF_MANY: ReadonlySet<string> = new Set(['list', 'watch', 'deletecollection
 function formatPlace({ apiGroup, resource, namespace, name, verb }: RequestAttributes): string {
   if (apiGroup === '' && resource === 'namespaces' && namespace === name) return ''
   if (namespace !== '') return `in ${namespace === ANY_NAMESPACE ? 'any namespace' : namespace}`
-  return OF_MANY.has(verb) && resourceIn(apiGroup, resource)?.namespaced ? 'in all namespaces' : ''
+  return OF_MANY.has(verb) && findResourceInGroup(apiGroup, resource)?.namespaced ? 'in all namespaces' : ''
 }
 
 /** " acting as alice (dev)" */

@@ -1,8 +1,8 @@
 import type { ApiRequest } from '../api/request.ts'
-import { requestInfo } from '../kubernetes/request-info.ts'
+import { parseRequestInfo } from '../kubernetes/request-info.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import { readUserWords, type User } from './user.ts'
-import { wordsOf } from './words.ts'
+import { splitShellWords } from './words.ts'
 
 const LINE = /^\s*(\S+)\s+(\S+)/
 
@@ -12,11 +12,11 @@ export const isHttpLine = (line: string): boolean => /^\s*\S+\s+(?:\/|https?:\/\
 /** The method and the URL are used as written, including quotes in the URL. */
 export function parseHttpLine(line: string): { requests: ApiRequest[] } | Rejected {
   const [start = '', method = '', url = ''] = LINE.exec(line) ?? []
-  const words = wordsOf(line, start.length)
+  const words = splitShellWords(line, start.length)
   if ('problem' in words) return words
   const user = readUserWords(words, line.length)
   if ('problem' in user) return user
-  const request = httpRequest(user, method, url)
+  const request = interpretHttpRequest(user, method, url)
   if ('error' in request) {
     const message = `kube-apiserver answers this request with an error (${request.error}). Example: ${EXAMPLES.http}.`
     return requestProblem(start.length - url.length, message)
@@ -25,8 +25,8 @@ export function parseHttpLine(line: string): { requests: ApiRequest[] } | Reject
 }
 
 /** How kube-apiserver interprets an HTTP request from this user. */
-export function httpRequest(user: User, method: string, url: string): ApiRequest | { error: string } {
-  const info = requestInfo(method, url)
+export function interpretHttpRequest(user: User, method: string, url: string): ApiRequest | { error: string } {
+  const info = parseRequestInfo(method, url)
   if ('error' in info) return info
   const { isResourceRequest, path, verb, apiGroup, apiVersion, namespace, resource, subresource, name } = info
   const request = { ...user, isResourceRequest, verb, path }

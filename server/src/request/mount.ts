@@ -1,10 +1,10 @@
 import type { Mount } from '../api/request.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../kubernetes/names.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { KNOWN_VERSIONS, parseVersionRange } from '../kubernetes/version.ts'
-import { type FieldType, isFields, isText } from './document/value.ts'
+import { type FieldType, isRequestMapping, isText } from './document/value.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
-import { quoteWord, type Word } from './words.ts'
+import { quoteShellWord, type Word } from './words.ts'
 
 /**
  * "mount NAMESPACE/POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]": the volume of a pod in the
@@ -68,7 +68,7 @@ function isVersion(text: string): boolean {
 }
 
 function oddWord(text: string): string {
-  const suggestion = nearest(text, OPTIONS)
+  const suggestion = findNearestWord(text, OPTIONS)
   return suggestion === undefined
     ? `Unexpected "${text}" after the volume. Options: ${OPTIONS.join(', ')}.`
     : `Unexpected "${text}". Did you mean "${suggestion}"?`
@@ -78,7 +78,7 @@ function oddWord(text: string): string {
 export function formatMount({ isPodAssumed, pod, volume, cluster, node }: Mount): string {
   const words = isPodAssumed
     ? ['mount', volume.driver]
-    : ['mount', `${pod.namespace}/${pod.name}`, 'volume', quoteWord(volume.name)]
+    : ['mount', `${pod.namespace}/${pod.name}`, 'volume', quoteShellWord(volume.name)]
   if (cluster?.apiserver !== undefined) words.push('apiserver', cluster.apiserver)
   if (cluster?.kubelet !== undefined) words.push('kubelet', cluster.kubelet)
   if (node?.selinux) words.push('selinux')
@@ -88,7 +88,7 @@ export function formatMount({ isPodAssumed, pod, volume, cluster, node }: Mount)
 const isTextOrNone = (value: unknown): boolean => value === undefined || isText(value)
 const isOneOf = (values: readonly unknown[]) => (value: unknown) => value === undefined || values.includes(value)
 const isMapOf = (isValue: (value: unknown) => boolean) => (value: unknown) =>
-  value === undefined || (isFields(value) && Object.values(value).every(isValue))
+  value === undefined || (isRequestMapping(value) && Object.values(value).every(isValue))
 const isNumberOrNone = (value: unknown): boolean => value === undefined || typeof value === 'number'
 const isBoolean = (value: unknown): boolean => typeof value === 'boolean'
 
@@ -100,19 +100,19 @@ export const MOUNT_FIELDS: ReadonlyMap<string, FieldType> = new Map<string, Fiel
     { what: '{name}, or {name, type: ephemeral or persistent, driver} with optional volume fields', holds: isVolume },
   ],
   ['cluster', { what: `{apiserver, kubelet} with versions from ${KNOWN_VERSIONS}`, holds: isCluster }],
-  ['node', { what: '{selinux: true or false}', holds: value => isFields(value) && isBoolean(value.selinux) }],
+  ['node', { what: '{selinux: true or false}', holds: value => isRequestMapping(value) && isBoolean(value.selinux) }],
   ['driverCapabilities', { what: 'a list of strings', holds: value => Array.isArray(value) && value.every(isText) }],
 ])
 
 /** Whether an untyped value can be a mount. */
 export const isMount = (value: unknown): value is Mount =>
-  isFields(value) &&
+  isRequestMapping(value) &&
   'pod' in value &&
   'volume' in value &&
   [...MOUNT_FIELDS].every(([name, { holds }]) => value[name] === undefined || holds(value[name]))
 
 function isPod(value: unknown): boolean {
-  if (!isFields(value) || !isText(value.namespace) || !isText(value.name)) return false
+  if (!isRequestMapping(value) || !isText(value.namespace) || !isText(value.name)) return false
   const { uid, serviceAccountName, seLinuxChangePolicy, fsGroup, seLinuxOptions } = value
   return (
     [uid, serviceAccountName, seLinuxChangePolicy].every(isTextOrNone) &&
@@ -124,7 +124,7 @@ function isPod(value: unknown): boolean {
 const isType = isOneOf(['ephemeral', 'persistent'])
 
 function isVolume(value: unknown): boolean {
-  return isFields(value) && isText(value.name) && isType(value.type) && isTextOrNone(value.driver)
+  return isRequestMapping(value) && isText(value.name) && isType(value.type) && isTextOrNone(value.driver)
 }
 
 const isVersionOrNone = (value: unknown): boolean =>
@@ -133,8 +133,8 @@ const isGates = isMapOf(isBoolean)
 const isValidation = isOneOf(['Ignore', 'Warn', 'Strict'])
 
 function isCluster(value: unknown): boolean {
-  if (!isFields(value) || !isVersionOrNone(value.apiserver) || !isVersionOrNone(value.kubelet)) return false
+  if (!isRequestMapping(value) || !isVersionOrNone(value.apiserver) || !isVersionOrNone(value.kubelet)) return false
   const { gates, fieldValidation } = value
-  const isSound = gates === undefined || (isFields(gates) && isGates(gates.apiserver) && isGates(gates.kubelet))
+  const isSound = gates === undefined || (isRequestMapping(gates) && isGates(gates.apiserver) && isGates(gates.kubelet))
   return isSound && isValidation(fieldValidation)
 }

@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
-import { DEFAULT_USER, userNamed } from './user.ts'
+import { createUser, DEFAULT_USER } from './user.ts'
 
 /** The namespace of a question about who can send a request in any namespace. "" is a request for all at once. */
 export const ANY_NAMESPACE = '*'
@@ -69,14 +69,14 @@ const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' 
   (verb === 'create' || verb === 'deletecollection') && subresource === '' && path === ''
 
 /** Why resourceNames does not match a request without a name. */
-export const namelessInWords = (request: RequestAttributes): string =>
+export const namelessRequestInWords = (request: RequestAttributes): string =>
   isNameless(request) ? `${request.verb} requests have no object name in their URL` : 'the request has no object name'
 
 /**
  * The same for authorization: with the impersonated user, and with the name of a create request, which an access review and
  * a server-side apply pass to the authorizer.
  */
-export function authorizedRequest(given: ApiRequest): RequestAttributes {
+export function toAuthorizationAttributes(given: ApiRequest): RequestAttributes {
   const { name, groups } = given?.actingAs ?? {}
   const attributes = normalizeRequest(
     name === undefined ? given : { ...given, user: { name, groups: groups ?? impliedGroups(name) } },
@@ -87,7 +87,7 @@ export function authorizedRequest(given: ApiRequest): RequestAttributes {
 }
 
 /** The request as an access review asks about it. */
-export const asReviewed = (request: ApiRequest): ApiRequest =>
+export const toAccessReviewRequest = (request: ApiRequest): ApiRequest =>
   request.name && normalizeRequest(request).name === '' ? { ...request, isNameAuthorized: true } : request
 
 function identityOf({ user, groups }: Partial<ApiRequest>): Pick<RequestAttributes, 'user' | 'groups'> {
@@ -97,7 +97,7 @@ function identityOf({ user, groups }: Partial<ApiRequest>): Pick<RequestAttribut
   return { user: stringOrEmpty(user.name), groups: listOrEmpty(user.groups) }
 }
 
-const DEFAULT_GROUPS = userNamed(DEFAULT_USER).groups ?? []
+const DEFAULT_GROUPS = createUser(DEFAULT_USER).groups ?? []
 
 const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '')
 

@@ -5,7 +5,7 @@
 
 import type { Connection, End, ParsedRequest } from '../api/request.ts'
 import { listFirstNames } from '../base/wording.ts'
-import { type Address, connectionTo, isLoopbackHost } from './connection.ts'
+import { type Address, connectionToAddress, isLoopbackHost } from './connection.ts'
 import type { FileNetwork, FilePod, FileService } from './kubectl/objects.ts'
 import { type Rejected, requestProblem } from './problem.ts'
 
@@ -27,7 +27,8 @@ interface Destination {
 export function findFailedConnections(error: DialError, network: FileNetwork, pods: readonly FilePod[]): ParsedRequest {
   const { address } = error
   const callers = isForApiServer(error) ? [] : pods.filter(pod => callsHost(pod, address.host))
-  if (callers.length > 0) return toRequests(callers.map(pod => writtenDestination(error).connectFrom(endOf(pod))))
+  if (callers.length > 0)
+    return connectionsToParsedRequest(callers.map(pod => writtenDestination(error).connectFrom(endOf(pod))))
   if (!error.isLookup && isLoopbackHost(address.host)) {
     const advice = `Check that a container of the pod listens on port ${address.port}, or configure the address of a Service`
     return requestProblem(
@@ -44,7 +45,7 @@ export function findFailedConnections(error: DialError, network: FileNetwork, po
   return 'problem' in connection ? connection : { requests: [{ ...connection, assumption, isPasted: true }] }
 }
 
-export const toRequests = (connections: readonly (Connection | Rejected)[]): ParsedRequest =>
+export const connectionsToParsedRequest = (connections: readonly (Connection | Rejected)[]): ParsedRequest =>
   connections.find(connection => 'problem' in connection) ?? {
     requests: connections.flatMap(connection => ('problem' in connection ? [] : connection)),
   }
@@ -72,7 +73,8 @@ const isForApiServer = ({ address, url = '' }: DialError): boolean =>
 
 function writtenDestination({ address, isLookup }: DialError): Destination {
   const { host, port } = address
-  if (!isLookup) return { title: `${host} ${port}`, host, connectFrom: source => connectionTo(address, source, 0) }
+  if (!isLookup)
+    return { title: `${host} ${port}`, host, connectFrom: source => connectionToAddress(address, source, 0) }
   const to = { namespace: 'kube-system', podName: 'kube-dns' }
   return { title: 'kube-system/kube-dns UDP 53', host, connectFrom: from => ({ from, to, protocol: 'UDP', port: 53 }) }
 }

@@ -1,11 +1,11 @@
 import type { ApiRequest, ParsedRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { type Minor, NEWEST, parseVersionRange } from '../kubernetes/version.ts'
-import { connectionWords, isConnectionLine, parseConnectionLine } from './connection.ts'
-import { isDocument, parseRequestDocuments } from './document/parse.ts'
-import { isDenial } from './flow/flow.ts'
-import { flowsIn, parseFlows } from './flow/parse.ts'
-import { escalatingRequests, forbiddenRequests, rejectionIn } from './forbidden.ts'
+import { isConnectionLine, parseConnectionLine, splitConnectionWords } from './connection.ts'
+import { isRequestDocument, parseRequestDocuments } from './document/parse.ts'
+import { isDeniedFlow } from './flow/flow.ts'
+import { parseFlows, readHubbleFlows } from './flow/parse.ts'
+import { describeUnusableError, parseEscalationErrors, parseForbiddenErrors } from './forbidden.ts'
 import { isHttpLine, parseHttpLine } from './http-line.ts'
 import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
@@ -13,9 +13,9 @@ import { parseMountLine } from './mount.ts'
 import { ANY_NAMESPACE } from './normalize.ts'
 import { isPodError, readPodError } from './pod-errors.ts'
 import { FORMS, requestProblem } from './problem.ts'
-import { isDefaultUser, userNamed } from './user.ts'
+import { createUser, isDefaultUser } from './user.ts'
 import { parseVerbLine } from './verb-line.ts'
-import { type Word, wordsOf } from './words.ts'
+import { splitShellWords, type Word } from './words.ts'
 
 /**
  * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of an error, a flow,
@@ -28,16 +28,16 @@ export function parseRequest(
   namespace?: string,
   kubernetesVersion = '',
 ): ParsedRequest {
-  const document = isDocument(text) ? parseRequestDocuments(text) : undefined
+  const document = isRequestDocument(text) ? parseRequestDocuments(text) : undefined
   if (document && 'requests' in document) return document
   const lines = withoutBorders(text)
-  const requests = forbiddenRequests(lines)
+  const requests = parseForbiddenErrors(lines)
   if (requests.length > 0) return { requests }
   // "default" is only kubectl's default, and says nothing about the client that got the error.
   const known = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
-  const writes = escalatingRequests(lines.join(' '), known ?? '')
+  const writes = parseEscalationErrors(lines.join(' '), known ?? '')
   if (writes.length > 0) return { requests: writes }
-  const error = parseFlows(text) ?? readPodError(lines.join(''), files, known) ?? rejectionIn(text)
+  const error = parseFlows(text) ?? readPodError(lines.join(''), files, known) ?? describeUnusableError(text)
   if (error) return error
   if (document) return document
   const current = namespace ?? files?.namespace ?? 'default'
@@ -48,8 +48,8 @@ export function parseRequest(
 /** Whether it is an error that a client or a pod got, or a flow that a policy dropped. */
 export const isErrorText = (text: string): boolean =>
   isPodError(text) ||
-  flowsIn(text).some(isDenial) ||
-  forbiddenRequests([text]).length + escalatingRequests(text, '').length > 0
+  readHubbleFlows(text).some(isDeniedFlow) ||
+  parseForbiddenErrors([text]).length + parseEscalationErrors(text, '').length > 0
 
 /** The lines of a pasted text, without the frame and padding of a terminal. An input box has removed the line breaks. */
 const withoutBorders = (text: string): string[] =>
@@ -79,7 +79,7 @@ function laterLine(text: string, odd: number): ParsedRequest | undefined {
 
 function parseLine(text: string, files: RequestFiles | undefined, namespace: string, version: Minor): ParsedRequest {
   if (isHttpLine(text)) return withAccount(text, parseHttpLine(text), files, namespace)
-  const words = wordsOf(text)
+  const words = splitShellWords(text)
   return 'problem' in words
     ? words
     : parseWords(text, words[0]?.text === '$' ? words.slice(1) : words, files, namespace, version)
@@ -96,7 +96,7 @@ function parseWords(
   if (!first) return requestProblem(0, FORMS)
   const ofKubectl = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
   if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, ofKubectl, version)
-  const ends = connectionWords(words)
+  const ends = splitConnectionWords(words)
   if (isConnectionLine(ends)) return parseConnectionLine(ends)
   if (first.text === 'mount') return parseMountLine(line, words)
   return withAccount(line, parseVerbLine(line, words, namespace, files?.resource), files, namespace)
@@ -121,5 +121,5 @@ function withAccount(
   if (doubt !== undefined) return requestProblem(offset, doubt)
   if (user === typed) return parsed
   const hasOwnGroups = groups.join() !== impliedGroups(typed).join()
-  return { requests: [{ ...request, ...userNamed(user, hasOwnGroups ? groups : undefined) }] }
+  return { requests: [{ ...request, ...createUser(user, hasOwnGroups ? groups : undefined) }] }
 }

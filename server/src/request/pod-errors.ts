@@ -1,9 +1,9 @@
 /** Errors about a connection or a mount. Most do not name their pod, so it is looked up in the files. */
 
 import type { ParsedRequest } from '../api/request.ts'
-import { addressOf, connectionTo, isLoopbackHost } from './connection.ts'
+import { connectionToAddress, isLoopbackHost, parseUrlAddress } from './connection.ts'
 import type { FileNetwork, FilePod, RequestFiles } from './kubectl/objects.ts'
-import { type DialError, findFailedConnections, toRequests } from './open-end.ts'
+import { connectionsToParsedRequest, type DialError, findFailedConnections } from './open-end.ts'
 import { EXAMPLES, requestProblem } from './problem.ts'
 
 /** Go's url.Error, and its net.OpError. Quotes can be escaped, or lost in a shell. */
@@ -34,8 +34,8 @@ export function readPodError(
   const pods = () => files?.pods?.(namespace) ?? []
   const volume = MOUNT.exec(text)?.[1]
   if (volume !== undefined) return readMountError(text, volume, pods(), namespace ?? 'default')
-  const webhook = addressOf(WEBHOOK.exec(text)?.[1])
-  if (webhook) return toRequests([connectionTo(webhook, { podName: 'kube-apiserver' }, 0)])
+  const webhook = parseUrlAddress(WEBHOOK.exec(text)?.[1])
+  if (webhook) return connectionsToParsedRequest([connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0)])
   const error = readDialError(text)
   if (!error) return undefined
   const otherCause = whyNotByPolicy(text)
@@ -47,7 +47,7 @@ function readDialError(text: string): DialError | undefined {
   const [looked, dialed, apiServer] = [LOOKUP, DIAL, REFUSED].map(pattern => pattern.exec(text)?.[1])
   if (looked) return { address: { host: looked }, url: undefined, isLookup: true }
   const url = URL_ERROR.exec(text)?.[1] ?? (apiServer && `https://${apiServer}/api`)
-  const address = addressOf(url ?? (dialed && `tcp://${dialed}`))
+  const address = parseUrlAddress(url ?? (dialed && `tcp://${dialed}`))
   return address && { address, url, isLookup: false }
 }
 

@@ -1,6 +1,6 @@
 import type { RequestProblem } from '../api/request.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
-import { shorten } from '../base/wording.ts'
+import { truncate } from '../base/wording.ts'
 
 export interface Rejected {
   problem: RequestProblem
@@ -8,7 +8,7 @@ export interface Rejected {
 
 /** Why a text is not a request; `offset` (UTF-16) is that of the first invalid word. */
 export const requestProblem = (offset: number, message: string): Rejected => ({
-  problem: { message: shorten(message, DISPLAY_LIMITS.messageLength), offset },
+  problem: { message: truncate(message, DISPLAY_LIMITS.messageLength), offset },
 })
 
 /** One example for each form of request, for messages. */

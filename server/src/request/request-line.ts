@@ -1,16 +1,16 @@
 import type { ApiRequest } from '../api/request.ts'
 import { groupsOfUser, impliedGroups } from '../kubernetes/identities.ts'
-import { resourceIn } from '../kubernetes/resources.ts'
+import { findResourceInGroup } from '../kubernetes/resources.ts'
 import { formatResource } from './format-request.ts'
-import { authorizedRequest, normalizeRequest, type RequestAttributes } from './normalize.ts'
+import { normalizeRequest, type RequestAttributes, toAuthorizationAttributes } from './normalize.ts'
 import { parseRequest } from './parse-request.ts'
-import { quoteWord } from './words.ts'
+import { quoteShellWord } from './words.ts'
 
 /**
  * The request as one line that `parseRequest` reads back to the same attributes: verb and resource or an HTTP line if
  * these are sufficient, or else its fields as JSON.
  */
-export function requestLine(request: ApiRequest): string {
+export function formatRequestLine(request: ApiRequest): string {
   const { user, groups, ...rest } = request
   const attributes = normalizeRequest(request)
   const candidates = [
@@ -40,26 +40,27 @@ function says(line: string | undefined, request: ApiRequest): boolean {
   const parsed = parseRequest(line)
   const [read, ...more] = 'requests' in parsed ? parsed.requests : []
   if (!read || !('verb' in read) || more.length > 0) return false
-  const meaningOf = (apiRequest: ApiRequest) => JSON.stringify([authorizedRequest(apiRequest), apiRequest.labels])
+  const meaningOf = (apiRequest: ApiRequest) =>
+    JSON.stringify([toAuthorizationAttributes(apiRequest), apiRequest.labels])
   return meaningOf(read) === meaningOf(request)
 }
 
 function verbLine(attributes: RequestAttributes, labels: ApiRequest['labels'] = {}): string {
   const { verb, name, namespace, apiGroup, resource, user } = attributes
-  const known = resourceIn(apiGroup, resource)
+  const known = findResourceInGroup(apiGroup, resource)
   const itself = apiGroup === '' && resource === 'namespaces'
   const everywhere = known?.namespaced === false ? [] : ['-A']
-  const place: string[] = itself ? [] : namespace === '' ? everywhere : ['-n', quoteWord(namespace)]
-  const who = user === undefined ? ['nobody'] : [quoteWord(user)]
+  const place: string[] = itself ? [] : namespace === '' ? everywhere : ['-n', quoteShellWord(namespace)]
+  const who = user === undefined ? ['nobody'] : [quoteShellWord(user)]
   const ownGroups = hasImpliedGroups(attributes)
     ? []
-    : namedGroups(attributes).flatMap(group => ['--as-group', quoteWord(group)])
-  const named = name === '' ? [] : [quoteWord(name)]
+    : namedGroups(attributes).flatMap(group => ['--as-group', quoteShellWord(group)])
+  const named = name === '' ? [] : [quoteShellWord(name)]
   const selector = Object.entries(labels)
     .map(pair => pair.join('='))
     .join(',')
-  if (selector !== '') place.push('-l', quoteWord(selector))
-  return [verb, quoteWord(formatResource(attributes)), ...named, ...place, '--as', ...who, ...ownGroups].join(' ')
+  if (selector !== '') place.push('-l', quoteShellWord(selector))
+  return [verb, quoteShellWord(formatResource(attributes)), ...named, ...place, '--as', ...who, ...ownGroups].join(' ')
 }
 
 const METHODS: ReadonlyMap<string, string> = new Map([
@@ -86,7 +87,7 @@ function httpLine(attributes: RequestAttributes): string | undefined {
       : []),
   ]
   const query = options.length > 0 ? `?${options.join('&')}` : ''
-  const who = user === undefined ? 'nobody' : quoteWord(user)
+  const who = user === undefined ? 'nobody' : quoteShellWord(user)
   return [method, url + query, 'as', who, ...(user === undefined ? [] : groupWords(attributes))].join(' ')
 }
 
@@ -103,8 +104,8 @@ function groupWords(attributes: RequestAttributes): string[] {
   if (hasImpliedGroups(attributes)) return []
   const groups = namedGroups(attributes)
   const plain = groups.every(group => group !== '' && !group.includes(','))
-  if (plain) return ['groups', quoteWord(groups.join(','))]
-  return groups.flatMap(group => ['group', quoteWord(group)])
+  if (plain) return ['groups', quoteShellWord(groups.join(','))]
+  return groups.flatMap(group => ['group', quoteShellWord(group)])
 }
 
 /** Without the last group if kube-apiserver adds it to the others. */

@@ -1,6 +1,12 @@
-import { type ApiResource, resourceIn, resourcesInGroup, servedAt, suggestResources } from '../kubernetes/resources.ts'
+import {
+  type ApiResource,
+  findResourceInGroup,
+  isServedAt,
+  resourcesInGroup,
+  suggestResources,
+} from '../kubernetes/resources.ts'
 import { type Minor, NEWEST } from '../kubernetes/version.ts'
-import { virtualResource } from '../kubernetes/well-known.ts'
+import { findVirtualResource } from '../kubernetes/well-known.ts'
 
 /** The resource that a word of a request line names, as in a URL. */
 export interface NamedTarget {
@@ -25,32 +31,34 @@ export interface FindResource {
  * "pods", "Pod", "po", "deployments.apps", "deployments.v1.apps". Built-in resources come first, as for kubectl, then those
  * of the files, and then those of well-known projects.
  */
-export function resourceNamed(word: string, find?: FindResource): NamedTarget {
+export function resolveResourceName(word: string, find?: FindResource): NamedTarget {
   const dot = word.indexOf('.')
   const name = dot < 0 ? word : word.slice(0, dot)
   const group = dot < 0 ? '' : word.slice(dot + 1).replace(VERSION, '')
   const known = dot < 0 ? preferred(word) : inGroup(group, name)
-  const isBuiltIn = known?.origin === 'kube-apiserver' && (find?.version === undefined || servedAt(known, find.version))
+  const isBuiltIn =
+    known?.origin === 'kube-apiserver' && (find?.version === undefined || isServedAt(known, find.version))
   const inFiles = isBuiltIn ? undefined : find?.(name, dot < 0 ? undefined : group)
-  if (inFiles) return { ...inFiles, known: resourceIn(inFiles.apiGroup, inFiles.resource) }
-  return isVirtual(group, name) && (!known || known.origin === 'crd')
+  if (inFiles) return { ...inFiles, known: findResourceInGroup(inFiles.apiGroup, inFiles.resource) }
+  return isVirtualResource(group, name) && (!known || known.origin === 'crd')
     ? { apiGroup: group, resource: name, namespaced: false, known: undefined }
     : { ...namedTarget(known, group, name), ...(!known && dot < 0 && name !== '*' && { isUnknown: true }) }
 }
 
 /** How to name a resource that is unknown without its group. */
-export const unknownResource = (word: string): string =>
+export const describeUngroupedResource = (word: string): string =>
   `The API group of "${word}" is unknown. Add it, for example ${word}.example.com.`
 
 /** Cluster-scoped resources that only roles name, such as users, signers and userextras/KEY. */
-export const isVirtual = (group: string, name: string): boolean =>
-  name !== 'serviceaccounts' && (virtualResource(group, name) ?? virtualResource(group, `${name}/`)) !== undefined
+export const isVirtualResource = (group: string, name: string): boolean =>
+  name !== 'serviceaccounts' &&
+  (findVirtualResource(group, name) ?? findVirtualResource(group, `${name}/`)) !== undefined
 
 /** The resource of a kind; for unknown groups, the most likely plural. */
 export const resourceOfKind = (group: string, kind: string): NamedTarget =>
-  namedTarget(inGroup(group, kind), group, pluralOf(kind.toLowerCase()))
+  namedTarget(inGroup(group, kind), group, guessResourcePlural(kind.toLowerCase()))
 
-export function pluralOf(singular: string): string {
+export function guessResourcePlural(singular: string): string {
   if (/(?:s|x|z|ch|sh)$/.test(singular)) return `${singular}es`
   return /[^aeiou]y$/.test(singular) ? `${singular.slice(0, -1)}ies` : `${singular}s`
 }
@@ -65,7 +73,7 @@ const namedTarget = (known: ApiResource | undefined, group: string, word: string
 /** In kubectl's order: built-in resources of the newest Kubernetes, then third-party resources, then the last removed. */
 function preferred(word: string): ApiResource | undefined {
   const candidates = suggestResources(word).map(({ resource }) => resource)
-  const served = candidates.filter(resource => servedAt(resource, NEWEST))
+  const served = candidates.filter(resource => isServedAt(resource, NEWEST))
   const last = Math.max(...candidates.map(({ removed }) => removed ?? 0))
   return (
     served.find(({ origin }) => origin !== 'metrics-server') ??
@@ -75,7 +83,7 @@ function preferred(word: string): ApiResource | undefined {
 }
 
 /** "deployments.apps" for "apps/deployments" and "apps/v1/deployments". */
-export function resourceBehindGroup(group: string, path: string): string | undefined {
+export function correctGroupFirstResource(group: string, path: string): string | undefined {
   const words = path.split('/', 3)
   const word = words.length === 2 && VERSION.test(words[0] ?? '') ? words[1] : words.length === 1 ? words[0] : undefined
   const known = word && resourcesInGroup(group).length > 0 ? inGroup(group, word) : undefined
@@ -85,7 +93,7 @@ export function resourceBehindGroup(group: string, path: string): string | undef
 function inGroup(group: string, word: string): ApiResource | undefined {
   const lower = word.toLowerCase()
   return (
-    resourceIn(group, word) ??
+    findResourceInGroup(group, word) ??
     resourcesInGroup(group).find(
       ({ resource, kind, singular, shortNames }) =>
         resource === lower || kind.toLowerCase() === lower || singular === lower || shortNames.includes(lower),

@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../api/request.ts'
 import { AUTHENTICATED, groupsOfUser } from '../kubernetes/identities.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { type Rejected, requestProblem } from './problem.ts'
 import type { Word } from './words.ts'
 
@@ -19,12 +19,12 @@ export const DEFAULT_USER = 'someone'
 export const NO_USER: User = { user: null }
 
 /** The given groups with system:authenticated, or else those that the name implies (system:authenticated, a service account's …). */
-export const userNamed = (name: string, groups?: string[]): User => ({
+export const createUser = (name: string, groups?: string[]): User => ({
   user: name,
   groups: groupsOfUser(name, groups),
 })
 
-export const defaultUser = (): User => userNamed(DEFAULT_USER)
+export const defaultUser = (): User => createUser(DEFAULT_USER)
 
 /** The note for answers about the default user. */
 export const DEFAULT_USER_NOTE = 'No user was given, so this is the answer for any user in system:authenticated'
@@ -45,7 +45,7 @@ export function readUserWords(given: readonly Word[], end: number): User | Rejec
   if (!name) return requestProblem(end, 'A user name is missing after "as".')
   const groups = readGroups(words.slice(2), end)
   if (groups && 'problem' in groups) return groups
-  if (name.text !== 'nobody' || name.quoted) return userNamed(name.text, groups)
+  if (name.text !== 'nobody' || name.quoted) return createUser(name.text, groups)
   return groups
     ? requestProblem(words[2]?.offset ?? end, '"as nobody" means a failed authentication, so it cannot have groups.')
     : NO_USER
@@ -78,7 +78,7 @@ function readGroups(words: readonly Word[], end: number): string[] | undefined |
 const splitList = (text: string): string[] => text.split(',').filter(part => part !== '')
 
 function oddWord(text: string, expected: string[]): string {
-  const suggestion = nearest(text, expected)
+  const suggestion = findNearestWord(text, expected)
   const hint = suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`
   return `Unexpected "${text}".${hint} Put the user at the end: as alice groups dev,ops.`
 }

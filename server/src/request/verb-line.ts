@@ -1,22 +1,22 @@
 import type { ParsedRequest } from '../api/request.ts'
 import { parseLabelSelector } from '../kubernetes/label-selector.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 import { resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
-import { type Arguments, flagSet, flagTable, flagValue, readFlags } from './flags.ts'
-import { asReviewed } from './normalize.ts'
+import { type Arguments, flagValue, isBooleanFlagOn, parseFlags, parseFlagTable } from './flags.ts'
+import { toAccessReviewRequest } from './normalize.ts'
 import { EXAMPLES, FORMS, type Rejected, requestProblem } from './problem.ts'
 import {
+  correctGroupFirstResource,
+  describeUngroupedResource,
   type FindResource,
-  isVirtual,
+  isVirtualResource,
   type NamedTarget,
-  resourceBehindGroup,
-  resourceNamed,
-  unknownResource,
+  resolveResourceName,
 } from './resource-words.ts'
-import { defaultUser, NO_USER, readUserWords, type User, userNamed } from './user.ts'
+import { createUser, defaultUser, NO_USER, readUserWords, type User } from './user.ts'
 import type { Word } from './words.ts'
 
-const FLAGS = flagTable(`
+const FLAGS = parseFlagTable(`
   -n --namespace NAME, -A --all-namespaces, --as USER, --as-group GROUP, --subresource NAME, -l --selector LABELS`)
 
 /** The verbs that a line can start with; connections are get or create. "*" is for roles that allow every verb. */
@@ -41,7 +41,7 @@ export function parseVerbLine(
   if (!verb || !LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
   const { own: targetWords, place, who } = splitClauses(words.slice(1))
   if (!resource || resource.text.startsWith('-')) return withoutResource(verb, resource?.offset ?? line.length)
-  const args = readFlags(targetWords, FLAGS, line.length)
+  const args = parseFlags(targetWords, FLAGS, line.length)
   if ('problem' in args) return args
   const user = who.length > 0 ? readUserWords(who, line.length) : userOf(args, defaultUser())
   if (place && !place.namespace) return requestProblem(line.length, 'A namespace is missing after "in".')
@@ -76,13 +76,13 @@ export function parseCanI(
   )
   return 'problem' in parsed
     ? parsed
-    : { requests: parsed.requests.map(request => ('verb' in request ? asReviewed(request) : request)) }
+    : { requests: parsed.requests.map(request => ('verb' in request ? toAccessReviewRequest(request) : request)) }
 }
 
 /** kubectl reads "pods/log" as a pod named log, and has --subresource (pkg/cmd/auth/cani.go). */
 function withoutSubresource(resource: Word, objects: Word[], find: FindResource | undefined): Word[] {
   const [type = '', name = ''] = resource.text.split('/')
-  if (!resourceNamed(type, find).known?.subresources.has(name)) return objects
+  if (!resolveResourceName(type, find).known?.subresources.has(name)) return objects
   return [{ ...resource, text: type }, { ...resource, text: name }, ...objects.slice(1)]
 }
 
@@ -137,7 +137,7 @@ function userOf(args: Arguments, sender: User): User | Rejected {
   const groups = args.flags.get('--as-group')
   if (!name) return groups?.[0] ? requestProblem(groups[0].offset, '"--as-group" needs a user: --as USER.') : sender
   if (name.text === 'nobody' && !name.quoted) return NO_USER
-  return userNamed(
+  return createUser(
     name.text,
     groups?.map(({ text }) => text),
   )
@@ -161,17 +161,19 @@ function readRequestedObject(args: Arguments, find: FindResource | undefined): R
   const text = first?.text ?? ''
   const slash = text.indexOf('/')
   const head = slash < 0 ? text : text.slice(0, slash)
-  const target = resourceNamed(head, find)
+  const target = resolveResourceName(head, find)
   const tail = slash < 0 ? '' : text.slice(slash + 1)
-  const suggestion = target.known ? undefined : resourceBehindGroup(head, tail)
+  const suggestion = target.known ? undefined : correctGroupFirstResource(head, tail)
   if (first && suggestion)
     return requestProblem(first.offset, `"${text}" is not a resource. Did you mean "${suggestion}"?`)
-  if (first && target.isUnknown) return requestProblem(first.offset, unknownResource(head))
+  if (first && target.isUnknown) return requestProblem(first.offset, describeUngroupedResource(head))
   const flag = flagValue(args, '--subresource')
   const isSubresource = flag === undefined && (second !== undefined || isKnownSubresource(target, tail))
   const subresource = flag ?? (isSubresource ? tail : '')
   const name = second?.text ?? (isSubresource ? '' : tail)
-  const odd = [isVirtual(target.apiGroup, target.resource) ? '' : name, subresource].find(part => part.includes('/'))
+  const odd = [isVirtualResource(target.apiGroup, target.resource) ? '' : name, subresource].find(part =>
+    part.includes('/'),
+  )
   if (odd !== undefined) return requestProblem((second ?? first)?.offset ?? 0, slashMessage(odd, target))
   return { ...target, subresource, name }
 }
@@ -192,7 +194,7 @@ function targetNamespace(verb: string, target: RequestedObject, args: Arguments,
   if (target.apiGroup === '' && target.resource === 'namespaces') return target.name
   // These verbs are checked in the namespace of the RoleBinding or pod, even for cluster-scoped objects.
   const isLocal = (verb === 'bind' || verb === 'use') && args.flags.has('--namespace')
-  if (!(target.namespaced || isLocal) || flagSet(args, '--all-namespaces')) return ''
+  if (!(target.namespaced || isLocal) || isBooleanFlagOn(args, '--all-namespaces')) return ''
   return place
 }
 
@@ -211,7 +213,7 @@ function unknownVerb(line: string, verb: Word | undefined, next: Word | undefine
       `"${text}" is not an API verb. It corresponds to ${suggestion}. Example: ${EXAMPLES.verb}.`,
     )
   }
-  const guess = nearest(text, [...LINE_VERBS, 'kubectl'])
+  const guess = findNearestWord(text, [...LINE_VERBS, 'kubectl'])
   return requestProblem(
     offset,
     guess === undefined ? FORMS : `"${text}" is not a verb. Did you mean "${repaired(line, offset, text, guess)}"?`,

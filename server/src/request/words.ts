@@ -10,7 +10,7 @@ export interface Word {
 }
 
 /** Splits a line as a shell does, with spaces, quotes and backslashes; `from` is the start of the line. */
-export function wordsOf(line: string, from = 0): Word[] | Rejected {
+export function splitShellWords(line: string, from = 0): Word[] | Rejected {
   const words: Word[] = []
   let at = skipBlanks(line, from)
   while (at < line.length) {
@@ -73,7 +73,7 @@ function readQuoted(line: string, start: number, quote: string): { text: string;
 const KEYWORDS: ReadonlySet<string> = new Set(['as', 'in', 'group', 'groups', 'nobody'])
 
 /** The text as one word for `wordsOf`, quoted if necessary. */
-export const quoteWord = (text: string): string =>
+export const quoteShellWord = (text: string): string =>
   /^[A-Za-z0-9_./:@%+~][A-Za-z0-9_./:@%+~=,*-]*$/.test(text) && !KEYWORDS.has(text)
     ? text
     : `"${text.replace(/["\\]/g, '\\$&')}"`

@@ -2,7 +2,7 @@ import { escapeMarkdown } from '../base/markdown.ts'
 import type { RulePage } from './rule-page.ts'
 
 /** The text of a rule's page before its examples, as Markdown. */
-export function ruleMarkdown({ docs }: RulePage): string {
+export function formatRuleMarkdown({ docs }: RulePage): string {
   const { finds, why, ignores, fixes } = docs
   return [
     escapeMarkdown(finds),

@@ -1,5 +1,5 @@
 import type { Preset } from '../api/problem.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { findNearestWord } from '../kubernetes/nearest.ts'
 
 /** What each preset finds, for help texts, pages and settings. */
 export const PRESET_DESCRIPTIONS: Readonly<Record<Preset, string>> = {
@@ -16,5 +16,5 @@ export const isPreset = (value: unknown): value is Preset => PRESETS.some(preset
 export function describeUnknownPreset(name: unknown): { message: string; suggestion?: string | undefined } {
   const choices = `is not a preset. Use one of: ${PRESETS.join(', ')}.`
   if (typeof name !== 'string') return { message: `This ${choices}` }
-  return { message: `"${name}" ${choices}`, suggestion: nearest(name, PRESETS) }
+  return { message: `"${name}" ${choices}`, suggestion: findNearestWord(name, PRESETS) }
 }

@@ -11,7 +11,7 @@ export interface RulePage extends Omit<RuleInfo, 'docs'> {
   exampleFile?: '.whichrule.yaml'
 }
 
-export const presetOf = ({ preset }: RulePage): Preset => preset ?? 'recommended'
+export const presetOfRule = ({ preset }: RulePage): Preset => preset ?? 'recommended'
 
 /** `Problem.docs` of a rule: 'docs/rules/audit/unreachable-rule.md', relative to the package. */
-export const docsPage = (id: string): string => `docs/rules/${id}.md`
+export const ruleDocsPath = (id: string): string => `docs/rules/${id}.md`

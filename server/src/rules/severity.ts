@@ -13,7 +13,7 @@ interface Configurable {
  * The problem or finding with the configured severity of its rule; [] if it is off. A severity turns a rule on without
  * its preset. A consequence only fades its text.
  */
-export function withSeverity<P extends Configurable>(
+export function applyConfiguredSeverity<P extends Configurable>(
   problem: P,
   { rules = {}, presets = [] }: Pick<CheckOptions, 'rules' | 'presets'>,
 ): P[] {

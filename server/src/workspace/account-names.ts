@@ -5,19 +5,19 @@ import { listAnd } from '../base/wording.ts'
 import { userOfAccount } from '../kubernetes/identities.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../kubernetes/names.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import type { MeantUser } from '../request/user.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { choiceOf, type InstallableChart } from './charts/chart-deployment.ts'
-import { releaseFor } from './choice/releases.ts'
-import { type Member, membersFor } from './choice/targets.ts'
+import { type InstallableChart, toReleaseChoice } from './charts/chart-deployment.ts'
+import { chooseRelease } from './choice/releases.ts'
+import { findTargetMembers, type Member } from './choice/targets.ts'
 import type { Deployment } from './deployment.ts'
 import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** A user of this very name in a binding or an audit policy wins. `likely` is the namespace of the question. */
-export function meantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
+export function findMeantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
   const parts = user.split('/')
   const [name = '', namespace] = [parts.at(-1), parts.at(-2)]
   const isAccount = parts.length < 3 && isDns1123Subdomain(name) && isDns1123Label(namespace ?? 'default')
@@ -37,9 +37,9 @@ export function meantUser(user: string, snapshot: Snapshot, likely = 'default'):
 
 function usersIn({ kind, root, path }: KubernetesObject): string[] {
   const items = (key: string) =>
-    readerOf(root, path)
+    createReader(root, path)
       .items(key)
-      .map(item => readerOf(item.node, item.path))
+      .map(item => createReader(item.node, item.path))
   if (kind !== 'RoleBinding' && kind !== 'ClusterRoleBinding')
     return items('rules').flatMap(rule => rule.texts('users'))
   return items('subjects').flatMap(subject => (subject.text('kind') === 'User' ? subject.text('name') : []))
@@ -50,15 +50,15 @@ function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
   const { built: deployments, charts } = yield* snapshot.deployments()
   const target = { type: 'account', name } as const
   const accountsIn = (deployments: readonly Deployment[]) =>
-    deployments.flatMap(deployment => membersFor(target, deployment))
+    deployments.flatMap(deployment => findTargetMembers(target, deployment))
   const ofEntryPoints = accountsIn(deployments.filter(isEntryPoint).filter(isSwitchedOn))
   const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(deployments.filter(isSwitchedOn))
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))
-  const choice = choiceOf({})
+  const choice = toReleaseChoice({})
   const releases = yield* mapTask(likely, chart =>
-    isSpelled(chart) ? releaseFor(chart, [target], choice) : chart.deploy(choice),
+    isSpelled(chart) ? chooseRelease(chart, [target], choice) : chart.deploy(choice),
   )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>

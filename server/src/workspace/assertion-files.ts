@@ -2,14 +2,14 @@
 
 import { memoizeByObject } from '../base/memoize.ts'
 import { matchesGlob } from '../helm/pattern.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import { structAt } from './gitops/kinds.ts'
-import { pathOf } from './kustomize/kustomization.ts'
+import { resolvePath } from './kustomize/kustomization.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** The paths of the files that a test asserts or patches with, and that none applies. */
 export function findAssertionFiles(files: readonly SourceFile[]): Set<string> {
-  const uses = files.flatMap(filesUsedBy)
+  const uses = files.flatMap(listFilesUsedByTest)
   if (uses.length === 0) return new Set()
   const pathsOf = (operations: readonly string[]) =>
     uses.flatMap(({ operation, path }) => {
@@ -23,10 +23,10 @@ export function findAssertionFiles(files: readonly SourceFile[]): Set<string> {
 const APPLYING = ['apply', 'create', 'update']
 const PARTIAL = ['assert', 'error', 'patch']
 
-export const filesUsedBy = memoizeByObject((file: SourceFile) => {
+export const listFilesUsedByTest = memoizeByObject((file: SourceFile) => {
   if (!/\.ya?ml$/.test(file.path) || file.path.includes('/templates/')) return []
   if (!file.text().includes('chainsaw.kyverno.io/')) return []
-  const tests = file.documents().map(({ document }) => readerOf(document.document.root, []))
+  const tests = file.documents().map(({ document }) => createReader(document.document.root, []))
   const specs = tests
     .filter(test => test.text('apiVersion').startsWith('chainsaw.kyverno.io/'))
     .map(test => structAt(test, 'spec'))
@@ -35,7 +35,7 @@ export const filesUsedBy = memoizeByObject((file: SourceFile) => {
   return actions.flatMap(action =>
     [...APPLYING, ...PARTIAL].flatMap(operation => {
       const name = structAt(action, operation).text('file')
-      return name === '' ? [] : { operation, path: pathOf(file.uri, `../${name}`) }
+      return name === '' ? [] : { operation, path: resolvePath(file.uri, `../${name}`) }
     }),
   )
 })

@@ -1,5 +1,5 @@
 import type { Analyzer } from '../analyzers/analyzer.ts'
-import { objectsOf } from '../analyzers/objects.ts'
+import { objectsOfDocument } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
 import { once } from '../base/memoize.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -7,7 +7,7 @@ import { deref } from '../yaml/fields.ts'
 import { nodeAt } from '../yaml/locate.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { Node } from '../yaml/tree.ts'
-import { contextOf, type FeatureOptions } from './feature-options.ts'
+import { createCheckContext, type FeatureOptions } from './feature-options.ts'
 import { supportedObjects } from './supported-objects.ts'
 
 /** The object before the change; undefined if it did not exist. */
@@ -43,7 +43,7 @@ export function createBaseline(texts: readonly SourceText[] = []): FindOld {
 function openOthers(texts: readonly SourceText[]): NonNullable<FindOld['other']> {
   const known = once(() => {
     const objects = texts.flatMap(({ uri, text }) =>
-      parseStream(text).documents.flatMap(document => objectsOf(uri, document)),
+      parseStream(text).documents.flatMap(document => objectsOfDocument(uri, document)),
     )
     return new Map(objects.map(object => [otherIdentity(object), object]))
   })
@@ -62,9 +62,9 @@ const otherIdentity = ({ root, apiVersion, kind }: KubernetesObject): string =>
  * The same for files that may not be in a cluster: an object that the server rejects was never stored, so it does not
  * justify later changes.
  */
-export function acceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
+export function createAcceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
   const find = createBaseline(texts)
-  const context = contextOf(options)
+  const context = createCheckContext(options)
   const known = new Map<KubernetesObject, boolean>()
   const isStored = (old: KubernetesObject, analyzer: Analyzer): boolean => {
     const stored = known.get(old) ?? !analyzer.check(old, context).some(({ apiServer }) => apiServer?.fatal)

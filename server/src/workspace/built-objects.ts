@@ -7,17 +7,17 @@ import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
-import { choiceOf, isChart, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
-import { type CheckedRelease, checkedReleases } from './charts/checked-release.ts'
+import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-deployment.ts'
+import { type CheckedRelease, listCheckedReleases } from './charts/checked-release.ts'
 import { isAsWritten } from './choice/candidate.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
 import { isEntryPoint, isSwitchedOn } from './deployment.ts'
-import { askingIn } from './gitops/read-applications.ts'
-import { hasDirective } from './kustomize/directives.ts'
-import { nameOf } from './kustomize/resource.ts'
+import { findApplicationObjects } from './gitops/read-applications.ts'
+import { hasPatchDirective } from './kustomize/directives.ts'
+import { readObjectName } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
-import { objectsIn } from './source-file.ts'
+import { listDocumentObjects } from './source-file.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
@@ -34,14 +34,18 @@ export interface BuiltObject {
 }
 
 /** The objects that are built from a document, that a patch in it changes, or that have lines from it. */
-export function* builtFrom(snapshot: Snapshot, source: SourceDocument, options: CheckOptions): Task<BuiltObject[]> {
+export function* findBuiltObjects(
+  snapshot: Snapshot,
+  source: SourceDocument,
+  options: CheckOptions,
+): Task<BuiltObject[]> {
   const path = snapshot.files.get(source.uri)?.path ?? ''
   const { charts, cover } = yield* snapshot.deployments()
   yield* cover()
-  const choice = choiceOf(options)
+  const choice = toReleaseChoice(options)
   const releases = yield* mapTask(
-    charts.filter(chart => isFileOf(chart, path)),
-    chart => checkedReleases(chart, choice, path),
+    charts.filter(chart => isFileOfChart(chart, path)),
+    chart => listCheckedReleases(chart, choice, path),
   )
   const { deployment: name } = options
   return snapshot
@@ -135,7 +139,7 @@ function createFinder(snapshot: Snapshot) {
       if (entryPoints.includes(deployment)) return clusterWith(companions, true, true)
       if (entryPoints.length > 0) return clusterWith([...entryPoints, ...companions], true, true)
       if (isChart(deployment)) return clusterWith([...built, deployment], true, true)
-      const releases = (yield* mapTask(charts, chart => checkedReleases(chart, choice))).flat()
+      const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, choice))).flat()
       return clusterWith([...releases.map(release => release.deployment), ...companions], true, true)
     }
     return { own: deploymentCluster, shared, withCharts }
@@ -160,12 +164,15 @@ function createFinder(snapshot: Snapshot) {
     // An object is checked in the first release of its chart that has it.
     const rendered = releases.flatMap(ofChart => {
       const built = ofChart.flatMap(release => builtBy(release.deployment).map(build => ({ ...build, release })))
-      const same = groupBy(built, ({ object }) => JSON.stringify([object.kind, nameOf(object)]))
+      const same = groupBy(built, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
       return [...same.values()].flatMap(builds => builds.filter(({ release }) => release === builds[0]?.release))
     })
     if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
-    const objects = objectsIn(source).filter(object => object.outerPath.length === 0 && !hasDirective(object))
-    const installed = askingIn(plain).length > 0 ? builtBy(plain).filter(({ object }) => object.rendered) : []
+    const objects = listDocumentObjects(source).filter(
+      object => object.outerPath.length === 0 && !hasPatchDirective(object),
+    )
+    const installed =
+      findApplicationObjects(plain).length > 0 ? builtBy(plain).filter(({ object }) => object.rendered) : []
     return [...objects.map(object => builtIn(plain, object)), ...installed, ...rendered]
   }
 }

@@ -6,9 +6,15 @@ import { groupBy } from '../base/group-by.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { createMemo, memoize, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import type { Reuse } from '../base/reuse.ts'
-import { type ClusterPart, clusterOf, clusterPart, EMPTY_PART, type ManifestCluster } from '../cluster/cluster.ts'
+import {
+  buildManifestCluster,
+  type ClusterPart,
+  clusterPartOfObjects,
+  EMPTY_PART,
+  type ManifestCluster,
+} from '../cluster/cluster.ts'
 import type { Gap } from '../cluster/gap.ts'
-import { appliedTo, dependsOnTargetNamespace } from '../objects/applied-to.ts'
+import { applyToNamespace, dependsOnTargetNamespace } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SupportedObject } from './supported-objects.ts'
 
@@ -57,17 +63,17 @@ export function createCluster(
 
 /** Scenarios have most of their objects in common, and so share what is read from them. */
 const objectIn = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
-  dependsOnTargetNamespace(object) ? memoizeLast(name => appliedTo(object, name)) : () => object
+  dependsOnTargetNamespace(object) ? memoizeLast(name => applyToNamespace(object, name)) : () => object
 
 const manifestsIn = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
 
 /** The object as it is in `Cluster.appliedTo`. */
-export const inNamespace = (object: KubernetesObject, namespace: string | undefined): KubernetesObject =>
+export const placeInNamespace = (object: KubernetesObject, namespace: string | undefined): KubernetesObject =>
   namespace === undefined ? object : object.memo(objectIn)(namespace)
 
 function viewOf({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedObjects {
   const objects = policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object)
-  const partitions = once(() => groupBy(objects, object => partitionOf({ object, analyzer })))
+  const partitions = once(() => groupBy(objects, object => findPartitionName({ object, analyzer })))
   return createDeployedObjects({
     cluster: manifests,
     objects,
@@ -76,13 +82,13 @@ function viewOf({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedO
   })
 }
 
-export const partitionOf = ({ object, analyzer: { relations } }: SupportedObject): string =>
+export const findPartitionName = ({ object, analyzer: { relations } }: SupportedObject): string =>
   relations ? object.memo(relations.partitionKey) : ''
 
 /** What an object contributes to the manifests of a cluster. */
-export const partOf = (object: KubernetesObject): ClusterPart => object.memo(readPart)
+export const getClusterPart = (object: KubernetesObject): ClusterPart => object.memo(readPart)
 
-const readPart = (object: KubernetesObject): ClusterPart => clusterPart([object])
+const readPart = (object: KubernetesObject): ClusterPart => clusterPartOfObjects([object])
 
 /** Reads objects into clusters. What is read from an object is kept with it. */
 export interface ClusterReader {
@@ -100,9 +106,9 @@ export function createClusterReader(settings: DetectionSettings): ClusterReader 
     policyOf,
     read(objects, key, reuse, gaps = []) {
       const policies = objects.map(policyOf).filter(policy => policy !== undefined)
-      const parts = objects.map(partOf).filter(part => part !== EMPTY_PART)
+      const parts = objects.map(getClusterPart).filter(part => part !== EMPTY_PART)
       const manifests = reuse(`manifests ${key}`, [...parts, ...gaps], () =>
-        clusterOf(gaps.length > 0 ? [...parts, { ...EMPTY_PART, gaps }] : parts),
+        buildManifestCluster(gaps.length > 0 ? [...parts, { ...EMPTY_PART, gaps }] : parts),
       )
       return reuse(`cluster ${key}`, [manifests, ...policies], () => createCluster(policies, manifests))
     },

@@ -10,22 +10,22 @@ import { createReuse, type Reuse } from '../base/reuse.ts'
 import { flatMapTask, mapTask, onceTask, type Task } from '../base/task.ts'
 import { formatMinor } from '../kubernetes/version.ts'
 import { inDefaultNamespace } from '../objects/applied-to.ts'
-import { createObject } from '../objects/object.ts'
-import { type InstallableChart, installableChart } from './charts/chart-deployment.ts'
-import { topCharts } from './charts/find-charts.ts'
-import { combine } from './choice/alternatives.ts'
-import { readObjects } from './choice/targets.ts'
+import { createKubernetesObject } from '../objects/object.ts'
+import { findInstallableChart, type InstallableChart } from './charts/chart-deployment.ts'
+import { findTopCharts } from './charts/find-charts.ts'
+import { combineAlternatives } from './choice/alternatives.ts'
+import { preloadObjects } from './choice/targets.ts'
 import type { Deployment } from './deployment.ts'
 import { embeddedInFiles, isEntryPoint } from './deployment.ts'
 import { type EntrySettings, findEntryPoints } from './gitops/entry-points.ts'
 import { withApplications } from './gitops/installed-charts.ts'
-import { isInside } from './gitops/repository.ts'
-import { groupFiles } from './gitops/starts.ts'
-import { createBuilder } from './kustomize/build.ts'
-import { folderPath, pathOf } from './kustomize/kustomization.ts'
-import { type Project, pathsOf } from './kustomize/project.ts'
-import { gapsOfUnread, objectsFrom } from './kustomize/resource.ts'
-import { versionsOf } from './options.ts'
+import { isInsideFolder } from './gitops/repository.ts'
+import { groupPlainFiles } from './gitops/starts.ts'
+import { createKustomizeBuilder } from './kustomize/build.ts'
+import { folderPath, resolvePath } from './kustomize/kustomization.ts'
+import { listInputPaths, type Project } from './kustomize/project.ts'
+import { createGapForSource, gapsOfUnread } from './kustomize/resource.ts'
+import { resolveVersionRange } from './options.ts'
 
 export interface Deployments {
   /** The entry points, and then the other deployments that nothing includes. Without charts. */
@@ -57,14 +57,14 @@ export function* findDeployments(
   reuse: Reuse,
 ): Task<Deployments> {
   const { deployments: definitions } = settings
-  const kubernetesVersion = formatMinor(versionsOf(settings.kubernetesVersion).to)
+  const kubernetesVersion = formatMinor(resolveVersionRange(settings.kubernetesVersion).to)
   const { entryPoints, tools } = yield* findEntryPoints(project, { definitions, kubernetesVersion, structure }, reuse)
   const isReached = (path: string) => entryPoints.some(({ files }) => files.has(path))
   const overlays = yield* buildOverlays(project, { definitions, kubernetesVersion }, isReached, reuse)
   const rest = [
     ...overlays,
     ...outputsIn(project),
-    ...unknownDefinitions(project, definitions).map(unknownDeployment),
+    ...findUnknownDefinitions(project, definitions).map(unknownDeployment),
     ...(yield* readPlainFiles(project, isReached, structure, reuse)),
   ]
   const built = [...entryPoints, ...(yield* mapTask(rest, deployment => withApplications(deployment, tools, reuse)))]
@@ -84,9 +84,11 @@ function* listCharts(
   reuse: Reuse,
 ): Task<InstallableChart[]> {
   const named = definitions?.filter(({ helm }) => helm !== undefined)
-  const searched = named ? [] : yield* reuse('charts', [structure], () => onceTask(() => topCharts(project.charts)))()
+  const searched = named
+    ? []
+    : yield* reuse('charts', [structure], () => onceTask(() => findTopCharts(project.charts)))()
   const charts = yield* flatMapTask(named ?? searched.map(helm => ({ helm })), definition => {
-    const chart = installableChart(definition, named !== undefined, project, reuse)
+    const chart = findInstallableChart(definition, named !== undefined, project, reuse)
     return chart ? [chart] : []
   })
   return charts.filter(({ chart, isNamed }) => isNamed || !chart.files.every(({ path }) => isIncluded(path)))
@@ -95,11 +97,11 @@ function* listCharts(
 /** An entry point is a cluster of its own. Edits within objects do not change the groups. */
 function* coverDeployments(built: readonly Deployment[], structure: object, reuse: Reuse): Task<Cover> {
   const rest = built.filter(deployment => !isEntryPoint(deployment))
-  yield* readObjects(built)
+  yield* preloadObjects(built)
   const paths = JSON.stringify(built.map(({ path }) => path))
   const findSets = function* () {
     const indexes = new Map(rest.map((deployment, index) => [deployment, index]))
-    return (yield* combine(rest)).sets.map(set => set.flatMap(deployment => indexes.get(deployment) ?? []))
+    return (yield* combineAlternatives(rest)).sets.map(set => set.flatMap(deployment => indexes.get(deployment) ?? []))
   }
   const sets = rest.length === 0 ? [] : yield* reuse('sets', [structure, paths], () => onceTask(findSets))()
   const files = rest.map(({ source, files }) => source === 'files' && [...files])
@@ -113,11 +115,11 @@ function* coverDeployments(built: readonly Deployment[], structure: object, reus
 }
 
 /** The folders of the definitions that have no kustomization, entry point or chart. */
-export const unknownDefinitions = (project: Project, definitions: readonly DeploymentDefinition[] = []): string[] =>
+export const findUnknownDefinitions = (project: Project, definitions: readonly DeploymentDefinition[] = []): string[] =>
   definitions.flatMap(({ kustomize, helm }) => {
     if (helm !== undefined) return project.charts.folders.has(folderPath(helm)) ? [] : helm
     if (kustomize === undefined || project.kustomizationAt(folderPath(kustomize))) return []
-    return project.entryFiles().some(path => isInside(path, folderPath(kustomize))) ? [] : kustomize
+    return project.entryFiles().some(path => isInsideFolder(path, folderPath(kustomize))) ? [] : kustomize
   })
 
 /** What kubectl or Helm has printed. */
@@ -126,7 +128,7 @@ const outputsIn = memoizeByObject(({ files, resourcesAt }: Project): Deployment[
     if (!outputOf) return []
     const { name, assumptions, namespace } = outputOf
     const resources = resourcesAt(path).map(resource => {
-      if (cluster) return { ...resource, object: createObject({ ...resource.object, isStored: true }) }
+      if (cluster) return { ...resource, object: createKubernetesObject({ ...resource.object, isStored: true }) }
       return namespace === undefined
         ? resource
         : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
@@ -140,7 +142,7 @@ const unknownDeployment = (path: string): Deployment => ({
   path,
   files: new Set(),
   resources: [],
-  gaps: [objectsFrom(path)],
+  gaps: [createGapForSource(path)],
   assumptions: [],
 })
 
@@ -148,8 +150,8 @@ function* readPlainFiles(project: Project, isReached: (path: string) => boolean,
   const paths = project.plainFiles.filter(path => !isReached(path))
   const group = () =>
     flatMapTask(
-      groupBy(paths, path => pathOf(path, '..')),
-      ([folder, files]) => groupFiles(folder, files, project),
+      groupBy(paths, path => resolvePath(path, '..')),
+      ([folder, files]) => groupPlainFiles(folder, files, project),
     )
   const folders = yield* reuse('folders', [structure, ...paths], () => onceTask(group))()
   return yield* flatMapTask(folders, ({ path, files }): Deployment[] => {
@@ -173,8 +175,8 @@ function buildOverlays(
   isReached: (path: string) => boolean,
   reuse: Reuse,
 ): Task<Deployment[]> {
-  const build = createBuilder(project, kubernetesVersion, reuse)
-  const overlays = project.overlays.filter(({ object }) => !isReached(pathOf(object.uri)))
+  const build = createKustomizeBuilder(project, kubernetesVersion, reuse)
+  const overlays = project.overlays.filter(({ object }) => !isReached(resolvePath(object.uri)))
   return mapTask(overlays, overlay => {
     const { folder, isComponent } = overlay
     const definition = definitions?.find(({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === folder)
@@ -189,7 +191,7 @@ function buildOverlays(
             namespace === undefined ? resource : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
           return isComponent ? { optional: folder, ...placed } : placed
         })
-        const files = new Set(pathsOf(inputs))
+        const files = new Set(listInputPaths(inputs))
         const embedded = embeddedInFiles(files, project)
         return {
           assumptions: [],
@@ -207,7 +209,7 @@ function buildOverlays(
 }
 
 /** Names deployments and their parts for people. URIs and absolute paths are shortened by the folder that all share. */
-export function createNamer(paths: readonly string[]): (path: string) => string {
+export function createDeploymentNamer(paths: readonly string[]): (path: string) => string {
   const [first = ''] = paths
   const steps = /^\/|:/.test(first) ? first.split('/').slice(0, -1) : []
   while (!paths.every(path => path.startsWith(steps.map(step => `${step}/`).join('')))) steps.pop()

@@ -6,7 +6,7 @@
 import type { FindDownload, RemoteSource } from '../api/download.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
 import type { DownloadOrigin } from '../helm/types.ts'
-import { folderPath, pathOf } from './kustomize/kustomization.ts'
+import { folderPath, resolvePath } from './kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from './source-file.ts'
 
 export interface Downloads {
@@ -23,7 +23,7 @@ export interface Downloads {
 const findNothing: FindDownload = () => undefined
 
 /** All snapshots with the same function share the files, and so everything that is parsed from them. */
-export const downloadsOf = (findDownload: FindDownload = findNothing): Downloads => openDownloads(findDownload)
+export const getDownloads = (findDownload: FindDownload = findNothing): Downloads => openDownloads(findDownload)
 
 /** The same for sources that share an entry of the cache. */
 export const keyOfSource = (source: RemoteSource): string =>
@@ -75,7 +75,7 @@ function downloadedFile(uri: string, content: () => Uint8Array, download: Downlo
   const file = once(() => fileOfText({ uri, text: uri.endsWith('.tgz') ? '' : new TextDecoder().decode(content()) }))
   return {
     uri,
-    path: pathOf(uri),
+    path: resolvePath(uri),
     download,
     text: () => file().text(),
     get bytes() {

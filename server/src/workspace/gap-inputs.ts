@@ -17,14 +17,14 @@ export const VERSION = 'version'
 
 export const versionInput = (text: string): GapInput => ({ name: VERSION, text })
 
-export const valuesText = (yaml: string): GapInput => ({ name: '', yaml })
+export const valuesTextInput = (yaml: string): GapInput => ({ name: '', yaml })
 
 export const fieldInputs = (object: KubernetesObject, path: Path, keys: readonly string[]): GapInput[] =>
   keys.map(name => ({ name, node: nodeAt(object.root, [...path, name]) }))
 
 export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
   return layers.map(layer => {
-    if ('file' in layer) return valuesText(layer.file.text())
+    if ('file' in layer) return valuesTextInput(layer.file.text())
     return 'root' in layer ? { name: '', node: layer.root } : { name: layer.set.replace(/=.*/s, ''), text: layer.set }
   })
 }
@@ -38,7 +38,7 @@ export const identityOfGap = ({ reason, namespace, remote, inputs = [] }: Gap): 
 ]
 
 /** The paths with dots whose values differ. A list counts as one value. */
-export function changedKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
+export function findChangedInputKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
   const [old, current] = [flatten(before), flatten(after)]
   return [...new Set([...current.keys(), ...old.keys()])]
     .filter(key => !isSameValues(old.get(key), current.get(key)))

@@ -1,12 +1,12 @@
 /** A ClusterServiceVersion of OLM is not evaluated, but the cluster makes roles and bindings from it. */
 
 import type { KubernetesObject } from '../objects/object.ts'
-import { specOf, structAt } from './gitops/kinds.ts'
+import { readSpec, structAt } from './gitops/kinds.ts'
 
 /** The accounts to which it grants permissions; none for other objects. */
 export function accountsOfOperator(object: KubernetesObject): string[] {
   if (object.kind !== 'ClusterServiceVersion' || !object.apiVersion?.startsWith('operators.coreos.com/')) return []
-  const install = structAt(specOf(object), 'install', 'spec')
+  const install = structAt(readSpec(object), 'install', 'spec')
   const grants = [...install.structs('permissions'), ...install.structs('clusterPermissions')]
   return [...new Set(grants.map(grant => grant.text('serviceAccountName')))]
 }

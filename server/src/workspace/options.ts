@@ -5,12 +5,15 @@ import type { KubernetesObject } from '../objects/object.ts'
  * The versions to check: those of the text, or else the one that the object around an embedded one names, or the newest.
  * Callers reject texts that are not supported versions before.
  */
-export function versionsOf(text: string | undefined, object?: Pick<KubernetesObject, 'clusterVersion'>): VersionRange {
+export function resolveVersionRange(
+  text: string | undefined,
+  object?: Pick<KubernetesObject, 'clusterVersion'>,
+): VersionRange {
   const { clusterVersion = NEWEST } = object ?? {}
   return (text === undefined ? undefined : parseVersionRange(text)) ?? { from: clusterVersion, to: clusterVersion }
 }
 
-export const minorsOf = ({ from, to }: VersionRange): Minor[] =>
+export const listMinors = ({ from, to }: VersionRange): Minor[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i)
 
 /** [33, 34, 36] to "1.33-1.34, 1.36". */

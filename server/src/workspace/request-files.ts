@@ -1,39 +1,39 @@
 import { analyzerById, analyzers } from '../analyzers/index.ts'
-import { objectsOf } from '../analyzers/objects.ts'
+import { objectsOfDocument } from '../analyzers/objects.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
 import { memoize, once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
-import { isNameFrom } from '../cluster/find-workload.ts'
-import { readAccess } from '../cluster/read-access.ts'
-import { podTexts } from '../cluster/read-containers.ts'
+import { isPodNameOf } from '../cluster/find-workload.ts'
+import { readAccessObject } from '../cluster/read-access.ts'
+import { readPodTexts } from '../cluster/read-containers.ts'
 import type { Definition } from '../cluster/read-definition.ts'
-import { podStorage } from '../cluster/read-pod-storage.ts'
+import { readPodStorage } from '../cluster/read-pod-storage.ts'
 import type { Service, Workload } from '../cluster/workload.ts'
 import { formatIp } from '../kubernetes/ip.ts'
-import { isBuiltInGroup, resourceIn } from '../kubernetes/resources.ts'
+import { findResourceInGroup, isBuiltInGroup } from '../kubernetes/resources.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
-import { readerOf } from '../objects/struct-reader.ts'
+import { createReader } from '../objects/struct-reader.ts'
 import { SIGNING_REQUEST } from '../request/body.ts'
 import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/kubectl/objects.ts'
-import { type FindResource, pluralOf } from '../request/resource-words.ts'
+import { type FindResource, guessResourcePlural } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { meantUser } from './account-names.ts'
-import { admittedPolicies, serverSettingsOf } from './choice/admitted.ts'
+import { findMeantUser } from './account-names.ts'
+import { admittedPolicies, resolveServerSettings } from './choice/admitted.ts'
 import { deploymentWithNames, openDeployment } from './choice/open-deployment.ts'
 import type { Cluster } from './cluster.ts'
 import { policyObjects } from './cluster.ts'
-import { versionsOf } from './options.ts'
+import { resolveVersionRange } from './options.ts'
 import type { Snapshot } from './snapshot.ts'
-import { type SourceFile, storedClusterOf } from './source-file.ts'
+import { findStoredCluster, type SourceFile } from './source-file.ts'
 
 /** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
-export const requestFilesOf = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
+export const getRequestFiles = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
 
 /** The same with the custom resources of the chart that is asked. An editor does not parse the templates of all others. */
-export function requestFilesIn(snapshot: Snapshot, options: ExplainOptions): RequestFiles {
-  const files = requestFilesOf(snapshot)
+export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions): RequestFiles {
+  const files = getRequestFiles(snapshot)
   if (options.openFile === undefined || snapshot.project().charts.folders.size === 0) return files
   const open = once(() => runSync(openDeployment(snapshot, options)))
   const resource = resourceFinder(
@@ -45,8 +45,9 @@ export function requestFilesIn(snapshot: Snapshot, options: ExplainOptions): Req
 
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
-  const objectsIn = (file: SourceFile) => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))
-  const cluster = snapshot.memo(storedClusterOf)
+  const objectsIn = (file: SourceFile) =>
+    file.documents().flatMap(({ uri, document }) => objectsOfDocument(uri, document))
+  const cluster = snapshot.memo(findStoredCluster)
   const clusterIn = memoize((namespace: string | undefined) =>
     runSync(deploymentWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )
@@ -59,9 +60,9 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
         .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && fileObject(object)) || [])),
     pods: memoize(namespace => podsIn(clusterIn(namespace))),
     network: memoize(namespace => networkIn(clusterIn(namespace))),
-    resource: Object.assign(resource, { version: cluster && versionsOf(cluster.version).to }),
+    resource: Object.assign(resource, { version: cluster && resolveVersionRange(cluster.version).to }),
     namespace: cluster?.namespace,
-    user: (name, namespace) => meantUser(name, snapshot, namespace),
+    user: (name, namespace) => findMeantUser(name, snapshot, namespace),
   }
 }
 
@@ -71,9 +72,9 @@ const podsIn = ({ manifests }: Cluster): FilePod[] =>
   manifests.workloads.map(workload => ({
     namespace: writtenNamespace(workload.namespace),
     name: workload.name,
-    isNamed: name => name === workload.name || isNameFrom(name, workload),
-    texts: once(() => podTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
-    volumes: once(() => podStorage(workload).volumes.map(({ name }) => name)),
+    isNamed: name => name === workload.name || isPodNameOf(name, workload),
+    texts: once(() => readPodTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
+    volumes: once(() => readPodStorage(workload).volumes.map(({ name }) => name)),
     services: once(() =>
       manifests.services.filter(service => selectsWorkload(service, workload)).map(({ name }) => name),
     ),
@@ -88,7 +89,7 @@ function networkIn(cluster: Cluster): FileNetwork {
   const { manifests } = cluster
   const analyzer = analyzerById('network-policy')
   const explain = once(() => {
-    const server = serverSettingsOf({})
+    const server = resolveServerSettings({})
     const { accepted } = admittedPolicies(cluster, analyzer, server)
     return analyzer.questions.explain(policyObjects(accepted), { ...server, cluster: manifests, isBrief: true })
   })
@@ -133,17 +134,17 @@ function resourceFinder(
     )
     if (defined) return { apiGroup: defined.group, resource: defined.resource, namespaced: defined.namespaced }
     if (group !== undefined) return undefined
-    const suggestion = named().filter(({ resource }) => resource === lower || resource === pluralOf(lower))
+    const suggestion = named().filter(({ resource }) => resource === lower || resource === guessResourcePlural(lower))
     const [first] = suggestion
     if (!first || suggestion.some(candidate => candidate.group !== first.group)) return undefined
-    const { namespaced = true } = resourceIn(first.group, first.resource) ?? {}
+    const { namespaced = true } = findResourceInGroup(first.group, first.resource) ?? {}
     return { apiGroup: first.group, resource: first.resource, namespaced }
   }
 }
 
 /** The custom resources that a role names. */
 function namedIn(object: KubernetesObject): { group: string; resource: string }[] {
-  const access = readAccess(object)
+  const access = readAccessObject(object)
   if (!access || !('rules' in access)) return []
   return access.rules.flatMap(({ apiGroups, resources }) =>
     apiGroups
@@ -173,7 +174,7 @@ function decoded(uri: string): string {
 function fileObject(object: KubernetesObject): FileObject | undefined {
   const { apiVersion, kind, root, path, outerPath } = object
   if (apiVersion === undefined || kind === undefined || outerPath.length > 0) return undefined
-  const reader = readerOf(root, path)
+  const reader = createReader(root, path)
   const { name, namespace, labels, ownerReferences: owners } = readObjectMeta(reader)
   const apiGroup = groupOf(apiVersion)
   const signerName = kind === SIGNING_REQUEST ? reader.struct('spec')?.text('signerName') : undefined

@@ -9,18 +9,18 @@ import { isGoFile } from '../base/file-names.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { EMPTY_PART } from '../cluster/cluster.ts'
 import { isWorkload } from '../cluster/pod-places.ts'
-import { canDiffer } from '../objects/object.ts'
+import { canDifferFromText } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
 import { isChartFile } from './charts/find-charts.ts'
-import { labelsOf } from './choice/alternatives.ts'
-import { type Cluster, type ClusterReader, partitionOf, partOf } from './cluster.ts'
+import { serializeLabels } from './choice/alternatives.ts'
+import { type Cluster, type ClusterReader, findPartitionName, getClusterPart } from './cluster.ts'
 import { mayHaveDeployer } from './gitops/kinds.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import type { Project } from './kustomize/project.ts'
-import { nameOf } from './kustomize/resource.ts'
-import { objectsIn, type SourceFile } from './source-file.ts'
+import { readObjectName } from './kustomize/resource.ts'
+import { listDocumentObjects, type SourceFile } from './source-file.ts'
 
 export interface Revisions {
   /** The number of changes of values. Comments and formatting do not count. */
@@ -33,7 +33,7 @@ export interface Revisions {
   structure: object
 }
 
-export const firstRevisions = (): Revisions => ({ latest: 0, ofAll: 0, ofPartition: new Map(), structure: {} })
+export const createFirstRevisions = (): Revisions => ({ latest: 0, ofAll: 0, ofPartition: new Map(), structure: {} })
 
 export interface FileChange {
   before: SourceFile | undefined
@@ -41,7 +41,12 @@ export interface FileChange {
 }
 
 /** `project` is that before the change. */
-export function revise(old: Revisions, change: FileChange, project: () => Project, reader: ClusterReader): Revisions {
+export function updateRevisions(
+  old: Revisions,
+  change: FileChange,
+  project: () => Project,
+  reader: ClusterReader,
+): Revisions {
   const latest = old.latest + 1
   const { before, after } = change
   if (!before || !after) return { ...old, latest, ofAll: latest, structure: {} }
@@ -57,14 +62,16 @@ export function revise(old: Revisions, change: FileChange, project: () => Projec
   const isSame = gone.length === come.length && gone.every((document, i) => haveSameValues(document, come[i]))
   if (isSame && structure === old.structure) return old
   const changed = [...gone, ...come]
-  const objects = changed.flatMap(objectsIn)
+  const objects = changed.flatMap(listDocumentObjects)
   const concernsAll =
     !project().isPlain(after.path) ||
     changed.some(document => mayHaveDeployer(textOf(document))) ||
-    objects.some(object => partOf(object) !== EMPTY_PART)
+    objects.some(object => getClusterPart(object) !== EMPTY_PART)
   const partitions = objects.flatMap(object => {
     const policy = reader.policyOf(object)
-    return policy ? [partitionOf(policy), ANY].map(key => [partitionName(policy.analyzer, key), latest] as const) : []
+    return policy
+      ? [findPartitionName(policy), ANY].map(key => [partitionName(policy.analyzer, key), latest] as const)
+      : []
   })
   const ofPartition = new Map([...old.ofPartition, ...partitions])
   return { latest, ofAll: concernsAll ? latest : old.ofAll, ofPartition, structure }
@@ -80,12 +87,12 @@ const outlineOf = memoizeByObject((source: SourceDocument): string =>
   isKustomization(source.uri) || mayHaveDeployer(textOf(source))
     ? textOf(source)
     : JSON.stringify(
-        objectsIn(source).map(object => [
+        listDocumentObjects(source).map(object => [
           object.apiVersion,
           object.kind,
-          nameOf(object),
-          object.kind === 'Namespace' ? labelsOf(object) : isWorkload(object),
-          canDiffer(object),
+          readObjectName(object),
+          object.kind === 'Namespace' ? serializeLabels(object) : isWorkload(object),
+          canDifferFromText(object),
         ]),
       ),
 )
@@ -108,12 +115,12 @@ const partitionName = ({ id }: Analyzer, key: string): string => `${id} ${key}`
 /** Returns a function that gives the latest change that can affect the problems of a document in a plain file. */
 export function createRevisionFinder(reader: ClusterReader) {
   const dependenciesOf = memoizeByObject((source: SourceDocument) => {
-    const objects = objectsIn(source)
+    const objects = listDocumentObjects(source)
     const keyedPolicies = objects
       .flatMap(object => reader.policyOf(object) ?? [])
-      .map(policy => ({ ...policy, key: partitionOf(policy) }))
+      .map(policy => ({ ...policy, key: findPartitionName(policy) }))
     const ofWorkloads = objects
-      .flatMap(object => partOf(object).workloads)
+      .flatMap(object => getClusterPart(object).workloads)
       .flatMap(({ namespace: key }) =>
         analyzers.flatMap(analyzer => (analyzer.relations?.checkWorkload ? { analyzer, key } : [])),
       )

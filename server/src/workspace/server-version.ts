@@ -1,4 +1,4 @@
-import { createObject } from '../objects/object.ts'
+import { createKubernetesObject } from '../objects/object.ts'
 import { objectsByAnalyzer, type SupportedObject } from './supported-objects.ts'
 
 /** An audit policy gets the version of the kube-apiserver that names its file, which only reads the first document. */
@@ -11,5 +11,7 @@ export function withServerVersion(
   const [clusterVersion] = objectsByAnalyzer(listPolicies()).flatMap(
     ({ analyzer, own: objects }) => analyzer.auditSetup?.versionFor(object.uri, objects) ?? [],
   )
-  return clusterVersion === undefined ? policy : { analyzer, object: createObject({ ...object, clusterVersion }) }
+  return clusterVersion === undefined
+    ? policy
+    : { analyzer, object: createKubernetesObject({ ...object, clusterVersion }) }
 }

@@ -8,13 +8,13 @@ import { onceTask, runSync, type Task } from '../base/task.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
-import { type Cluster, type ClusterReader, createClusterReader, partOf } from './cluster.ts'
-import { createNamer, type DeploymentSettings, type Deployments, findDeployments } from './deployments.ts'
-import { downloadsOf } from './downloads.ts'
+import { type Cluster, type ClusterReader, createClusterReader, getClusterPart } from './cluster.ts'
+import { createDeploymentNamer, type DeploymentSettings, type Deployments, findDeployments } from './deployments.ts'
+import { getDownloads } from './downloads.ts'
 import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { type Project, readProject, searchFiles } from './kustomize/project.ts'
-import { createRevisionFinder, firstRevisions, type Revisions, revise } from './revisions.ts'
+import { createFirstRevisions, createRevisionFinder, type Revisions, updateRevisions } from './revisions.ts'
 import { isSameFile, type SourceFile } from './source-file.ts'
 
 /** The files at one moment. It is immutable, and the only way to get the objects of several files. */
@@ -81,7 +81,7 @@ export function createSnapshot(files: readonly SourceFile[], settings: SnapshotS
     findRevision: createRevisionFinder(reader),
     reuseFor: memoizeLast(() => createReuse()),
   }
-  return snapshotOf(new Map(files.map(file => [file.uri, file])), firstRevisions(), lineage)
+  return snapshotOf(new Map(files.map(file => [file.uri, file])), createFirstRevisions(), lineage)
 }
 
 const sourcesByDocument = memoizeByObject(
@@ -91,7 +91,7 @@ const sourcesByDocument = memoizeByObject(
 function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse, findRevision } = lineage
   const overlays = settings.deployments?.flatMap(({ kustomize }) => kustomize ?? [])
-  const project = once(() => readProject([...files.values()], downloadsOf(settings.findDownload), reuse, overlays))
+  const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), reuse, overlays))
   const defined = memoizeLast(json =>
     snapshotOf(files, revisions, {
       ...lineage,
@@ -110,7 +110,7 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
     !file.isForHelm || project().isTaken(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
   const writtenObjects = once(() => [...files.values()].flatMap(writtenObjectsIn))
   const namer = once(() =>
-    createNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
+    createDeploymentNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
   )
   const snapshot: Snapshot = {
     files,
@@ -153,7 +153,7 @@ function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']
   let isAdded = false
   for (const [uri, after] of changed) {
     const before = files.get(uri)
-    if (before !== after) revisions = revise(revisions, { before, after }, snapshot.project, lineage.reader)
+    if (before !== after) revisions = updateRevisions(revisions, { before, after }, snapshot.project, lineage.reader)
     isAdded ||= before === undefined && after !== undefined
     if (after) files.set(uri, after)
     else files.delete(uri)
@@ -174,11 +174,11 @@ export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): 
 }
 
 /** Does the slow part of `written` with pauses. */
-export function* readWritten(snapshot: Snapshot): Task<void> {
+export function* preloadWritten(snapshot: Snapshot): Task<void> {
   let count = 0
   for (const file of snapshot.files.values()) {
     for (const object of snapshot.writtenObjectsIn(file)) {
-      partOf(object)
+      getClusterPart(object)
       snapshot.reader.policyOf(object)
     }
     if (++count % 50 === 0) yield
@@ -189,5 +189,7 @@ export function* readWritten(snapshot: Snapshot): Task<void> {
 export const renewBudget = (snapshot: Snapshot): void => snapshot.project().charts.budget.renew()
 
 /** The snapshot with the deployment that a question defines. */
-export const snapshotFor = (snapshot: Snapshot, { deployment }: Pick<ExplainOptions, 'deployment'>): Snapshot =>
-  typeof deployment === 'object' ? snapshot.withDefinitions([deployment]) : snapshot
+export const snapshotForDeployment = (
+  snapshot: Snapshot,
+  { deployment }: Pick<ExplainOptions, 'deployment'>,
+): Snapshot => (typeof deployment === 'object' ? snapshot.withDefinitions([deployment]) : snapshot)

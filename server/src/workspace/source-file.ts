@@ -1,6 +1,6 @@
 import type { AnalyzerId } from '../analyzers/explanation.ts'
 import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
-import { objectsOf } from '../analyzers/objects.ts'
+import { objectsOfDocument } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
 import { isGoFile } from '../base/file-names.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
@@ -10,7 +10,7 @@ import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
 import { parseStream } from '../yaml/stream.ts'
-import { pathOf } from './kustomize/kustomization.ts'
+import { resolvePath } from './kustomize/kustomization.ts'
 import { mayBeManifest } from './supported-objects.ts'
 
 /** What is known about a running cluster. Apart from its gaps, it has no other objects of the kinds that were read. */
@@ -53,7 +53,7 @@ export interface SourceFile {
   objects(): readonly KubernetesObject[]
 }
 
-export const storedClusterOf = ({ files }: { files: ReadonlyMap<string, SourceFile> }): StoredCluster | undefined =>
+export const findStoredCluster = ({ files }: { files: ReadonlyMap<string, SourceFile> }): StoredCluster | undefined =>
   [...files.values()].find(({ cluster }) => cluster)?.cluster
 
 /** A file that is parsed on demand. The ranges of its objects are those in the file. */
@@ -64,8 +64,8 @@ export function fileOfText(
   const { uri, text, bytes, cluster, outputOf } = source
   const stream = once(() => (isGoFile(uri) ? { documents: [] } : parseStream(text)))
   const documents = once(() => stream().documents.map(document => ({ uri, document })))
-  const objects = once(() => (mayBeManifest(source, settings) ? documents().flatMap(objectsIn) : []))
-  return { uri, path: pathOf(uri), cluster, outputOf, text: () => text, bytes, stream, documents, objects }
+  const objects = once(() => (mayBeManifest(source, settings) ? documents().flatMap(listDocumentObjects) : []))
+  return { uri, path: resolvePath(uri), cluster, outputOf, text: () => text, bytes, stream, documents, objects }
 }
 
 /**
@@ -80,7 +80,7 @@ export function savedFile(uri: string, content: string | Uint8Array, objects: 'a
   const parsed = once(() => editedFile(uri, isGoFile(uri) ? { documents: [] } : parseStream(text)))
   return {
     uri,
-    path: pathOf(uri),
+    path: resolvePath(uri),
     isForHelm: objects === 'if named',
     text: () => text,
     bytes,
@@ -103,16 +103,16 @@ export function fileOfStream(
   toSource = (uri: string, document: StreamDocument): SourceDocument => ({ uri, document }),
 ): SourceFile {
   const documents = once(() => stream.documents.map(at => toSource(uri, at)))
-  const objects = once(() => documents().flatMap(objectsIn))
+  const objects = once(() => documents().flatMap(listDocumentObjects))
   const text = once(() => stream.documents.map(({ document }) => document.text).join(''))
-  return { uri, path: pathOf(uri), text, stream: () => stream, documents, objects }
+  return { uri, path: resolvePath(uri), text, stream: () => stream, documents, objects }
 }
 
 /** The same file for printing what is built from it. */
 export const wholeFile = (file: SourceFile): SourceFile => ({
   ...file,
   isWhole: true,
-  objects: once(() => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))),
+  objects: once(() => file.documents().flatMap(({ uri, document }) => objectsOfDocument(uri, document))),
 })
 
 const standalones = new WeakMap<YamlDocument, SourceDocument>()
@@ -128,9 +128,9 @@ function standalone(uri: string, { document, index }: StreamDocument): SourceDoc
 /** A setting can name any group for the label-permission webhook. */
 const CUSTOM_RESOURCE = /apiVersion["']?: *["']?[\w-]{1,63}\./
 
-export const objectsIn = memoizeByObject(({ uri, document }: SourceDocument): readonly KubernetesObject[] =>
+export const listDocumentObjects = memoizeByObject(({ uri, document }: SourceDocument): readonly KubernetesObject[] =>
   CUSTOM_RESOURCE.test(document.document.text) || mayBeManifest({ uri, text: document.document.text })
-    ? objectsOf(uri, document)
+    ? objectsOfDocument(uri, document)
     : [],
 )
 

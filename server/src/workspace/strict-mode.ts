@@ -1,4 +1,4 @@
-import { createObject } from '../objects/object.ts'
+import { createKubernetesObject } from '../objects/object.ts'
 import { objectsByAnalyzer, type SupportedObject } from './supported-objects.ts'
 
 /** Marks the audit policy of a kube-apiserver in mode blocking-strict, which needs the stage RequestReceived. */
@@ -11,5 +11,5 @@ export function withStrictMode(
   const isStrict = objectsByAnalyzer(listPolicies()).some(({ analyzer, own: objects }) =>
     analyzer.auditSetup?.isStrictFor(object.uri, objects),
   )
-  return isStrict ? { analyzer, object: createObject({ ...object, isStrictlyAudited: true }) } : policy
+  return isStrict ? { analyzer, object: createKubernetesObject({ ...object, isStrictlyAudited: true }) } : policy
 }

@@ -6,19 +6,19 @@ import {
   mayContainSupportedObject,
 } from '../analyzers/find-analyzer.ts'
 import { analyzers } from '../analyzers/index.ts'
-import { objectsOf } from '../analyzers/objects.ts'
-import { wholeObject } from '../analyzers/whole-object.ts'
+import { objectsOfDocument } from '../analyzers/objects.ts'
+import { documentAsObject } from '../analyzers/whole-object.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { memoizeByObject } from '../base/memoize.ts'
-import { mayHoldParts } from '../cluster/pod-places.ts'
-import { appliedTo } from '../objects/applied-to.ts'
+import { mayHaveClusterObjects } from '../cluster/pod-places.ts'
+import { applyToNamespace } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { mayHaveDeployer } from './gitops/kinds.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
-import { type FindKustomizeUse, kustomized } from './kustomize/kustomize-use.ts'
+import { applyKustomizeUse, type FindKustomizeUse } from './kustomize/kustomize-use.ts'
 
 export interface SupportedObject {
   object: KubernetesObject
@@ -44,8 +44,8 @@ export const supportedObjects = (
 
 /** The object after kustomize changes it, and after its file is applied to the namespace. */
 export function asDeployed(object: KubernetesObject, { namespace, findKustomizeUse }: ReadSettings): KubernetesObject {
-  const built = kustomized(object, findKustomizeUse?.(object.uri))
-  return namespace === undefined ? built : appliedTo(built, namespace)
+  const built = applyKustomizeUse(object, findKustomizeUse?.(object.uri))
+  return namespace === undefined ? built : applyToNamespace(built, namespace)
 }
 
 function supportedAsWritten(
@@ -54,12 +54,12 @@ function supportedAsWritten(
   options: Pick<CheckOptions, 'as' | 'bucketPermission'>,
 ): SupportedObject[] {
   if (isForcedAuditPolicy(document, options)) {
-    const object = wholeObject(uri, document)
+    const object = documentAsObject(uri, document)
     const analyzer = analyzers.find(({ id }) => id === options.as)
     return object && analyzer ? [{ object, analyzer }] : []
   }
   if (!mayContainSupportedObject(document.document.text, analyzers, options)) return []
-  return objectsOf(uri, document).flatMap(object => {
+  return objectsOfDocument(uri, document).flatMap(object => {
     const analyzer = findAnalyzer(object, analyzers, options)
     return analyzer ? [{ object, analyzer }] : []
   })
@@ -71,7 +71,7 @@ export const mayBeManifest = (source: SourceText, settings: DetectionSettings = 
 
 const hasWordsOfManifest = ({ uri, text }: SourceText, settings: DetectionSettings): boolean =>
   mayContainSupportedObject(text, analyzers, settings) ||
-  mayHoldParts(text) ||
+  mayHaveClusterObjects(text) ||
   isKustomization(uri) ||
   OF_KUSTOMIZE.test(text) ||
   text.includes('serviceAccount') ||

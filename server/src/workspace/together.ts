@@ -1,7 +1,7 @@
 import type { AreTogether } from '../analyzers/context.ts'
 import { memoize } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
-import { isFileOf } from './charts/chart-deployment.ts'
+import { isFileOfChart } from './charts/chart-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** For `snapshot.memo`. Objects are built again for each deployment and namespace, so their files are compared. */
@@ -11,7 +11,7 @@ export function createTogetherTest({ files, deployments }: Snapshot): AreTogethe
     const path = files.get(uri)?.path ?? uri
     return new Set([
       ...built.filter(deployment => deployment.files.has(path)),
-      ...charts.filter(chart => isFileOf(chart, path)),
+      ...charts.filter(chart => isFileOfChart(chart, path)),
     ])
   })
   return (a, b) => a.uri === b.uri || [...containing(a.uri)].some(deployment => containing(b.uri).has(deployment))

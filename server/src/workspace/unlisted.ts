@@ -1,6 +1,6 @@
 /** What the user of a context cannot list in a running cluster. */
 import { listAnd, listOr } from '../base/wording.ts'
-import { type Gap, searchedIn } from '../cluster/gap.ts'
+import { type Gap, searchScopeInWords } from '../cluster/gap.ts'
 import type { StoredCluster } from './source-file.ts'
 
 /** The words for several gaps together. */
@@ -14,5 +14,5 @@ export function describeUnlisted(unlistedKinds: readonly NonNullable<Gap['unlist
 }
 
 /** Where objects of this kind were looked for. Without a cluster, in the files. */
-export const searchedFor = (kind: string, cluster: StoredCluster | undefined): string =>
-  searchedIn({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])
+export const describeSearchedPlace = (kind: string, cluster: StoredCluster | undefined): string =>
+  searchScopeInWords({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])

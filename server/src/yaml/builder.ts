@@ -35,7 +35,7 @@ export interface Builder {
   readonly templated: boolean
 }
 
-export const createBuilder = (templated: boolean): Builder => ({
+export const createTreeBuilder = (templated: boolean): Builder => ({
   frames: [],
   root: undefined,
   reached: 0,
@@ -47,4 +47,4 @@ export const createBuilder = (templated: boolean): Builder => ({
   templated,
 })
 
-export const innermost = (b: Builder): OpenCollection | undefined => b.frames[b.frames.length - 1]
+export const innermostCollection = (b: Builder): OpenCollection | undefined => b.frames[b.frames.length - 1]

@@ -1,25 +1,25 @@
-import { type Builder, innermost } from './builder.ts'
+import { type Builder, innermostCollection } from './builder.ts'
 import type { Entry, Item } from './tree.ts'
 
 /** How error recovery moves children to the place where they were probably intended. */
 
 /** The entries of a deeper block are added to the innermost collection. */
 export function joinDeeperBlock(b: Builder): void {
-  const frame = innermost(b)
+  const frame = innermostCollection(b)
   if (frame) frame.joined++
 }
 
 /** Whether the block that ends was joined to another one. */
-export function leaveJoined(b: Builder): boolean {
-  const frame = innermost(b)
+export function leaveJoinedBlock(b: Builder): boolean {
+  const frame = innermostCollection(b)
   if (!frame || frame.joined === 0) return false
   frame.joined--
   return true
 }
 
 /** Removes the last child from the innermost collection and opens it again, if it is a block of that type. */
-export function reopenLast(b: Builder, type: 'mapping' | 'sequence'): boolean {
-  const frame = innermost(b)
+export function reopenLastChild(b: Builder, type: 'mapping' | 'sequence'): boolean {
+  const frame = innermostCollection(b)
   if (!frame || frame.key !== undefined) return false
   const { node } = frame
   const children: readonly (Entry | Item)[] = node.type === 'mapping' ? node.entries : node.items

@@ -1,24 +1,24 @@
-import { type Builder, innermost } from './builder.ts'
+import { type Builder, innermostCollection } from './builder.ts'
 import type { Properties } from './parse/properties.ts'
 import { collapsePlaceholders, hasPlaceholder } from './placeholder.ts'
-import { isMergeKey, resolvePlain } from './resolve.ts'
-import { resolveTagged } from './resolve-tag.ts'
+import { isMergeKey, resolvePlainScalar } from './resolve.ts'
+import { resolveTaggedScalar } from './resolve-tag.ts'
 import type { Token } from './scan/token.ts'
 import type { MappingNode, Node, ScalarNode, SequenceNode } from './tree.ts'
 
 /** The next entry or item starts here, at its "?" or "-"; -1: at the start of its first node. */
 export function startChild(b: Builder, start: number): void {
-  const frame = innermost(b)
+  const frame = innermostCollection(b)
   if (frame) frame.childStart = start < 0 ? -1 : Math.max(start, b.reached)
 }
 
 /** The offset of the innermost open collection. */
-export const openCollectionStart = (b: Builder): number => innermost(b)?.node.start ?? 0
+export const openCollectionStart = (b: Builder): number => innermostCollection(b)?.node.start ?? 0
 
 /** Adds a finished node to the collection that contains it; `start` includes its anchor and tag. */
 function attach(b: Builder, node: Node, start: number): void {
   if (node.end > b.reached) b.reached = node.end
-  const frame = innermost(b)
+  const frame = innermostCollection(b)
   if (frame === undefined) {
     b.root = node
     return
@@ -70,7 +70,7 @@ export function addScalar(b: Builder, token: Token, properties: Properties | und
   }
   if (properties !== undefined && properties.uri !== '') resolveWithTag(b, node, properties.uri)
   else if (token.style === 'plain') {
-    node.value = resolvePlain(text)
+    node.value = resolvePlainScalar(text)
     if (typeof node.value === 'number' && !Number.isFinite(node.value)) b.suspicious = true
   }
   remember(b, node)
@@ -79,7 +79,7 @@ export function addScalar(b: Builder, token: Token, properties: Properties | und
 
 function resolveWithTag(b: Builder, node: ScalarNode, uri: string): void {
   if (b.templated && hasPlaceholder(node.text)) return
-  const resolved = resolveTagged(uri, node.text)
+  const resolved = resolveTaggedScalar(uri, node.text)
   b.suspicious = true
   if ('error' in resolved) b.decodeProblems.push({ message: resolved.error, start: node.start, end: node.end })
   else node.value = resolved.value
@@ -87,7 +87,7 @@ function resolveWithTag(b: Builder, node: ScalarNode, uri: string): void {
 
 /** A missing key or value. `at`: its place; -1: after the current key. */
 export function addNull(b: Builder, at: number, properties: Properties | undefined): void {
-  const frame = innermost(b)
+  const frame = innermostCollection(b)
   const place = Math.max(at >= 0 ? at : (frame?.key?.end ?? frame?.childStart ?? 0), b.reached)
   const node: ScalarNode = {
     type: 'scalar',
@@ -119,7 +119,7 @@ export function addAlias(b: Builder, token: Token): void {
 function open(b: Builder, node: MappingNode | SequenceNode, properties: Properties | undefined): void {
   remember(b, node)
   if (node.anchor !== undefined) b.openAnchored.add(node)
-  const parent = innermost(b)
+  const parent = innermostCollection(b)
   if (parent !== undefined && parent.childStart < 0) parent.childStart = properties?.start ?? node.start
   b.frames.push({ node, key: undefined, childStart: -1, loose: false, joined: 0 })
 }
@@ -169,6 +169,6 @@ export function closeCollection(b: Builder, end: number): void {
 export const attachNode = (b: Builder, node: Node): void => attach(b, node, node.start)
 
 /** Closes collections that an error left open, so that the tree contains everything that was read. */
-export function closeAll(b: Builder): void {
+export function closeAllCollections(b: Builder): void {
   while (b.frames.length > 0) closeCollection(b, -1)
 }

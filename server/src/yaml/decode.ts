@@ -1,6 +1,6 @@
 import type { Builder } from './builder.ts'
 import { deref, fieldsOf } from './fields.ts'
-import { jsonKey } from './key.ts'
+import { toJsonKey } from './key.ts'
 import { isMergeKey } from './resolve.ts'
 import type { AliasNode, Entry, Node, SyntaxProblem } from './tree.ts'
 
@@ -97,7 +97,7 @@ function jsonProblems(root: Node): SyntaxProblem[] {
     } else if (node.type === 'sequence') for (const item of node.items) waiting.push(item.value)
     else {
       for (const { entry, value } of fieldsOf(node).all) {
-        if (jsonKey(entry.key) === undefined) problems.push(problemAt('Unsupported map key', entry.key))
+        if (toJsonKey(entry.key) === undefined) problems.push(problemAt('Unsupported map key', entry.key))
         waiting.push(value)
       }
     }
@@ -116,7 +116,7 @@ function cutAliases(root: Node): void {
 }
 
 /** Errors of go-yaml's decoder. Aliases beyond its limit have no target from here on. */
-export function decodeAliases({ root, suspicious }: Builder): SyntaxProblem[] {
+export function findAliasProblems({ root, suspicious }: Builder): SyntaxProblem[] {
   if (!suspicious || root === undefined) return []
   const { problems, excessive } = decode(root)
   if (excessive) cutAliases(root)
@@ -127,9 +127,9 @@ export function decodeAliases({ root, suspicious }: Builder): SyntaxProblem[] {
  * Errors of go-yaml's decoder, sigs.k8s.io/yaml or encoding/json in a text that can be parsed, in the order of the
  * text.
  */
-export function decodeProblems(builder: Builder): SyntaxProblem[] {
+export function findDecodeProblems(builder: Builder): SyntaxProblem[] {
   if (!builder.suspicious || builder.root === undefined) return []
-  const decoderProblems = [...builder.decodeProblems, ...decodeAliases(builder)]
+  const decoderProblems = [...builder.decodeProblems, ...findAliasProblems(builder)]
   const problems = decoderProblems.length > 0 ? decoderProblems : jsonProblems(builder.root)
   return problems.sort((a, b) => a.start - b.start)
 }

@@ -5,7 +5,7 @@ import { childrenOf, isCollection, type Node } from './tree.ts'
 const MAX_DEPTH = 500
 
 /** Whether a tree has more levels than an object that people write. It is checked, but not edited or rebuilt. */
-export const isDeep = memoizeByObject((root: Node): boolean => hasLevels(root, MAX_DEPTH))
+export const isDeepTree = memoizeByObject((root: Node): boolean => hasLevels(root, MAX_DEPTH))
 
 const hasLevels = (node: Node, levels: number): boolean =>
   levels === 0 ||

@@ -1,10 +1,10 @@
 import type { Change, Json } from './change.ts'
-import { isDeep } from './deep.ts'
+import { isDeepTree } from './deep.ts'
 import type { YamlDocument } from './document.ts'
-import { canonical } from './edit/anchors.ts'
-import { cutOut, type DocumentPart } from './edit/document-part.ts'
+import { canonicalPath } from './edit/anchors.ts'
+import { cutOutChangedItem, type DocumentPart } from './edit/document-part.ts'
 import { applyChanges } from './edit/plan.ts'
-import { applyEdits, editsOf, type SpanEdit } from './edit/span-edit.ts'
+import { applySpanEdits, piecesToEdits, type SpanEdit } from './edit/span-edit.ts'
 import { collectionAt } from './edit/target.ts'
 import { keyName } from './key.ts'
 import { parseDocument, staysReadable } from './parse-document.ts'
@@ -12,7 +12,7 @@ import type { Path } from './path.ts'
 import { hasPlaceholder } from './placeholder.ts'
 import { childrenOf, type Node } from './tree.ts'
 
-export { applyEdits, type SpanEdit } from './edit/span-edit.ts'
+export { applySpanEdits as applyEdits, type SpanEdit } from './edit/span-edit.ts'
 
 /**
  * The edits of `document.text` for all changes, in the order of the text and without touching each other. Paths start
@@ -20,11 +20,11 @@ export { applyEdits, type SpanEdit } from './edit/span-edit.ts'
  * changes. There are no edits if one of the changes is not possible: its path does not exist, a key is already used, an
  * alias would lose its anchor, a template or invalid text is in the way, the place is in ignored text, or the document is nested too deeply.
  */
-export function editsFor(document: YamlDocument, changes: readonly Change[]): SpanEdit[] {
-  if (document.root && isDeep(document.root)) return []
+export function editsForChanges(document: YamlDocument, changes: readonly Change[]): SpanEdit[] {
+  if (document.root && isDeepTree(document.root)) return []
   if (changes.some(change => 'value' in change && holdsPlaceholder(change.value))) return []
   const plan = changes.map(change => settled(document, change))
-  const cut = isOneStep(plan) ? undefined : cutOut(document, plan)
+  const cut = isOneStep(plan) ? undefined : cutOutChangedItem(document, plan)
   const edits = cut ? moved(editsIn(cut.part, cut.changes), cut.offset) : editsIn(document, plan)
   if (plan.some(({ op }) => op === 'remove') && hidesSyntaxError(document, edits)) return []
   return edits.some(({ span }) => isUnread(document, span.end)) || !isReadable(document, edits) ? [] : edits
@@ -35,13 +35,13 @@ const MAX_TRIED = 20_000
 
 /** A tag, an anchor or a template part can be in the way of new text. */
 const isReadable = (document: YamlDocument, edits: readonly SpanEdit[]): boolean =>
-  document.text.length > MAX_TRIED || staysReadable(document, applyEdits(document.text, edits))
+  document.text.length > MAX_TRIED || staysReadable(document, applySpanEdits(document.text, edits))
 
 /** If a syntax error disappears with an entry, it was in the rest of that entry, which now belongs to another one. */
 const hidesSyntaxError = ({ text, problems, format }: YamlDocument, edits: readonly SpanEdit[]): boolean =>
   problems.length > 0 &&
   text.length <= MAX_TRIED &&
-  parseDocument(applyEdits(text, edits), { templates: true, format }).problems.length < problems.length
+  parseDocument(applySpanEdits(text, edits), { templates: true, format }).problems.length < problems.length
 
 /**
  * After a syntax error, the tree is a guess, so an edit there may have another effect. YAML also ends lines at U+0085 and
@@ -61,7 +61,7 @@ const SEVERAL_STEPS: ReadonlySet<Change['op']> = new Set(['moveEntry', 'join', '
 
 function editsIn(document: DocumentPart, plan: readonly Change[]): SpanEdit[] {
   const draft = applyChanges({ document: () => document, pieces: [{ start: 0, end: document.text.length }] }, plan)
-  return draft ? editsOf(document.text, draft.pieces) : []
+  return draft ? piecesToEdits(document.text, draft.pieces) : []
 }
 
 const moved = (edits: readonly SpanEdit[], by: number): SpanEdit[] =>
@@ -73,11 +73,11 @@ const holdsPlaceholder = (value: Json): boolean => hasPlaceholder(JSON.stringify
 function settled(document: YamlDocument, change: Change): Change {
   const { root } = document
   if (!root) return change
-  const canonicalChange = { ...change, path: canonical(root, change.path) }
+  const canonicalChange = { ...change, path: canonicalPath(root, change.path) }
   switch (canonicalChange.op) {
     case 'moveEntry':
     case 'join':
-      return { ...canonicalChange, to: canonical(root, canonicalChange.to) }
+      return { ...canonicalChange, to: canonicalPath(root, canonicalChange.to) }
     case 'insert':
       return canonicalChange.before === ''
         ? { ...canonicalChange, before: firstKey(root, canonicalChange.path) }

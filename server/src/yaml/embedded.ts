@@ -1,10 +1,10 @@
 import type { Range, TextEdit } from '../api/text.ts'
 import type { StreamDocument, YamlDocument } from './document.ts'
 import type { SpanEdit } from './edit/span-edit.ts'
-import { editsOfHost } from './embedded/host-edits.ts'
+import { toHostEdits } from './embedded/host-edits.ts'
 import { hostSpan, offsetInScalar, type ScalarText } from './embedded/runs.ts'
-import { scalarText } from './embedded/scalar-text.ts'
-import { rangeOf } from './lines.ts'
+import { mapScalarText } from './embedded/scalar-text.ts'
+import { rangeOfSpan } from './lines.ts'
 import { parseStream } from './stream.ts'
 import type { ScalarNode, Span } from './tree.ts'
 
@@ -25,12 +25,12 @@ export interface EmbeddedDocument {
 }
 
 /** The documents in a string; none if its text cannot be mapped to the host. */
-export function embeddedDocuments(host: StreamDocument, node: ScalarNode): EmbeddedDocument[] {
-  const scalar = node.style === 'plain' ? undefined : scalarText(host.document, node)
+export function parseEmbeddedDocuments(host: StreamDocument, node: ScalarNode): EmbeddedDocument[] {
+  const scalar = node.style === 'plain' ? undefined : mapScalarText(host.document, node)
   if (!scalar) return []
   return parseStream(scalar.text).documents.map(({ document, offset }) => ({
     document,
-    embedding: { host, node, scalar, offset, toRange: span => rangeOf(host, span) },
+    embedding: { host, node, scalar, offset, toRange: span => rangeOfSpan(host, span) },
   }))
 }
 
@@ -58,14 +58,14 @@ interface WithEmbedding {
  * Converts edits of an object's document to edits of its file. [] if the string that contains the document cannot be
  * edited safely.
  */
-export function hostEdits({ embedding, toRange }: WithEmbedding, edits: readonly SpanEdit[]): TextEdit[] {
+export function toHostFileEdits({ embedding, toRange }: WithEmbedding, edits: readonly SpanEdit[]): TextEdit[] {
   if (!embedding) return edits.map(({ span, newText }) => ({ range: toRange(span), newText }))
   const { host, node, scalar, offset } = embedding
   const moved = edits.map(({ span, newText }) => ({
     span: { start: span.start + offset, end: span.end + offset },
     newText,
   }))
-  return editsOfHost(host.document, node, scalar, moved).map(({ span, newText }) => ({
+  return toHostEdits(host.document, node, scalar, moved).map(({ span, newText }) => ({
     range: embedding.toRange(span),
     newText,
   }))

@@ -1,4 +1,4 @@
-import { parseInteger } from './number.ts'
+import { parseYamlInteger } from './number.ts'
 import type { Node, ScalarNode } from './tree.ts'
 
 /** Enough significant digits to distinguish all 32-bit floats. */
@@ -12,11 +12,11 @@ function formatFloat32(value: number): string {
   if (single === 0) return Object.is(single, -0) ? '-0' : '0'
   let digits = 1
   while (digits < FLOAT32_DIGITS && Math.fround(Number(single.toPrecision(digits))) !== single) digits++
-  return formatShortest(single.toExponential(digits - 1))
+  return formatShortestFloat(single.toExponential(digits - 1))
 }
 
 /** Converts "d.ddde+x" to the output of %g: without an exponent from 1e-4 up to below 1e6. */
-export function formatShortest(exponential: string): string {
+export function formatShortestFloat(exponential: string): string {
   const [mantissa, exponentText] = exponential.split('e') as [string, string]
   const exponent = Number(exponentText)
   if (exponent < -4 || exponent >= 6) {
@@ -33,7 +33,7 @@ export function formatShortest(exponential: string): string {
 
 /** A number as a key: integers exactly, others as 32-bit floats (sigs.k8s.io/yaml, convertToJSONableObject). */
 function numberKey(key: ScalarNode, value: number): string {
-  const whole = key.tag?.endsWith('float') ? undefined : parseInteger(key.text)
+  const whole = key.tag?.endsWith('float') ? undefined : parseYamlInteger(key.text)
   return whole === undefined ? formatFloat32(value) : String(whole)
 }
 
@@ -41,7 +41,7 @@ function numberKey(key: ScalarNode, value: number): string {
  * The JSON key that sigs.k8s.io/yaml makes of a key: "true" for `yes`, "80" for `0120`. undefined if it rejects the
  * key: null, an integer above the int64 range, or a collection.
  */
-export function jsonKey(key: Node): string | undefined {
+export function toJsonKey(key: Node): string | undefined {
   const target = key.type === 'alias' ? key.target : key
   if (target?.type !== 'scalar' || target.value === null) return undefined
   const { value } = target
@@ -52,13 +52,14 @@ export function jsonKey(key: Node): string | undefined {
 
 function isTooLarge(key: ScalarNode): boolean {
   if (key.tag?.endsWith('float')) return false
-  const integer = typeof key.value === 'number' && Math.abs(key.value) >= 2 ** 63 ? parseInteger(key.text) : undefined
+  const integer =
+    typeof key.value === 'number' && Math.abs(key.value) >= 2 ** 63 ? parseYamlInteger(key.text) : undefined
   return integer !== undefined && BigInt.asIntN(64, integer) !== integer
 }
 
 /** The key as paths name it. Keys that go-yaml rejects are named as written. */
 export function keyName(key: Node): string {
-  const name = jsonKey(key)
+  const name = toJsonKey(key)
   if (name !== undefined) return name
   const target = key.type === 'alias' ? key.target : key
   if (target === undefined) return key.type === 'alias' ? `*${key.name}` : ''

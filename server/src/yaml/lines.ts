@@ -29,7 +29,7 @@ function positionOf({ document, line }: StreamDocument, offset: number): Positio
 }
 
 /** Converts a span of a document to a range of its stream. */
-export const rangeOf = (at: StreamDocument, span: Span): Range => ({
+export const rangeOfSpan = (at: StreamDocument, span: Span): Range => ({
   start: positionOf(at, span.start),
   end: positionOf(at, span.end),
 })

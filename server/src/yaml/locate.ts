@@ -1,4 +1,4 @@
-import { lastBefore } from '../base/search.ts'
+import { findLastIndexBefore } from '../base/search.ts'
 import { deref, fieldOf } from './fields.ts'
 import { keyName } from './key.ts'
 import type { Path, Place } from './path.ts'
@@ -17,7 +17,7 @@ export interface NodeLocator {
 }
 
 /** Both functions for one tree. */
-export function locatorOf(root: Node | undefined): NodeLocator {
+export function createNodeLocator(root: Node | undefined): NodeLocator {
   /** The entry or item for one step of a path. */
   const stepInto = (node: Node | undefined, step: string | number): Entry | Item | undefined => {
     const target = deref(node)
@@ -47,10 +47,10 @@ export function locatorOf(root: Node | undefined): NodeLocator {
 }
 
 /** Finds one node of a tree (see Locator). */
-export const nodeAt = (root: Node | undefined, path: Path): Node | undefined => locatorOf(root).nodeAt(path)
+export const nodeAt = (root: Node | undefined, path: Path): Node | undefined => createNodeLocator(root).nodeAt(path)
 
 /** Finds one span of a tree (see Locator). */
-export const spanOf = (root: Node | undefined, place: Place): Span => locatorOf(root).spanOf(place)
+export const spanOfPlace = (root: Node | undefined, place: Place): Span => createNodeLocator(root).spanOf(place)
 
 const isEmptySpan = (span: Span): boolean => span.start === span.end
 
@@ -60,12 +60,12 @@ export function pathAt(root: Node | undefined, offset: number): Path {
   let node = root
   while (node !== undefined) {
     if (node.type === 'mapping') {
-      const entry: Entry | undefined = node.entries[lastBefore(node.entries, offset)]
+      const entry: Entry | undefined = node.entries[findLastIndexBefore(node.entries, offset)]
       if (entry === undefined || offset > entry.end) break
       if (!isMergeKey(entry.key)) path.push(keyName(entry.key))
       node = offset > entry.key.end ? entry.value : undefined
     } else if (node.type === 'sequence') {
-      const index = lastBefore(node.items, offset)
+      const index = findLastIndexBefore(node.items, offset)
       const item: Item | undefined = node.items[index]
       if (item === undefined || offset > item.end) break
       path.push(index)

@@ -14,7 +14,7 @@ const MAX_UINT64 = 2n ** 64n - 1n
 const MAX_DIGITS = 64
 
 /** An int64, or a uint64 without a sign; undefined for anything else. Underscores are ignored. */
-export function parseInteger(text: string): bigint | undefined {
+export function parseYamlInteger(text: string): bigint | undefined {
   const plain = text.includes('_') ? text.replaceAll('_', '') : text
   const signedBinary = SIGNED_BINARY.exec(plain)
   if (signedBinary) return inRange(signedBinary[1] as string, '0b', signedBinary[2] as string)
@@ -49,9 +49,9 @@ export function parseFloat64(text: string): number | undefined {
 }
 
 /** A plain scalar that starts with a digit, a sign or a dot. */
-export function parseNumber(text: string): number | undefined {
+export function parseYamlNumber(text: string): number | undefined {
   if (SHORT_DECIMAL.test(text)) return Number(text)
   if (text.startsWith('.')) return parseFloat64(text)
-  const integer = parseInteger(text)
+  const integer = parseYamlInteger(text)
   return integer === undefined ? parseFloat64(text) : Number(integer)
 }

@@ -1,16 +1,16 @@
-import { lastBefore } from '../base/search.ts'
+import { findLastIndexBefore } from '../base/search.ts'
 import type { YamlDocument } from './document.ts'
 import { lineAt, lineStartsOf } from './lines.ts'
-import { readJson } from './read-json.ts'
-import { readText } from './read-text.ts'
+import { readJsonText } from './read-json.ts'
+import { readYamlText } from './read-text.ts'
 import { parseAroundSchemas } from './schemas.ts'
-import { type Masked, maskParts } from './template/mask.ts'
-import { openCollections } from './template/open.ts'
+import { type Masked, maskTemplateParts } from './template/mask.ts'
+import { markOpenCollections } from './template/open.ts'
 import type { TemplatePart } from './template/part.ts'
-import { findRealParts } from './template/real-parts.ts'
-import { regionsOf } from './template/regions.ts'
+import { findRealTemplateParts } from './template/real-parts.ts'
+import { pairTemplateRegions } from './template/regions.ts'
 import type { SyntaxProblem } from './tree.ts'
-import { unitsOf } from './units.ts'
+import { toTextUnits } from './units.ts'
 
 export interface ParseOptions {
   /** Default: 'yaml'. */
@@ -20,21 +20,21 @@ export interface ParseOptions {
 }
 
 function parseYaml(text: string): YamlDocument {
-  const units = unitsOf(text)
-  const { broken: _, unread, ...read } = readText({ text, units, templateLines: undefined })
+  const units = toTextUnits(text)
+  const { broken: _, unread, ...read } = readYamlText({ text, units, templateLines: undefined })
   return { text, format: 'yaml', ...read, template: false, lineStarts: units.lineStarts, ...(unread && { unread }) }
 }
 
 /** Parses a text with marks in place of template parts, which keep all offsets the same. */
 function parseTemplate(text: string, parts: readonly TemplatePart[]): YamlDocument {
-  const masked = maskParts(text, parts)
-  const units = unitsOf(masked.text)
-  const { root, problems, comments, broken, unread } = readText({
+  const masked = maskTemplateParts(text, parts)
+  const units = toTextUnits(masked.text)
+  const { root, problems, comments, broken, unread } = readYamlText({
     text: masked.text,
     units,
     templateLines: masked.lines,
   })
-  openCollections(root, masked, units.lineStarts)
+  markOpenCollections(root, masked, units.lineStarts)
   // An anchor or a tag may come from a template, so only syntax errors are certain.
   const errors = broken ? problems : []
   const certain = safeProblems(errors, masked)
@@ -60,16 +60,16 @@ export function parseDocument(text: string, options: ParseOptions = {}): YamlDoc
 /** The same without deferring large schemas, so that `problems` also has their errors. */
 export function parseWholeDocument(text: string, options: ParseOptions = {}): YamlDocument {
   if (options.format === 'json') {
-    const { root, problems, comments } = readJson(text)
+    const { root, problems, comments } = readJsonText(text)
     const lineStarts = lineStartsOf(text)
     return { text, format: 'json', root, problems, comments, template: false, lineStarts }
   }
-  const parts = options.templates ? findRealParts(text) : []
+  const parts = options.templates ? findRealTemplateParts(text) : []
   return parts.length > 0 ? parseTemplate(text, parts) : parseYaml(text)
 }
 
 /** Parses a document with another text in place of a part, to try what the user types or gets suggested. */
-export function parseEdited(
+export function parseEditedDocument(
   { text, format }: YamlDocument,
   { start, end, newText }: { start: number; end: number; newText: string },
 ): YamlDocument {
@@ -93,7 +93,7 @@ export function staysReadable({ problems, unread, guessedFrom, format }: YamlDoc
 function safeProblems(problems: readonly SyntaxProblem[], { text, parts }: Masked): SyntaxProblem[] {
   if (problems.length === 0) return []
   const starts = lineStartsOf(text)
-  const regions = regionsOf(parts)
+  const regions = pairTemplateRegions(parts)
   const isEmpty = (line: number) => /^\s*(?:#|$)/.test(text.slice(starts[line], starts[line + 1]))
   /** Comments and empty lines do not separate a problem from its cause. */
   const contentBefore = (line: number): number => {
@@ -104,7 +104,7 @@ function safeProblems(problems: readonly SyntaxProblem[], { text, parts }: Maske
   const firstDoubtful = problems.findIndex(({ start }) => {
     const line = lineAt(starts, start)
     const from = starts[contentBefore(line)] as number
-    const last = parts[lastBefore(parts, (starts[line + 1] ?? text.length) - 1)]
+    const last = parts[findLastIndexBefore(parts, (starts[line + 1] ?? text.length) - 1)]
     return regions.at(start).id !== 0 || (last !== undefined && last.end > from)
   })
   return firstDoubtful < 0 ? [...problems] : problems.slice(0, firstDoubtful)

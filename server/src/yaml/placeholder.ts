@@ -14,7 +14,7 @@ export const hasPlaceholder = (text: string): boolean => text.includes(PLACEHOLD
 export const displayText = (text: string): string => text.replaceAll(PLACEHOLDER, '{{…}}')
 
 /** Whether the text can be this one after the template fills in its placeholders. */
-export function canBecome(text: string, filled: string): boolean {
+export function canBecomeText(text: string, filled: string): boolean {
   const [start = '', ...others] = text.split(PLACEHOLDER)
   const end = others.pop()
   if (end === undefined) return text === filled

@@ -18,7 +18,7 @@ export const documentAt = ({ documents }: YamlStream, { line }: Position): Strea
   documents[indexAt(documents, line)]
 
 /** The documents in a range of lines. */
-export const documentsIn = ({ documents }: YamlStream, { start, end }: Range): readonly StreamDocument[] =>
+export const documentsInRange = ({ documents }: YamlStream, { start, end }: Range): readonly StreamDocument[] =>
   documents.slice(indexAt(documents, start.line), indexAt(documents, end.line) + 1)
 
 /** The offset in the document's own text, limited to the line. */

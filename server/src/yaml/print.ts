@@ -9,7 +9,7 @@ import type { DocumentStyle } from './edit/style.ts'
 
 /** The lines of a new object, with the indentation, quotes and brackets of the document that it is added to. */
 export function printObject(object: { [key: string]: Json }, style: DocumentStyle, isFlow = false): string[] {
-  const document = createDocument(object)
+  const document = createPrintableDocument(object)
   visit(document, {
     Seq(_, list, above) {
       list.flow = list.items.every(isScalar) && style.bracketsOf(nearestKey(above))
@@ -27,7 +27,7 @@ export function printObject(object: { [key: string]: Json }, style: DocumentStyl
 }
 
 /** A document for `printDocument`, to which comments can be added. */
-export function createDocument(object: object): Document {
+export function createPrintableDocument(object: object): Document {
   const document = new Document(object, { aliasDuplicateObjects: false })
   visit(document, { Scalar: (_, scalar) => quote(scalar, 'plain') })
   return document

@@ -1,7 +1,7 @@
-import { type Builder, createBuilder, innermost } from './builder.ts'
-import { attachNode, closeAll, closeCollection, openMapping, openSequence, startChild } from './compose.ts'
-import { type JsonCursor, jsonError, skipJsonSpace, unexpected } from './json/cursor.ts'
-import { missingScalar, scanKey, scanScalar } from './json/scalar.ts'
+import { type Builder, createTreeBuilder, innermostCollection } from './builder.ts'
+import { attachNode, closeAllCollections, closeCollection, openMapping, openSequence, startChild } from './compose.ts'
+import { type JsonCursor, reportJsonError, reportUnexpectedCharacter, skipJsonSpace } from './json/cursor.ts'
+import { missingScalar, scanJsonKey, scanJsonScalar } from './json/scalar.ts'
 import type { Reading } from './read-text.ts'
 
 /** As in encoding/json. */
@@ -18,7 +18,7 @@ interface JsonReader extends JsonCursor {
   expected: ExpectedJson
 }
 
-const isInObject = (r: JsonReader): boolean => innermost(r.builder)?.node.type === 'mapping'
+const isInObject = (r: JsonReader): boolean => innermostCollection(r.builder)?.node.type === 'mapping'
 
 /** After a value: a comma or a bracket, or nothing at the top level. */
 function afterValue(r: JsonReader): void {
@@ -29,7 +29,7 @@ function afterValue(r: JsonReader): void {
 function close(r: JsonReader, bracket: string): void {
   if (r.expected === 'colon' || (r.expected === 'value' && isInObject(r))) attachNode(r.builder, missingScalar(r.pos))
   if (bracket !== (isInObject(r) ? '}' : ']'))
-    unexpected(r, isInObject(r) ? 'after object key:value pair' : 'after array element')
+    reportUnexpectedCharacter(r, isInObject(r) ? 'after object key:value pair' : 'after array element')
   r.pos++
   closeCollection(r.builder, r.pos)
   afterValue(r)
@@ -38,7 +38,7 @@ function close(r: JsonReader, bracket: string): void {
 function readValue(r: JsonReader): void {
   const bracket = r.text[r.pos]
   if (bracket !== '{' && bracket !== '[') {
-    attachNode(r.builder, scanScalar(r))
+    attachNode(r.builder, scanJsonScalar(r))
     afterValue(r)
     return
   }
@@ -54,12 +54,12 @@ const isClosing = (character: string | undefined): boolean => character === '}' 
 function readStray(r: JsonReader, where: string): boolean {
   const character = r.text[r.pos]
   if (isClosing(character) && r.builder.frames.length > 0) {
-    if (r.expected !== 'first key' && r.expected !== 'first value') unexpected(r, where)
+    if (r.expected !== 'first key' && r.expected !== 'first value') reportUnexpectedCharacter(r, where)
     close(r, character as string)
     return true
   }
   if (character !== ',' && character !== ':' && !isClosing(character)) return false
-  unexpected(r, where)
+  reportUnexpectedCharacter(r, where)
   if (character === ',' && r.expected === 'value' && isInObject(r)) {
     attachNode(r.builder, missingScalar(r.pos))
     r.expected = 'key'
@@ -74,7 +74,7 @@ function readKeyOrValue(r: JsonReader): void {
   if (!key) readValue(r)
   else {
     startChild(r.builder, r.pos)
-    attachNode(r.builder, scanKey(r))
+    attachNode(r.builder, scanJsonKey(r))
     r.expected = 'colon'
   }
 }
@@ -82,11 +82,11 @@ function readKeyOrValue(r: JsonReader): void {
 function readColon(r: JsonReader): void {
   if (r.text[r.pos] === ':') r.pos++
   else if (isClosing(r.text[r.pos]) || r.text[r.pos] === ',') {
-    unexpected(r, 'after object key')
+    reportUnexpectedCharacter(r, 'after object key')
     attachNode(r.builder, missingScalar(r.pos))
     r.expected = 'comma'
     return
-  } else unexpected(r, 'after object key')
+  } else reportUnexpectedCharacter(r, 'after object key')
   r.expected = 'value'
 }
 
@@ -97,7 +97,7 @@ function readComma(r: JsonReader): void {
     return
   }
   if (character === ',') r.pos++
-  else unexpected(r, isInObject(r) ? 'after object key:value pair' : 'after array element')
+  else reportUnexpectedCharacter(r, isInObject(r) ? 'after object key:value pair' : 'after array element')
   r.expected = isInObject(r) ? 'key' : 'value'
 }
 
@@ -115,15 +115,15 @@ const PLACES: Readonly<Record<ExpectedJson, string>> = {
 function step(r: JsonReader): boolean {
   skipJsonSpace(r, PLACES[r.expected])
   if (r.pos >= r.text.length) {
-    if (r.expected !== 'nothing') unexpected(r, '')
+    if (r.expected !== 'nothing') reportUnexpectedCharacter(r, '')
     return false
   }
   if (r.expected === 'nothing') {
-    unexpected(r, PLACES.nothing)
+    reportUnexpectedCharacter(r, PLACES.nothing)
     return false
   }
   if (r.builder.frames.length > MAX_DEPTH) {
-    jsonError(r, 'exceeded max depth', r.pos, r.pos + 1)
+    reportJsonError(r, 'exceeded max depth', r.pos, r.pos + 1)
     return false
   }
   if (r.expected === 'colon') readColon(r)
@@ -136,10 +136,17 @@ function step(r: JsonReader): boolean {
  * Parses a text like encoding/json: without comments, trailing commas, or text after the value. If Go rejects the text,
  * the tree contains the part that could be read.
  */
-export function readJson(text: string): Reading {
-  const r: JsonReader = { text, pos: 0, problems: [], comments: [], builder: createBuilder(false), expected: 'value' }
+export function readJsonText(text: string): Reading {
+  const r: JsonReader = {
+    text,
+    pos: 0,
+    problems: [],
+    comments: [],
+    builder: createTreeBuilder(false),
+    expected: 'value',
+  }
   while (step(r));
-  closeAll(r.builder)
+  closeAllCollections(r.builder)
   const { problems, comments, builder } = r
   return { root: builder.root, comments, problems, broken: problems.length > 0 }
 }

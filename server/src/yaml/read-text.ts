@@ -1,6 +1,6 @@
-import { type Builder, createBuilder } from './builder.ts'
-import { closeAll } from './compose.ts'
-import { decodeAliases, decodeProblems } from './decode.ts'
+import { type Builder, createTreeBuilder } from './builder.ts'
+import { closeAllCollections } from './compose.ts'
+import { findAliasProblems, findDecodeProblems } from './decode.ts'
 import { lineAt } from './lines.ts'
 import { parseDocumentNode } from './parse/document.ts'
 import { peekToken } from './scan/peek.ts'
@@ -11,7 +11,7 @@ import { DOCUMENT_END, STREAM_END } from './scan/token.ts'
 import { scanToNextToken } from './scan/whitespace.ts'
 import type { LinePart } from './template/mask.ts'
 import type { Comment, Node, Span, SyntaxProblem } from './tree.ts'
-import { type TextUnits, unitsOf } from './units.ts'
+import { type TextUnits, toTextUnits } from './units.ts'
 
 export interface TextToRead {
   /** With marks for template parts. */
@@ -62,13 +62,13 @@ function scannerOf({ text, units: { codes, rejected }, templateLines }: TextToRe
 
 function attempt(source: TextToRead, tolerant: boolean): Attempt {
   const scanner = scannerOf(source, tolerant)
-  const builder = createBuilder(source.templateLines !== undefined)
+  const builder = createTreeBuilder(source.templateLines !== undefined)
   try {
     parseDocumentNode(scanner, builder)
     return { scanner, builder, rejection: undefined, unread: scanTrailer(scanner) }
   } catch (rejection) {
     if (!(rejection instanceof Rejection)) throw rejection
-    closeAll(builder)
+    closeAllCollections(builder)
     return { scanner, builder, rejection: rejection.problem, unread: undefined }
   }
 }
@@ -94,12 +94,12 @@ function onePerLine(rejection: SyntaxProblem, faults: readonly SyntaxProblem[], 
 }
 
 /** The tree and comments of a text that go-yaml accepts as it is; undefined for any other. It stops at the first error. */
-export function readValidText(text: string): Pick<Reading, 'root' | 'comments'> | undefined {
-  const units = unitsOf(text)
+export function readValidYaml(text: string): Pick<Reading, 'root' | 'comments'> | undefined {
+  const units = toTextUnits(text)
   const strict = attempt({ text, units, templateLines: undefined }, false)
   const { scanner, builder, rejection } = strict
   if (rejection || isStopped(strict, units.rejected)) return undefined
-  const isValid = builder.problems.length === 0 && decodeProblems(builder).length === 0
+  const isValid = builder.problems.length === 0 && findDecodeProblems(builder).length === 0
   return isValid ? { root: builder.root, comments: scanner.comments } : undefined
 }
 
@@ -107,19 +107,19 @@ export function readValidText(text: string): Pick<Reading, 'root' | 'comments'> 
  * Parses the first document of a text exactly like go-yaml v2. If that fails, parses it again with a scanner and a
  * parser that recover from each error.
  */
-export function readText(source: TextToRead): Reading {
+export function readYamlText(source: TextToRead): Reading {
   const strict = attempt(source, false)
   const { rejected, lineStarts } = source.units
   const stopped = isStopped(strict, rejected)
   const rejection = stopped ? controlCharacter(rejected) : strict.rejection
   if (rejection === undefined) {
     const { scanner, builder } = strict
-    const problems = [...builder.problems, ...decodeProblems(builder)].slice(0, MAX_PROBLEMS)
+    const problems = [...builder.problems, ...findDecodeProblems(builder)].slice(0, MAX_PROBLEMS)
     const { unread } = strict
     return { root: builder.root, comments: scanner.comments, problems, broken: false, unread }
   }
   const { scanner, builder } = attempt(source, true)
-  decodeAliases(builder)
+  findAliasProblems(builder)
   const faults = stopped ? [rejection, ...scanner.problems] : scanner.problems
   const problems = onePerLine(rejection, faults, lineStarts)
   return { root: builder.root, comments: scanner.comments, problems, broken: true }

@@ -1,5 +1,5 @@
-import { parseFloat64, parseInteger } from './number.ts'
-import { mayBeNumber, type ScalarValue, wordValue } from './resolve.ts'
+import { parseFloat64, parseYamlInteger } from './number.ts'
+import { mayBeNumber, resolveKeyword, type ScalarValue } from './resolve.ts'
 
 const PREFIX = 'tag:yaml.org,2002:'
 const RESOLVABLE = new Set(['str', 'bool', 'int', 'float', 'null', 'timestamp'])
@@ -16,12 +16,12 @@ function wordType(value: ScalarValue): string {
 
 /** The type and value that resolve.go determines for a text with a tag. */
 function classify(tag: string, text: string): Resolved {
-  const word = wordValue(text)
+  const word = resolveKeyword(text)
   if (word !== undefined) return { type: wordType(word), value: word }
   if (mayBeNumber(text)) {
     if (tag === 'timestamp' && isTimestamp(text)) return { type: 'timestamp', value: text }
     if (!text.startsWith('.')) {
-      const integer = parseInteger(text)
+      const integer = parseYamlInteger(text)
       // A float without a fraction is accepted if it fits into an int64.
       if (integer !== undefined) {
         const type = tag === 'float' && BigInt.asIntN(64, integer) === integer ? 'float' : 'int'
@@ -35,7 +35,7 @@ function classify(tag: string, text: string): Resolved {
 }
 
 /** The value of a scalar with a tag ("tag:yaml.org,2002:int"), or go-yaml's error. Other tags result in a string. */
-export function resolveTagged(uri: string, text: string): { value: ScalarValue } | { error: string } {
+export function resolveTaggedScalar(uri: string, text: string): { value: ScalarValue } | { error: string } {
   const tag = uri.startsWith(PREFIX) ? uri.slice(PREFIX.length) : ''
   if (tag === 'binary') {
     const decoded = decodeBase64(text)

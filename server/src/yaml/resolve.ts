@@ -1,4 +1,4 @@
-import { parseNumber } from './number.ts'
+import { parseYamlNumber } from './number.ts'
 import type { Node } from './tree.ts'
 
 export type ScalarValue = string | number | boolean | null
@@ -21,7 +21,7 @@ for (const character of '+-.0123456789') HINTS[character.charCodeAt(0)] = 2
 for (const character of 'yYnNtTfFoO~') HINTS[character.charCodeAt(0)] = 1
 
 /** The value of a word; undefined for other texts. */
-export const wordValue = (text: string): ScalarValue | undefined =>
+export const resolveKeyword = (text: string): ScalarValue | undefined =>
   text.length <= MAX_WORD_LENGTH ? WORDS.get(text) : undefined
 
 /** Whether resolve.go tries to parse the text as a number. */
@@ -31,14 +31,14 @@ export const mayBeNumber = (text: string): boolean => HINTS[text.charCodeAt(0)] 
  * The value of a plain scalar without a tag in go-yaml v2, as sigs.k8s.io/yaml returns it: timestamps are strings, and
  * base 60 numbers are not supported.
  */
-export function resolvePlain(text: string): ScalarValue {
+export function resolvePlainScalar(text: string): ScalarValue {
   if (text === '') return null
   const hint = HINTS[text.charCodeAt(0)]
   if (hint === undefined || hint === 0) return text
-  const word = wordValue(text)
+  const word = resolveKeyword(text)
   if (word !== undefined) return word
   if (hint === 1) return text
-  return parseNumber(text) ?? text
+  return parseYamlNumber(text) ?? text
 }
 
 /** "<<" without quotes, or with the merge tag or "!" (decode.go, isMerge). */

@@ -6,7 +6,7 @@ import { once } from '../base/memoize.ts'
 import type { YamlDocument } from './document.ts'
 import { fieldOf } from './fields.ts'
 import { lineStartsOf } from './lines.ts'
-import { findParts } from './template/find-parts.ts'
+import { findTemplateParts } from './template/find-parts.ts'
 import type { MappingNode, Node, Span } from './tree.ts'
 
 type Parse = (text: string) => YamlDocument
@@ -37,7 +37,7 @@ function blockAt(text: string, from: number, column: number): Span {
 }
 
 /** The large blocks that look like schemas. Only the tree shows whether they are. */
-export function findSchemas(text: string): Span[] {
+export function findLargeSchemas(text: string): Span[] {
   if (!text.includes(KEY)) return []
   const keyLine = /^( +)openAPIV3Schema: *$/gm
   const schemas: Span[] = []
@@ -84,7 +84,7 @@ function schemasIn(root: Node | undefined): Map<number, MappingNode> {
 /** Whether the text around the schemas is certain to mean the same without them. */
 function isIndependent({ text, problems, unread, guessedFrom, template }: YamlDocument): boolean {
   if (problems.length > 0 || unread || guessedFrom !== undefined || ALIAS.test(text)) return false
-  return !template || findParts(text).every(({ kind }) => kind === 'output')
+  return !template || findTemplateParts(text).every(({ kind }) => kind === 'output')
 }
 
 function defer(schema: MappingNode, parsedSchemas: () => Map<number, MappingNode>): void {
@@ -94,7 +94,7 @@ function defer(schema: MappingNode, parsedSchemas: () => Map<number, MappingNode
 
 /** undefined if the text has no large schemas, or has to be parsed as a whole. */
 export function parseAroundSchemas(text: string, parse: Parse): YamlDocument | undefined {
-  const blocks = findSchemas(text)
+  const blocks = findLargeSchemas(text)
   if (blocks.length === 0) return undefined
   const outline = parse(withEmptySchemas(text, blocks))
   const schemaAt = schemasIn(outline.root)

@@ -6,7 +6,7 @@ import { childrenOf, isCollection, type Node } from './tree.ts'
 const LARGEST = 2_000_000
 
 /** The number of values after aliases are expanded, up to a limit. Every 20 characters of a text count as one more, because a text can contain JSON. */
-export const sizeOf = memoizeByObject((root: Node): number => {
+export const countExpandedValues = memoizeByObject((root: Node): number => {
   const waiting = [root]
   let size = 0
   while (waiting.length > 0 && size + waiting.length < LARGEST) {

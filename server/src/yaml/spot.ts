@@ -1,4 +1,4 @@
-import { lastBefore } from '../base/search.ts'
+import { findLastIndexBefore } from '../base/search.ts'
 import { keyName } from './key.ts'
 import type { Path } from './path.ts'
 import type { MappingNode, Node, SequenceNode, Span } from './tree.ts'
@@ -32,14 +32,14 @@ const isEmptyFlow = (node: MappingNode | SequenceNode): boolean =>
 type PathStep = { step: string | number } & ({ node: Node } | { part: 'key' | 'dash'; span: Span })
 
 function stepIntoMapping({ entries }: MappingNode, offset: number): PathStep | undefined {
-  const entry = entries[lastBefore(entries, offset)]
+  const entry = entries[findLastIndexBefore(entries, offset)]
   if (entry === undefined || offset > entry.end) return undefined
   const step = keyName(entry.key)
   return isOn(entry.key, offset) ? { step, part: 'key', span: spanOf(entry.key) } : { step, node: entry.value }
 }
 
 function stepIntoList({ items, flow }: SequenceNode, offset: number): PathStep | undefined {
-  const step = lastBefore(items, offset)
+  const step = findLastIndexBefore(items, offset)
   const item = items[step]
   if (item === undefined || offset > item.end) return undefined
   const isOnDash = !flow && offset <= item.start + 1 && offset < item.value.start

@@ -3,9 +3,9 @@ import { type Cut, cutDocuments } from './cut.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from './document.ts'
 import { isJsonObject, leadingJsonObjects } from './json/leading-objects.ts'
 import { parseDocument, parseWholeDocument } from './parse-document.ts'
-import { readValidText } from './read-text.ts'
-import { findSchemas, parseAroundSchemas, withShortSchemas } from './schemas.ts'
-import { alternativeBounds, definitionBounds } from './template/definitions.ts'
+import { readValidYaml } from './read-text.ts'
+import { findLargeSchemas, parseAroundSchemas, withShortSchemas } from './schemas.ts'
+import { findAlternativeBounds, findDefinitionBounds } from './template/definitions.ts'
 
 /** A document after "..." has to start with "---". */
 function withoutMarker(document: YamlDocument): YamlDocument {
@@ -18,7 +18,7 @@ function withoutMarker(document: YamlDocument): YamlDocument {
 function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): Cut[] {
   const cutText = text.slice(cut.start, cut.end)
   const bounds = findBounds(cutText).map(at => cut.start + at)
-  if (bounds.length === 0 || readValidText(cutText)) return [cut]
+  if (bounds.length === 0 || readValidYaml(cutText)) return [cut]
   const starts = [cut.start, ...bounds]
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? cut.end, marked: cut.marked || i > 0 }))
 }
@@ -39,8 +39,8 @@ function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
 /** Parses the documents of a text, but uses the existing ones that are unchanged at the start and the end. */
 function readYamlDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
   const cuts = joinComments(text, cutDocuments(text))
-    .flatMap(cut => cutAt(definitionBounds, text, cut))
-    .flatMap(cut => cutAt(alternativeBounds, text, cut))
+    .flatMap(cut => cutAt(findDefinitionBounds, text, cut))
+    .flatMap(cut => cutAt(findAlternativeBounds, text, cut))
   const texts = cuts.map(({ start, end }) => text.slice(start, end))
   const shift = before.length - texts.length
   // Only the first one needs no marker.
@@ -143,7 +143,7 @@ export function parsedLength(text: string): number {
 }
 
 function parsedLengthOfDocument(text: string): number {
-  const schemas = findSchemas(text)
+  const schemas = findLargeSchemas(text)
   const rest = schemas.reduce((length, { start, end }) => length - (end - start), text.length)
   // The test parses the rest, which must not take more memory than the limit that this length is for.
   if (rest > INPUT_LIMITS.manifestsLength) return text.length

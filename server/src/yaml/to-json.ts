@@ -1,7 +1,7 @@
 import { cutDocuments } from './cut.ts'
 import { lineAt } from './lines.ts'
 import { parseDocument } from './parse-document.ts'
-import { toValue } from './value.ts'
+import { nodeToValue } from './value.ts'
 
 /**
  * Converts YAML to JSON like sigs.k8s.io/yaml, with one value per document. If one is rejected, returns the first error
@@ -14,7 +14,7 @@ export function yamlToJson(text: string): { values: unknown[] } | { error: strin
     const { root, problems, lineStarts } = parseDocument(text.slice(start, end))
     const rejection = problems[0]
     if (rejection) return { error: rejection.message, line: line + lineAt(lineStarts, rejection.start) }
-    values.push(toValue(root))
+    values.push(nodeToValue(root))
     line += lineStarts.length - 1
   }
   return { values }

@@ -1,5 +1,5 @@
 import { lineStartsOf } from './lines.ts'
-import { isRejected } from './scan/characters.ts'
+import { isRejectedCharacter } from './scan/characters.ts'
 
 /** A text as the scanner reads it. */
 export interface TextUnits {
@@ -19,7 +19,7 @@ const UTF_8 = new TextEncoder()
 /** For a shorter text, calling the encoder takes longer than the loop. */
 const MIN_ENCODED_LENGTH = 2_000
 
-export function unitsOf(text: string): TextUnits {
+export function toTextUnits(text: string): TextUnits {
   const { length } = text
   const codes = new Uint16Array(length + 1)
   const lineStarts = lineStartsOf(text)
@@ -32,7 +32,7 @@ export function unitsOf(text: string): TextUnits {
   for (let i = 0; i < length; i++) {
     const code = text.charCodeAt(i)
     codes[i] = code
-    if (isRejected(code)) {
+    if (isRejectedCharacter(code)) {
       codes[i] = REPLACEMENT
       if (rejected < 0) rejected = i
     }

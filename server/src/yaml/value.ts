@@ -13,7 +13,7 @@ function put(container: JsonContainer, key: string | number, value: unknown): vo
  * The value as sigs.k8s.io/yaml returns it as JSON; a missing node is null. A node with several aliases becomes one
  * shared object. `look` is called with the fields of each mapping.
  */
-export function toValue(root: Node | undefined, look: (fields: Fields) => void = () => {}): unknown {
+export function nodeToValue(root: Node | undefined, look: (fields: Fields) => void = () => {}): unknown {
   const containers = new Map<Node, JsonContainer>()
   const waiting: Node[] = []
   const held = (node: Node | undefined): unknown => {

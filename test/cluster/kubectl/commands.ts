@@ -6,7 +6,7 @@ import { parse } from 'yaml'
 import { type ApiRequest, parseRequest } from '../../../server/src/index.ts'
 import type { Minor } from '../../../server/src/kubernetes/version.ts'
 import { EXISTS, IS_NEW } from '../../../server/src/request/kubectl/commands.ts'
-import { requestFilesOf } from '../../../server/src/workspace/request-files.ts'
+import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfStream } from '../../../server/src/workspace/source-file.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
@@ -64,7 +64,7 @@ export interface Prediction {
 export function predictRequests(command: Command): Prediction {
   const object = findFile(command)?.object
   const written =
-    object && requestFilesOf(createSnapshot([fileOfStream('file:///a.yaml', parseStream(JSON.stringify(object)))]))
+    object && getRequestFiles(createSnapshot([fileOfStream('file:///a.yaml', parseStream(JSON.stringify(object)))]))
   const files = {
     objectsAt: () => written?.objectsAt('a.yaml'),
     resource: () => undefined,

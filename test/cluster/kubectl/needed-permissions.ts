@@ -1,6 +1,6 @@
 /** Compares Whichrule's answer for a whole command with what happens to a user who has certain permissions. */
 import { stringify } from 'yaml'
-import { overall } from '../../../server/src/features/query/overall.ts'
+import { summarizeCommand } from '../../../server/src/features/query/overall.ts'
 import { explain } from '../../../server/src/index.ts'
 import { kubernetesVersion } from '../control-plane/programs.ts'
 import type { Difference } from '../differences.ts'
@@ -41,7 +41,7 @@ function explainCommand({ command, permissions = [] }: Run): string {
   const answers = requests
     .map(request => ({ ...request, user: USER }))
     .map(request => ({ request, explanations: explain(texts, request, { kubernetesVersion, namespace: NAMESPACE }) }))
-  const { text, deciding } = overall(answers, main)
+  const { text, deciding } = summarizeCommand(answers, main)
   if (text) return /^\w+/.exec(text)?.[0] ?? text
   const answer = answers[deciding]?.explanations.find(explanation => explanation.kind === 'rbac')
   return answer ? VERDICTS[`${answer.outcome.allowed}`] : 'no answer'

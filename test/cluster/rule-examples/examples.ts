@@ -1,7 +1,7 @@
 /** The examples of the rule pages, sorted by the real program that reads them. Only their content decides that. */
 import { parseAllDocuments } from 'yaml'
 import { check } from '../../../server/src/index.ts'
-import { minorOf } from '../../../server/src/kubernetes/version.ts'
+import { minorOfVersion } from '../../../server/src/kubernetes/version.ts'
 import { rulePages } from '../../../server/src/rules/index.ts'
 import { minor } from '../control-plane/programs.ts'
 
@@ -53,7 +53,7 @@ const isAuditPolicy = (text: string): boolean =>
 function categorize({ exampleFile, docs }: (typeof rulePages)[number], text: string): Category {
   if (exampleFile !== undefined) return 'configuration of Whichrule'
   if (text.includes('{{')) return 'template'
-  if (docs.version !== undefined && minorOf(docs.version) > minor) return 'for a newer version'
+  if (docs.version !== undefined && minorOfVersion(docs.version) > minor) return 'for a newer version'
   const manifests = parseManifests(text)
   if (manifests.some(({ kind }) => kind === 'ClusterConfiguration')) return 'flags'
   if (isAuditPolicy(text)) return 'audit policy'

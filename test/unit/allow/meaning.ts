@@ -1,10 +1,10 @@
 /** What a deployment allows, from `permissions` and `reach`. It avoids `diff`, because `allow` proves its edits with that. */
 import { runSync } from '../../../server/src/base/task.ts'
-import { allDeployments } from '../../../server/src/features/query/deployments.ts'
+import { loadAllDeployments } from '../../../server/src/features/query/deployments.ts'
 import { type DeploymentDefinition, openWorkspace, type Reach, type Workspace } from '../../../server/src/index.ts'
 import type { KubernetesObject } from '../../../server/src/objects/object.ts'
-import { readerOf } from '../../../server/src/objects/struct-reader.ts'
-import { nameOf } from '../../../server/src/workspace/kustomize/resource.ts'
+import { createReader } from '../../../server/src/objects/struct-reader.ts'
+import { readObjectName } from '../../../server/src/workspace/kustomize/resource.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText, wholeFile } from '../../../server/src/workspace/source-file.ts'
 import type { MappingNode } from '../../../server/src/yaml/tree.ts'
@@ -14,15 +14,15 @@ import { type Files, sourcesOf } from '../diff/project.ts'
 export function meaningOf(files: Files, deployment: DeploymentDefinition | undefined, ports: readonly number[]) {
   const settings = { deployments: deployment && [deployment] }
   const whole = sourcesOf(files).map(one => wholeFile(fileOfText(one)))
-  const objects = runSync(allDeployments(createSnapshot(whole, settings), {})).flatMap(one =>
+  const objects = runSync(loadAllDeployments(createSnapshot(whole, settings), {})).flatMap(one =>
     one.resources.map(({ object }) => object),
   )
   const probes = deployment ? null : probesFor(objects)
   const workspace = openWorkspace(sourcesOf({ ...files, 'probes.yaml': probes }), settings)
   const subjects = objects.flatMap(({ root }) =>
-    readerOf(root, [])
+    createReader(root, [])
       .items('subjects')
-      .map(({ node }) => readerOf(node as MappingNode, [])),
+      .map(({ node }) => createReader(node as MappingNode, [])),
   )
   const names = new Set(
     subjects.map(one =>
@@ -39,23 +39,28 @@ export function meaningOf(files: Files, deployment: DeploymentDefinition | undef
     ]),
     /** With what kube-apiserver does not let anyone change. */
     objects: objects.map(object => {
-      const reader = readerOf(object.root, [])
+      const reader = createReader(object.root, [])
       const selector = reader.struct('spec')?.struct('selector')?.textMap('matchLabels') ?? []
-      return JSON.stringify([object.kind, nameOf(object), reader.struct('roleRef')?.text('name'), [...selector]])
+      return JSON.stringify([
+        object.kind,
+        readObjectName(object),
+        reader.struct('roleRef')?.text('name'),
+        [...selector],
+      ])
     }),
   }
 }
 
 /** In each namespace: a pod without labels, and one with those of each workload of another namespace. */
 function probesFor(objects: readonly KubernetesObject[]): string {
-  const namespaces = new Set(['elsewhere', ...objects.flatMap(one => nameOf(one).namespace || [])])
+  const namespaces = new Set(['elsewhere', ...objects.flatMap(one => readObjectName(one).namespace || [])])
   const pods = [...namespaces].flatMap(namespace => {
     const labelsIn = (all: readonly KubernetesObject[]) =>
       all.map(({ root }) => {
-        const labels = readerOf(root, []).struct('spec')?.struct('template')?.struct('metadata')?.textMap('labels')
+        const labels = createReader(root, []).struct('spec')?.struct('template')?.struct('metadata')?.textMap('labels')
         return JSON.stringify(Object.fromEntries(labels ?? []))
       })
-    const own = labelsIn(objects.filter(one => nameOf(one).namespace === namespace))
+    const own = labelsIn(objects.filter(one => readObjectName(one).namespace === namespace))
     const foreign = labelsIn(objects).flatMap(one => (one === '{}' || own.includes(one) ? [] : JSON.parse(one)))
     return [{}, ...foreign].map((labels, i) => ({ name: `probe-${i}`, namespace, labels }))
   })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import { countEvents, type LoggedEvent } from '../../../server/src/node/audit-log/count-events.ts'
-import { auditedRequest } from '../../../server/src/request/document/audit-event.ts'
+import { readAuditEventRequest } from '../../../server/src/request/document/audit-event.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 
 /** As kube-apiserver writes it. Go escapes these characters in JSON. */
@@ -118,7 +118,7 @@ it('Every event is read like any JSON, whatever its texts contain', () => {
   )
   fc.assert(
     fc.property(event, value => {
-      const wanted = auditedRequest(value)
+      const wanted = readAuditEventRequest(value)
       assert(!('misread' in wanted))
       const names = wanted.name === undefined ? [] : [wanted.name]
       const [[found = ''] = []] = [...countsOf(`${lineOf(value)}\n`, names)]

@@ -6,8 +6,8 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import type { AcceptedPolicy } from '../../../server/src/features/query/coverage.ts'
 import { countEvents } from '../../../server/src/node/audit-log/count-events.ts'
-import { auditLogQuery, ENGINES } from '../../../server/src/node/audit-log/sql.ts'
-import { createTally } from '../../../server/src/node/audit-log/tally.ts'
+import { buildAuditLogQuery, ENGINES } from '../../../server/src/node/audit-log/sql.ts'
+import { createLogTally } from '../../../server/src/node/audit-log/tally.ts'
 import type { RequestAttributes } from '../../../server/src/request/normalize.ts'
 import { openEngine, type Query, type Row } from '../../install/sql-engines.ts'
 import { anyPolicy, anyRequest } from '../audit-policy/arbitraries.ts'
@@ -47,7 +47,7 @@ const LINES = [
 const TEXT = `${LINES.join('\n')}\n`
 
 function expectedRows(accepted: AcceptedPolicy): Row[] {
-  const tally = createTally(accepted)
+  const tally = createLogTally(accepted)
   tally.add(countEvents(Buffer.from(TEXT), new Set(tally.names)))
   return tally.result().rules.map(({ rule, level, isStageOmitted, events, bytes }) => ({
     ...{ rule: `${rule + 1}`, level: isStageOmitted ? 'stage omitted' : level === 'None' ? 'not logged' : level },
@@ -65,7 +65,7 @@ for (const engine of ENGINES) {
       ask = await openEngine[engine](file)
     })
     const check = async (accepted: AcceptedPolicy) =>
-      assert.deepEqual(sorted(await ask(auditLogQuery(engine, accepted))), sorted(expectedRows(accepted)))
+      assert.deepEqual(sorted(await ask(buildAuditLogQuery(engine, accepted))), sorted(expectedRows(accepted)))
 
     it('for texts with quotes, backslashes and escapes', () =>
       check({

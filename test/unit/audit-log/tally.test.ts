@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import type { AuditLevel, AuditStage } from '../../../server/src/api/explanation.ts'
-import { acceptedPolicyOf, policyIn } from '../../../server/src/features/query/coverage.ts'
+import { acceptAuditPolicy, findAuditPolicy } from '../../../server/src/features/query/coverage.ts'
 import { coverage } from '../../../server/src/index.ts'
 import { countEvents } from '../../../server/src/node/audit-log/count-events.ts'
-import { createTally } from '../../../server/src/node/audit-log/tally.ts'
-import { logInWords } from '../../../server/src/node/audit-log/words.ts'
+import { createLogTally } from '../../../server/src/node/audit-log/tally.ts'
+import { logCoverageInWords } from '../../../server/src/node/audit-log/words.ts'
 import { mainRequest, parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const policyOf = (...rules: object[]) => ({
@@ -19,9 +19,9 @@ function resultOf(
   events: [number, string, AuditLevel?, AuditStage?][],
   operations: Record<string, string[]> = {},
 ) {
-  const accepted = acceptedPolicyOf(policyIn(policy), { operations })
+  const accepted = acceptAuditPolicy(findAuditPolicy(policy), { operations })
   assert(accepted)
-  const tally = createTally(accepted)
+  const tally = createLogTally(accepted)
   for (const [bytes, text, level = 'Metadata', stage = 'ResponseComplete'] of events) {
     const request = mainRequest(parseRequest(text))
     tally.add(new Map([[JSON.stringify({ level, stage, request }), { events: 1, bytes }]]))
@@ -123,9 +123,9 @@ it('No suggested rule drops an operation of the coverage table, whoever sends it
 })
 
 it('An event with a control character in a name counts as damaged', () => {
-  const accepted = acceptedPolicyOf(policyIn(policyOf({ level: 'Metadata' })), {})
+  const accepted = acceptAuditPolicy(findAuditPolicy(policyOf({ level: 'Metadata' })), {})
   assert(accepted)
-  const tally = createTally(accepted)
+  const tally = createLogTally(accepted)
   tally.add(new Map([['{"request":{"user":"a\0"}}', { events: 2, bytes: 100 }]]))
   assert.equal(tally.result().unread, 2)
 })
@@ -172,7 +172,7 @@ it.each([
   ['RequestResponse', 'create pods -n shop', 'at least 1.0 kB.'],
   ['Request', 'get pods a -n shop', 'about 1.0 kB, which is 0.1% less.'],
 ])('The note says whether the size is a lower bound: %s for %s', (level, line, expected) => {
-  const [note] = logInWords(resultOf(policyOf({ level }), [[1000, line]])).notes
+  const [note] = logCoverageInWords(resultOf(policyOf({ level }), [[1000, line]])).notes
   assert.equal(note, `With this policy, the log would have ${expected}`)
 })
 
@@ -186,9 +186,9 @@ it.each([
   [{ level: 'Metadata' }, createdRole([], false)],
   [{ level: 'None' }, ''],
 ])('The size of the log is predicted for %j, and a namespace in the body does not count', (rule, expected) => {
-  const accepted = acceptedPolicyOf(policyIn(policyOf({ level: 'None', namespaces: ['shop'] }, rule)))
+  const accepted = acceptAuditPolicy(findAuditPolicy(policyOf({ level: 'None', namespaces: ['shop'] }, rule)))
   assert(accepted)
-  const tally = createTally(accepted)
+  const tally = createLogTally(accepted)
   tally.add(countEvents(Buffer.from(createdRole(BOTH, true).repeat(2)), new Set()))
   assert.equal(tally.result().predictedBytes, 2 * expected.length)
 })

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cover/covers.ts'
-import { ruleAnswer } from '../../../server/src/analyzers/audit-policy/evaluate/answer.ts'
-import { ruleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
+import { evaluateAuditRule } from '../../../server/src/analyzers/audit-policy/evaluate/answer.ts'
+import { auditRuleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 import type { AuditRule } from '../../../server/src/analyzers/audit-policy/model.ts'
 import { hasConditions } from '../../../server/src/analyzers/truth.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
@@ -55,9 +55,9 @@ test('the answer for a rule with holes is true for every value that a template f
   const said = { yes: 0, no: 0, depends: 0 }
   const property = fc.property(template, requests, ({ open, filled }, all) => {
     for (const request of all) {
-      const answer = ruleAnswer(open, request, 37)
+      const answer = evaluateAuditRule(open, request, 37)
       said[hasConditions(answer) ? 'depends' : answer ? 'yes' : 'no']++
-      if (!hasConditions(answer)) assert.equal(ruleMatches(filled, request, 37), answer)
+      if (!hasConditions(answer)) assert.equal(auditRuleMatches(filled, request, 37), answer)
     }
   })
   fc.assert(property, { ...RUNS, numRuns: 400 })
@@ -70,7 +70,7 @@ test('a rule that covers another does so whatever a template fills in', () => {
     if (!auditRuleCovers(a.open, b.open, 37)) return
     covered++
     for (const request of all) {
-      if (ruleMatches(b.filled, request, 37)) assert(ruleMatches(a.filled, request, 37))
+      if (auditRuleMatches(b.filled, request, 37)) assert(auditRuleMatches(a.filled, request, 37))
     }
   })
   fc.assert(property, { ...RUNS, numRuns: 1500 })
@@ -81,5 +81,5 @@ test('nothing is certain of a rule that may get more conditions', () => {
   const rule = ruleOf({ verbs: ['get'], incomplete: true })
   const [request] = fc.sample(anyRequest, { ...RUNS, numRuns: 1 })
   assert(request)
-  assert(hasConditions(ruleAnswer(rule, request, 37)))
+  assert(hasConditions(evaluateAuditRule(rule, request, 37)))
 })

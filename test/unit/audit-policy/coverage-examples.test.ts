@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { coverageGroups } from '../../../server/src/features/query/coverage-rows.ts'
+import { groupCoverageRows } from '../../../server/src/features/query/coverage-rows.ts'
 import { check, coverage, diff } from '../../../server/src/index.ts'
 import { linesOf } from '../diff/project.ts'
 import { withEdits } from '../ranges.ts'
@@ -23,7 +23,7 @@ for (const condition of ['userGroups: ["system:masters"]', 'namespaces: [kube-sy
 it('A row says what the events of each request contain', () => {
   const found = coverage(policy('{ level: RequestResponse }'))
   assert(found)
-  const rows = coverageGroups(found).flatMap(([, rows]) => rows)
+  const rows = groupCoverageRows(found).flatMap(([, rows]) => rows)
   assert.match(rows[0]?.requests[0] ?? '', /pods\/exec .*: logs metadata$/)
   assert.match(rows.find(({ title }) => title === 'Read a Secret')?.requests[0] ?? '', /logs the response body$/)
 })
@@ -38,7 +38,8 @@ it('Changes start with lost events, and their examples are real requests', () =>
   assert.equal(lost?.request.name, undefined)
 })
 
-const rowsOf = (rules: string) => coverageGroups(coverage(policy(rules)) ?? assert.fail()).flatMap(([, rows]) => rows)
+const rowsOf = (rules: string) =>
+  groupCoverageRows(coverage(policy(rules)) ?? assert.fail()).flatMap(([, rows]) => rows)
 
 for (const [rule, example] of [
   ['None, namespaces: [prod]', /-n prod/],

@@ -2,15 +2,15 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
-import { outcomeChanges, withExamples } from '../../../server/src/analyzers/audit-policy/compare/changes.ts'
-import { compile } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
-import { validateFile } from '../../../server/src/analyzers/audit-policy/loading/validate-file.ts'
+import { findOutcomeChanges, withTypicalExamples } from '../../../server/src/analyzers/audit-policy/compare/changes.ts'
+import { compileAuditPolicy } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
+import { validateAuditPolicyFile } from '../../../server/src/analyzers/audit-policy/loading/validate-file.ts'
 import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
-import { wholeObject } from '../../../server/src/analyzers/whole-object.ts'
+import { documentAsObject } from '../../../server/src/analyzers/whole-object.ts'
 import type { AuditOutcome } from '../../../server/src/api/explanation.ts'
 import { check, coverage, diff, type Problem } from '../../../server/src/index.ts'
 import { toApiRequest } from '../../../server/src/request/normalize.ts'
-import { parseFile } from '../../../server/src/yaml/open-file.ts'
+import { parseFirstDocument } from '../../../server/src/yaml/open-file.ts'
 import { runsOf } from '../../amount.ts'
 import { withEdits } from '../ranges.ts'
 
@@ -92,15 +92,15 @@ describe('audit/blind-spot', () => {
 })
 
 function policyOf(policy: object) {
-  const object = wholeObject('policy.json', parseFile(JSON.stringify(policy)))
+  const object = documentAsObject('policy.json', parseFirstDocument(JSON.stringify(policy)))
   assert(object)
-  return validateFile(object, 37).policy
+  return validateAuditPolicyFile(object, 37).policy
 }
 
 describe('outcomeChanges', () => {
   for (const { title, before, after, same } of table('changes').pairs) {
     it(title, () => {
-      const changes = outcomeChanges(policyOf(before), policyOf(after), 37)
+      const changes = findOutcomeChanges(policyOf(before), policyOf(after), 37)
       assert.equal(changes?.length === 0, same, JSON.stringify(changes))
     })
   }
@@ -149,10 +149,10 @@ it('outcomeChanges finds every pair of rules that record a random request differ
       (old, now, requests) => {
         const policies = [old, now].map(rules => policyOf(audit(rules)))
         const [before, after] = policies as [AuditPolicy, AuditPolicy]
-        const changes = outcomeChanges(before, after, 37) ?? assert.fail()
+        const changes = findOutcomeChanges(before, after, 37) ?? assert.fail()
         const pairs = changes.map(one => `${one.before.ruleIndex} ${one.after.ruleIndex}`)
-        const evaluate = policies.map(one => compile(one, 37))
-        for (const change of [...changes, ...withExamples(changes, [before, after], 37)]) {
+        const evaluate = policies.map(one => compileAuditPolicy(one, 37))
+        for (const change of [...changes, ...withTypicalExamples(changes, [before, after], 37)]) {
           const outcomes = evaluate.map(evaluated => evaluated(toApiRequest(change.request)))
           assert.deepEqual(outcomes, [change.before, change.after])
         }

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cover/covers.ts'
-import { firstCovering } from '../../../server/src/analyzers/audit-policy/cover/first-covering.ts'
-import { ruleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
+import { mapFirstCoveringRules } from '../../../server/src/analyzers/audit-policy/cover/first-covering.ts'
+import { auditRuleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyPolicy, anyRequest, anyRule, RUNS } from './arbitraries.ts'
 import { policyOf, type RuleLiteral, ruleOf } from './policy-of.ts'
@@ -108,7 +108,7 @@ test('a rule that is covered matches no request that the other does not', () => 
       if (!auditRuleCovers(ruleOf(a), ruleOf(b), version)) return
       covered++
       for (const request of requests) {
-        if (ruleMatches(ruleOf(b), request, version)) assert(ruleMatches(ruleOf(a), request, version))
+        if (auditRuleMatches(ruleOf(b), request, version)) assert(auditRuleMatches(ruleOf(a), request, version))
       }
     },
   )
@@ -122,7 +122,7 @@ test('the first rule that covers another is the one that comparing all pairs giv
     anyPolicy({ minLength: 5, maxLength: 40 }),
     fc.constantFrom(35, 36),
     (policy, version) => {
-      const covering = firstCovering(policy, version)
+      const covering = mapFirstCoveringRules(policy, version)
       for (const rule of policy.rules) {
         const first = policy.rules.find(other => other.index < rule.index && auditRuleCovers(other, rule, version))
         if (first && auditRuleCovers(rule, rule, version)) assert.equal(covering.get(rule.index), first.index)
@@ -136,13 +136,13 @@ test('the first rule that covers another is the one that comparing all pairs giv
 })
 
 test('nothing is said of a policy to which a template may add rules', () => {
-  assert.equal(firstCovering(policyOf({ incomplete: true, rules: [{}, {}] }), 37).size, 0)
-  assert.deepEqual([...firstCovering(policyOf({ rules: [{}, {}] }), 37)], [[1, 0]])
+  assert.equal(mapFirstCoveringRules(policyOf({ incomplete: true, rules: [{}, {}] }), 37).size, 0)
+  assert.deepEqual([...mapFirstCoveringRules(policyOf({ rules: [{}, {}] }), 37)], [[1, 0]])
 })
 
 test('of 2,000 rules that are all alike each is covered by the first', () => {
   const rules = Array.from({ length: 2000 }, () => ({ verbs: ['get'], ...pods }))
-  const covering = firstCovering(policyOf({ rules }), 37)
+  const covering = mapFirstCoveringRules(policyOf({ rules }), 37)
   assert.equal(covering.size, 1999)
   assert([...covering.values()].every(first => first === 0))
 })

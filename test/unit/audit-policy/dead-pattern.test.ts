@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { deadPattern } from '../../../server/src/analyzers/access-lists/dead-pattern.ts'
+import { diagnoseDeadPattern } from '../../../server/src/analyzers/access-lists/dead-pattern.ts'
 import { LIVE_PATTERN } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 
 for (const pattern of ['*', 'pods', 'pods/log', 'pods/*', '*/status', 'a-b.c', 'Pods', '*/x']) {
   it(`"${pattern}" can match`, () => {
-    assert.equal(deadPattern(pattern, LIVE_PATTERN), undefined)
+    assert.equal(diagnoseDeadPattern(pattern, LIVE_PATTERN), undefined)
   })
 }
 
@@ -39,6 +39,6 @@ const dead: [string, string, string[]][] = [
 
 for (const [pattern, why, instead] of dead) {
   it(`"${pattern}" matches nothing (${why})`, () => {
-    assert.deepEqual(deadPattern(pattern, LIVE_PATTERN), { why, instead })
+    assert.deepEqual(diagnoseDeadPattern(pattern, LIVE_PATTERN), { why, instead })
   })
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { eventsOf } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
+import { listAuditEvents } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditLevel } from '../../../server/src/api/explanation.ts'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
@@ -10,7 +10,7 @@ const pods = { ...alice, resource: 'pods', namespace: 'shop', name: 'web-0' }
 
 /** Each event with its bodies. */
 const written = (level: AuditLevel, request: ApiRequest, omitStages: string[] = []): string[] =>
-  eventsOf(level, omitStages, normalizeRequest(request)).map(({ stage, requestObject, responseObject }) =>
+  listAuditEvents(level, omitStages, normalizeRequest(request)).map(({ stage, requestObject, responseObject }) =>
     [stage, requestObject && 'request', responseObject && 'response'].filter(Boolean).join(' '),
   )
 

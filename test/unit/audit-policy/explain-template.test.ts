@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { explainPolicy } from '../../../server/src/analyzers/audit-policy/explain.ts'
-import { verdictOf } from '../../../server/src/features/query/verdict.ts'
-import { createObject } from '../../../server/src/objects/object.ts'
+import { explainAuditPolicy } from '../../../server/src/analyzers/audit-policy/explain.ts'
+import { formatVerdict } from '../../../server/src/features/query/verdict.ts'
+import { createKubernetesObject } from '../../../server/src/objects/object.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { type PolicyLiteral, policyOf } from './policy-of.ts'
@@ -13,7 +13,7 @@ function explained(literal: PolicyLiteral, template = true) {
   const document = { ...parseDocument(''), template }
   const root = { type: 'mapping' as const, flow: false, entries: [], open: true, start: 0, end: 0 }
   const start = { line: 0, character: 0 }
-  const object = createObject({
+  const object = createKubernetesObject({
     uri: 'policy.yaml',
     index: 0,
     outer: document,
@@ -25,7 +25,7 @@ function explained(literal: PolicyLiteral, template = true) {
     kind: undefined,
     toRange: () => ({ start, end: start }),
   })
-  return explainPolicy(policyOf(literal), object, request, 37)
+  return explainAuditPolicy(policyOf(literal), object, request, 37)
 }
 
 interface Case {
@@ -98,7 +98,7 @@ const cases: Case[] = [
 for (const { what, policy, verdict, results } of cases) {
   test(what, () => {
     const answer = explained(policy)
-    assert.equal(verdictOf(answer).verdict, verdict)
+    assert.equal(formatVerdict(answer).verdict, verdict)
     assert.deepEqual(
       answer.trace().map(step => step.result),
       results,
@@ -108,7 +108,7 @@ for (const { what, policy, verdict, results } of cases) {
 
 test('of a policy that could not be read whole the verdict says so', () => {
   assert.equal(
-    verdictOf(explained({ incomplete: true, rules: [{}] }, false)).verdict,
+    formatVerdict(explained({ incomplete: true, rules: [{}] }, false)).verdict,
     'Logged at level Metadata: The only rule matches. Unreadable text can change the answer',
   )
 })

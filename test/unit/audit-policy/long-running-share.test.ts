@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { longRunningShare } from '../../../server/src/analyzers/audit-policy/lint/stages/long-running-share.ts'
+import { computeLongRunningShare } from '../../../server/src/analyzers/audit-policy/lint/stages/long-running-share.ts'
 import { type RuleLiteral, ruleOf } from './policy-of.ts'
 
 const core = (...resources: string[]) => [{ group: '', resources }]
@@ -23,6 +23,6 @@ const cases: [string, RuleLiteral, string][] = [
 
 for (const [name, rule, share] of cases) {
   it(`of the requests of a rule for ${name}, ${share} are long-running`, () => {
-    assert.equal(longRunningShare(ruleOf(rule)), share)
+    assert.equal(computeLongRunningShare(ruleOf(rule)), share)
   })
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { groupOfPattern, identityMistake } from '../../../server/src/analyzers/access-lists/identities.ts'
+import { findIdentityMistake, suggestGroupForPattern } from '../../../server/src/analyzers/access-lists/identities.ts'
 
 const mistakes: [list: 'users' | 'userGroups', entry: string, why: string, name?: string][] = [
   ['users', 'system:masters', 'group-in-users', 'system:masters'],
@@ -30,7 +30,7 @@ const mistakes: [list: 'users' | 'userGroups', entry: string, why: string, name?
 
 for (const [list, entry, why, name] of mistakes) {
   it(`${entry} among ${list} is a mistake`, () => {
-    const mistake = identityMistake(list, entry)
+    const mistake = findIdentityMistake(list, entry)
     assert.equal(mistake?.why, why)
     if (name !== undefined) assert.equal(mistake && 'suggestion' in mistake && mistake.suggestion.name, name)
   })
@@ -62,7 +62,7 @@ const names: ['users' | 'userGroups', string[]][] = [
 for (const [list, entries] of names) {
   for (const entry of entries) {
     it(`"${entry}" among ${list} may be the name of a user`, () =>
-      assert.equal(identityMistake(list, entry), undefined))
+      assert.equal(findIdentityMistake(list, entry), undefined))
   }
 }
 
@@ -81,5 +81,5 @@ const patterns: [string, string | undefined][] = [
 ]
 
 for (const [pattern, group] of patterns) {
-  it(`${pattern} means ${group ?? 'no group'}`, () => assert.equal(groupOfPattern(pattern), group))
+  it(`${pattern} means ${group ?? 'no group'}`, () => assert.equal(suggestGroupForPattern(pattern), group))
 }

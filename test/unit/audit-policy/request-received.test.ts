@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { LOG_FLAG, POLICY_FLAG, serverExample } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
 import { check, explain, type SourceText } from '../../../server/src/index.ts'
 
 const policyWith = (rule: string): SourceText => ({
@@ -24,7 +24,7 @@ it.each([
   ['blocking', true],
   ['blocking-strict', false],
 ])('omitting RequestReceived is only advised if the mode does not need it: %s', (mode, expected) => {
-  const text = serverExample({ flags: [POLICY_FLAG, LOG_FLAG, `audit-log-mode: ${mode}`] })
+  const text = apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, `audit-log-mode: ${mode}`] })
   assert.equal(isAdvised(policyWith('level: Metadata'), { uri: 'kubeadm.yaml', text }), expected)
 })
 
@@ -53,7 +53,7 @@ it.each([
 ])('mode blocking-strict is reported if no request has RequestReceived: %s, %j', (mode, fields, expected) => {
   const problems = check([
     { uri: 'policy.yaml', text: `apiVersion: audit.k8s.io/v1\nkind: Policy\n${fields}\n` },
-    { uri: 'kubeadm.yaml', text: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, `audit-log-mode: ${mode}`] }) },
+    { uri: 'kubeadm.yaml', text: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, `audit-log-mode: ${mode}`] }) },
   ])
   assert.equal(problems.filter(({ rule }) => rule === 'audit/blind-spot').length, expected)
 })

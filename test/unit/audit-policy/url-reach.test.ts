@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { urlReach } from '../../../server/src/analyzers/access-lists/url-patterns.ts'
-import { urlSurprises } from '../../../server/src/analyzers/audit-policy/lint/urls/url-surprises.ts'
+import { computeUrlReach } from '../../../server/src/analyzers/access-lists/url-patterns.ts'
+import { diagnoseUrlList } from '../../../server/src/analyzers/audit-policy/lint/urls/url-surprises.ts'
 
 const reaches: [string, string[]][] = [
   ['urls', ['*', '/*', '/a*', '/api', '/api*', '/api/*', '/api/v1', '/api/v1/', '/api/v1*', '/apis', '/apis/*']],
@@ -21,7 +21,7 @@ const reaches: [string, string[]][] = [
 ]
 
 for (const [kind, urls] of reaches) {
-  for (const url of urls) it(`"${url}" matches ${kind}`, () => assert.equal(urlReach(url).kind, kind))
+  for (const url of urls) it(`"${url}" matches ${kind}`, () => assert.equal(computeUrlReach(url).kind, kind))
 }
 
 const surprises: [string[], (string | undefined)[]][] = [
@@ -57,7 +57,7 @@ const surprises: [string[], (string | undefined)[]][] = [
 
 for (const [urls, expected] of surprises) {
   it(`of ${urls.join(', ')} is said: ${expected.filter(Boolean).join(', ') || 'nothing'}`, () => {
-    const found = urlSurprises(urls, 37).map(surprise => surprise?.what)
+    const found = diagnoseUrlList(urls, 37).map(surprise => surprise?.what)
     assert.deepEqual(
       found,
       urls.map((_, i) => expected[i]),
@@ -66,6 +66,6 @@ for (const [urls, expected] of surprises) {
 }
 
 it('what an older Kubernetes serves is not called gone', () => {
-  assert.equal(urlSurprises(['/swagger-ui'], 23)[0]?.what, undefined)
-  assert.equal(urlSurprises(['/swagger-ui'], 24)[0]?.what, 'gone')
+  assert.equal(diagnoseUrlList(['/swagger-ui'], 23)[0]?.what, undefined)
+  assert.equal(diagnoseUrlList(['/swagger-ui'], 24)[0]?.what, 'gone')
 })

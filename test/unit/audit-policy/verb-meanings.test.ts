@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import type { RequestKind } from '../../../server/src/analyzers/access-lists/access-lists.ts'
-import { isSent, verbMistake } from '../../../server/src/analyzers/access-lists/verb-mistakes.ts'
+import { diagnoseVerbMistake, isRequestVerb } from '../../../server/src/analyzers/access-lists/verb-mistakes.ts'
 
 const words: [RequestKind, string, string, string?][] = [
   ['resource', '*', 'wildcard'],
@@ -30,8 +30,8 @@ const words: [RequestKind, string, string, string?][] = [
 
 for (const [kind, word, reason, verbs] of words) {
   it(`"${word}" is not the verb of a request (${kind}): ${reason}`, () => {
-    assert.ok(!isSent(word, kind))
-    const mistake = verbMistake(word, kind)
+    assert.ok(!isRequestVerb(word, kind))
+    const mistake = diagnoseVerbMistake(word, kind)
     assert.equal(mistake.why, reason)
     assert.equal(mistake.verbs.join(' '), verbs ?? '')
   })
@@ -44,5 +44,5 @@ const carried: [RequestKind, string[]][] = [
 ]
 
 for (const [kind, verbs] of carried) {
-  for (const verb of verbs) it(`"${verb}" is a verb of requests (${kind})`, () => assert.ok(isSent(verb, kind)))
+  for (const verb of verbs) it(`"${verb}" is a verb of requests (${kind})`, () => assert.ok(isRequestVerb(verb, kind)))
 }

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { exampleFor, examplesOfAction } from '../../../server/src/analyzers/audit-policy/compare/examples.ts'
-import { compile } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
+import { findActionExamples, findRuleExample } from '../../../server/src/analyzers/audit-policy/compare/examples.ts'
+import { compileAuditPolicy } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
 import { formatRequest } from '../../../server/src/request/format-request.ts'
 import { toApiRequest } from '../../../server/src/request/normalize.ts'
@@ -14,7 +14,7 @@ const core = (...resources: string[]) => ({ resources: [{ resources }] })
 
 /** The example for the last of the rules. */
 function example(...rules: RuleLiteral[]): string | undefined {
-  const { request } = exampleFor(policyOf({ rules }), rules.length - 1, 37)
+  const { request } = findRuleExample(policyOf({ rules }), rules.length - 1, 37)
   return request && formatRequest(request)
 }
 
@@ -80,16 +80,16 @@ for (const [what, ...rules] of lost)
 
 test('a policy that a template may add rules to has no examples', () => {
   const policy = policyOf({ incomplete: true, rules: [{}] })
-  assert.equal(exampleFor(policy, 0, 37).request, undefined)
+  assert.equal(findRuleExample(policy, 0, 37).request, undefined)
   assert.deepEqual(seen(policy), [])
 })
 
 test('an example always reaches its rule', () => {
   let examples = 0
   const property = fc.property(anyPolicy({ maxLength: 12 }), fc.constantFrom(35, 37), (policy, version) => {
-    const evaluate = compile(policy, version)
+    const evaluate = compileAuditPolicy(policy, version)
     for (const { index } of policy.rules) {
-      const { request } = exampleFor(policy, index, version)
+      const { request } = findRuleExample(policy, index, version)
       if (!request) continue
       examples++
       assert.equal(evaluate(request).ruleIndex, index)
@@ -104,7 +104,7 @@ const seen = (policy: AuditPolicy, asked = policy.rules): string[] =>
   ['create', 'get', 'list']
     .flatMap(verb => {
       const action = { apiGroup: '', resource: 'secrets', subresource: '', verb }
-      return [...examplesOfAction(policy, action, 37, new Set(asked)).requests]
+      return [...findActionExamples(policy, action, 37, new Set(asked)).requests]
     })
     .map(([rule, request]) => `${rule.index + 1} ${rule.level}: ${formatRequest(toApiRequest(request))}`)
     .sort()
@@ -155,9 +155,9 @@ test('a rule has an example if a common request reaches it', () => {
     anyPolicy({ maxLength: 12 }),
     fc.array(common, { minLength: 30 }),
     (policy, requests) => {
-      const evaluate = compile(policy, 37)
+      const evaluate = compileAuditPolicy(policy, 37)
       for (const index of new Set(requests.map(request => evaluate(request).ruleIndex)))
-        assert(index < 0 || exampleFor(policy, index, 37).request, `rule ${index + 1}`)
+        assert(index < 0 || findRuleExample(policy, index, 37).request, `rule ${index + 1}`)
     },
   )
   fc.assert(property, RUNS)

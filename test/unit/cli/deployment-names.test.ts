@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { explained } from '../../../client/src/explain/explained.ts'
-import { treeRowsOf } from '../../../client/src/explain/nodes.ts'
-import { holdersPage, permissionsPage } from '../../../client/src/permissions/page.ts'
+import { toExplainedState } from '../../../client/src/explain/explained.ts'
+import { buildExplainTreeRows } from '../../../client/src/explain/nodes.ts'
+import { renderHoldersPage, renderPermissionsPage } from '../../../client/src/permissions/page.ts'
 import { explanationFormats } from '../../../server/src/cli/formats/explanation.ts'
-import { holdersText, permissionsText } from '../../../server/src/cli/formats/permissions.ts'
+import { formatHoldersText, formatPermissionsText } from '../../../server/src/cli/formats/permissions.ts'
 import type { View } from '../../../server/src/cli/report.ts'
 import { explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
 import { formatReach } from '../../../server/src/output/connections/formats.ts'
@@ -28,8 +28,8 @@ function textsFor(deployments: string[]): string[] {
   const explanations = explain(files, request).map(one => ({ ...one, deployments }))
   return [
     explanationFormats.text({ request, explanations }, view),
-    permissionsText({ ...permissions(files, request), deployments }, view),
-    holdersText({ ...whoMay(files, request), deployments }, request, view),
+    formatPermissionsText({ ...permissions(files, request), deployments }, view),
+    formatHoldersText({ ...whoMay(files, request), deployments }, request, view),
     formatReach({ ...reach(files), deployments }, 'text', dim),
   ]
 }
@@ -45,10 +45,10 @@ test('texts have one dimmed line that names the deployments, if there are any', 
 test('pages and the tree name the deployment', () => {
   const deployments = ['<prod>']
   const note = /<li>Deployment: &lt;prod&gt;<\/li>/
-  assert.match(permissionsPage('', { ...permissions(files, request), deployments }, 'n'), note)
-  assert.match(holdersPage('', { ...whoMay(files, request), deployments }, 'n'), note)
+  assert.match(renderPermissionsPage('', { ...permissions(files, request), deployments }, 'n'), note)
+  assert.match(renderHoldersPage('', { ...whoMay(files, request), deployments }, 'n'), note)
   const explanations = explain(files, request).map(one => ({ ...one, deployments, engine: 'RBAC' }))
   const result = { deciding: 0, request: [], answers: [{ title: '', explanations }] }
-  const rows = treeRowsOf(explained({ request: '', uri: 'all.yaml' }, result))
+  const rows = buildExplainTreeRows(toExplainedState({ request: '', uri: 'all.yaml' }, result))
   assert.equal(rows.find(({ label }) => label === '')?.description, 'Deployment: <prod>')
 })

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { it, onTestFinished } from 'vitest'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
-import { createFileRoom } from '../../../server/src/cli/file-room.ts'
+import { createInputBudget } from '../../../server/src/cli/file-room.ts'
 import { DISK } from '../../../server/src/node/files/tree.ts'
 
 function roomWithChart() {
@@ -12,7 +12,7 @@ function roomWithChart() {
   onTestFinished(() => rmSync(cwd, { recursive: true }))
   mkdirSync(join(cwd, 'chart'))
   writeFileSync(join(cwd, 'chart/Chart.yaml'), '')
-  return createFileRoom({ tree: DISK, cwd })
+  return createInputBudget({ tree: DISK, cwd })
 }
 
 const podOfLength = (length: number): string => 'apiVersion: v1\nkind: Pod\n'.padEnd(length, '#')

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { onTestFinished } from 'vitest'
-import { run } from '../../../server/src/cli/run.ts'
+import { runCli } from '../../../server/src/cli/run.ts'
 import { DISK } from '../../../server/src/node/files/tree.ts'
 
 /** Runs the command line in this process. */
@@ -12,7 +12,7 @@ export async function runIn(cwd: string, args: string[], progress: (text: string
   const err = (line: string, details = '') => {
     result.stderr += `${line}\n${details}`
   }
-  const status = await run(args, {
+  const status = await runCli(args, {
     cwd,
     tree: DISK,
     color: false,

@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { github } from '../../../server/src/cli/formats/github.ts'
-import { json } from '../../../server/src/cli/formats/index.ts'
-import { junit } from '../../../server/src/cli/formats/junit.ts'
+import { formatGithubReport } from '../../../server/src/cli/formats/github.ts'
+import { formatJsonReport } from '../../../server/src/cli/formats/index.ts'
+import { formatJunitReport } from '../../../server/src/cli/formats/junit.ts'
 import { HOSTILE, range, reportOn } from './report.ts'
 
 test('a GitHub annotation has the place and the rule', () => {
   const report = reportOn('a', [{ range: range(1, 11, 15), versions: '1.33' }])
   const command = '::error file=policy.yaml,line=2,endLine=2,col=12,endColumn=16,title=apiserver/required::'
-  assert.equal(github(report), `${command}Rule 1 has no level. (in Kubernetes 1.33)\n`)
+  assert.equal(formatGithubReport(report), `${command}Rule 1 has no level. (in Kubernetes 1.33)\n`)
 })
 
 test('a GitHub annotation over several lines names no end column', () => {
   const several = { start: { line: 0, character: 2 }, end: { line: 2, character: 1 } }
-  assert.match(github(reportOn('a', [{ range: several }])), /line=1,endLine=3,col=3,title=/)
+  assert.match(formatGithubReport(reportOn('a', [{ range: several }])), /line=1,endLine=3,col=3,title=/)
 })
 
 test('a GitHub annotation is one line, whatever the message and the name contain', () => {
-  const lines = github(reportOn('a', [{ message: HOSTILE, uri: HOSTILE }])).split('\n')
+  const lines = formatGithubReport(reportOn('a', [{ message: HOSTILE, uri: HOSTILE }])).split('\n')
   assert.equal(lines.length, 2)
   const [, properties = '', message = ''] = lines[0]?.split('::') ?? []
   assert.deepEqual(
@@ -29,20 +29,20 @@ test('a GitHub annotation is one line, whatever the message and the name contain
 })
 
 test('information and hints are notices on GitHub, and nothing is written when there is nothing', () => {
-  assert.match(github(reportOn('a', [{ severity: 'hint' }])), /^::notice /)
-  assert.equal(github(reportOn('a', [])), '')
+  assert.match(formatGithubReport(reportOn('a', [{ severity: 'hint' }])), /^::notice /)
+  assert.equal(formatGithubReport(reportOn('a', [])), '')
 })
 
 test('the JSON format gives the problems as the library does', () => {
   const report = reportOn('a', [{}], { documents: () => 3 })
-  const { whichrule, ...rest } = JSON.parse(json(report))
+  const { whichrule, ...rest } = JSON.parse(formatJsonReport(report))
   assert.match(whichrule, /^\d+\.\d+\.\d+/)
   assert.deepEqual(rest, { kubernetesVersion: '1.37', problems: report.problems, files: 1, documents: 3 })
 })
 
 test('JUnit counts errors as failures and the rest as passed', () => {
   const report = reportOn('a', [{}, { severity: 'warning' }], { files: ['policy.yaml', 'clean.yaml'] })
-  const xml = junit(report)
+  const xml = formatJunitReport(report)
   assert.deepEqual(tagsOf(xml), [
     'testsuites',
     'testsuite',
@@ -58,7 +58,7 @@ test('JUnit counts errors as failures and the rest as passed', () => {
 })
 
 test('JUnit output is well-formed XML, whatever the message and the name contain', () => {
-  const xml = junit(reportOn('a', [{ message: HOSTILE, uri: HOSTILE, rule: HOSTILE }]))
+  const xml = formatJunitReport(reportOn('a', [{ message: HOSTILE, uri: HOSTILE, rule: HOSTILE }]))
   assert.deepEqual(tagsOf(xml), ['testsuites', 'testsuite', 'testcase', 'testsuite', 'testcase', 'failure'])
   assert.doesNotMatch(xml, /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u)
 })

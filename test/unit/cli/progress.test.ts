@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { afterEach, beforeEach, describe, it, vi } from 'vitest'
 import { PROGRESS_DELAY_MS } from '../../../server/src/base/progress.ts'
-import { checkFiles } from '../../../server/src/cli/check-files.ts'
-import { openGroup } from '../../../server/src/cli/group.ts'
+import { checkGroupFiles } from '../../../server/src/cli/check-files.ts'
+import { openFileGroup } from '../../../server/src/cli/group.ts'
 import { createProgressLine } from '../../../server/src/cli/progress-line.ts'
 import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
 import { decodeText } from '../../../server/src/node/files/decode.ts'
@@ -78,9 +78,9 @@ it.each([
 it('A problem of the options is reported once, however many batches are checked', () => {
   const files = Object.entries(FILES).map(([uri, text]) => ({ uri, ...decodeText(Buffer.from(text)), path: undefined }))
   const group = { config: undefined, files, around: [], unchecked: new Set<never>(), definitions: undefined }
-  const opened = openGroup(group, {})
+  const opened = openFileGroup(group, {})
   const options = { ...opened.options, rules: { 'no/such-rule': 'off' as const } }
-  const problems = checkFiles({ ...opened, options }, { progress() {} })
+  const problems = checkGroupFiles({ ...opened, options }, { progress() {} })
   assert.deepEqual(problems, checkSnapshot(opened.snapshot, options))
   assert.equal(problems.filter(({ kind }) => kind === 'config').length, 1)
 })

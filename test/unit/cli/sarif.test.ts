@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { Ajv } from 'ajv'
 import { test } from 'vitest'
-import { sarif } from '../../../server/src/cli/formats/sarif.ts'
+import { formatSarifReport } from '../../../server/src/cli/formats/sarif.ts'
 import { rulePages } from '../../../server/src/rules/index.ts'
 import { HOSTILE, range, reportOn } from './report.ts'
 
@@ -29,8 +29,8 @@ const ajv = new Ajv({
 })
 const validate = ajv.compile(readSchema())
 
-function validated(report: Parameters<typeof sarif>[0]) {
-  const log = JSON.parse(sarif(report))
+function validated(report: Parameters<typeof formatSarifReport>[0]) {
+  const log = JSON.parse(formatSarifReport(report))
   const isValid: boolean = validate(log)
   assert.ok(isValid, JSON.stringify(validate.errors))
   return log.runs[0]

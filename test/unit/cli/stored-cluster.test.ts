@@ -1,13 +1,17 @@
 /** A running cluster is complete and stored. test/cluster/context.test.ts compares such answers with a real one. */
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { objectNames, openGroup } from '../../../server/src/cli/group.ts'
-import { questionOf } from '../../../server/src/cli/requests.ts'
+import { createObjectNamer, openFileGroup } from '../../../server/src/cli/group.ts'
+import { clusterQuestionOfRequests } from '../../../server/src/cli/requests.ts'
 import type { Gap } from '../../../server/src/cluster/gap.ts'
 import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
-import { explainInput, readInput } from '../../../server/src/features/query/explain.ts'
+import { explainInput, readRequestInput } from '../../../server/src/features/query/explain.ts'
 import { listHoldersOfInput } from '../../../server/src/features/query/permissions.ts'
-import { definitionsOf, parseResources, printObjects } from '../../../server/src/node/deployments/cluster-text.ts'
+import {
+  definitionsFromDiscovery,
+  parseApiResourcesTable,
+  printObjectsAsList,
+} from '../../../server/src/node/deployments/cluster-text.ts'
 import { mainRequest } from '../../../server/src/request/parse-request.ts'
 
 const apiGroup = 'rbac.authorization.k8s.io'
@@ -48,15 +52,17 @@ const ALL = [
   object('ClusterRole', { name: 'stored' }, { aggregationRule, rules: [rule('pods', 'list')] }),
   bind('ClusterRole', 'stored', 'dana'),
   bind('ClusterRole', 'gone', 'erin'),
-  ...definitionsOf(parseResources('bindings  v1  true  Binding\nwidgets  wd  example.com/v1  false  Widget\n')),
+  ...definitionsFromDiscovery(
+    parseApiResourcesTable('bindings  v1  true  Binding\nwidgets  wd  example.com/v1  false  Widget\n'),
+  ),
 ]
 
 function open(objects: readonly object[], gaps: Gap[] = [], version = '1.34') {
-  const { text, places } = printObjects(objects)
+  const { text, places } = printObjectsAsList(objects)
   const cluster = { context: 'eu', namespace: 'shop', version, lacks: [], gaps, places }
   const output = { uri: 'cluster eu', text, cluster, outputOf: { name: 'cluster eu', assumptions: [] } }
   const files = [{ ...output, path: undefined, byteOrderMark: false, writable: false }]
-  return openGroup({ config: undefined, files, around: [], unchecked: new Set(), definitions: undefined }, {})
+  return openFileGroup({ config: undefined, files, around: [], unchecked: new Set(), definitions: undefined }, {})
 }
 
 const verdictOf = (request: string, { snapshot, options } = open(ALL)) =>
@@ -83,10 +89,10 @@ test('A kubectl command has the namespace of the context and the version of the 
 })
 
 test('A resource of a later version does not hide a custom resource of the cluster', () => {
-  const custom = definitionsOf(parseResources('servicecidrs  example.com/v1  true  ServiceCIDR\n'))
+  const custom = definitionsFromDiscovery(parseApiResourcesTable('servicecidrs  example.com/v1  true  ServiceCIDR\n'))
   const groupAt = (version: string) => {
     const { snapshot, options } = open([...ALL, ...custom], [], version)
-    return mainRequest(readInput('kubectl get servicecidrs', snapshot, options))?.apiGroup
+    return mainRequest(readRequestInput('kubectl get servicecidrs', snapshot, options))?.apiGroup
   }
   assert.deepEqual([groupAt('1.24'), groupAt('1.34')], ['example.com', 'networking.k8s.io'])
 })
@@ -117,7 +123,7 @@ test('What the user cannot list only matters to questions outside of the namespa
 test('A default binding is only checked if it has another subject, and its place is its name', () => {
   const places = ({ snapshot, options, group }: ReturnType<typeof open>) =>
     checkSnapshot(snapshot, { ...options, presets: ['security'] }).map(({ uri, range }) =>
-      objectNames([group])?.(uri, range),
+      createObjectNamer([group])?.(uri, range),
     )
   assert.deepEqual(places(open(DEFAULTS)), [])
   const opened = object('ClusterRoleBinding', ADMIN, grant('ClusterRole', ADMIN.name, 'User', 'system:anonymous'))
@@ -125,7 +131,10 @@ test('A default binding is only checked if it has another subject, and its place
 })
 
 test('A request tells which objects to read', () => {
-  assert.deepEqual(questionOf(['get pods -n shop']), { analyzers: ['audit-policy', 'rbac'], namespaces: ['shop'] })
-  assert.deepEqual(questionOf(['web -> db']), { analyzers: ['network-policy'], namespaces: [] })
-  assert.deepEqual(questionOf(['list wd']).analyzers?.at(-1), 'rbac')
+  assert.deepEqual(clusterQuestionOfRequests(['get pods -n shop']), {
+    analyzers: ['audit-policy', 'rbac'],
+    namespaces: ['shop'],
+  })
+  assert.deepEqual(clusterQuestionOfRequests(['web -> db']), { analyzers: ['network-policy'], namespaces: [] })
+  assert.deepEqual(clusterQuestionOfRequests(['list wd']).analyzers?.at(-1), 'rbac')
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { excerptOf } from '../../../server/src/cli/formats/excerpt.ts'
-import { text } from '../../../server/src/cli/formats/text.ts'
+import { extractExcerpt } from '../../../server/src/cli/formats/excerpt.ts'
+import { formatTextReport } from '../../../server/src/cli/formats/text.ts'
 import { HOSTILE, range, reportOn } from './report.ts'
 
 const excerpts: [name: string, line: string, start: number, end: number, shown: string, carets: string][] = [
@@ -17,17 +17,17 @@ const excerpts: [name: string, line: string, start: number, end: number, shown: 
 
 for (const [name, line, start, end, shown, carets] of excerpts) {
   test(`the excerpt of a line ${name}`, () => {
-    assert.deepEqual(excerptOf([line], range(0, start, end)), { line: shown, carets })
+    assert.deepEqual(extractExcerpt([line], range(0, start, end)), { line: shown, carets })
   })
 }
 
 test('the excerpt of a range over several lines is its first line', () => {
   const several = { start: { line: 1, character: 2 }, end: { line: 2, character: 1 } }
-  assert.deepEqual(excerptOf(['a', '- abc  ', 'd'], several), { line: '- abc  ', carets: '  ^^^' })
+  assert.deepEqual(extractExcerpt(['a', '- abc  ', 'd'], several), { line: '- abc  ', carets: '  ^^^' })
 })
 
 test('the excerpt of a very long line shows the part around the mark', () => {
-  const { line, carets } = excerptOf([`${'x'.repeat(50_000)}HERE${'y'.repeat(50_000)}`], range(0, 50_000, 50_004))
+  const { line, carets } = extractExcerpt([`${'x'.repeat(50_000)}HERE${'y'.repeat(50_000)}`], range(0, 50_000, 50_004))
   assert.ok(line.length < 200)
   assert.equal(line.slice(carets.indexOf('^'), carets.lastIndexOf('^') + 1), 'HERE')
 })
@@ -49,7 +49,7 @@ test('the text format shows place, message, rule, versions, related places and t
     },
   ])
   assert.equal(
-    text(report, { color: false }),
+    formatTextReport(report, { color: false }),
     `policy.yaml:2:12: error: "none" is no level. [apiserver/required]
   2 |   - level: none
     |            ^^^^
@@ -66,7 +66,7 @@ To skip tests and archives, list them under "ignore" in .whichrule.yaml.
 
 test('the text format says how many files are clean or left out', () => {
   const report = reportOn('', [], { files: ['a', 'b'], ignored: 3 })
-  assert.equal(text(report, { color: false }), 'No problems in 2 files (3 more ignored).\n')
+  assert.equal(formatTextReport(report, { color: false }), 'No problems in 2 files (3 more ignored).\n')
 })
 
 test('the text format counts by severity', () => {
@@ -76,20 +76,20 @@ test('the text format counts by severity', () => {
     severities.map(severity => ({ severity })),
   )
   assert.match(
-    text(report, { color: false }),
+    formatTextReport(report, { color: false }),
     /^5 problems \(1 error, 2 warnings, 1 informational, 1 hint\) in 1 file\.$/m,
   )
 })
 
 test('control characters in a file never reach the terminal', () => {
   const report = reportOn(HOSTILE, [{ message: HOSTILE, uri: 'policy.yaml', range: range(0, 0, 3) }])
-  assert.doesNotMatch(text(report, { color: false }), /[^\P{Cc}\n]|\p{Bidi_Control}|\p{Cs}/u)
+  assert.doesNotMatch(formatTextReport(report, { color: false }), /[^\P{Cc}\n]|\p{Bidi_Control}|\p{Cs}/u)
 })
 
 test('colours come only when asked for', () => {
   const report = reportOn('a', [{}])
-  assert.ok(text(report, { color: true }).includes('\u001b[31merror\u001b[39m'))
-  assert.ok(!text(report, { color: false }).includes('\u001b'))
+  assert.ok(formatTextReport(report, { color: true }).includes('\u001b[31merror\u001b[39m'))
+  assert.ok(!formatTextReport(report, { color: false }).includes('\u001b'))
 })
 
 const totals: [files: string[], empty: number, said: string][] = [
@@ -101,6 +101,6 @@ const totals: [files: string[], empty: number, said: string][] = [
 ]
 for (const [files, empty, said] of totals) {
   test(`the text format says of ${files.length} files with ${empty} of others: ${said}`, () => {
-    assert.equal(text(reportOn('', [], { files, empty: () => empty }), { color: false }), `${said}\n`)
+    assert.equal(formatTextReport(reportOn('', [], { files, empty: () => empty }), { color: false }), `${said}\n`)
   })
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { beforeChoice } from '../../../client/src/before-choice.ts'
+import { snippetTextBeforeChoice } from '../../../client/src/before-choice.ts'
 
 const rows: readonly [string, string | undefined][] = [
   [`level: \${1|None,Metadata|}`, 'level: '],
@@ -11,4 +11,4 @@ const rows: readonly [string, string | undefined][] = [
 ]
 
 for (const [snippet, text] of rows)
-  test(`Before the choice: ${JSON.stringify(snippet)}`, () => assert.equal(beforeChoice(snippet), text))
+  test(`Before the choice: ${JSON.stringify(snippet)}`, () => assert.equal(snippetTextBeforeChoice(snippet), text))

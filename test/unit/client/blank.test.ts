@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { isBlankAt } from '../../../client/src/blank.ts'
+import { isBlankDocumentAt } from '../../../client/src/blank.ts'
 
 const blank: readonly (readonly [string, string])[] = [
   ['nothing', '|'],
@@ -27,10 +27,10 @@ const lineOfCursor = (text: string): number => text.slice(0, text.indexOf('|')).
 
 for (const [what, text] of blank)
   test(`whole policies are offered at the start of a document: ${what}`, () => {
-    assert.equal(isBlankAt(text.replace('|', '').split('\n'), lineOfCursor(text), words), true)
+    assert.equal(isBlankDocumentAt(text.replace('|', '').split('\n'), lineOfCursor(text), words), true)
   })
 
 for (const [what, text] of taken)
   test(`whole policies are not offered elsewhere: ${what}`, () => {
-    assert.equal(isBlankAt(text.replace('|', '').split('\n'), lineOfCursor(text), words), false)
+    assert.equal(isBlankDocumentAt(text.replace('|', '').split('\n'), lineOfCursor(text), words), false)
   })

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { type RequestSuggestion, requestChoices } from '../../../client/src/explain/choices.ts'
-import { withRequest } from '../../../client/src/explain/history.ts'
-import { historiesOf, textsFor } from '../../../client/src/explain/kind-texts.ts'
+import { listRequestChoices, type RequestSuggestion } from '../../../client/src/explain/choices.ts'
+import { addRequestToHistory } from '../../../client/src/explain/history.ts'
+import { historyKeysForKinds, requestTextsForKinds } from '../../../client/src/explain/kind-texts.ts'
 import { analyzers } from '../../../server/src/analyzers/index.ts'
 import { explain, parseRequest } from '../../../server/src/index.ts'
 
-const { forms } = textsFor(['audit-policy'])
+const { forms } = requestTextsForKinds(['audit-policy'])
 
 const nothing: RequestSuggestion = { typed: '', recent: [], examples: [], paste: false, forms }
 
 /** "heading: label" for each choice. */
 const rows = (offer: Partial<RequestSuggestion>): string[] =>
-  requestChoices({ ...nothing, ...offer }).flatMap(({ heading, choices }) =>
+  listRequestChoices({ ...nothing, ...offer }).flatMap(({ heading, choices }) =>
     choices.map(({ label }) => `${heading}: ${label}`),
   )
 
@@ -35,20 +35,20 @@ test('an empty box has recent requests and examples, which make the forms unnece
   ]))
 
 test('the first row, which Enter accepts, has no heading', () => {
-  const [first] = requestChoices({ ...nothing, recent: ['GET /livez'] })
+  const [first] = listRequestChoices({ ...nothing, recent: ['GET /livez'] })
   assert.deepEqual(first, {
     heading: '',
     choices: [{ kind: 'recent', label: 'GET /livez', request: 'GET /livez', description: 'recent' }],
   })
   assert.equal(
-    requestChoices({ ...nothing, typed: 'GET /livez', recent: ['GET /livez/ping'] })[0]?.choices[0]?.kind,
+    listRequestChoices({ ...nothing, typed: 'GET /livez', recent: ['GET /livez/ping'] })[0]?.choices[0]?.kind,
     'typed',
   )
 })
 
 for (const { id } of analyzers) {
   test(`the box for ${id} asks for an error, and its forms are valid requests`, () => {
-    const { placeholder, forms } = textsFor([id])
+    const { placeholder, forms } = requestTextsForKinds([id])
     assert.match(placeholder, /^Paste an error/)
     const requests = forms.flatMap(({ request }) => (request === '' ? [] : [request]))
     assert.deepEqual(
@@ -60,7 +60,7 @@ for (const { id } of analyzers) {
 }
 
 test('a file with several kinds has the forms of all of them, without repetition', () => {
-  const labels = (ids: readonly string[]) => textsFor(ids).forms.map(({ label }) => label)
+  const labels = (ids: readonly string[]) => requestTextsForKinds(ids).forms.map(({ label }) => label)
   const ids = analyzers.map(({ id }) => id)
   assert.deepEqual(new Set(labels(ids)), new Set(ids.flatMap(id => labels([id]))))
   assert.equal(new Set(labels(ids)).size, labels(ids).length)
@@ -68,9 +68,9 @@ test('a file with several kinds has the forms of all of them, without repetition
 })
 
 test('earlier requests are offered for every kind that supports them', () => {
-  assert.deepEqual(historiesOf(['audit-policy']), historiesOf(['rbac', 'audit-policy']))
-  assert.notDeepEqual(historiesOf(['audit-policy']), historiesOf(['network-policy']))
-  assert.equal(historiesOf([]).length, 1)
+  assert.deepEqual(historyKeysForKinds(['audit-policy']), historyKeysForKinds(['rbac', 'audit-policy']))
+  assert.notDeepEqual(historyKeysForKinds(['audit-policy']), historyKeysForKinds(['network-policy']))
+  assert.equal(historyKeysForKinds([]).length, 1)
 })
 
 test('questions about the cursor come first, until the user types', () => {
@@ -82,7 +82,7 @@ test('questions about the cursor come first, until the user types', () => {
 
 test("the typed text is the first choice, with the policy's answer", () => {
   const typed = 'GET /healthz as alice'
-  const [first] = requestChoices({ ...nothing, typed, said: answersTo(typed) })
+  const [first] = listRequestChoices({ ...nothing, typed, said: answersTo(typed) })
   assert.deepEqual(first?.choices, [
     {
       kind: 'typed',
@@ -96,18 +96,18 @@ test("the typed text is the first choice, with the policy's answer", () => {
 test('half a name gets completions, and no answer', () => {
   const typed = 'get pods --as ju'
   const detail = (line: string) =>
-    requestChoices({ ...nothing, typed, said: answersTo(typed), completions: [line] })[0]?.choices[0]?.detail
+    listRequestChoices({ ...nothing, typed, said: answersTo(typed), completions: [line] })[0]?.choices[0]?.detail
   assert.equal(detail(`${typed}n `), undefined)
   assert.match(detail(`${typed} -l a=b`) ?? '', /Logged/)
 })
 
 test.each(['7070', '70'])('the port %s gets an answer, whichever port is suggested', port => {
   const offer = { ...nothing, typed: `a -> b ${port}`, said: answersTo('get pods'), completions: ['a -> b TCP 7070'] }
-  assert.ok(requestChoices(offer)[0]?.choices[0]?.detail)
+  assert.ok(listRequestChoices(offer)[0]?.choices[0]?.detail)
 })
 
 test('an invalid request shows the reason and the place of the error', () => {
-  const [first] = requestChoices({
+  const [first] = listRequestChoices({
     ...nothing,
     typed: 'get pods --frm x',
     said: { problem: { message: 'No flag.', offset: 9 } },
@@ -119,7 +119,7 @@ test('an invalid request shows the reason and the place of the error', () => {
 
 test('the forms are shown until the text is a request', () => {
   const headings = (offer: Partial<RequestSuggestion>) =>
-    requestChoices({ ...nothing, ...offer }).map(({ heading }) => heading)
+    listRequestChoices({ ...nothing, ...offer }).map(({ heading }) => heading)
   assert(headings({ typed: 'GE', said: { problem: { message: 'Not a verb.', offset: 0 } } }).includes('forms'))
   assert(!headings({ typed: 'GET /a', said: answersTo('GET /a') }).includes('forms'))
 })
@@ -146,7 +146,7 @@ test('typing filters earlier requests and examples, and nothing is offered twice
 
 test('a request in the clipboard is offered literally, on one line', () => {
   const clipboard = 'kind: Event\nverb: get'
-  const [first] = requestChoices({ ...nothing, clipboard })
+  const [first] = listRequestChoices({ ...nothing, clipboard })
   assert.deepEqual(first?.choices, [
     { kind: 'clipboard', label: 'kind: Event verb: get', request: clipboard, description: 'clipboard' },
   ])
@@ -158,7 +158,7 @@ test('if reading the clipboard needs a user action, it is offered without its co
 })
 
 test('a repeated request moves to the front, and old ones are removed', () => {
-  assert.deepEqual(withRequest(['a', 'b'], 'b'), ['b', 'a'])
-  const many = Array.from({ length: 20 }, (_, n) => String(n)).reduce<string[]>(withRequest, [])
+  assert.deepEqual(addRequestToHistory(['a', 'b'], 'b'), ['b', 'a'])
+  const many = Array.from({ length: 20 }, (_, n) => String(n)).reduce<string[]>(addRequestToHistory, [])
   assert.deepEqual([many.length, many[0]], [12, '19'])
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { holdsOnlyPolicies } from '../../../client/src/coexist/only-policies.ts'
-import { type DiagnosticKey, withoutRepeats } from '../../../client/src/coexist/repeats.ts'
+import { hasOnlyAuditPolicies } from '../../../client/src/coexist/only-policies.ts'
+import { type DiagnosticKey, removeRepeatedDiagnostics } from '../../../client/src/coexist/repeats.ts'
 
 const said = (source: string, code: string | undefined, line: number, character = 2): DiagnosticKey => ({
   source,
@@ -10,7 +10,7 @@ const said = (source: string, code: string | undefined, line: number, character 
 })
 
 const kept = (supported: DiagnosticKey[], others: DiagnosticKey[]): DiagnosticKey[] =>
-  withoutRepeats(supported, others, one => one)
+  removeRepeatedDiagnostics(supported, others, one => one)
 
 const syntax = said('whichrule', 'yaml/syntax', 4)
 
@@ -50,5 +50,5 @@ const only: [what: string, text: string, answer: boolean][] = [
   ['nothing', '# empty\n', false],
 ]
 for (const [what, text, answer] of only) {
-  test(`${what} ${answer ? 'gets' : 'does not get'} a schema`, () => assert.equal(holdsOnlyPolicies(text), answer))
+  test(`${what} ${answer ? 'gets' : 'does not get'} a schema`, () => assert.equal(hasOnlyAuditPolicies(text), answer))
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { dashColumn } from '../../../client/src/typing.ts'
+import { correctedDashColumn } from '../../../client/src/typing.ts'
 
 interface Row {
   it: string
@@ -36,7 +36,7 @@ for (const { it, text, column } of rows)
   test(`Dashes move: ${it}`, () => {
     const lines = text.split('\n')
     assert.equal(
-      dashColumn(line => lines[line] ?? '', lines.length - 1),
+      correctedDashColumn(line => lines[line] ?? '', lines.length - 1),
       column,
     )
   })

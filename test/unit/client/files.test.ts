@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { type FileAccess, openFiles } from '../../../client/src/files.ts'
+import { createWorkspaceFiles, type FileAccess } from '../../../client/src/files.ts'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 
 /** Files by their path in the only folder of the workspace, "a:/". */
@@ -35,10 +35,10 @@ const manifests = {
 }
 
 test('if the editor can search, its results are listed', async () =>
-  assert.deepEqual(await openFiles(access(manifests, ['a:/web.yaml'])).list(), ['a:/web.yaml']))
+  assert.deepEqual(await createWorkspaceFiles(access(manifests, ['a:/web.yaml'])).list(), ['a:/web.yaml']))
 
 test('otherwise, folders are read, except hidden ones and node_modules', async () =>
-  assert.deepEqual((await openFiles(access(manifests)).list()).toSorted(), [
+  assert.deepEqual((await createWorkspaceFiles(access(manifests)).list()).toSorted(), [
     'a:/policies/deep/er/allow.JSON',
     'a:/policies/deny.yml',
     'a:/web.yaml',
@@ -50,22 +50,25 @@ const searches: [what: string, find: FileAccess['find']][] = [
 ]
 for (const [what, find] of searches) {
   test(`a search that ${what} is not waited for`, async () =>
-    assert.deepEqual(await openFiles({ ...access({ 'web.yaml': '' }), find }, 1).list(), ['a:/web.yaml']))
+    assert.deepEqual(await createWorkspaceFiles({ ...access({ 'web.yaml': '' }), find }, 1).list(), ['a:/web.yaml']))
 }
 
 test('the list has more files than the limit, so that the server can tell that some are left out', async () => {
   const many = Array.from({ length: INPUT_LIMITS.workspaceFiles + 5 }, (_, n) => `a:/${n}.yaml`)
-  assert.equal((await openFiles(access({}, many)).list()).length, INPUT_LIMITS.workspaceFiles + 1)
+  assert.equal((await createWorkspaceFiles(access({}, many)).list()).length, INPUT_LIMITS.workspaceFiles + 1)
 })
 
 test('Go files are listed after the manifests, with and without a search', async () => {
   const uris = ['a:/main.go', 'a:/role.yaml']
   for (const searched of [uris, []])
-    assert.deepEqual(await openFiles(access({ 'main.go': '', 'role.yaml': '' }, searched)).list(), uris.toReversed())
+    assert.deepEqual(
+      await createWorkspaceFiles(access({ 'main.go': '', 'role.yaml': '' }, searched)).list(),
+      uris.toReversed(),
+    )
 })
 
 test('a file that is too large for a manifest is an error', async () => {
-  const files = openFiles(access({ 'big.json': ' '.repeat(INPUT_LIMITS.foundFileBytes + 1) }))
+  const files = createWorkspaceFiles(access({ 'big.json': ' '.repeat(INPUT_LIMITS.foundFileBytes + 1) }))
   await assert.rejects(files.read('a:/big.json'), /larger than 50 MB/)
 })
 
@@ -74,7 +77,7 @@ test('a folder that cannot be read does not hide the others', async () => {
     ...access(manifests),
     entries: folder => (folder === 'a:/policies' ? Promise.reject(new Error('no')) : access(manifests).entries(folder)),
   }
-  assert.deepEqual(await openFiles(broken).list(), ['a:/web.yaml'])
+  assert.deepEqual(await createWorkspaceFiles(broken).list(), ['a:/web.yaml'])
 })
 
 const texts: [what: string, uri: string, text: string | undefined][] = [
@@ -83,12 +86,12 @@ const texts: [what: string, uri: string, text: string | undefined][] = [
 ]
 for (const [what, uri, text] of texts) {
   test(`${what} is read as ${text === undefined ? 'nothing' : 'its text'}`, async () =>
-    assert.deepEqual(await openFiles(access(manifests)).read(uri), text === undefined ? null : { text }))
+    assert.deepEqual(await createWorkspaceFiles(access(manifests)).read(uri), text === undefined ? null : { text }))
 }
 
 test('all files of a chart are listed, and an archive is read as bytes', async () => {
   const chart = { 'shop/Chart.yaml': '', 'shop/.helmignore': '', 'shop/charts/db.tgz': 'abc' }
-  const files = openFiles(access({ ...manifests, ...chart }, ['a:/shop/Chart.yaml']))
+  const files = createWorkspaceFiles(access({ ...manifests, ...chart }, ['a:/shop/Chart.yaml']))
   assert.deepEqual(
     await files.list(),
     Object.keys(chart).map(path => `a:/${path}`),

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import type { CancellationToken, CompletionContext, Position, TextDocument } from 'vscode'
-import { suggestions } from '../../../client/src/suggestions.ts'
+import { createCompletionMiddleware } from '../../../client/src/suggestions.ts'
 
 vi.mock('vscode', () => ({
   CompletionItem: class {},
@@ -19,7 +19,7 @@ vi.mock('vscode', () => ({
 function listAfter(typed: string) {
   let line = '    '
   const position = { line: 1, character: 4, translate: () => position } as unknown as Position
-  return suggestions(() => true).provideCompletionItem?.(
+  return createCompletionMiddleware(() => true).provideCompletionItem?.(
     { getText: () => line } as TextDocument,
     position,
     {} as CompletionContext,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { deciding, type Marks, marksOf } from '../../../client/src/explain/marks.ts'
+import { buildMarksByUri, findDecidingSteps, type Marks } from '../../../client/src/explain/marks.ts'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'
@@ -20,7 +20,7 @@ rules:
 `
 
 function marks(text: string, request: string): Marks {
-  const found = marksOf(explain([{ uri: 'policy.yaml', text }], request)).get('policy.yaml')
+  const found = buildMarksByUri(explain([{ uri: 'policy.yaml', text }], request)).get('policy.yaml')
   assert(found)
   return found
 }
@@ -70,12 +70,12 @@ test('nothing is highlighted or fades if no rule matches', () => {
 
 test('each file has its own notes', () => {
   const texts = ['a.yaml', 'b.yaml'].map(uri => ({ uri, text: POLICY }))
-  assert.deepEqual([...marksOf(explain(texts, LOG)).keys()], ['a.yaml', 'b.yaml'])
+  assert.deepEqual([...buildMarksByUri(explain(texts, LOG)).keys()], ['a.yaml', 'b.yaml'])
 })
 
 /** "file:line note" for each file, with lines counted from 1; first the lines of matching rules. */
 function drawn(folder: string, request: string): string[] {
-  return [...marksOf(explain(editorFiles(folder), request))].flatMap(([uri, { notes, matching }]) => [
+  return [...buildMarksByUri(explain(editorFiles(folder), request))].flatMap(([uri, { notes, matching }]) => [
     ...matching.map(({ first, last }) => `${uri}:${first + 1}-${last + 1}`),
     ...notes.map(({ line, text, tone }) => `${uri}:${line + 1} ${tone} ${text}`),
   ])
@@ -122,11 +122,11 @@ for (const [what, folder, request, wanted] of across) {
 }
 
 test('near misses are shown first if nothing is allowed', () => {
-  const [rejected] = explain(editorFiles('connections'), 'shop/web -> db/postgres TCP 5432').flatMap(deciding)
+  const [rejected] = explain(editorFiles('connections'), 'shop/web -> db/postgres TCP 5432').flatMap(findDecidingSteps)
   assert.deepEqual([rejected?.uri, rejected?.range.start.line], ['policies/from-shop.yaml', 15])
-  const [allowed] = explain(editorFiles('connections'), 'shop/gateway -> shop/web TCP 80').flatMap(deciding)
+  const [allowed] = explain(editorFiles('connections'), 'shop/gateway -> shop/web TCP 80').flatMap(findDecidingSteps)
   assert.deepEqual([allowed?.uri, allowed?.range.start.line], ['policies/gateway.yaml', 11])
-  const [rule] = explain([{ uri: 'policy.yaml', text: POLICY }], LOG).flatMap(deciding)
+  const [rule] = explain([{ uri: 'policy.yaml', text: POLICY }], LOG).flatMap(findDecidingSteps)
   assert.equal(rule?.range.start.line, 5)
 })
 

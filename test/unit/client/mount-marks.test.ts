@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { marksOf } from '../../../client/src/explain/marks.ts'
+import { buildMarksByUri } from '../../../client/src/explain/marks.ts'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'
@@ -28,7 +28,7 @@ for (const { without, asked = '', notes, crossed } of CASES) {
     const answers = explain(files, `mount shop/web volume creds ${asked}`)
     const shown = files.flatMap(({ uri, text }) => {
       const keys = text.split('\n').map(line => /\w+/.exec(line)?.[0])
-      return (marksOf(answers).get(uri)?.notes ?? []).map(note => `${keys[note.line]} ${note.text}`)
+      return (buildMarksByUri(answers).get(uri)?.notes ?? []).map(note => `${keys[note.line]} ${note.text}`)
     })
     assert.deepEqual(shown, notes)
     const failed = flatten(answers[0]?.trace).filter(({ result }) => result === 'no-match')

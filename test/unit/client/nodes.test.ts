@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { type Explained, explained } from '../../../client/src/explain/explained.ts'
-import { fileName, fileNames } from '../../../client/src/explain/file-names.ts'
-import { rowIds, type TreeRow, treeRowsOf } from '../../../client/src/explain/nodes.ts'
+import { type Explained, toExplainedState } from '../../../client/src/explain/explained.ts'
+import { fileNameOfUri, shortestUniqueFileNames } from '../../../client/src/explain/file-names.ts'
+import { assignTreeRowIds, buildExplainTreeRows, type TreeRow } from '../../../client/src/explain/nodes.ts'
 import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'
 
@@ -23,7 +23,7 @@ const question = { request: 'get pods web-0 -n shop --as alice', uri: 'file:///a
 function asked(...titles: string[]): Explained {
   const explanations = explain([{ uri: question.uri, text: POLICY }], question.request)
   const answers = titles.map(title => ({ title, explanations: explanations.map(one => ({ ...one, engine: 'Audit' })) }))
-  return explained(question, { deciding: 0, request: [], answers })
+  return toExplainedState(question, { deciding: 0, request: [], answers })
 }
 
 const lines = (nodes: readonly TreeRow[], indent = ''): string[] =>
@@ -33,7 +33,7 @@ const lines = (nodes: readonly TreeRow[], indent = ''): string[] =>
   ])
 
 test('the verdict comes first, then its reason, then the rule that decides, and the others in one row', () =>
-  assert.deepEqual(lines(treeRowsOf(asked('get pods web-0 in shop · alice'))), [
+  assert.deepEqual(lines(buildExplainTreeRows(asked('get pods web-0 in shop · alice'))), [
     '  verdict-match Logged at level Metadata: get pods web-0 in shop · alice',
     '  text Rule 2 is the first of 3 that matches.',
     'v match rule 2: Metadata',
@@ -47,8 +47,8 @@ test('the verdict comes first, then its reason, then the rule that decides, and 
 test('a long reason has one row, policies name their files, and only the direction that decides is open', () => {
   const request = 'shop/web -> db/postgres TCP 5432'
   const explanations = explain(editorFiles('connections'), request).map(one => ({ ...one, engine: 'Network' }))
-  const rows = treeRowsOf(
-    explained(
+  const rows = buildExplainTreeRows(
+    toExplainedState(
       { request, uri: 'policies/web-egress.yaml' },
       { deciding: 0, request: [], answers: [{ title: request, explanations }] },
     ),
@@ -68,7 +68,7 @@ test('a long reason has one row, policies name their files, and only the directi
 
 test('several requests have one verdict, and the one that decides is open', () =>
   assert.deepEqual(
-    treeRowsOf(asked('first', 'second')).map(({ icon, open, answer }) => [icon, open, answer]),
+    buildExplainTreeRows(asked('first', 'second')).map(({ icon, open, answer }) => [icon, open, answer]),
     [
       ['verdict-match', false, undefined],
       ['text', false, undefined],
@@ -81,41 +81,46 @@ test('a command depends on the cluster if it does not always send the request th
   const request = 'get secrets -n edge --as ines'
   const explanations = explain(editorFiles('permissions'), request).map(one => ({ ...one, engine: 'RBAC' }))
   const said = { deciding: 0, request: [], answers: [{ title: request, explanations }], text: '' }
-  const word = (condition?: string) => treeRowsOf(explained(question, { ...said, condition }))[0]?.label
+  const word = (condition?: string) =>
+    buildExplainTreeRows(toExplainedState(question, { ...said, condition }))[0]?.label
   assert.deepEqual([word(), word('the object is new')], ['Denied', 'Depends'])
 })
 
 test('a rule leads to its condition', () => {
-  const place = treeRowsOf(asked('request'))[3]?.children[0]?.place
+  const place = buildExplainTreeRows(asked('request'))[3]?.children[0]?.place
   assert.deepEqual([place?.uri, place?.range.start], [question.uri, { line: 5, character: 11 }])
 })
 
 test('a screen reader hears the verdict and the results, which others see as signs', () =>
   assert.deepEqual(
-    treeRowsOf(asked('request')).flatMap(({ spoken }) => spoken ?? []),
+    buildExplainTreeRows(asked('request')).flatMap(({ spoken }) => spoken ?? []),
     ['Logged at level Metadata: request. Rule 2 is the first of 3 that matches.', 'rule 2, matches: Metadata'],
   ))
 
 test('a text that is not a request is answered with the reason', () =>
-  assert.deepEqual(lines(treeRowsOf(explained(question, { problem: { message: 'No such verb.', offset: 0 } }))), [
-    '  problem get pods web-0 -n shop --as alice',
-    '  text No such verb.',
-  ]))
+  assert.deepEqual(
+    lines(buildExplainTreeRows(toExplainedState(question, { problem: { message: 'No such verb.', offset: 0 } }))),
+    ['  problem get pods web-0 -n shop --as alice', '  text No such verb.'],
+  ))
 
 test('a request that nothing answers says so', () =>
   assert.deepEqual(
-    lines(treeRowsOf(explained(question, { deciding: 0, request: [], answers: [{ title: 'a', explanations: [] }] }))),
+    lines(
+      buildExplainTreeRows(
+        toExplainedState(question, { deciding: 0, request: [], answers: [{ title: 'a', explanations: [] }] }),
+      ),
+    ),
     ['  problem a', '  text No policy in this file applies to this request.'],
   ))
 
 test('a server that does not answer is reported', () =>
-  assert.match(lines(treeRowsOf(explained(question, undefined)))[1] ?? '', /server/))
+  assert.match(lines(buildExplainTreeRows(toExplainedState(question, undefined)))[1] ?? '', /server/))
 
 test('the choice among several answers survives a change of the file, not of the request or their number', () => {
   const answers = (titles: string[]) => titles.map(title => ({ title, explanations: [] }))
   const chosen: Explained = { ...question, result: { answers: answers(['first', 'second']), deciding: 0, chosen: 1 } }
   const again = (titles: string[], request = question.request) =>
-    explained({ ...question, request }, { deciding: 0, request: [], answers: answers(titles) }, chosen).result
+    toExplainedState({ ...question, request }, { deciding: 0, request: [], answers: answers(titles) }, chosen).result
   assert.deepEqual(again(['first', 'second']), { answers: answers(['first', 'second']), deciding: 0, chosen: 1 })
   assert.deepEqual(again(['first']), { answers: answers(['first']), deciding: 0, chosen: 0 })
   assert.deepEqual(again(['first', 'second'], 'kubectl exec web-0'), {
@@ -127,7 +132,7 @@ test('the choice among several answers survives a change of the file, not of the
 
 test('of several requests, the one that decides is shown, with the answer for all of them', () => {
   const answers = ['get', 'patch'].map(title => ({ title, explanations: [] }))
-  const { result } = explained(question, { deciding: 1, text: 'Denied: patch', request: [], answers })
+  const { result } = toExplainedState(question, { deciding: 1, text: 'Denied: patch', request: [], answers })
   assert.deepEqual(result, { answers, deciding: 1, chosen: 1, text: 'Denied: patch' })
 })
 
@@ -136,7 +141,7 @@ for (const [uri, name] of [
   ['untitled:Untitled-1', 'untitled:Untitled-1'],
   ['file:///a/100%.yaml', '100%.yaml'],
 ] as const) {
-  test(`${uri} is called ${name}`, () => assert.equal(fileName(uri), name))
+  test(`${uri} is called ${name}`, () => assert.equal(fileNameOfUri(uri), name))
 }
 
 for (const [uris, names] of [
@@ -158,12 +163,12 @@ for (const [uris, names] of [
   ],
 ] as const) {
   test(`together, ${uris.join(' and ')} are called ${names.join(' and ')}`, () =>
-    assert.deepEqual([...fileNames(uris).values()], names))
+    assert.deepEqual([...shortestUniqueFileNames(uris).values()], names))
 }
 
 test('rows with the same name have different ids, and keep them while others change', () => {
   const row = (label: string, children: TreeRow[] = []): TreeRow => ({ label, icon: 'match', open: false, children })
-  const ids = (nodes: readonly TreeRow[]) => [...rowIds(nodes).values()]
+  const ids = (nodes: readonly TreeRow[]) => [...assignTreeRowIds(nodes).values()]
   const one = ids([row('web', [row('rule 1')]), row('web', [row('rule 1')])])
   assert.equal(new Set(one).size, 4)
   assert.deepEqual(ids([row('web', [row('rule 1'), row('rule 2')]), row('web')]).slice(0, 2), one.slice(0, 2))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { Buffer } from 'node:buffer'
 import { test } from 'vitest'
-import { mayContainSupportedObject } from '../../../client/src/own-text.ts'
+import { shouldStartServer } from '../../../client/src/own-text.ts'
 import { analyzers } from '../../../server/src/analyzers/index.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: Metadata\n'
@@ -34,7 +34,7 @@ for (const {
   for (const name of names) supported.push([`${name} of ${group}`, `apiVersion: ${group}/v1\nkind: ${name}\n`])
 }
 for (const [what, text] of supported) {
-  test(`${what} starts the server`, () => assert(mayContainSupportedObject('/cluster/a.yaml', text)))
+  test(`${what} starts the server`, () => assert(shouldStartServer('/cluster/a.yaml', text)))
 }
 
 const others: [what: string, text: string][] = [
@@ -43,8 +43,8 @@ const others: [what: string, text: string][] = [
   ['an empty file', ''],
 ]
 for (const [what, text] of others) {
-  test(`${what} starts nothing`, () => assert(!mayContainSupportedObject('/cluster/a.yaml', text)))
+  test(`${what} starts nothing`, () => assert(!shouldStartServer('/cluster/a.yaml', text)))
 }
 
 test('the configuration file starts the server, whatever it says', () =>
-  assert(mayContainSupportedObject('/a/.whichrule.yaml', '')))
+  assert(shouldStartServer('/a/.whichrule.yaml', '')))

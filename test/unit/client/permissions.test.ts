@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { holdersPage, permissionsPage } from '../../../client/src/permissions/page.ts'
-import { readWho } from '../../../client/src/permissions/who.ts'
+import { renderHoldersPage, renderPermissionsPage } from '../../../client/src/permissions/page.ts'
+import { parseUserAndGroups } from '../../../client/src/permissions/who.ts'
 import { permissions, whoMay } from '../../../server/src/index.ts'
 
-const people: [text: string, who: ReturnType<typeof readWho>][] = [
+const people: [text: string, who: ReturnType<typeof parseUserAndGroups>][] = [
   ['alice', { user: 'alice' }],
   ['alice groups dev,ops', { user: 'alice', groups: ['dev', 'ops'] }],
   ['as alice group dev group ops', { user: 'alice', groups: ['dev', 'ops'] }],
@@ -15,7 +15,8 @@ const people: [text: string, who: ReturnType<typeof readWho>][] = [
   ['groups dev', { user: '', groups: ['dev'] }],
 ]
 for (const [text, who] of people) {
-  test(`"${text}" is ${who ? who.user || 'a group' : 'not a user'}`, () => assert.deepEqual(readWho(text), who))
+  test(`"${text}" is ${who ? who.user || 'a group' : 'not a user'}`, () =>
+    assert.deepEqual(parseUserAndGroups(text), who))
 }
 
 const ROLES = {
@@ -55,7 +56,7 @@ const rowsOf = (html: string): string[] =>
   )
 
 test('a page of permissions links each cell to its rule, and lists roles that are not in the files', () => {
-  const html = permissionsPage('Permissions of <alice>', permissions([ROLES], { user: '<alice>' }), 'n')
+  const html = renderPermissionsPage('Permissions of <alice>', permissions([ROLES], { user: '<alice>' }), 'n')
   assert.deepEqual(rowsOf(html), ['Resource | get', 'in shop', 'pods | [✓](4)'])
   assert.match(html, /title="get on pods \(core\) in shop.\nRole shop\/reader rule 1, RoleBinding shop\/b, User &lt;al/)
   assert.match(html, /Depends on what RoleBinding shop\/c grants to User &lt;alice&gt; with ClusterRole elsewhere/)
@@ -80,7 +81,7 @@ subjects: [{kind: Group, name: ${group}}]
 }
 const core = (resources: string, verbs: string) => `apiGroups: [""], resources: [${resources}], verbs: [${verbs}]`
 const pageOfDev = (...grants: Parameters<typeof granting>) =>
-  permissionsPage('', permissions(granting(...grants), { user: '', groups: ['dev'] }), 'n')
+  renderPermissionsPage('', permissions(granting(...grants), { user: '', groups: ['dev'] }), 'n')
 
 test('a resource has one row in each namespace, and dangerous ones come first and say what they allow', () => {
   const html = pageOfDev(
@@ -122,7 +123,7 @@ test('a page of subjects has each once, and then those who get the same data wit
     ['ops', '', core('secrets, pods', 'watch')],
     ['dev', 'web', core('secrets, pods', 'patch')],
   )
-  const rowsFor = (request: string) => rowsOf(holdersPage('', whoMay(files, request), 'n'))
+  const rowsFor = (request: string) => rowsOf(renderHoldersPage('', whoMay(files, request), 'n'))
   assert.deepEqual(rowsFor('get secrets'), [
     'Who | Where',
     'Group dev | [in shop](9) ClusterRole r0 rule 1, [in pay](20) ClusterRole r1 rule 1',
@@ -135,26 +136,29 @@ test('a page of subjects has each once, and then those who get the same data wit
 })
 
 test('pages without rows say so', () => {
-  assert.match(permissionsPage('', permissions([], { user: 'eve' }), 'n'), /No permissions in these files/)
-  assert.match(holdersPage('', whoMay([], 'get pods'), 'n'), /No one, according to these files/)
+  assert.match(renderPermissionsPage('', permissions([], { user: 'eve' }), 'n'), /No permissions in these files/)
+  assert.match(renderHoldersPage('', whoMay([], 'get pods'), 'n'), /No one, according to these files/)
 })
 
 test('pages say which namespace they assume', () => {
   const condition = /<li>Assumes: namespace shop<\/li>/
   const open = { uri: ROLES.uri, text: ROLES.text.replaceAll(', namespace: shop', '') }
-  assert.match(holdersPage('', whoMay([open], 'get pods web-0 -n shop'), 'n'), condition)
-  assert.doesNotMatch(holdersPage('', whoMay([ROLES], 'get pods web-0 -n shop'), 'n'), condition)
+  assert.match(renderHoldersPage('', whoMay([open], 'get pods web-0 -n shop'), 'n'), condition)
+  assert.doesNotMatch(renderHoldersPage('', whoMay([ROLES], 'get pods web-0 -n shop'), 'n'), condition)
   const account = {
     uri: ROLES.uri,
     text: open.text.replaceAll(/apiGroup: \S+ kind: User, name: "<alice>"/g, 'kind: ServiceAccount, name: web'),
   }
-  assert.match(permissionsPage('', permissions([account], { user: 'system:serviceaccount:shop:web' }), 'n'), condition)
+  assert.match(
+    renderPermissionsPage('', permissions([account], { user: 'system:serviceaccount:shop:web' }), 'n'),
+    condition,
+  )
 })
 
 test('what every cluster grants is one closed row', () => {
   const pages = [
-    permissionsPage('', permissions([], { user: 'eve' }), 'n'),
-    holdersPage('', whoMay([], 'get pods'), 'n'),
+    renderPermissionsPage('', permissions([], { user: 'eve' }), 'n'),
+    renderHoldersPage('', whoMay([], 'get pods'), 'n'),
   ]
   for (const page of pages) {
     assert.match(
@@ -163,5 +167,5 @@ test('what every cluster grants is one closed row', () => {
     )
     assert.equal(page.split('every cluster').length, 2)
   }
-  assert.doesNotMatch(holdersPage('', { ...whoMay([], 'get pods'), byDefault: [] }, 'n'), /<details/)
+  assert.doesNotMatch(renderHoldersPage('', { ...whoMay([], 'get pods'), byDefault: [] }, 'n'), /<details/)
 })

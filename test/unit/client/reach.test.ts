@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { pageOf } from '../../../client/src/reach/page.ts'
-import { scopeChoices, scopeTitle } from '../../../client/src/reach/scopes.ts'
+import { renderReachPage } from '../../../client/src/reach/page.ts'
+import { formatDiagramScope, listDiagramScopeChoices } from '../../../client/src/reach/scopes.ts'
 
 const FOUND = {
   namespaces: ['db', 'shop'],
@@ -14,13 +14,13 @@ const FOCUS = { uri: 'u', scope: {}, found: FOUND }
 test('everything, each namespace and each workload can be the focus, and only namesakes show their kinds', () => {
   const workloads = [...FOUND.workloads, 'Deployment/cart', 'Job/seed', 'Pod/seed']
   assert.deepEqual(
-    scopeChoices({ ...FOUND, workloads }).map(({ label }) => label),
+    listDiagramScopeChoices({ ...FOUND, workloads }).map(({ label }) => label),
     ['All workloads', 'Namespace db', 'Namespace shop', 'db/postgres', 'shop/web', 'cart', 'Job/seed', 'Pod/seed'],
   )
 })
 
 test('the panel is named after what it shows', () => {
-  assert.deepEqual([{}, { namespace: 'shop' }, { workload: 'shop/Deployment/web' }].map(scopeTitle), [
+  assert.deepEqual([{}, { namespace: 'shop' }, { workload: 'shop/Deployment/web' }].map(formatDiagramScope), [
     undefined,
     'shop',
     'shop/web',
@@ -56,24 +56,24 @@ const RESULT = {
 }
 
 test('a page with a picture runs no script, loads nothing, and has no style but its own', () => {
-  const page = pageOf(RESULT, FOCUS, 'once')
+  const page = renderReachPage(RESULT, FOCUS, 'once')
   assert.match(page, /Content-Security-Policy" content="default-src 'none'; style-src 'nonce-once'"/)
   assert.doesNotMatch(page, /<script|<link|<img|style="|\son[a-z]+=/)
   assert.match(page, /<style nonce="once">/)
 })
 
 test('a page without workloads says so', () => {
-  assert.match(pageOf({ ...RESULT, lists: [] }, FOCUS, 'once'), /No workloads in these files/)
+  assert.match(renderReachPage({ ...RESULT, lists: [] }, FOCUS, 'once'), /No workloads in these files/)
 })
 
 test('a link keeps the URI of the file, although VS Code decodes it twice', () => {
   const uri = 'file:///c%3A/my%20files/a.yaml'
-  const [, query = ''] = /focusReach\?([^"]*)"/.exec(pageOf(RESULT, { ...FOCUS, uri }, 'once')) ?? []
+  const [, query = ''] = /focusReach\?([^"]*)"/.exec(renderReachPage(RESULT, { ...FOCUS, uri }, 'once')) ?? []
   assert.deepEqual(JSON.parse(decodeURIComponent(decodeURIComponent(query))), [uri, {}])
 })
 
 test('a page takes names for text', () => {
-  const page = pageOf(RESULT, FOCUS, 'once')
+  const page = renderReachPage(RESULT, FOCUS, 'once')
   for (const text of [
     'Title &lt;1&gt;',
     'shop/&lt;b&gt;',
@@ -87,7 +87,7 @@ test('a page takes names for text', () => {
 })
 
 test('what a page names leads to its place', () => {
-  const links = [...pageOf(RESULT, FOCUS, 'once').matchAll(/<a href="command:whichrule\.reveal\?([^"]*)">/g)]
+  const links = [...renderReachPage(RESULT, FOCUS, 'once').matchAll(/<a href="command:whichrule\.reveal\?([^"]*)">/g)]
   assert.deepEqual(
     links.map(([, query = '']) => JSON.parse(decodeURIComponent(query))),
     [

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { pinComment } from '../../../client/src/explain/pin.ts'
-import { serially } from '../../../client/src/serially.ts'
-import { problemCount, statusText } from '../../../client/src/status-text.ts'
-import { withoutLinks } from '../../../client/src/without-links.ts'
+import { formatPinComment } from '../../../client/src/explain/pin.ts'
+import { serializeRuns } from '../../../client/src/serially.ts'
+import { formatLanguageStatus, formatProblemCount } from '../../../client/src/status-text.ts'
+import { disableMarkdownLinks } from '../../../client/src/without-links.ts'
 
 const object = (title: string, document: number) => ({
   kind: 'audit-policy',
@@ -15,29 +15,29 @@ const object = (title: string, document: number) => ({
 test('the status names the contents of the file and the Kubernetes version', () => {
   const kubernetesVersion = '1.36'
   assert.equal(
-    statusText({ kubernetesVersion, objects: [object('Audit policy', 0)] }),
+    formatLanguageStatus({ kubernetesVersion, objects: [object('Audit policy', 0)] }),
     'Audit policy · Kubernetes 1.36',
   )
   assert.equal(
-    statusText({ kubernetesVersion, objects: [object('Audit policy', 0), object('Audit policy', 1)] }),
+    formatLanguageStatus({ kubernetesVersion, objects: [object('Audit policy', 0), object('Audit policy', 1)] }),
     'Audit policy (2) · Kubernetes 1.36',
   )
 })
 
 test('problems are counted as people count', () =>
-  assert.deepEqual([0, 1, 2].map(problemCount), ['no problems', '1 problem', '2 problems']))
+  assert.deepEqual([0, 1, 2].map(formatProblemCount), ['no problems', '1 problem', '2 problems']))
 
 test('a pinned request is one comment, at the indentation of its policy', () => {
-  assert.equal(pinComment('GET /healthz', 'apiVersion: audit.k8s.io/v1', '\n'), '# explain: GET /healthz\n')
+  assert.equal(formatPinComment('GET /healthz', 'apiVersion: audit.k8s.io/v1', '\n'), '# explain: GET /healthz\n')
   assert.equal(
-    pinComment('kind: Event\nverb: get\n', '    apiVersion: a', '\r\n'),
+    formatPinComment('kind: Event\nverb: get\n', '    apiVersion: a', '\r\n'),
     '    # explain: kind: Event verb: get\r\n',
   )
 })
 
 test('work that is asked for while it runs is done once more, not at the same time', async () => {
   const steps: string[] = []
-  const work = serially(async () => {
+  const work = serializeRuns(async () => {
     steps.push('start')
     await new Promise(resolve => setImmediate(resolve))
     steps.push('end')
@@ -48,7 +48,7 @@ test('work that is asked for while it runs is done once more, not at the same ti
 
 test('work that failed can be done again', async () => {
   let runs = 0
-  const work = serially(async () => {
+  const work = serializeRuns(async () => {
     runs++
     if (runs === 1) throw new Error('no')
   })
@@ -58,5 +58,5 @@ test('work that failed can be done again', async () => {
 })
 
 test('the error of a chart has no links in a notification', () => {
-  assert.equal(withoutLinks('[Retry](command:a) [b](command:b)'), '[Retry] (command:a) [b] (command:b)')
+  assert.equal(disableMarkdownLinks('[Retry](command:a) [b](command:b)'), '[Retry] (command:a) [b] (command:b)')
 })

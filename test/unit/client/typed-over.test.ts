@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { isTypedOver } from '../../../client/src/typing.ts'
+import { isBracketTypedOver } from '../../../client/src/typing.ts'
 
 /** "‸" is before the typed bracket. */
 const rows: [line: string, isTypedOver: boolean][] = [
@@ -15,4 +15,4 @@ const rows: [line: string, isTypedOver: boolean][] = [
 
 for (const [marked, expected] of rows)
   test(`${marked} ${expected ? 'has' : 'does not have'} a bracket too many`, () =>
-    assert.equal(isTypedOver(marked.replace('‸', ''), marked.indexOf('‸')), expected))
+    assert.equal(isBracketTypedOver(marked.replace('‸', ''), marked.indexOf('‸')), expected))

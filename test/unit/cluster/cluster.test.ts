@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { objectsOf } from '../../../server/src/analyzers/objects.ts'
-import { clusterOf, clusterPart } from '../../../server/src/cluster/cluster.ts'
+import { objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
+import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
-const read = (text: string) => clusterOf(parseStream(text).documents.map(at => clusterPart(objectsOf('a.yaml', at))))
+const read = (text: string) =>
+  buildManifestCluster(parseStream(text).documents.map(at => clusterPartOfObjects(objectsOfDocument('a.yaml', at))))
 
 const POD =
   'metadata: { labels: { app: web } }, spec: { hostNetwork: true, containers: [{ ports: [{ containerPort: 80 }] }] }'

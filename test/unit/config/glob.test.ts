@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { compileGlob } from '../../../server/src/config/glob.ts'
-import { compileIgnore } from '../../../server/src/config/ignore.ts'
+import { compileIgnoreList } from '../../../server/src/config/ignore.ts'
 
 const globs: [pattern: string, matching: string[], other: string[]][] = [
   ['*.yaml', ['a.yaml', '.yaml', './a.yaml'], ['a.yml', 'b/a.yaml', 'a.yaml.bak']],
@@ -53,7 +53,7 @@ const ignores: [patterns: string[], ignored: string[], kept: string[]][] = [
 
 for (const [patterns, ignored, kept] of ignores) {
   test(`ignore: [${patterns.join(', ')}] leaves out ${ignored.join(' ') || 'nothing'}`, () => {
-    const isIgnored = compileIgnore(patterns)
+    const isIgnored = compileIgnoreList(patterns)
     assert.deepEqual(
       ignored.filter(path => !isIgnored(path)),
       [],

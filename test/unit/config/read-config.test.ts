@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { Ajv } from 'ajv'
 import { test } from 'vitest'
 import type { Config } from '../../../server/src/config/config.ts'
-import { configSchema } from '../../../server/src/config/json-schema.ts'
+import { buildConfigSchema } from '../../../server/src/config/json-schema.ts'
 import { readConfig } from '../../../server/src/config/read-config.ts'
 import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
 
@@ -248,7 +248,7 @@ test('fixes rename to what was meant', () => {
 
 const docs = { finds: 'x', why: 'y' }
 const validate = new Ajv({ allowUnionTypes: true }).compile(
-  configSchema(RULES.map(id => ({ id, severity: 'warning', docs }))),
+  buildConfigSchema(RULES.map(id => ({ id, severity: 'warning', docs }))),
 )
 const parsed = (text: string): unknown => {
   const result = yamlToJson(text)

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { completionsAt } from '../../../server/src/features/editor/completion.ts'
+import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
-import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
-import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
-import { symbolsOf } from '../../../server/src/features/editor/symbols.ts'
+import { findInlayHints } from '../../../server/src/features/editor/inlay-hints.ts'
+import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
+import { listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
 import { explain } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
@@ -125,7 +125,9 @@ describe('the hover of a CSIDriver', () => {
 describe('completion in a CSIDriver', () => {
   const labels = (marked: string, options: FeatureOptions = {}): string[] => {
     const { text, position } = cursorIn(marked)
-    return completionsAt(URI, parseStream(text), position, { ...workspace(text), ...options }).map(({ label }) => label)
+    return completeAtPosition(URI, parseStream(text), position, { ...workspace(text), ...options }).map(
+      ({ label }) => label,
+    )
   }
   const spec = (line: string): string =>
     `apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: a}\nspec:\n  ${line}\n`
@@ -151,7 +153,7 @@ describe('completion in a CSIDriver', () => {
 
 describe('the other parts of an editor for a CSIDriver', () => {
   it('the outline has the fields and the tokens', () => {
-    const [symbol] = symbolsOf(URI, parseStream(DRIVER))
+    const [symbol] = listDocumentSymbols(URI, parseStream(DRIVER))
     assert.deepEqual(
       symbol?.children.map(({ name, detail }) => `${name} (${detail})`),
       [
@@ -174,7 +176,7 @@ describe('the other parts of an editor for a CSIDriver', () => {
   it('hints show what an empty audience means, and which fields are dropped', () => {
     const all = { start: { line: 0, character: 0 }, end: { line: 100, character: 0 } }
     const hints = (text: string, version?: string) =>
-      runSync(inlayHintsOf(URI, parseStream(text), all, version ? { kubernetesVersion: version } : {})).map(
+      runSync(findInlayHints(URI, parseStream(text), all, version ? { kubernetesVersion: version } : {})).map(
         ({ label }) => label.trim(),
       )
     assert.deepEqual(hints(DRIVER), ['the API server'])
@@ -188,7 +190,7 @@ describe('the other parts of an editor for a CSIDriver', () => {
 
   it('the volumes of the files are the examples', () => {
     const objects = parseStream(DRIVER).documents.flatMap(document => supportedObjects(URI, document))
-    assert.deepEqual(requestExamplesOf(objects, workspace(DRIVER)), ['mount shop/web volume creds'])
+    assert.deepEqual(listRequestExamples(objects, workspace(DRIVER)), ['mount shop/web volume creds'])
   })
 
   it('an answer is short', () => {

@@ -1,7 +1,7 @@
 /** How changed connections read. */
 import { describe, expect, it } from 'vitest'
 import type { Diff } from '../../../server/src/api/diff.ts'
-import { blocksOf, notesOf, totalsOf } from '../../../server/src/output/diff/plan.ts'
+import { buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../../../server/src/output/diff/plan.ts'
 import { denyAll, manifest, workload } from '../allow/manifests.ts'
 import { diffAfter } from './project.ts'
 
@@ -37,7 +37,7 @@ const diffOf = (unchanged: string, before: string, after: string) =>
   diffAfter({ 'rest.yaml': unchanged, 'policy.yaml': before }, { 'policy.yaml': after })
 
 const textOf = (diff: Diff): string[] =>
-  blocksOf(diff).flatMap(({ titles, lines }) => [
+  buildDiffBlocks(diff).flatMap(({ titles, lines }) => [
     ...titles,
     ...lines.map(({ sign, text, gap }) => `${sign} ${text}${gap ? ` (${gap})` : ''}`),
   ])
@@ -53,7 +53,7 @@ describe('a newly isolated workload', () => {
       '= in: shop/web on TCP 5432',
       '= out: cluster DNS on UDP 53',
     ])
-    expect(totalsOf(diff)).toBe('1 newly isolated')
+    expect(formatDiffTotals(diff)).toBe('1 newly isolated')
     expect(diff.connections).toContainEqual(
       expect.objectContaining({ from: { name: 'ops/agent', workloads: ['ops/agent'] }, isIncidental: true }),
     )
@@ -141,7 +141,7 @@ describe('a line that overlays share', () => {
       '+ from <namespace>/web on TCP 81',
       '- no longer from <namespace>/web on TCP 80',
     ])
-    expect(totalsOf(diff)).toBe('+1 -1 connections')
+    expect(formatDiffTotals(diff)).toBe('+1 -1 connections')
   })
 
   it('stays apart where it has another effect', () => {
@@ -205,7 +205,7 @@ describe('a new workload', () => {
 
 it('advises once to download what was not compared', () => {
   const notCompared = ['a', 'b'].map(reason => ({ deployment: '', reason, needsDownload: true as const }))
-  expect(notesOf({ ...diffOf('', '', ''), notCompared }, 'git:main')).toEqual([
+  expect(listDiffNotes({ ...diffOf('', '', ''), notCompared }, 'git:main')).toEqual([
     'Run "whichrule download --baseline git:main" to compare them.',
   ])
 })

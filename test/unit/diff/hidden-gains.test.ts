@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { totalsOf } from '../../../server/src/output/diff/plan.ts'
+import { formatDiffTotals } from '../../../server/src/output/diff/plan.ts'
 import { diffAfter, type Files, linesOf } from './project.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
@@ -70,7 +70,9 @@ describe('a workload with another account', () => {
   })
 
   it('has no change if both have the same role', () => {
-    expect(totalsOf(diffAfter({ ...ACCOUNTS, 'job.yaml': binding('weak', 'job') }, podAs('job')))).toBe('No change')
+    expect(formatDiffTotals(diffAfter({ ...ACCOUNTS, 'job.yaml': binding('weak', 'job') }, podAs('job')))).toBe(
+      'No change',
+    )
   })
 
   it('may gain anything from a role that no file has', () => {

@@ -1,6 +1,6 @@
 import type { Diff, DiffOptions } from '../../../server/src/api/diff.ts'
 import { diff } from '../../../server/src/features/workspace.ts'
-import { blocksOf } from '../../../server/src/output/diff/plan.ts'
+import { buildDiffBlocks } from '../../../server/src/output/diff/plan.ts'
 
 /** Texts by their path. null deletes a file. */
 export type Files = Readonly<Record<string, string | null>>
@@ -18,7 +18,7 @@ export const diffAfter = (before: Files, edits: Files, options: DiffOptions = {}
 
 /** Each line as people read it: "policy.yaml:4 Audit log + …". */
 export const linesOf = (found: Diff): string[] =>
-  blocksOf(found).flatMap(({ location, titles, lines }) => {
+  buildDiffBlocks(found).flatMap(({ location, titles, lines }) => {
     const place = location ? `${location.uri.slice(ROOT.length)}:${location.range.start.line + 1} ` : ''
     return lines.map(({ sign, text }) => `${place}${titles.join(' | ')} ${sign} ${text}`)
   })

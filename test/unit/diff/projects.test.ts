@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { expect, it } from 'vitest'
 import { diff } from '../../../server/src/index.ts'
-import { blocksOf, totalsOf } from '../../../server/src/output/diff/plan.ts'
+import { buildDiffBlocks, formatDiffTotals } from '../../../server/src/output/diff/plan.ts'
 import { isThorough } from '../../amount.ts'
 import { APPLICATIONS, CHANGED } from '../../bench/diff.ts'
 import { diffAfter, type Files, linesOf } from './project.ts'
@@ -189,14 +189,17 @@ it('one changed policy among many fits on a screen', () => {
   const count = isThorough ? APPLICATIONS.length : 100
   const found = diff(CHANGED['one policy'].slice(0, count), APPLICATIONS.slice(0, count))
   expect(
-    blocksOf(found).flatMap(({ titles, lines }) => [...titles, ...lines.map(({ sign, text }) => `${sign} ${text}`)]),
+    buildDiffBlocks(found).flatMap(({ titles, lines }) => [
+      ...titles,
+      ...lines.map(({ sign, text }) => `${sign} ${text}`),
+    ]),
   ).toEqual([
     'team-7/app-7',
     '+ from any address on every port',
     '+ from every pod but team-7/app-27 on every port',
     '+ from team-7/app-27 on every port but TCP 80',
   ])
-  assert.equal(totalsOf(found), '+3 connections, 1 dangerous')
+  assert.equal(formatDiffTotals(found), '+3 connections, 1 dangerous')
 })
 
 it('does not take the objects of a repaired template for certain gains', () => {

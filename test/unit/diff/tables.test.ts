@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import type { DeploymentDefinition, DriverChange, GrantedRule } from '../../../server/src/index.ts'
-import { entriesOf } from '../../../server/src/output/diff/plan.ts'
+import { listDiffEntries } from '../../../server/src/output/diff/plan.ts'
 import { type Connection, edgesOf, type Permission, singleConnections, singlePermissions } from './meaning.ts'
 import { diffAfter, type Files, sourcesOf } from './project.ts'
 
@@ -36,7 +36,7 @@ describe('projects before and after a change', () => {
     assert.deepEqual(fieldsOf(found.drivers), fieldsOf(expect.drivers))
     assert.deepEqual([found.audit, found.notCompared], [[], []])
 
-    const entries = entriesOf(found)
+    const entries = listDiffEntries(found)
     const expected = [...expect.permissions, ...expect.connections]
     assert.equal(entries.length > 0, expected.length + expect.drivers.length > 0)
     const uris = [before, after].flatMap(sourcesOf).map(({ uri }) => uri)

@@ -7,13 +7,13 @@ import type { RemoteChart, RemoteSource } from '../../../server/src/api/download
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { cacheFolder, openCache } from '../../../server/src/cache.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
-import { entriesFolder } from '../../../server/src/node/download/cache.ts'
-import { isOnLoopback } from '../../../server/src/node/download/chart.ts'
-import { addressOf, downloadAll } from '../../../server/src/node/download/download.ts'
-import { canMove } from '../../../server/src/node/download/source.ts'
-import { storeEntry } from '../../../server/src/node/download/store.ts'
+import { cacheEntriesFolder } from '../../../server/src/node/download/cache.ts'
+import { isLoopbackRegistry } from '../../../server/src/node/download/chart.ts'
+import { addressOf, downloadRemoteSources } from '../../../server/src/node/download/download.ts'
+import { isMutableSource } from '../../../server/src/node/download/source.ts'
+import { storeCacheEntry } from '../../../server/src/node/download/store.ts'
 import { unpackChart } from '../../../server/src/node/download/unpack.ts'
-import { toSafeUrl, validateChart } from '../../../server/src/node/download/validate.ts'
+import { toSafeUrl, validateRemoteChart } from '../../../server/src/node/download/validate.ts'
 import { archiveOf, packageChart } from '../../chart-archive.ts'
 import { grant, helmRelease, kustomization } from '../../remote-manifests.ts'
 import { folderWith, runIn } from '../cli/in-process.ts'
@@ -51,7 +51,7 @@ test('the other commands find what was downloaded', async () => {
 })
 
 test('the library reads the cache through an option', () => {
-  storeEntry(useCache(), WEB, unpackChart(packageChart('web', '1.0.0', grant('web'))))
+  storeCacheEntry(useCache(), WEB, unpackChart(packageChart('web', '1.0.0', grant('web'))))
   const workspace = openWorkspace([{ uri: 'web.yaml', text: RELEASE['web.yaml'] }], { findDownload: openCache() })
   assert.equal(workspace.explain('get pods -n shop --as web')[0]?.word, 'Allowed')
 })
@@ -95,7 +95,7 @@ for (const line of ['check', 'deployments', 'served|--kustomize|.', 'reach', 'ex
 test('a run ends if a server invents ever new sources, and says so', async () => {
   let count = 0
   const findMissing = async (): Promise<RemoteSource[]> => [{ type: 'resources', url: `file:///${count++}` }]
-  const { failed } = await downloadAll({ folder: useCache(), findMissing })
+  const { failed } = await downloadRemoteSources({ folder: useCache(), findMissing })
   assert.equal(failed.length, INPUT_LIMITS.download.rounds + 1)
   assert.match(failed.at(-1)?.reason ?? '', /at most 1,000 sources, in 10 rounds/)
 })
@@ -105,9 +105,9 @@ test('reading the cache creates nothing, and an entry is read-only and changes t
   assert.equal(openCache()(WEB), undefined)
   assert.equal(existsSync(cache), false)
   for (const text of ['first', 'second']) {
-    storeEntry(cache, WEB, new Map([['Chart.yaml', text]]))
-    assert.notEqual(statSync(entriesFolder(cache)).mtimeMs, 0)
-    utimesSync(entriesFolder(cache), 0, 0)
+    storeCacheEntry(cache, WEB, new Map([['Chart.yaml', text]]))
+    assert.notEqual(statSync(cacheEntriesFolder(cache)).mtimeMs, 0)
+    utimesSync(cacheEntriesFolder(cache), 0, 0)
     const path = `${openCache()(WEB)?.uri}/Chart.yaml`
     assert.deepEqual([readFileSync(path, 'utf8'), statSync(path).mode & 0o222], [text, 0])
   }
@@ -133,8 +133,8 @@ test('no text of a chart becomes an option, a path or a plugin', () => {
     ...['--untar', '../web', '/web', '.', 'web:1', 'a b'].map(name => ({ name })),
     ...['--untar', '1/../2', '1\n2', 'sha256:abc'].map(version => ({ version })),
   ]
-  for (const change of changes) assert.throws(() => validateChart({ ...WEB, ...change }), JSON.stringify(change))
-  for (const version of ['', '*', '>=1.2 <2 || ^3', 'v1.0.0+a']) validateChart({ ...WEB, version })
+  for (const change of changes) assert.throws(() => validateRemoteChart({ ...WEB, ...change }), JSON.stringify(change))
+  for (const version of ['', '*', '>=1.2 <2 || ^3', 'v1.0.0+a']) validateRemoteChart({ ...WEB, version })
 })
 
 test('Git repositories are read over HTTPS', () => {
@@ -145,9 +145,9 @@ test('Git repositories are read over HTTPS', () => {
 })
 
 test('plain HTTP is only used for a registry on the loopback interface', () => {
-  for (const host of ['localhost:5000', '127.0.0.1', '[::1]:80']) assert.ok(isOnLoopback(`oci://${host}/charts`))
+  for (const host of ['localhost:5000', '127.0.0.1', '[::1]:80']) assert.ok(isLoopbackRegistry(`oci://${host}/charts`))
   for (const host of ['localhost.example.com', '127.0.0.1.example.com', 'localhost:1@example.com', '10.0.0.1'])
-    assert.ok(!isOnLoopback(`oci://${host}/charts`))
+    assert.ok(!isLoopbackRegistry(`oci://${host}/charts`))
 })
 
 test('an address has no credentials', () => {
@@ -158,9 +158,9 @@ test('an address has no credentials', () => {
 test('--update only gets what can change', () => {
   const versions = ['1.0.0', 'v1.0.0-rc.1', `sha256:${'0'.repeat(64)}`, '', '1.x', '^1.0.0', 'latest']
   assert.deepEqual(
-    versions.filter(version => canMove({ ...WEB, version })),
+    versions.filter(version => isMutableSource({ ...WEB, version })),
     ['', '1.x', '^1.0.0', 'latest'],
   )
-  assert.ok(canMove({ type: 'resources', url: 'github.com/a/b?ref=v1' }))
-  assert.ok(!canMove({ type: 'resources', url: `github.com/a/b?ref=${'0'.repeat(40)}` }))
+  assert.ok(isMutableSource({ type: 'resources', url: 'github.com/a/b?ref=v1' }))
+  assert.ok(!isMutableSource({ type: 'resources', url: `github.com/a/b?ref=${'0'.repeat(40)}` }))
 })

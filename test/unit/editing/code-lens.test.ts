@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { lensPlacesOf } from '../../../server/src/features/editor/code-lens.ts'
-import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
+import { findLensPlaces } from '../../../server/src/features/editor/code-lens.ts'
+import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { policy } from './cursor.ts'
@@ -12,7 +12,7 @@ const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, 
 /** "LINE TEXT" */
 function lenses(text: string): string[] {
   const lines = text.split('\n')
-  return lensPlacesOf('file:///policy.yaml', parseStream(text)).map(
+  return findLensPlaces('file:///policy.yaml', parseStream(text)).map(
     ({ range }) => `${range.start.line}: ${lines[range.start.line]?.slice(range.start.character)}`,
   )
 }
@@ -52,7 +52,7 @@ describe('code lens', () => {
 
 describe('request examples', () => {
   const examplesOf = (text: string): string[] =>
-    requestExamplesOf(
+    listRequestExamples(
       parseStream(text).documents.flatMap(document => supportedObjects('file:///policy.yaml', document)),
     )
 

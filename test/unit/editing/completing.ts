@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
-import { completionsAt } from '../../../server/src/features/editor/completion.ts'
+import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { withEdits } from '../ranges.ts'
@@ -12,7 +12,7 @@ export const URI = 'file:///policy.yaml'
 /** What is offered at the mark in a text, and the text without it. */
 export function completions(marked: string, options: FeatureOptions = {}): { text: string; found: Completion[] } {
   const { text, position } = cursorIn(marked)
-  const found = completionsAt(URI, parseStream(text), position, options)
+  const found = completeAtPosition(URI, parseStream(text), position, options)
   for (const { range } of found) {
     assert.equal(range.start.line, position.line)
     assert.equal(range.end.line, position.line)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { completionsAt } from '../../../server/src/features/editor/completion.ts'
+import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import type { Node, ScalarNode } from '../../../server/src/yaml/tree.ts'
 import { randomFrom } from '../../random.ts'
@@ -33,7 +33,7 @@ describe('the editor features, anywhere in the fixtures', () => {
       const words = scalarsOf(first.document.root).filter(() => random(4) === 0)
       for (const { start, end, value } of words) {
         const position = positionAt(text, start + 1 + random(end - start - 1))
-        const same = completionsAt(URI, stream, position).find(({ label }) => label === value)
+        const same = completeAtPosition(URI, stream, position).find(({ label }) => label === value)
         if (same === undefined) continue
         chosen++
         assert.equal(withEdits(text, [same]), text, `${name}: ${value} at line ${position.line + 1}`)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { foldingRangesOf } from '../../../server/src/features/editor/folding.ts'
+import { findFoldingRanges } from '../../../server/src/features/editor/folding.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 /** Lines as they are numbered in front; "2-4" is a range, "#" marks comments. */
@@ -82,7 +82,7 @@ describe('folding', () => {
   for (const { it: title, lines, folds } of cases) {
     for (const lineBreak of ['\n', '\r\n']) {
       it(`${title} (${JSON.stringify(lineBreak)})`, () => {
-        const found = foldingRangesOf(parseStream(lines.join(lineBreak)))
+        const found = findFoldingRanges(parseStream(lines.join(lineBreak)))
         const shown = found.map(
           ({ startLine, endLine, kind }) => `${kind === 'comment' ? '#' : ''}${startLine}-${endLine}`,
         )

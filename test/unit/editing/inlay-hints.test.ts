@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
+import { findInlayHints } from '../../../server/src/features/editor/inlay-hints.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { policy } from './cursor.ts'
@@ -16,11 +16,13 @@ const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, 
 function answered(text: string, from = 0, to = 1_000, options: FeatureOptions = {}): string[] {
   const range = { start: { line: from, character: 0 }, end: { line: to, character: 0 } }
   const lines = text.split('\n')
-  return runSync(inlayHintsOf('file:///policy.yaml', parseStream(text), range, options)).map(({ position, label }) => {
-    const line = lines[position.line] ?? ''
-    assert.equal(position.character, line.length)
-    return `${line.trim()} ${label}`
-  })
+  return runSync(findInlayHints('file:///policy.yaml', parseStream(text), range, options)).map(
+    ({ position, label }) => {
+      const line = lines[position.line] ?? ''
+      assert.equal(position.character, line.length)
+      return `${line.trim()} ${label}`
+    },
+  )
 }
 
 const ask = (...requests: string[]): string => requests.map(request => `# explain: ${request}\n`).join('') + POLICY
@@ -107,7 +109,7 @@ describe('inlay hints', () => {
   it('empty parts have no meaning while the end of a policy is being written, and elsewhere not on the same line', () => {
     const lines = ['apiVersion: networking.k8s.io/v1', 'kind: NetworkPolicy', 'spec:', '  podSelector: {}']
     const written = (text: string, writing?: number) =>
-      runSync(inlayHintsOf('file:///policy.yaml', parseStream(text), ALL, {}, writing)).map(
+      runSync(findInlayHints('file:///policy.yaml', parseStream(text), ALL, {}, writing)).map(
         ({ position }) => position.line,
       )
     const text = [...lines, '  policyTypes: [Ingress]'].join('\n')

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
-import { completionsAt } from '../../../server/src/features/editor/completion.ts'
+import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { snapshotOf } from '../../snapshot.ts'
 import { withEdits } from '../ranges.ts'
@@ -49,7 +49,7 @@ function completions(marked: string, workspace: string): { text: string; found: 
   ]
   const documents = texts.flatMap(one => parseStream(one.text).documents.map(document => ({ uri: one.uri, document })))
   const snapshot = snapshotOf(documents)
-  return { text, found: completionsAt(URI, parseStream(text), position, { snapshot }) }
+  return { text, found: completeAtPosition(URI, parseStream(text), position, { snapshot }) }
 }
 
 const policy = (spec: string, namespace = 'shop'): string =>

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
-import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
-import { type DocumentSymbolData, symbolsOf } from '../../../server/src/features/editor/symbols.ts'
+import { findInlayHints } from '../../../server/src/features/editor/inlay-hints.ts'
+import { listRequestExamples } from '../../../server/src/features/editor/request-examples.ts'
+import { type DocumentSymbolData, listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
 import { explain } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
@@ -33,7 +33,7 @@ describe('the outline of a network policy', () => {
       `${'  '.repeat(depth)}${name}${detail ? ` (${detail})` : ''}`,
       ...contents(children, depth + 1),
     ])
-  const partsOf = (text: string) => symbolsOf(URI, parseStream(text))[0]?.children ?? []
+  const partsOf = (text: string) => listDocumentSymbols(URI, parseStream(text))[0]?.children ?? []
 
   const cases: { it: string; spec: string; contents: string[] }[] = [
     {
@@ -80,10 +80,9 @@ describe('the outline of a network policy', () => {
 })
 
 describe('examples of connections', () => {
-
   function examplesOf(text: string, ...others: string[]): string[] {
     const objects = parseStream(text).documents.flatMap(document => supportedObjects(URI, document))
-    return requestExamplesOf(objects, workspace(text, ...others))
+    return listRequestExamples(objects, workspace(text, ...others))
   }
 
   const SPEC =
@@ -149,7 +148,7 @@ describe('comments that ask for connections', () => {
 
   /** What follows the comments of the first text. */
   const answers = (options: FeatureOptions, text: string): string[] =>
-    runSync(inlayHintsOf(URI, parseStream(text), range, options))
+    runSync(findInlayHints(URI, parseStream(text), range, options))
       .map(({ label }) => label)
       .filter(label => label.startsWith('→'))
 

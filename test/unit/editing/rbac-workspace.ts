@@ -1,5 +1,5 @@
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
-import { completionsAt } from '../../../server/src/features/editor/completion.ts'
+import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { snapshotOf } from '../../snapshot.ts'
 import { cursorIn } from './cursor.ts'
@@ -54,7 +54,7 @@ export function completions(marked: string): { text: string; found: Completion[]
     { uri: URI, text },
   ]
   const documents = texts.flatMap(one => parseStream(one.text).documents.map(document => ({ uri: one.uri, document })))
-  return { text, found: completionsAt(URI, parseStream(text), position, { snapshot: snapshotOf(documents) }) }
+  return { text, found: completeAtPosition(URI, parseStream(text), position, { snapshot: snapshotOf(documents) }) }
 }
 
 export const object = (kind: string, metadata: string, rest: string): string =>

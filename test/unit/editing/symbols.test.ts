@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { type DocumentSymbolData, symbolsOf } from '../../../server/src/features/editor/symbols.ts'
+import { type DocumentSymbolData, listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { textIn } from '../ranges.ts'
 import { policy } from './cursor.ts'
 
-const symbolsIn = (text: string): DocumentSymbolData[] => symbolsOf('file:///policy.yaml', parseStream(text))
+const symbolsIn = (text: string): DocumentSymbolData[] => listDocumentSymbols('file:///policy.yaml', parseStream(text))
 
 /** One line a symbol, set in by its depth. */
 const contents = (symbols: readonly DocumentSymbolData[], depth = 0): string[] =>

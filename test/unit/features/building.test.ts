@@ -6,7 +6,7 @@ import { runSync } from '../../../server/src/base/task.ts'
 import { hasUnknownChanges } from '../../../server/src/objects/object.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
-import { toValue } from '../../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
 import { readRecording } from '../../recordings.ts'
 import { BUILT_EXACTLY, MOVED_CHARTS, REJECTED, WITH_UNKNOWN_CHANGES } from './building.ts'
 import { type OverlayProject, recordingName } from './overlays.ts'
@@ -23,7 +23,7 @@ function build({ texts }: OverlayProject) {
   const objects = deployment.resources.flatMap(({ object, optional }) => (optional === undefined ? object : []))
   const known = objects.filter(object => !hasUnknownChanges(object))
   return {
-    manifests: known.map((object): Manifest => JSON.parse(JSON.stringify(toValue(object.root)))),
+    manifests: known.map((object): Manifest => JSON.parse(JSON.stringify(nodeToValue(object.root)))),
     gaps: [
       ...deployment.gaps.map(({ reason }) => reason),
       ...objects.filter(hasUnknownChanges).map(({ kind }) => `a changed ${kind}`),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { applyFixes, editText } from '../../../server/src/features/fix/apply-fixes.ts'
+import { applyFixes, createEditedText } from '../../../server/src/features/fix/apply-fixes.ts'
 import { fixDocument } from '../../../server/src/features/fix/fix-document.ts'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { check, type SourceText } from '../../../server/src/index.ts'
@@ -90,7 +90,7 @@ for (const { name, rules, fixed } of table) {
 
   test(`on saving ${name}`, () => {
     const edits = runSync(fixDocument(parseDocument(HEAD + rules), problemsIn))
-    const edited = editText(HEAD + rules)
+    const edited = createEditedText(HEAD + rules)
     edited.add(edits)
     assert.equal(edited.result(), HEAD + fixed)
   })

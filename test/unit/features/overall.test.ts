@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { overall } from '../../../server/src/features/query/overall.ts'
+import { summarizeCommand } from '../../../server/src/features/query/overall.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
@@ -100,7 +100,7 @@ for (const [title, text, deciding, answer, command = COMMAND, version] of rows) 
     const explain = openWorkspace([{ uri: 'a.yaml', text }]).explain
     const answers = parsed.requests.map(request => ({ request, explanations: explain(request) }))
     const condition = /^Depends on whether (.*)\. If so/.exec(answer ?? '')?.[1]
-    assert.deepEqual(overall(answers, parsed.main), {
+    assert.deepEqual(summarizeCommand(answers, parsed.main), {
       deciding,
       ...(answer !== undefined && { text: answer }),
       ...(condition && { condition }),
@@ -122,7 +122,10 @@ test.each([
   assert('requests' in parsed)
   const { explain } = openWorkspace([{ uri: 'a.yaml', text }])
   const answers = parsed.requests.map(request => ({ request, explanations: explain(request) }))
-  assert.equal(overall(answers, parsed.main).text, `${start} roles.rbac.authorization.k8s.io new in shop · alice`)
+  assert.equal(
+    summarizeCommand(answers, parsed.main).text,
+    `${start} roles.rbac.authorization.k8s.io new in shop · alice`,
+  )
 })
 
 test('an audit policy sees the review of kubectl auth can-i, and not what it asks about', () => {

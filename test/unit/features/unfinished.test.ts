@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import type { Problem } from '../../../server/src/api/problem.ts'
 import { flatMapTask, runSync } from '../../../server/src/base/task.ts'
-import { finishedProblems } from '../../../server/src/features/check/unfinished.ts'
+import { findFinishedProblems } from '../../../server/src/features/check/unfinished.ts'
 import { check } from '../../../server/src/index.ts'
 import { sampleOf } from '../../amount.ts'
 
@@ -108,7 +108,7 @@ spec:
 
 const problemsIn = (text: string): Problem[] => check([{ uri: 'file:///a.yaml', text }])
 const whileWriting = (text: string, line: number): Problem[] =>
-  runSync(finishedProblems(text, line, problemsIn(text), text => flatMapTask([text], problemsIn)))
+  runSync(findFinishedProblems(text, line, problemsIn(text), text => flatMapTask([text], problemsIn)))
 
 /** How often a problem appears while `typed` is typed character by character, while the editor indents new lines. */
 function appearances(before: string, typed: string, after: string): string[] {

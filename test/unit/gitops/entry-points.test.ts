@@ -5,9 +5,9 @@ import { test } from 'vitest'
 import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import { runSync } from '../../../server/src/base/task.ts'
 import { textOfField } from '../../../server/src/objects/changed-tree.ts'
-import { readerOf } from '../../../server/src/objects/struct-reader.ts'
+import { createReader } from '../../../server/src/objects/struct-reader.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../../../server/src/workspace/deployment.ts'
-import { nameOf } from '../../../server/src/workspace/kustomize/resource.ts'
+import { readObjectName } from '../../../server/src/workspace/kustomize/resource.ts'
 import { createSnapshot, type SnapshotSettings } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
 import { displayText } from '../../../server/src/yaml/placeholder.ts'
@@ -47,8 +47,8 @@ function describe(files: Files, settings?: SnapshotSettings): string[] {
   const deployed = deployedIn(runSync(snapshotOf(files, settings).deployments()).built)
   return deployed.flatMap(({ source, path, resources, gaps }) => {
     const bindings = resources.flatMap(({ object, optional }) => {
-      const { namespace, name } = nameOf(object)
-      const role = displayText(readerOf(object.root, []).struct('roleRef')?.text('name') ?? '')
+      const { namespace, name } = readObjectName(object)
+      const role = displayText(createReader(object.root, []).struct('roleRef')?.text('name') ?? '')
       const isBinding = textOfField(object.root, 'kind') === 'RoleBinding' && optional === undefined
       return isBinding ? `${namespace}/${name}=${role}${object.changedBy === undefined ? '' : '?'}` : []
     })
@@ -656,7 +656,7 @@ test('An edit builds and renders nothing that it does not touch', () => {
   const known = new Set(objectsOf(before))
   const after = before.withFiles([['a/one.yaml', fileOfText({ uri: 'a/one.yaml', text: binding('renamed') })]])
   assert.deepEqual(
-    objectsOf(after).flatMap(one => (known.has(one) ? [] : nameOf(one).name)),
+    objectsOf(after).flatMap(one => (known.has(one) ? [] : readObjectName(one).name)),
     ['renamed'],
   )
 })

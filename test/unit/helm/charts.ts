@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { gzipSync } from 'fflate'
 import { runSync } from '../../../server/src/base/task.ts'
-import { loadChart, renderChart } from '../../../server/src/helm/chart.ts'
+import { loadHelmChart, renderChart } from '../../../server/src/helm/chart.ts'
 import type { ChartFiles } from '../../../server/src/helm/load.ts'
 import { createRepositoryBudget } from '../../../server/src/helm/repository-budget.ts'
 import type { ChartFile, Release } from '../../../server/src/helm/types.ts'
@@ -58,7 +58,7 @@ export function open(texts: Texts, values: readonly string[] = [], more: Partial
     const file = files.at(set)
     return file ? { file } : { set }
   })
-  const chart = loadChart('shop', files)
+  const chart = loadHelmChart('shop', files)
   assert.ok(chart)
   const release: Release = { name: 'web', namespace: 'prod', kubernetesVersion: '1.34', values: layers, ...more }
   return { chart, files, release, render: () => runSync(renderChart(chart, release)) }

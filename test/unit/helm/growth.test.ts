@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
-import { containsText, splitText } from '../../../server/src/helm/text-search.ts'
+import { containsText, splitAtSeparator } from '../../../server/src/helm/text-search.ts'
 import { assertLinearGrowth } from '../../growth.ts'
 import { open, shop } from './charts.ts'
 
@@ -57,7 +57,7 @@ test('the linear search finds the same as that of JavaScript', () => {
   fc.assert(
     fc.property(texts(8), fc.array(texts(4)), (part, fillers) => {
       for (const text of [fillers.join(part), fillers.join('')]) {
-        assert.deepEqual(splitText(text, part), text.split(part))
+        assert.deepEqual(splitAtSeparator(text, part), text.split(part))
         assert.equal(containsText(text, part), text.includes(part))
       }
     }),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { loadChart, switchOn } from '../../../server/src/helm/chart.ts'
+import { findArgumentsToSwitchOn, loadHelmChart } from '../../../server/src/helm/chart.ts'
 import type { Rendering } from '../../../server/src/helm/types.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { chartYaml, expressionChart, inFolder, objectsIn, open, pack, shop, type Texts } from './charts.ts'
@@ -81,7 +81,7 @@ describe('dependencies outside of charts/', () => {
       [loaded.subchartFolders, loaded.dependencies, loaded.files.length],
       [['lib/db'], ['db', 'store'], 4],
     )
-    assert.equal(loadChart('lib', files), undefined)
+    assert.equal(loadHelmChart('lib', files), undefined)
   })
 
   it('the highest matching version is borrowed, but not a wrapper of the same name', () => {
@@ -195,7 +195,7 @@ describe('switchOn', () => {
   ]
   const switchesOf = (texts: Texts) => {
     const { chart, release, render } = open(shop(texts))
-    return render().silent.map(file => runSync(switchOn(chart, release, file)))
+    return render().silent.map(file => runSync(findArgumentsToSwitchOn(chart, release, file)))
   }
   for (const [template, switches] of cases)
     it(template, () =>

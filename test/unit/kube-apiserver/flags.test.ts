@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { AUDIT_FLAGS } from '../../../server/src/analyzers/kube-apiserver/flags.ts'
-import { readFlags } from '../../../server/src/analyzers/kube-apiserver/read-flags.ts'
-import { validateFlags } from '../../../server/src/analyzers/kube-apiserver/validate.ts'
+import { readApiServerFlags } from '../../../server/src/analyzers/kube-apiserver/read-flags.ts'
+import { validateAuditFlags } from '../../../server/src/analyzers/kube-apiserver/validate.ts'
 import { NEWEST } from '../../../server/src/kubernetes/version.ts'
 import table from '../../cases/audit-policy/apiserver-flags.json' with { type: 'json' }
 
@@ -25,12 +25,12 @@ describe('the audit flags of kube-apiserver', () => {
 
   for (const { args, parseError, errors } of table.cases)
     it(`are read and validated like the real ones: ${args.join(' ')}`, () => {
-      const { given, bad } = readFlags(args.map((text, i) => ({ text, path: [i] })))
+      const { given, bad } = readApiServerFlags(args.map((text, i) => ({ text, path: [i] })))
       // The cases are those of pflag, which leaves words that are not flags to the command.
       assert.equal(bad.find(({ fault }) => fault !== 'word')?.error ?? '', parseError)
       if (parseError === '')
         assert.deepEqual(
-          validateFlags(given, NEWEST).map(({ error }) => error),
+          validateAuditFlags(given, NEWEST).map(({ error }) => error),
           errors,
         )
     })

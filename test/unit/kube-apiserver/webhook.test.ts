@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
+import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
 import { check } from '../../../server/src/index.ts'
 
 const CONFIG = `apiVersion: v1
@@ -30,7 +30,7 @@ const CHANGES: [from: string, to: string, path?: string][] = [
 
 for (const [from, to, path] of CHANGES) {
   it(`The kubeconfig of a webhook with "${to}" for "${from}"`, () => {
-    const server = { uri: 'kubeadm.yaml', text: serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] }) }
+    const server = { uri: 'kubeadm.yaml', text: apiServerExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] }) }
     const pathsIn = (uri: string) => check([server, { uri, text: CONFIG.replace(from, to) }]).map(one => one.path)
     assert.deepEqual(pathsIn('webhook.yaml'), path ? [path] : [])
     assert.deepEqual(pathsIn('admin.yaml'), [])
@@ -39,7 +39,7 @@ for (const [from, to, path] of CHANGES) {
 
 it('A kubeconfig with the same name as a nearer one is for something else', () => {
   const files = Object.entries({
-    'audit/kubeadm.yaml': serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] }),
+    'audit/kubeadm.yaml': apiServerExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] }),
     'audit/webhook.yaml': CONFIG,
     'login/webhook.yaml': CONFIG.replace('server', 'certificate-authority: /no, server'),
   })

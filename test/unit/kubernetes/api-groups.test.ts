@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { groupFault, nearestGroup } from '../../../server/src/kubernetes/api-groups.ts'
+import { findGroupFault, nearestGroup } from '../../../server/src/kubernetes/api-groups.ts'
 
 describe('the intended group for one that the server rejects', () => {
   const cases: [string, string | undefined, ...string[]][] = [
@@ -39,7 +39,7 @@ describe('groups that the server takes and no request has', () => {
   ]
   for (const [group, fault, suggestion] of cases) {
     it(`"${group}" is ${fault}`, () => {
-      assert.deepEqual(groupFault(group, []), { fault, suggestion })
+      assert.deepEqual(findGroupFault(group, []), { fault, suggestion })
     })
   }
 })
@@ -52,7 +52,7 @@ describe('groups that exist or may exist', () => {
   ]
   for (const group of groups) {
     it(`"${group}" is left alone`, () => {
-      assert.equal(groupFault(group, []), undefined)
+      assert.equal(findGroupFault(group, []), undefined)
     })
   }
 })

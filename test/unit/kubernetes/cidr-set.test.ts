@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { it } from 'vitest'
 import { type Cidr, parseCidr } from '../../../server/src/kubernetes/cidr.ts'
-import { cidrSet, contains } from '../../../server/src/kubernetes/cidr-set.ts'
+import { containsCidr, createCidrSet } from '../../../server/src/kubernetes/cidr-set.ts'
 
 /** Few addresses and short differences, so that many networks contain each other. */
 const network = fc
@@ -14,10 +14,10 @@ const overlap = (a: Cidr, b: Cidr): boolean => a.family === b.family && a.first 
 it('answers about many networks as about each of them', () => {
   fc.assert(
     fc.property(fc.array(network), network, (networks, range) => {
-      const set = cidrSet(networks)
+      const set = createCidrSet(networks)
       assert.equal(
         set.containsCidr(range),
-        networks.some(one => contains(one, range)),
+        networks.some(one => containsCidr(one, range)),
       )
       assert.equal(
         set.overlaps(range),

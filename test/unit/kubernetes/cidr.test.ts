@@ -1,9 +1,15 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
-import { containsIp, hasHostBits, isStrictSubset, networkText, parseCidr } from '../../../server/src/kubernetes/cidr.ts'
+import {
+  containsIp,
+  formatNetwork,
+  hasHostBits,
+  isStrictSubnet,
+  parseCidr,
+} from '../../../server/src/kubernetes/cidr.ts'
 import { formatIp, parseIp } from '../../../server/src/kubernetes/ip.ts'
-import { countAddresses, formatRange, rangesOfCidr } from '../../../server/src/kubernetes/ip-ranges.ts'
+import { countAddresses, formatIpRange, rangesOfCidr } from '../../../server/src/kubernetes/ip-ranges.ts'
 
 /** The network that Go's net package prints after k8s.io/utils/net.ParseCIDRSloppy; h: bits beyond the prefix are set. */
 const networks: [text: string, network: string | undefined, host?: 'h'][] = [
@@ -51,7 +57,7 @@ describe('ranges of addresses', () => {
   for (const [text, network, host] of networks) {
     it(`"${text}" is ${network ?? 'none'}`, () => {
       const cidr = parseCidr(text)
-      assert.equal(cidr && networkText(cidr), network)
+      assert.equal(cidr && formatNetwork(cidr), network)
       assert.equal(cidr !== undefined && hasHostBits(cidr), host === 'h')
     })
   }
@@ -70,7 +76,7 @@ describe('ranges of addresses', () => {
   for (const [inner, outer, is] of subsets) {
     it(`${inner} ${is ? 'may' : 'may not'} be an exception of ${outer}`, () => {
       const [a, b] = [parseCidr(inner), parseCidr(outer)]
-      assert.equal(a && b && isStrictSubset(a, b), is)
+      assert.equal(a && b && isStrictSubnet(a, b), is)
     })
   }
 
@@ -111,7 +117,7 @@ describe('ranges without their exceptions', () => {
         rangesOfCidr(
           cidr,
           except.flatMap(one => parseCidr(one) ?? []),
-        ).map(formatRange),
+        ).map(formatIpRange),
         ranges,
       )
     })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { meetsConstraint } from '../../../server/src/kubernetes/helm-constraint.ts'
+import { minorMeetsConstraint } from '../../../server/src/kubernetes/helm-constraint.ts'
 
 const cases: [constraint: string, minor: number, meets: boolean | undefined][] = [
   ['>=1.35.0-0', 34, false],
@@ -28,6 +28,6 @@ const cases: [constraint: string, minor: number, meets: boolean | undefined][] =
 for (const [constraint, minor, meets] of cases) {
   const words = meets === undefined ? 'says nothing about' : meets ? 'takes' : 'does not take'
   test(`the constraint "${constraint}" ${words} 1.${minor}`, () => {
-    assert.equal(meetsConstraint(minor, constraint), meets)
+    assert.equal(minorMeetsConstraint(minor, constraint), meets)
   })
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { type FeatureGate, isEnabled } from '../../../server/src/kubernetes/feature-gates.ts'
+import { type FeatureGate, isGateEnabled } from '../../../server/src/kubernetes/feature-gates.ts'
 import { pathSegmentName, subdomainName } from '../../../server/src/kubernetes/name-rules.ts'
 import { portNameProblem } from '../../../server/src/kubernetes/names.ts'
 
@@ -69,7 +69,7 @@ describe('feature gates', () => {
   ]
   for (const [gate, version, flag, on] of rows) {
     it(`${gate} is ${on ? 'on' : 'off'} in 1.${version}${flag === undefined ? '' : ` where ${flag} is asked`}`, () => {
-      assert.equal(isEnabled(gate, version, flag === undefined ? {} : { [gate]: flag }), on)
+      assert.equal(isGateEnabled(gate, version, flag === undefined ? {} : { [gate]: flag }), on)
     })
   }
 })

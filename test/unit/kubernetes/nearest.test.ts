@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { distance, nearest } from '../../../server/src/kubernetes/nearest.ts'
+import { editDistance, findNearestWord } from '../../../server/src/kubernetes/nearest.ts'
 
 const fields = ['level', 'users', 'userGroups', 'verbs', 'resources', 'namespaces', 'nonResourceURLs', 'omitStages']
 const rows: [word: string, candidates: string[], expected: string | undefined][] = [
@@ -25,12 +25,12 @@ const rows: [word: string, candidates: string[], expected: string | undefined][]
 
 for (const [word, candidates, expected] of rows) {
   test(`the nearest to "${word}" among ${candidates.length} words is ${expected ?? 'none'}`, () =>
-    assert.equal(nearest(word, candidates), expected))
+    assert.equal(findNearestWord(word, candidates), expected))
 }
 
 test('of two equally near words the first wins', () => {
-  assert.equal(nearest('post', ['host', 'most']), 'host')
-  assert.equal(nearest('post', ['most', 'host']), 'most')
+  assert.equal(findNearestWord('post', ['host', 'most']), 'host')
+  assert.equal(findNearestWord('post', ['most', 'host']), 'most')
 })
 
 /** The whole matrix, without the bound's short cuts. */
@@ -54,7 +54,7 @@ test('the bounded distance is the plain one, or undefined above the bound', () =
   fc.assert(
     fc.property(word, word, fc.nat(4), (a, b, bound) => {
       const plain = plainDistance(a, b)
-      assert.equal(distance(a, b, bound), plain > bound ? undefined : plain)
+      assert.equal(editDistance(a, b, bound), plain > bound ? undefined : plain)
     }),
     { seed: 7, numRuns: 2000 },
   )

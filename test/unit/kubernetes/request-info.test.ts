@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { longRunning } from '../../../server/src/kubernetes/long-running.ts'
-import { type RequestInfo, requestInfo } from '../../../server/src/kubernetes/request-info.ts'
+import { isLongRunning } from '../../../server/src/kubernetes/long-running.ts'
+import { parseRequestInfo, type RequestInfo } from '../../../server/src/kubernetes/request-info.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 
 interface Case extends RequestInfo {
@@ -21,10 +21,10 @@ test('the table of request lines is whole', () => assert.equal(cases.length, 245
 
 for (const { line, method, url, error, longRunning: isLong, ...expected } of cases) {
   test(`kube-apiserver's reading of ${line}`, () => {
-    const info = requestInfo(method, url)
+    const info = parseRequestInfo(method, url)
     if (error !== undefined) return assert('error' in info)
     assert(!('error' in info))
     assert.deepEqual(info, expected)
-    assert.equal(longRunning(normalizeRequest({ user: null, ...info })), isLong)
+    assert.equal(isLongRunning(normalizeRequest({ user: null, ...info })), isLong)
   })
 }

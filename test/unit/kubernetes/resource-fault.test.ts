@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { resourceFault } from '../../../server/src/kubernetes/resource-fault.ts'
+import { findResourceFault } from '../../../server/src/kubernetes/resource-fault.ts'
 
 /** Group, string, kind of fault, what was meant ("group/resource" for another group). */
 const cases: [string, string, string, string?][] = [
@@ -35,7 +35,7 @@ const cases: [string, string, string, string?][] = [
 describe('strings that match no request of their group', () => {
   for (const [group, pattern, kind, suggestion] of cases) {
     it(`"${pattern}" in "${group}": ${kind} ${suggestion ?? ''}`, () => {
-      const fault = resourceFault(group, pattern, 37)
+      const fault = findResourceFault(group, pattern, 37)
       assert.equal(fault?.fault, kind)
       const found = fault && 'suggestion' in fault ? fault.suggestion : undefined
       assert.equal(fault?.fault === 'wrong-group' ? `${fault.group} ${found}` : found, suggestion)
@@ -58,12 +58,12 @@ describe('strings that are left alone', () => {
   ]
   for (const [group, pattern] of fine) {
     it(`"${pattern}" in "${group}"`, () => {
-      assert.equal(resourceFault(group, pattern, 37), undefined)
+      assert.equal(findResourceFault(group, pattern, 37), undefined)
     })
   }
 })
 
 it('a resource of a later version is not served yet', () => {
-  assert.equal(resourceFault('resource.k8s.io', 'resourceslices', 29)?.fault, 'not-served')
-  assert.equal(resourceFault('resource.k8s.io', 'resourceslices', 30), undefined)
+  assert.equal(findResourceFault('resource.k8s.io', 'resourceslices', 29)?.fault, 'not-served')
+  assert.equal(findResourceFault('resource.k8s.io', 'resourceslices', 30), undefined)
 })

@@ -4,18 +4,18 @@ import {
   builtInGroups,
   builtInResources,
   extraResources,
-  groupGoneAt,
+  findResourceInGroup,
+  groupRemovedIn,
   groupsServedAt,
   isBuiltInGroup,
   isExtraGroup,
   isKnownGroup,
+  isServedAt,
   knownGroups,
-  lookUp,
-  resourceIn,
+  lookUpResource,
   resourcesInGroup,
   resourcesNamed,
-  servedAt,
-  servedNamed,
+  servedResourcesNamed,
   suggestResources,
 } from '../../../server/src/kubernetes/resources.ts'
 import { NEWEST, OLDEST } from '../../../server/src/kubernetes/version.ts'
@@ -37,7 +37,7 @@ test('the tables contain every resource once', () => {
 })
 
 test('81 built-in resources are served in 1.37, two of them by the metrics server, and 22 are gone', () => {
-  const served = builtInResources.filter(resource => servedAt(resource, NEWEST))
+  const served = builtInResources.filter(resource => isServedAt(resource, NEWEST))
   assert.equal(served.length, 81)
   assert.deepEqual(served.filter(({ origin }) => origin === 'metrics-server').map(full), [
     'nodes.metrics.k8s.io',
@@ -50,7 +50,7 @@ test('every resource has verbs and versions, and its own words lead back to it',
   for (const resource of [...builtInResources, ...extraResources]) {
     assert(resource.verbs.length > 0 || resource.note, full(resource))
     assert(resource.versions.length > 0, full(resource))
-    assert.equal(resourceIn(resource.group, resource.resource), resource)
+    assert.equal(findResourceInGroup(resource.group, resource.resource), resource)
     assert(resourcesNamed(resource.resource).includes(resource))
     assert(resourcesInGroup(resource.group).includes(resource))
     for (const word of [resource.resource, resource.singular || resource.kind, resource.kind, ...resource.shortNames]) {
@@ -60,7 +60,7 @@ test('every resource has verbs and versions, and its own words lead back to it',
       )
     }
     for (const [name, sub] of resource.subresources) {
-      assert.equal(lookUp(resource.group, `${resource.resource}/${name}`)?.subresource, sub)
+      assert.equal(lookUpResource(resource.group, `${resource.resource}/${name}`)?.subresource, sub)
     }
   }
 })
@@ -92,7 +92,7 @@ const scopes: [group: string, resource: string, namespaced: boolean][] = [
 ]
 for (const [group, resource, namespaced] of scopes) {
   test(`${full({ group, resource })} is ${namespaced ? 'namespaced' : 'cluster-scoped'}`, () =>
-    assert.equal(resourceIn(group, resource)?.namespaced, namespaced))
+    assert.equal(findResourceInGroup(group, resource)?.namespaced, namespaced))
 }
 
 const lifetimes: [group: string, resource: string, first: number, last: number | undefined][] = [
@@ -102,34 +102,34 @@ const lifetimes: [group: string, resource: string, first: number, last: number |
 ]
 for (const [group, resource, first, last] of lifetimes) {
   test(`${full({ group, resource })} is served up to ${last ? `1.${last}` : 'now'}`, () => {
-    const found = resourceIn(group, resource)
+    const found = findResourceInGroup(group, resource)
     assert(found)
-    assert(!servedAt(found, first - 1))
-    assert(servedAt(found, last ?? NEWEST))
-    if (last) assert(!servedAt(found, last + 1))
+    assert(!isServedAt(found, first - 1))
+    assert(isServedAt(found, last ?? NEWEST))
+    if (last) assert(!isServedAt(found, last + 1))
   })
 }
 
 test('a moved resource says where it went, and that one where it came from', () => {
   const target = { group: 'apps', resource: 'deployments' }
-  assert.deepEqual(resourceIn('extensions', 'deployments')?.movedTo, target)
-  assert.deepEqual(resourceIn('apps', 'deployments')?.movedFrom, [{ ...target, group: 'extensions' }])
+  assert.deepEqual(findResourceInGroup('extensions', 'deployments')?.movedTo, target)
+  assert.deepEqual(findResourceInGroup('apps', 'deployments')?.movedFrom, [{ ...target, group: 'extensions' }])
 })
 
 test('events live in two groups at once', () => {
   assert.deepEqual(
-    resourceIn('', 'events')?.alsoIn.map(({ group }) => group),
+    findResourceInGroup('', 'events')?.alsoIn.map(({ group }) => group),
     ['events.k8s.io'],
   )
-  assert.deepEqual(servedNamed('events', NEWEST).map(full), ['events', 'events.events.k8s.io'])
+  assert.deepEqual(servedResourcesNamed('events', NEWEST).map(full), ['events', 'events.events.k8s.io'])
 })
 
 test('a group whose last resource is gone is known, and says since when', () => {
   assert(isBuiltInGroup('extensions'))
-  assert.equal(groupGoneAt('extensions'), 22)
+  assert.equal(groupRemovedIn('extensions'), 22)
   assert(!groupsServedAt(OLDEST).includes('extensions'))
-  assert.equal(groupGoneAt('apps'), undefined)
-  assert.equal(groupGoneAt('example.com'), undefined)
+  assert.equal(groupRemovedIn('apps'), undefined)
+  assert.equal(groupRemovedIn('example.com'), undefined)
 })
 
 test('the core group is there in every version', () => {
@@ -152,5 +152,5 @@ const names: [group: string, name: string, found: boolean][] = [
 ]
 for (const [group, name, found] of names) {
   test(`${name} in group "${group}" is ${found ? 'there' : 'not there'}`, () =>
-    assert.equal(lookUp(group, name) !== undefined, found))
+    assert.equal(lookUpResource(group, name) !== undefined, found))
 }

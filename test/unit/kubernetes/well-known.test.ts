@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { impliedGroups, serviceAccountOf } from '../../../server/src/kubernetes/identities.ts'
-import { isBuiltInGroup, isExtraGroup, resourceIn } from '../../../server/src/kubernetes/resources.ts'
+import { impliedGroups, parseServiceAccountUser } from '../../../server/src/kubernetes/identities.ts'
+import { findResourceInGroup, isBuiltInGroup, isExtraGroup } from '../../../server/src/kubernetes/resources.ts'
 import {
-  groupWithoutResources,
+  describeRequestlessGroup,
+  findVirtualResource,
+  findWellKnownGroup,
+  findWellKnownUser,
   isOpenGroup,
   nonResourceURLs,
   resourceVerbs,
   specialVerbs,
-  suggestGroup,
+  suggestApiGroup,
   suggestVerb,
   urlVerbs,
-  virtualResource,
   virtualResources,
-  wellKnownGroup,
   wellKnownGroups,
   wellKnownServiceAccounts,
-  wellKnownUser,
   wellKnownUsers,
 } from '../../../server/src/kubernetes/well-known.ts'
 
@@ -43,30 +43,30 @@ test('no word is a verb and a mistake at once', () => {
 })
 
 test('an alias of a group leads to a group', () => {
-  assert.equal(suggestGroup('core'), '')
-  assert.equal(suggestGroup('rbac'), 'rbac.authorization.k8s.io')
-  assert(isBuiltInGroup(suggestGroup('metrics') ?? 'none'))
-  assert.equal(suggestGroup('apps'), undefined)
+  assert.equal(suggestApiGroup('core'), '')
+  assert.equal(suggestApiGroup('rbac'), 'rbac.authorization.k8s.io')
+  assert(isBuiltInGroup(suggestApiGroup('metrics') ?? 'none'))
+  assert.equal(suggestApiGroup('apps'), undefined)
 })
 
 test('groups of files have no resources', () => {
-  assert.equal(groupWithoutResources('audit.k8s.io'), 'audit Policy and Event files')
+  assert.equal(describeRequestlessGroup('audit.k8s.io'), 'audit Policy and Event files')
   assert(!isBuiltInGroup('audit.k8s.io') && !isExtraGroup('audit.k8s.io'))
   assert(isOpenGroup('custom.metrics.k8s.io') && !isOpenGroup('apps'))
 })
 
 test('virtual resources are none of discovery', () => {
-  for (const { group, resource } of virtualResources) assert.equal(resourceIn(group, resource), undefined)
-  assert(virtualResource('', 'nodes/metrics'))
-  assert(virtualResource('authentication.k8s.io', 'userextras/scopes'))
-  assert(virtualResource('apps', 'deployments/finalizers'))
-  assert.equal(virtualResource('', 'pods/log'), undefined)
+  for (const { group, resource } of virtualResources) assert.equal(findResourceInGroup(group, resource), undefined)
+  assert(findVirtualResource('', 'nodes/metrics'))
+  assert(findVirtualResource('authentication.k8s.io', 'userextras/scopes'))
+  assert(findVirtualResource('apps', 'deployments/finalizers'))
+  assert.equal(findVirtualResource('', 'pods/log'), undefined)
 })
 
 test('users and groups are found by name', () => {
-  assert(wellKnownUser('system:kube-proxy') && wellKnownGroup('system:nodes'))
-  assert(wellKnownUser('system:serviceaccount:kube-system:job-controller'))
-  assert.equal(wellKnownUser('system:kubeproxy'), undefined)
+  assert(findWellKnownUser('system:kube-proxy') && findWellKnownGroup('system:nodes'))
+  assert(findWellKnownUser('system:serviceaccount:kube-system:job-controller'))
+  assert.equal(findWellKnownUser('system:kubeproxy'), undefined)
 })
 
 const identities: [user: string, groups: string[]][] = [
@@ -86,6 +86,6 @@ for (const [user, groups] of identities) {
 }
 
 test('a service account is taken apart', () => {
-  assert.deepEqual(serviceAccountOf('system:serviceaccount:shop:a.b'), { namespace: 'shop', name: 'a.b' })
-  assert.equal(serviceAccountOf('system:serviceaccount:shop:*'), undefined)
+  assert.deepEqual(parseServiceAccountUser('system:serviceaccount:shop:a.b'), { namespace: 'shop', name: 'a.b' })
+  assert.equal(parseServiceAccountUser('system:serviceaccount:shop:*'), undefined)
 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { endpointsOf } from '../../../server/src/analyzers/network-policy/explain/resolve-ends.ts'
+import { resolveEndpoints } from '../../../server/src/analyzers/network-policy/explain/resolve-ends.ts'
 import { suggestConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
-import { objectsOf } from '../../../server/src/analyzers/objects.ts'
-import { clusterOf, clusterPart } from '../../../server/src/cluster/cluster.ts'
+import { objectsOfDocument } from '../../../server/src/analyzers/objects.ts'
+import { buildManifestCluster, clusterPartOfObjects } from '../../../server/src/cluster/cluster.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
@@ -22,7 +22,9 @@ const TEXT = [
   '{ apiVersion: v1, kind: Pod, metadata: { name: tools, namespace: shop, labels: { of: tools, tier: ops } } }',
   '{ apiVersion: v1, kind: Service, metadata: { name: data, namespace: shop }, spec: { clusterIP: 10.96.0.9, selector: { of: db }, ports: [{ port: 80 }] } }',
 ].join('\n---\n')
-const cluster = clusterOf(parseStream(TEXT).documents.map(at => clusterPart(objectsOf('a.yaml', at))))
+const cluster = buildManifestCluster(
+  parseStream(TEXT).documents.map(at => clusterPartOfObjects(objectsOfDocument('a.yaml', at))),
+)
 
 function anyEnd(text: string) {
   const parsed = parseRequest(`${text} -> 192.0.2.1 TCP 1`)
@@ -30,7 +32,7 @@ function anyEnd(text: string) {
   assert(request && 'from' in request, text)
   const [suggestion] = suggestConnections(request, cluster, [])
   assert(suggestion)
-  return endpointsOf({ ...suggestion.connection, protocol: 'TCP', port: 1 }, cluster).from
+  return resolveEndpoints({ ...suggestion.connection, protocol: 'TCP', port: 1 }, cluster).from
 }
 
 function end(text: string) {

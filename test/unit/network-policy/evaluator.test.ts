@@ -3,11 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import {
-  differenceOf,
   includesPort,
-  intersectionOf,
-  reasonsAt,
-  unionOf,
+  intersectPorts,
+  reasonsAtPort,
+  subtractPorts,
+  unionOfPorts,
 } from '../../../server/src/analyzers/network-policy/evaluate/port-set.ts'
 import { PROTOCOLS } from '../../../server/src/analyzers/port-ranges.ts'
 
@@ -42,12 +42,12 @@ it('Union, intersection and difference of port sets are right for each port, wit
   const ports = PROTOCOLS.flatMap(protocol => [1, 2, 3, 79, 80, 81, 82, 65535].map(port => ({ protocol, port })))
   fc.assert(
     fc.property(fc.array(range), fc.array(range), (first, second) => {
-      const [a, b] = [unionOf(first), unionOf(second)]
+      const [a, b] = [unionOfPorts(first), unionOfPorts(second)]
       for (const port of ports) {
-        const [inA, inB] = [reasonsAt(a, port), reasonsAt(b, port)]
-        assert.deepEqual(inA, [...new Set(reasonsAt(first, port))])
-        assert.deepEqual(reasonsAt(intersectionOf(a, b), port), inA.length && inB.length ? [...inA, ...inB] : [])
-        assert.deepEqual(reasonsAt(differenceOf(a, b), port), inB.length ? [] : inA)
+        const [inA, inB] = [reasonsAtPort(a, port), reasonsAtPort(b, port)]
+        assert.deepEqual(inA, [...new Set(reasonsAtPort(first, port))])
+        assert.deepEqual(reasonsAtPort(intersectPorts(a, b), port), inA.length && inB.length ? [...inA, ...inB] : [])
+        assert.deepEqual(reasonsAtPort(subtractPorts(a, b), port), inB.length ? [] : inA)
         assert(a.filter(one => includesPort(one, port)).length <= 1)
       }
     }),

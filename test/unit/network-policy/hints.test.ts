@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
+import { findInlayHints } from '../../../server/src/features/editor/inlay-hints.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const HEAD = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: web, namespace: shop }\n'
@@ -9,7 +9,7 @@ const HEAD = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {
 /** The text with its hints in it, each as ‹label›. */
 function hinted(text: string, from = 0, to = 10_000): string {
   const range = { start: { line: from, character: 0 }, end: { line: to, character: 0 } }
-  const hints = runSync(inlayHintsOf('file:///policy.yaml', parseStream(text), range))
+  const hints = runSync(findInlayHints('file:///policy.yaml', parseStream(text), range))
   const lines = text.split('\n').map((line, at) => {
     const own = hints
       .filter(({ position }) => position.line === at)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { lensPlacesOf } from '../../../server/src/features/editor/code-lens.ts'
+import { findLensPlaces } from '../../../server/src/features/editor/code-lens.ts'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
 import { asServed, check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
@@ -21,7 +21,7 @@ test.each([
   ['networking.k8s.aws/v1alpha1', 'ClusterNetworkPolicy', 0],
   ['projectcalico.org/v3', 'NetworkPolicy', 0],
 ])('%s %s has %i lenses', (apiVersion, kind, count) => {
-  assert.equal(lensPlacesOf(URI, parseStream(header(apiVersion, kind))).length, count)
+  assert.equal(findLensPlaces(URI, parseStream(header(apiVersion, kind))).length, count)
 })
 
 const CILIUM = `${header('cilium.io/v2', 'CiliumNetworkPolicy')}spec:

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { ruleAllows } from '../../../server/src/analyzers/rbac/evaluate/match.ts'
+import { roleRuleAllows } from '../../../server/src/analyzers/rbac/evaluate/match.ts'
 import type { PolicyRule } from '../../../server/src/analyzers/rbac/model.ts'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { type ApiRequest, check } from '../../../server/src/index.ts'
@@ -56,7 +56,7 @@ const REQUESTS: readonly ApiRequest[] = [
 
 function allowed(text: string): ApiRequest[] {
   const own = rulesOf(text)
-  return REQUESTS.filter(request => own.some(rule => ruleAllows(rule, normalizeRequest(request)) === true))
+  return REQUESTS.filter(request => own.some(rule => roleRuleAllows(rule, normalizeRequest(request)) === true))
 }
 
 const rulesOf = (text: string): PolicyRule[] =>

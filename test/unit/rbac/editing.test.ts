@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { completionsAt } from '../../../server/src/features/editor/completion.ts'
+import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
-import { symbolsOf } from '../../../server/src/features/editor/symbols.ts'
-import { requestLine } from '../../../server/src/request/request-line.ts'
+import { listDocumentSymbols } from '../../../server/src/features/editor/symbols.ts'
+import { formatRequestLine } from '../../../server/src/request/request-line.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
@@ -151,7 +151,7 @@ describe('In roles and bindings', () => {
   for (const { of, text: marked, first } of completions) {
     it(`completion offers ${of}`, () => {
       const { text, position } = cursorIn(marked)
-      const found = completionsAt(URI, parseStream(text), position, around(text))
+      const found = completeAtPosition(URI, parseStream(text), position, around(text))
       assert.deepEqual(
         found.slice(0, first.length).map(({ label }) => label),
         first,
@@ -160,7 +160,10 @@ describe('In roles and bindings', () => {
   }
 
   it('the outline lists rules, the role and the subjects', () => {
-    const names = symbolsOf(URI, parseStream(OTHERS)).map(({ name, children }) => [name, children.map(one => one.name)])
+    const names = listDocumentSymbols(URI, parseStream(OTHERS)).map(({ name, children }) => [
+      name,
+      children.map(one => one.name),
+    ])
     assert.deepEqual(names, [
       [
         'Role reader',
@@ -179,7 +182,7 @@ describe('In roles and bindings', () => {
     assert.ok(first)
     const { object, analyzer } = first
     assert.deepEqual(
-      analyzer.editing.examples(object, context).map(request => 'verb' in request && requestLine(request)),
+      analyzer.editing.examples(object, context).map(request => 'verb' in request && formatRequestLine(request)),
       ['get pods example -n shop --as system:serviceaccount:shop:web'],
     )
   })

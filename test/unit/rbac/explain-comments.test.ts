@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
-import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
+import { findInlayHints } from '../../../server/src/features/editor/inlay-hints.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { snapshotOf } from '../../snapshot.ts'
 
@@ -62,7 +62,9 @@ function answers(text: string): string[] {
     parseStream(one).documents.map(document => ({ uri, document })),
   )
   const range = { start: { line: 0, character: 0 }, end: { line: 100, character: 0 } }
-  const hints = runSync(inlayHintsOf('file:///own.yaml', parseStream(text), range, { snapshot: snapshotOf(documents) }))
+  const hints = runSync(
+    findInlayHints('file:///own.yaml', parseStream(text), range, { snapshot: snapshotOf(documents) }),
+  )
   return hints.map(({ label }) => label)
 }
 
@@ -139,7 +141,7 @@ roleRef: {kind: ClusterRole, name: cluster-admin}
 subjects: [{kind: User, name: vera}]
 `)
   const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } }
-  const label = (namespace: string) => runSync(inlayHintsOf('file:///a.yaml', stream, range, { namespace }))[0]?.label
+  const label = (namespace: string) => runSync(findInlayHints('file:///a.yaml', stream, range, { namespace }))[0]?.label
   assert.match(label('shop') ?? '', /^→ allowed/)
   assert.equal(label('ops'), '→ denied')
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { roleExample, ruleExample } from '../../../server/src/analyzers/access-lists/examples.ts'
+import { roleExample, roleRuleExample } from '../../../server/src/analyzers/access-lists/examples.ts'
 import { check, explain, whoMay } from '../../../server/src/index.ts'
 
 const BINDING = `---
@@ -11,7 +11,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: shop-ope
 subjects: [{kind: User, name: alice, apiGroup: rbac.authorization.k8s.io}]
 `
 
-const roleWith = (resources: string, verbs: string) => roleExample([ruleExample('[""]', resources, verbs)])
+const roleWith = (resources: string, verbs: string) => roleExample([roleRuleExample('[""]', resources, verbs)])
 const both = roleWith('[pods, pods/exec]', '[get, list, create]')
 
 const examples: [title: string, role: string][] = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { editText } from '../../../server/src/features/fix/apply-fixes.ts'
+import { createEditedText } from '../../../server/src/features/fix/apply-fixes.ts'
 import type { Fix, Problem } from '../../../server/src/index.ts'
 import { check } from '../../../server/src/index.ts'
 
@@ -66,7 +66,7 @@ function hasCode({ rule, message }: Problem, code: string): boolean {
 const checked = (text: string): Problem[] => check([{ uri: 'roles.yaml', text }])
 
 function applyFix(text: string, { edits }: Fix): string {
-  const edited = editText(text)
+  const edited = createEditedText(text)
   edited.add(edits)
   return edited.result()
 }

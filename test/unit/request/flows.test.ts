@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { parseRequest } from '../../../server/src/index.ts'
-import { flowsIn } from '../../../server/src/request/flow/parse.ts'
-import { requestTitle } from '../../../server/src/request/format-request.ts'
+import { readHubbleFlows } from '../../../server/src/request/flow/parse.ts'
+import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
 
 function read(text: string): string {
   const parsed = parseRequest(text)
   if ('problem' in parsed) return parsed.problem.message
   return parsed.requests
-    .map(request => requestTitle(request) + ('from' in request && request.wasDenied ? ' denied' : ''))
+    .map(request => formatRequestTitle(request) + ('from' in request && request.wasDenied ? ' denied' : ''))
     .join('; ')
 }
 
@@ -55,7 +55,7 @@ test.each([
   'SELECT * FROM carts WHERE a <> b',
   'proxy 10.0.0.1:4312 -> 10.0.0.2:80 closed',
   '{"verb": "get", "path": "/a:1 -> b:2 DROPPED"}',
-])('%s is not a flow', text => assert.deepEqual(flowsIn(text), []))
+])('%s is not a flow', text => assert.deepEqual(readHubbleFlows(text), []))
 
 const FLOW = {
   verdict: 'DROPPED',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { requestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const LINES = [
@@ -13,6 +13,6 @@ for (const line of LINES) {
   it(`the connection ${line} reads as it is written`, () => {
     const parsed = parseRequest(line)
     assert('requests' in parsed)
-    assert.deepEqual(parsed.requests.map(requestTitle), [line])
+    assert.deepEqual(parsed.requests.map(formatRequestTitle), [line])
   })
 }

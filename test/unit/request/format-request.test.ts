@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
-import { formatRequest, requestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequest, formatRequestTitle } from '../../../server/src/request/format-request.ts'
 
 const alice = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 const rows: [request: ApiRequest, sentence: string][] = [
@@ -41,6 +41,6 @@ for (const [request, sentence] of rows) {
 }
 
 test('a title has a dot before the user', () => {
-  assert.equal(requestTitle({ ...alice, verb: 'get', path: '/healthz' }), 'get /healthz · alice (dev)')
-  assert.equal(requestTitle({ user: null, verb: 'get', path: '/healthz' }), 'get /healthz · no user')
+  assert.equal(formatRequestTitle({ ...alice, verb: 'get', path: '/healthz' }), 'get /healthz · alice (dev)')
+  assert.equal(formatRequestTitle({ user: null, verb: 'get', path: '/healthz' }), 'get /healthz · no user')
 })

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { ApiRequest, Request } from '../../../server/src/api/request.ts'
-import { resourceIn } from '../../../server/src/kubernetes/resources.ts'
+import { findResourceInGroup } from '../../../server/src/kubernetes/resources.ts'
 import { resourceVerbs } from '../../../server/src/kubernetes/well-known.ts'
 import { COMMANDS, type StepsByType } from '../../../server/src/request/kubectl/commands.ts'
-import { flagsOf } from '../../../server/src/request/kubectl/flags.ts'
+import { flagsOfKubectlCommand } from '../../../server/src/request/kubectl/flags.ts'
 import type { FileObject } from '../../../server/src/request/kubectl/objects.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { resourceNamed } from '../../../server/src/request/resource-words.ts'
+import { resolveResourceName } from '../../../server/src/request/resource-words.ts'
 import table from '../../cases/requests/kubectl.json' with { type: 'json' }
 
 type Field = 'apiGroup' | 'resource' | 'subresource' | 'namespace' | 'name'
@@ -90,7 +90,7 @@ for (const [words, command] of Object.entries(COMMANDS)) {
     const types = all.flatMap(byType => (typeof byType === 'string' ? [] : Object.keys(byType).join(' ').split(' ')))
     for (const type of [...types, of ?? '']) assert(type === '' || verbsOf(type), type)
     for (const flag of Object.keys({ ...instead, ...also })) {
-      assert(flagsOf(words).has(flag.split('=')[0] ?? ''), flag)
+      assert(flagsOfKubectlCommand(words).has(flag.split('=')[0] ?? ''), flag)
     }
   })
 }
@@ -98,8 +98,8 @@ for (const [words, command] of Object.entries(COMMANDS)) {
 /** The verbs of "deployments.apps" or "pods/log"; undefined if the plural, the group or the subresource is wrong. */
 function verbsOf(what: string): readonly string[] | undefined {
   const [type = '', subresource] = what.split('/')
-  const { apiGroup, resource }: Pick<ApiRequest, 'apiGroup' | 'resource'> = resourceNamed(type)
-  const known = resourceIn(apiGroup ?? '', resource ?? '')
+  const { apiGroup, resource }: Pick<ApiRequest, 'apiGroup' | 'resource'> = resolveResourceName(type)
+  const known = findResourceInGroup(apiGroup ?? '', resource ?? '')
   if (!known || known.resource + (known.group && `.${known.group}`) !== type) return undefined
   return subresource === undefined ? known.verbs : known.subresources.get(subresource)?.verbs
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { KNOWN_VERSIONS } from '../../../server/src/kubernetes/version.ts'
-import { requestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const lines: [line: string, request: unknown][] = [
@@ -23,7 +23,7 @@ for (const [line, request] of lines) {
 for (const [line] of lines) {
   test(`the title of "${line}" is read as the same mount`, () => {
     const { requests: [mount] = [] } = parseRequest(line) as { requests: [never] }
-    assert.deepEqual(parseRequest(requestTitle(mount ?? assert.fail())), { requests: [mount] })
+    assert.deepEqual(parseRequest(formatRequestTitle(mount ?? assert.fail())), { requests: [mount] })
   })
 }
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { requestTitle } from '../../../server/src/request/format-request.ts'
+import { formatRequestTitle } from '../../../server/src/request/format-request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { requestFilesOf } from '../../../server/src/workspace/request-files.ts'
+import { getRequestFiles } from '../../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
 
@@ -17,11 +17,11 @@ const text = [
   workload('name: probe, namespace: ops', 'api:8080', 'data'),
   workload('name: job', 'db.data.svc.cluster.local', 'cache'),
 ].join('---\n')
-const files = requestFilesOf(createSnapshot([fileOfText({ uri: 'a.yaml', text })], {}))
+const files = getRequestFiles(createSnapshot([fileOfText({ uri: 'a.yaml', text })], {}))
 
 function read(error: string): string {
   const parsed = parseRequest(error, files)
-  return 'problem' in parsed ? parsed.problem.message : parsed.requests.map(requestTitle).join('; ')
+  return 'problem' in parsed ? parsed.problem.message : parsed.requests.map(formatRequestTitle).join('; ')
 }
 
 const ERRORS = [

@@ -5,7 +5,7 @@ import { test } from 'vitest'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { requestLine } from '../../../server/src/request/request-line.ts'
+import { formatRequestLine } from '../../../server/src/request/request-line.ts'
 
 const dev = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 const rows: [request: ApiRequest, line: string][] = [
@@ -51,11 +51,11 @@ const rows: [request: ApiRequest, line: string][] = [
   ],
 ]
 for (const [request, line] of rows) {
-  test(`a request is written as ${line}`, () => assert.equal(requestLine(request), line))
+  test(`a request is written as ${line}`, () => assert.equal(formatRequestLine(request), line))
 }
 
 function readBack(request: ApiRequest): void {
-  const line = requestLine(request)
+  const line = formatRequestLine(request)
   const parsed = parseRequest(line)
   assert('requests' in parsed, `${line}: ${JSON.stringify(parsed)}`)
   const [read, ...more] = parsed.requests

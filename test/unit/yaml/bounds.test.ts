@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
-import { toValue } from '../../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
 
 const message = (text: string): string | undefined => parseDocument(text).problems[0]?.message
 
@@ -14,7 +14,7 @@ test('as many levels as go-yaml takes are read', () => {
   const flow = parseDocument('['.repeat(DEEP) + ']'.repeat(DEEP))
   const block = parseDocument(`${'- '.repeat(DEEP)}a`)
   assert.deepEqual([flow.problems, block.problems], [[], []])
-  assert.ok(Array.isArray(toValue(flow.root)) && Array.isArray(toValue(block.root)))
+  assert.ok(Array.isArray(nodeToValue(flow.root)) && Array.isArray(nodeToValue(block.root)))
 })
 
 test('more levels are rejected, and read up to the limit', () => {
@@ -37,13 +37,13 @@ test('aliases that multiply are rejected like by go-yaml', () => {
 
 test('merges that multiply come to an end', () => {
   const bomb = `a0: &a0 {x: 1}\n${lines(60, i => `a${i + 1}: &a${i + 1} {<<: [*a${i}, *a${i}], k${i}: 1}\n`)}`
-  assert.ok(toValue(parseDocument(bomb).root))
+  assert.ok(nodeToValue(parseDocument(bomb).root))
 })
 
 test('an anchor inside itself is rejected, and its alias has no value', () => {
   const { root, problems } = parseDocument('a: &a [*a]\n')
   assert.equal(problems[0]?.message, "anchor 'a' value contains itself")
-  assert.deepEqual(toValue(root), { a: [null] })
+  assert.deepEqual(nodeToValue(root), { a: [null] })
 })
 
 test('a faulty text of many lines has a bounded number of problems', () => {

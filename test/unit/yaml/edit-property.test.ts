@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import type { Change, Json } from '../../../server/src/yaml/change.ts'
-import { applyEdits, editsFor } from '../../../server/src/yaml/edit.ts'
+import { applyEdits, editsForChanges } from '../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import type { Path } from '../../../server/src/yaml/path.ts'
-import { toValue } from '../../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
 import { runsOf } from '../../amount.ts'
 import { drawChange, isBelow, touchedBy } from './edit/changes.ts'
 import { changed } from './edit/model.ts'
@@ -23,7 +23,7 @@ function read(text: string, format: Written['format']) {
 
 /** The text after the plan; undefined when the plan has no edits. */
 function carriedOut({ text, format }: Written, plan: readonly Change[]): string | undefined {
-  const edits = editsFor(read(text, format), plan)
+  const edits = editsForChanges(read(text, format), plan)
   edits.reduce((end, { span }) => {
     assert.ok(span.start >= end && span.end >= span.start, 'edits come in order and do not overlap')
     return span.end
@@ -31,7 +31,7 @@ function carriedOut({ text, format }: Written, plan: readonly Change[]): string 
   return edits.length > 0 ? applyEdits(text, edits) : undefined
 }
 
-const readValue = (text: string, format: Written['format']) => toValue(read(text, format).root)
+const readValue = (text: string, format: Written['format']) => nodeToValue(read(text, format).root)
 
 function write(draw: fc.GeneratorValue, value: Json, commented: boolean): Written {
   return draw(fc.nat, 4) === 0 ? writeJson(draw, value) : writeYaml(draw, value, commented)

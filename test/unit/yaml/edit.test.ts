@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { applyEdits, editsFor } from '../../../server/src/yaml/edit.ts'
+import { applyEdits, editsForChanges } from '../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { append, insert } from './edit/cases/add.ts'
 import { anchors } from './edit/cases/anchors.ts'
@@ -32,7 +32,7 @@ for (const [name, cases] of Object.entries(tables)) {
   describe(name, () => {
     for (const { it: title, before, changes, after, format, templates: placeholders } of cases) {
       it(title, () => {
-        const edits = editsFor(parseDocument(before, { format, templates: placeholders }), changes)
+        const edits = editsForChanges(parseDocument(before, { format, templates: placeholders }), changes)
         if (after === undefined) assert.deepEqual(edits, [])
         else assert.equal(applyEdits(before, edits), after)
       })

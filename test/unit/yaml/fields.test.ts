@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { fieldsOf } from '../../../server/src/yaml/fields.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import type { MappingNode } from '../../../server/src/yaml/tree.ts'
-import { toValue } from '../../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
 
 function mapping(text: string): MappingNode {
   const { root } = parseDocument(text)
@@ -31,7 +31,7 @@ test('a merge brings in fields, overrides those above it and is overridden by th
   const m = fieldsOf(root).get('m')?.value
   assert.ok(m?.type === 'mapping')
   const { all, duplicates } = fieldsOf(m)
-  assert.deepEqual(toValue(m), { a: 1, b: 2, c: 1 })
+  assert.deepEqual(nodeToValue(m), { a: 1, b: 2, c: 1 })
   assert.deepEqual(
     all.map(({ key, merged }) => [key, merged]),
     [
@@ -50,7 +50,7 @@ test('a merge brings in fields, overrides those above it and is overridden by th
 })
 
 test('of a list of merged mappings the first wins', () => {
-  assert.deepEqual(toValue(parseDocument('- &a {k: 1}\n- &b {k: 2, l: 2}\n- <<: [*a, *b]\n').root), [
+  assert.deepEqual(nodeToValue(parseDocument('- &a {k: 1}\n- &b {k: 2, l: 2}\n- <<: [*a, *b]\n').root), [
     { k: 1 },
     { k: 2, l: 2 },
     { k: 1, l: 2 },
@@ -58,12 +58,12 @@ test('of a list of merged mappings the first wins', () => {
 })
 
 test('a key named __proto__ is a key', () => {
-  const value = toValue(mapping('__proto__: {a: 1}\n')) as object
+  const value = nodeToValue(mapping('__proto__: {a: 1}\n')) as object
   assert.deepEqual(Object.keys(value), ['__proto__'])
   assert.equal(Object.getPrototypeOf(value), Object.prototype)
 })
 
 test('what aliases share is one object', () => {
-  const [first, second] = toValue(parseDocument('- &a {b: 1}\n- *a\n').root) as [object, object]
+  const [first, second] = nodeToValue(parseDocument('- &a {b: 1}\n- *a\n').root) as [object, object]
   assert.equal(first, second)
 })

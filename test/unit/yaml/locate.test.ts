@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { nodeAt, pathAt, spanOf } from '../../../server/src/yaml/locate.ts'
+import { nodeAt, pathAt, spanOfPlace } from '../../../server/src/yaml/locate.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { atEntry, atKey, atValue, type Path, type Place } from '../../../server/src/yaml/path.ts'
-import { toValue } from '../../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
 
 const TEXT = 'base: &base\n  level: None\nrules:\n  - users: [a, b]\n    empty:\n  - <<: *base\n    yes: 1\n  - *base\n'
 const { root } = parseDocument(TEXT)
@@ -27,19 +27,19 @@ const spans: { place: Place; covers: string }[] = [
 
 for (const { place, covers } of spans) {
   test(`the ${place.part} of ${place.path.join('.')} covers ${JSON.stringify(covers.slice(0, 20))}`, () => {
-    const { start, end } = spanOf(root, place)
+    const { start, end } = spanOfPlace(root, place)
     assert.equal(TEXT.slice(start, end), covers)
   })
 }
 
 test('nodes are found through aliases and merges', () => {
-  assert.equal(toValue(nodeAt(root, ['rules', 2, 'level'])), 'None')
-  assert.equal(toValue(nodeAt(root, ['rules', 1, 'level'])), 'None')
+  assert.equal(nodeToValue(nodeAt(root, ['rules', 2, 'level'])), 'None')
+  assert.equal(nodeToValue(nodeAt(root, ['rules', 1, 'level'])), 'None')
   assert.equal(nodeAt(root, ['rules', 9, 'level']), undefined)
 })
 
 test('a document without a root has a span for every place', () => {
-  assert.deepEqual(spanOf(undefined, atKey(['a', 0])), { start: 0, end: 0 })
+  assert.deepEqual(spanOfPlace(undefined, atKey(['a', 0])), { start: 0, end: 0 })
 })
 
 const paths: { at: string; path: Path }[] = [

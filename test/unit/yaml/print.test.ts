@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import type { Json } from '../../../server/src/yaml/change.ts'
-import { newDocumentAfter } from '../../../server/src/yaml/edit/new-document.ts'
+import { addDocumentAfter } from '../../../server/src/yaml/edit/new-document.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
-import { toValue } from '../../../server/src/yaml/value.ts'
+import { nodeToValue } from '../../../server/src/yaml/value.ts'
 
 const printedAfter = (text: string, object: { [key: string]: Json }): string =>
-  newDocumentAfter(parseDocument(text), object)[0]?.newText.replace('---\n', '') ?? ''
+  addDocumentAfter(parseDocument(text), object)[0]?.newText.replace('---\n', '') ?? ''
 
 const MISREAD = ['no', 'y', 'On', '~', '0b1', '0o17', '017', '1_000', '1:30', '2001-01-01', '1e3', '<<', '=', '*', '']
 const PIECES = [...MISREAD, 'a', ' ', '\n', '\t', '"', "'", ':', '#', ',', '?', '-', '---', '\u0085', '\u2028', '\\']
@@ -20,7 +20,7 @@ test('go-yaml reads the strings of a new object as they were', () => {
       const object = { value: text, list: [text], labels: { [`k${text}`]: text, no: text } }
       const { root, problems } = parseDocument(printedAfter(style, object))
       assert.deepEqual(problems, [])
-      assert.equal(JSON.stringify(root && toValue(root)), JSON.stringify(object))
+      assert.equal(JSON.stringify(root && nodeToValue(root)), JSON.stringify(object))
     }),
     { numRuns: 3_000 },
   )

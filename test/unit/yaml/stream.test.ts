@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { rangeOf } from '../../../server/src/yaml/lines.ts'
+import { rangeOfSpan } from '../../../server/src/yaml/lines.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { runsOf } from '../../amount.ts'
 import { editStream, streamText } from '../../stream.ts'
@@ -82,7 +82,7 @@ test('a document knows its index, offset and line', () => {
 test('a span becomes a range of the whole text', () => {
   const second = parseStream('a: 1\n---\nbc: de\n').documents[1]
   assert.ok(second?.document.root)
-  assert.deepEqual(rangeOf(second, second.document.root), {
+  assert.deepEqual(rangeOfSpan(second, second.document.root), {
     start: { line: 2, character: 0 },
     end: { line: 2, character: 6 },
   })

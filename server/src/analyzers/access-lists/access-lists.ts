@@ -7,7 +7,7 @@ import type { GroupResource } from '../../kubernetes/resource-table.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
-import { type Check, type CheckDefinition, defineCheck, type Memo, memoFor } from '../rule.ts'
+import { type Check, type CheckDefinition, createRuleMemo, defineCheck, type Memo } from '../rule.ts'
 import type { IdentityList, Suggestion } from './identities.ts'
 
 /**
@@ -82,12 +82,12 @@ export interface CorrectedResource {
   to: GroupResource
 }
 
-export function accessLists<List extends ResourceList>(
+export function createAccessLists<List extends ResourceList>(
   given: Omit<AccessLists<List>, 'memo'>,
   minor: Minor,
 ): AccessLists<List> {
   const lists: AccessLists<List> = { ...given, memo: work => memo(work) }
-  const memo = memoFor(lists, minor)
+  const memo = createRuleMemo(lists, minor)
   return lists
 }
 
@@ -115,7 +115,7 @@ export const defineListCheck =
   }
 
 /** "pods" for "pods/log". */
-export const plainName = (item: string): string => item.split('/', 1)[0] ?? ''
+export const withoutSubresource = (item: string): string => item.split('/', 1)[0] ?? ''
 
 /** "log" for "pods/log". */
-export const subresourceOf = (item: string): string => item.slice(plainName(item).length + 1)
+export const subresourceOf = (item: string): string => item.slice(withoutSubresource(item).length + 1)

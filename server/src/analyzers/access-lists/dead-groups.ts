@@ -1,8 +1,8 @@
-import { groupAbsence, groupFault, nearestGroup } from '../../kubernetes/api-groups.ts'
+import { findGroupAbsence, findGroupFault, nearestGroup } from '../../kubernetes/api-groups.ts'
 import { isDns1123Subdomain } from '../../kubernetes/names.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import type { Minor } from '../../kubernetes/version.ts'
-import { groupWithoutResources } from '../../kubernetes/well-known.ts'
+import { describeRequestlessGroup } from '../../kubernetes/well-known.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { AccessLists, ResourceList } from './access-lists.ts'
 
@@ -17,7 +17,7 @@ export interface DeadGroup<List extends ResourceList = ResourceList> {
   isListed: boolean
 }
 
-export const deadGroups = <List extends ResourceList>({ resources }: AccessLists<List>): DeadGroup<List>[] =>
+export const findDeadGroups = <List extends ResourceList>({ resources }: AccessLists<List>): DeadGroup<List>[] =>
   resources.flatMap(list => {
     const listed = new Set(list.groups)
     return list.groups.flatMap((group, index) => {
@@ -28,20 +28,20 @@ export const deadGroups = <List extends ResourceList>({ resources }: AccessLists
   })
 
 /** The groups that have resources in this minor version, as far as is known. */
-export const servedGroups = (
+export const servedGroupsOfList = (
   { groups, resources }: Pick<ResourceList, 'groups' | 'resources'>,
   minor: Minor,
-): string[] => groups.filter(group => !faultOf(group, resources) && !groupAbsence(group, minor))
+): string[] => groups.filter(group => !faultOf(group, resources) && !findGroupAbsence(group, minor))
 
 /** The groups that are probably meant by those that cannot exist. */
-export const intendedGroups = ({ groups, resources }: Pick<ResourceList, 'groups' | 'resources'>): string[] =>
+export const suggestIntendedGroups = ({ groups, resources }: Pick<ResourceList, 'groups' | 'resources'>): string[] =>
   groups.flatMap(group => faultOf(group, resources)?.suggestion ?? [])
 
 function faultOf(group: string, resources: readonly string[]): Pick<DeadGroup, 'why' | 'suggestion'> | undefined {
   if (group === '' || group === '*') return undefined
-  if (groupWithoutResources(group) !== undefined) return { why: 'without-resources', suggestion: undefined }
+  if (describeRequestlessGroup(group) !== undefined) return { why: 'without-resources', suggestion: undefined }
   if (isDns1123Subdomain(group)) {
-    const fault = groupFault(group, resources)
+    const fault = findGroupFault(group, resources)
     return fault && { why: fault.fault, suggestion: likely(group, fault.suggestion) }
   }
   if (group.includes('*')) return { why: 'pattern', suggestion: undefined }
@@ -60,7 +60,7 @@ function likely(group: string, suggestion: string | undefined): string | undefin
       : undefined
 }
 
-export function groupFixes({ list, index, group, suggestion, isListed }: DeadGroup): FixPlan[] {
+export function deadGroupFixes({ list, index, group, suggestion, isListed }: DeadGroup): FixPlan[] {
   const path = list.groupPath(index)
   if (isListed) return [{ title: `Remove "${group}" (no effect)`, preferred: true, changes: [{ op: 'remove', path }] }]
   if (suggestion === undefined) return []

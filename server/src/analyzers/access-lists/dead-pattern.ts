@@ -8,7 +8,7 @@ export interface DeadPattern {
 }
 
 /** `live` is the form of the patterns that can match. */
-export function deadPattern(pattern: string, live: RegExp): DeadPattern | undefined {
+export function diagnoseDeadPattern(pattern: string, live: RegExp): DeadPattern | undefined {
   const isLive = (text: string): boolean => live.test(text)
   if (isLive(pattern)) return undefined
   const text = pattern.trim()

@@ -11,7 +11,7 @@ ${items}`
 }
 
 /** A rule for resources; the lists are flow sequences. */
-export const ruleExample = (apiGroups: string, resources: string, verbs: string, resourceNames = ''): string =>
+export const roleRuleExample = (apiGroups: string, resources: string, verbs: string, resourceNames = ''): string =>
   [
     `apiGroups: ${apiGroups}`,
     `resources: ${resources}`,
@@ -44,16 +44,16 @@ const logsPatchBodies = (rule: string): boolean =>
   rule.includes('level: Request') && !/verbs:(?!.*patch)|nonRes/.test(rule)
 
 /** An audit policy for a rule's page; each of `rules` is the YAML of one rule, without the dash on its first line. */
-export const policyExample = (...rules: string[]): string => `apiVersion: audit.k8s.io/v1
+export const auditPolicyExample = (...rules: string[]): string => `apiVersion: audit.k8s.io/v1
 kind: Policy
 ${rules.some(logsPatchBodies) ? '' : 'omitStages: [RequestReceived]\n'}rules:
 ${rules.map(rule => `  - ${rule.replaceAll('\n', '\n    ')}\n`).join('')}`
 
 /** A policy with a rule for these entries of `resources`, and a last rule for everything else. */
-export function entryExample(
+export function auditResourcesExample(
   entries: readonly string[],
   { level = 'RequestResponse', last = 'Metadata' } = {},
 ): string {
   const items = entries.map(entry => `\n  - ${entry.replaceAll('\n', '\n    ')}`).join('')
-  return policyExample(`level: ${level}\nresources:${items}`, `level: ${last}`)
+  return auditPolicyExample(`level: ${level}\nresources:${items}`, `level: ${last}`)
 }

@@ -1,11 +1,11 @@
 import { memoize } from '../../base/memoize.ts'
-import { groupAbsence } from '../../kubernetes/api-groups.ts'
-import { type ResourceFault, resourceFault } from '../../kubernetes/resource-fault.ts'
-import { resourceIn } from '../../kubernetes/resources.ts'
+import { findGroupAbsence } from '../../kubernetes/api-groups.ts'
+import { findResourceFault, type ResourceFault } from '../../kubernetes/resource-fault.ts'
+import { findResourceInGroup } from '../../kubernetes/resources.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { type AccessLists, plainName, type ResourceList } from './access-lists.ts'
-import { intendedGroups, servedGroups } from './dead-groups.ts'
+import { type AccessLists, type ResourceList, withoutSubresource } from './access-lists.ts'
+import { servedGroupsOfList, suggestIntendedGroups } from './dead-groups.ts'
 
 /** An item of `resources` that no group of its list has, and why. */
 export interface FaultyItem<List extends ResourceList = ResourceList, Fault = ResourceFault> {
@@ -31,17 +31,17 @@ const TELLING: readonly ResourceFaultType[] = [
  * Only items that are wrong themselves. Wrong groups and patterns have their own checks. Without a group that exists, the
  * items are those of the intended one, so that all mistakes of an entry are reported at once.
  */
-export function faultyItems<List extends ResourceList>(
+export function findFaultyResources<List extends ResourceList>(
   { resources, live }: AccessLists<List>,
   minor: Minor,
 ): FaultyItem<List>[] {
-  const faultsIn = memoize((group: string) => memoize((item: string) => resourceFault(group, item, minor)))
+  const faultsIn = memoize((group: string) => memoize((item: string) => findResourceFault(group, item, minor)))
   return resources.flatMap(list => {
-    const served = servedGroups(list, minor)
-    const groups = (served.length > 0 ? served : intendedGroups(list)).map(faultsIn)
+    const served = servedGroupsOfList(list, minor)
+    const groups = (served.length > 0 ? served : suggestIntendedGroups(list)).map(faultsIn)
     if (groups.length === 0) return []
     return list.resources.flatMap((item, index) => {
-      if (hasPlaceholder(item) || !live.test(item) || list.reported?.has(plainName(item))) return []
+      if (hasPlaceholder(item) || !live.test(item) || list.reported?.has(withoutSubresource(item))) return []
       const fault = isOfRemovedGroup(list, item, minor) ? undefined : faultOf(item, groups)
       const isOfGroup = served.length === 0 && fault?.fault === 'wrong-group'
       return fault && !isOfGroup ? [{ list, index, item, fault }] : []
@@ -62,7 +62,7 @@ function faultOf(item: string, groups: readonly ((item: string) => ResourceFault
 
 /** Whether a group of the list that is no longer served had the resource. */
 export const isOfRemovedGroup = ({ groups }: Pick<ResourceList, 'groups'>, item: string, minor: Minor): boolean =>
-  groups.some(group => groupAbsence(group, minor) && resourceIn(group, plainName(item)))
+  groups.some(group => findGroupAbsence(group, minor) && findResourceInGroup(group, withoutSubresource(item)))
 
 type ItemsOf<List extends ResourceList, K extends ResourceFaultType> = [
   FaultyItem<List, Extract<ResourceFault, { fault: K }>>,
@@ -70,7 +70,7 @@ type ItemsOf<List extends ResourceList, K extends ResourceFaultType> = [
 ]
 
 /** The items with one kind of mistake, grouped by list. */
-export function itemsByList<List extends ResourceList, K extends ResourceFaultType>(
+export function groupFaultsByList<List extends ResourceList, K extends ResourceFaultType>(
   items: readonly FaultyItem<List>[],
   cause: K,
 ): ItemsOf<List, K>[] {
@@ -91,7 +91,7 @@ export interface UnservedTime {
   instead: string
 }
 
-export function unservedTime(
+export function describeUnservedTime(
   { served, resource }: Extract<ResourceFault, { fault: 'not-served' }>,
   minor: Minor,
 ): UnservedTime {

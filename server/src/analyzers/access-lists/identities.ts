@@ -1,5 +1,5 @@
 import { isDns1123Label, isDns1123Subdomain } from '../../kubernetes/names.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { type WellKnownName, wellKnownGroups, wellKnownUsers } from '../../kubernetes/well-known.ts'
 
 /** The two lists of an audit rule that identify the user. In a binding, these are subjects of kind User and Group. */
@@ -30,8 +30,8 @@ const GROUP_FORM = /^system:(?:serviceaccounts:[^:]+|bootstrappers:.+)$/
 const USER_FORM = /^system:(?:node|bootstrap):[^:]+$/
 
 /** Recognizes an entry that matches no user or group, because it is misspelled or in the wrong list. */
-export function identityMistake(list: IdentityList, entry: string): IdentityMistake | undefined {
-  const pattern = entry.includes('*') ? groupOfPattern(entry) : undefined
+export function findIdentityMistake(list: IdentityList, entry: string): IdentityMistake | undefined {
+  const pattern = entry.includes('*') ? suggestGroupForPattern(entry) : undefined
   if (pattern !== undefined) return { why: 'misspelt', suggestion: group(pattern) }
   return list === 'users' ? mistakeInUsers(entry) : mistakeInGroups(entry)
 }
@@ -89,7 +89,7 @@ function accountParts(entry: string): string[] | undefined {
   return isAccountWord(first) && parts.length > 1 ? parts.slice(1) : undefined
 }
 
-const isAccountWord = (word: string): boolean => word === ACCOUNT || nearest(word, [ACCOUNT]) !== undefined
+const isAccountWord = (word: string): boolean => word === ACCOUNT || findNearestWord(word, [ACCOUNT]) !== undefined
 
 /** All accounts, or those of one namespace; an empty name is not a namespace. */
 const isNamespaces = (parts: readonly string[]): boolean =>
@@ -113,12 +113,12 @@ function misspelt(
 ): IdentityMistake | undefined {
   const name = entry.slice(SYSTEM.length)
   if (!entry.startsWith(SYSTEM) || names.has(name)) return undefined
-  const near = nearest(name, names)
+  const near = findNearestWord(name, names)
   return near === undefined ? undefined : { why: 'misspelt', suggestion: suggestion(SYSTEM + near) }
 }
 
 /** The group that a name with "*" was meant to match, in either list: neither supports wildcards. */
-export function groupOfPattern(pattern: string): string | undefined {
+export function suggestGroupForPattern(pattern: string): string | undefined {
   if (pattern === '*') return 'system:authenticated'
   if (/^system:serviceaccounts?:\*(?::\*)?$/.test(pattern)) return 'system:serviceaccounts'
   if (/^system:nodes?:\*$/.test(pattern)) return 'system:nodes'

@@ -7,5 +7,5 @@ export const NEVER_NAMED: readonly string[] = ['create', 'deletecollection']
 export const RARELY_NAMED: readonly string[] = ['list', 'watch']
 
 /** Without subresources, whose create requests have the object's name in their URL. */
-export const areOnlyObjects = (resources: readonly string[]): boolean =>
+export const hasOnlyPlainResources = (resources: readonly string[]): boolean =>
   !resources.some(item => /[/*]/.test(item) || hasPlaceholder(item))

@@ -1,15 +1,15 @@
 import { memoize } from '../../base/memoize.ts'
-import { type RequestInfo, requestInfo } from '../../kubernetes/request-info.ts'
+import { parseRequestInfo, type RequestInfo } from '../../kubernetes/request-info.ts'
 
 /** A star at the end makes the entry a prefix, which does not have to end at a slash. */
-export function pathMatches(url: string, path: string): boolean {
+export function urlPatternMatches(url: string, path: string): boolean {
   if (url === path) return true
-  const prefix = urlPrefix(url)
+  const prefix = urlPatternPrefix(url)
   return prefix !== undefined && path.startsWith(prefix)
 }
 
 /** The text before the star or stars at the end (strings.TrimRight); undefined without a star. */
-export function urlPrefix(url: string): string | undefined {
+export function urlPatternPrefix(url: string): string | undefined {
   if (!url.endsWith('*')) return undefined
   let end = url.length - 1
   while (end > 0 && url[end - 1] === '*') end--
@@ -28,8 +28,8 @@ export type UrlReach =
  * Checks the shortest path and a longer one with RequestInfo. All others are like one of the two, because the path of a
  * resource only gets longer.
  */
-export function urlReach(url: string): UrlReach {
-  const prefix = urlPrefix(url)
+export function computeUrlReach(url: string): UrlReach {
+  const prefix = urlPatternPrefix(url)
   const shortest = resourceAt(prefix ?? url)
   if (prefix === undefined) return shortest ? { kind: 'resources', info: shortest } : { kind: 'urls' }
   const below = resourceAt(`${prefix}x`)
@@ -38,7 +38,7 @@ export function urlReach(url: string): UrlReach {
 }
 
 /** The reach of the URLs in one policy, computed once for each. */
-export const urlReaches = (): ((url: string) => UrlReach) => memoize(urlReach)
+export const createUrlReachCache = (): ((url: string) => UrlReach) => memoize(computeUrlReach)
 
 /**
  * Of a path as the policy writes it: nothing in it is escaped. Only below /api and /apis are resources. A bare
@@ -47,7 +47,7 @@ export const urlReaches = (): ((url: string) => UrlReach) => memoize(urlReach)
 function resourceAt(path: string): RequestInfo | undefined {
   if (!path.includes('api')) return undefined
   const escaped = path.replaceAll('%', '%25').replaceAll('?', '%3F')
-  const exact = requestInfo('GET', escaped)
-  const info = 'error' in exact ? requestInfo('GET', `${escaped}/x`) : exact
+  const exact = parseRequestInfo('GET', escaped)
+  const info = 'error' in exact ? parseRequestInfo('GET', `${escaped}/x`) : exact
   return 'error' in info || !info.isResourceRequest ? undefined : info
 }

@@ -1,4 +1,4 @@
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { resourceVerbs, urlVerbs } from '../../kubernetes/well-known.ts'
 import type { RequestKind } from './access-lists.ts'
 
@@ -12,7 +12,7 @@ const VERBS: Readonly<Record<RequestKind, ReadonlySet<string>>> = {
 }
 
 /** Whether requests can have the verb, which is empty for HTTP methods without an API verb. */
-export const isSent = (verb: string, requests: RequestKind): boolean => verb === '' || VERBS[requests].has(verb)
+export const isRequestVerb = (verb: string, requests: RequestKind): boolean => verb === '' || VERBS[requests].has(verb)
 
 /** Why no request has a verb. */
 export interface VerbMistake {
@@ -29,10 +29,10 @@ const WILDCARDS = new Set(['*', 'all', 'any'])
 const OF_PERMISSIONS = new Set(['approve', 'attest', 'bind', 'connect', 'escalate', 'impersonate', 'sign', 'use'])
 
 /** Expects a verb for which `isKnown` is false. */
-export function verbMistake(
+export function diagnoseVerbMistake(
   verb: string,
   requests: RequestKind,
-  isKnown = (word: string) => isSent(word, requests),
+  isKnown = (word: string) => isRequestVerb(word, requests),
 ): VerbMistake {
   const word = verb.trim().toLowerCase()
   if (WILDCARDS.has(word)) return { why: 'wildcard', verbs: isKnown('*') ? ['*'] : [] }
@@ -46,7 +46,7 @@ export function verbMistake(
   const meaning = requests === 'url' ? undefined : suggestVerbs(plain)
   if (meaning) return { why: 'other-word', ...meaning }
   if (OF_PERMISSIONS.has(plain)) return { why: 'permission', verbs: [] }
-  const near = nearest(plain, VERBS[requests])
+  const near = findNearestWord(plain, VERBS[requests])
   return near === undefined ? { why: 'unknown', verbs: [] } : { why: 'misspelt', verbs: [near] }
 }
 

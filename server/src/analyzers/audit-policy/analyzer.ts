@@ -3,22 +3,22 @@
  * which rule matches a request; `trace/` puts that into words. `compare/` finds the requests that reach a rule, and
  * `coverage/` asks about a fixed list of operations. A policy is not applied to a cluster, so each answers on its own.
  */
-import { flatMapTask, taskOf } from '../../base/task.ts'
+import { completedTask, flatMapTask } from '../../base/task.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
-import { auditChanges } from './compare/diff.ts'
+import { diffAuditPolicies } from './compare/diff.ts'
 import { editing } from './editor/editing.ts'
-import { explainPolicy } from './explain.ts'
-import { findingsOf } from './loading/findings.ts'
-import { rejectionOf } from './loading/load.ts'
-import { rejectedBefore } from './loading/rejections.ts'
-import { validateFile } from './loading/validate-file.ts'
+import { explainAuditPolicy } from './explain.ts'
+import { auditPolicyFindings } from './loading/findings.ts'
+import { describeAuditRejection } from './loading/load.ts'
+import { wildcardGroupFindings } from './loading/rejections.ts'
+import { validateAuditPolicyFile } from './loading/validate-file.ts'
 import type { AuditPolicy } from './model.ts'
-import { plainBranchesOf } from './plain-branches.ts'
-import { policyRisks } from './risks.ts'
+import { readPlainPolicyBranches } from './plain-branches.ts'
+import { findAuditPolicyRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
-import { withUnknownNamespace } from './unknown-namespace.ts'
+import { explainAuditInUnknownNamespace } from './unknown-namespace.ts'
 
 /** The file that --audit-policy-file names: which requests are logged, and in how much detail. */
 export default defineAnalyzer<AuditPolicy>({
@@ -33,25 +33,25 @@ export default defineAnalyzer<AuditPolicy>({
   rules,
   editing,
   read(object, { version, isVersionAssumed = false }) {
-    const analysis = validateFile(object, version)
-    const findings = findingsOf(object, analysis)
+    const analysis = validateAuditPolicyFile(object, version)
+    const findings = auditPolicyFindings(object, analysis)
     const policy = object.isStrictlyAudited ? { ...analysis.policy, isStrict: true } : analysis.policy
-    const model = policy.incomplete ? { ...policy, plainBranches: plainBranchesOf(object, policy) } : policy
-    return { model, findings: isVersionAssumed ? [...findings, ...rejectedBefore(policy, version)] : findings }
+    const model = policy.incomplete ? { ...policy, plainBranches: readPlainPolicyBranches(object, policy) } : policy
+    return { model, findings: isVersionAssumed ? [...findings, ...wildcardGroupFindings(policy, version)] : findings }
   },
-  risks: (before, after, { version }) => policyRisks(before, after, version),
+  risks: (before, after, { version }) => findAuditPolicyRisks(before, after, version),
   questions: {
-    diff: compared => taskOf(auditChanges(compared)),
+    diff: compared => completedTask(diffAuditPolicies(compared)),
     explain(objects, { version }) {
       const policies = objects.map(object => {
-        const analysis = validateFile(object, version)
-        return { object, policy: analysis.policy, rejection: rejectionOf(object, analysis) }
+        const analysis = validateAuditPolicyFile(object, version)
+        return { object, policy: analysis.policy, rejection: describeAuditRejection(object, analysis) }
       })
       return function* (request) {
         if (!('verb' in request)) return []
         return yield* flatMapTask(policies, ({ object, policy, rejection }) => [
-          withUnknownNamespace(policy, request, placedRequest =>
-            explainPolicy(policy, object, placedRequest, version, rejection),
+          explainAuditInUnknownNamespace(policy, request, placedRequest =>
+            explainAuditPolicy(policy, object, placedRequest, version, rejection),
           ),
         ])
       }

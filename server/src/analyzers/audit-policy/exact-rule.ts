@@ -3,18 +3,18 @@ import type { ApiRequest } from '../../api/request.ts'
 import { impliedGroups } from '../../kubernetes/identities.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { DEFAULT_USER } from '../../request/user.ts'
-import { combinedResource } from './evaluate/conditions.ts'
+import { formatAuditResource } from './evaluate/conditions.ts'
 import type { AuditRule } from './model.ts'
 
 /** The rule for one request. Without a user, a namespace or a name, a request means all of them. */
-export function exactRule(request: ApiRequest, level: AuditLevel): AuditRule {
+export function buildExactAuditRule(request: ApiRequest, level: AuditLevel): AuditRule {
   const { user, groups, verb, resourceRequest, apiGroup, resource, subresource, namespace, name, path } =
     normalizeRequest(request)
   const listOf = (value: string | undefined) => (value ? [value] : [])
   const isAnyUser = user === DEFAULT_USER
   const entry = {
     ...{ path: [], group: apiGroup, groupGiven: true, empty: false, resourcesKnown: true },
-    ...{ resources: [combinedResource(resource, subresource)], resourceNames: listOf(name) },
+    ...{ resources: [formatAuditResource(resource, subresource)], resourceNames: listOf(name) },
   }
   return {
     ...{

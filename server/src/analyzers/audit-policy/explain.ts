@@ -1,7 +1,7 @@
 import type { AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { capital, numbersOf } from '../../base/wording.ts'
+import { capitalize, formatIndexRanges } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
@@ -11,11 +11,11 @@ import { CAVEATS } from '../audit-caveats.ts'
 import { type ExplanationDraft, type Reason, withRemarks } from '../explanation.ts'
 import { quoteIfNeeded } from '../quoting.ts'
 import { hasConditions } from '../truth.ts'
-import { isUncertain, ruleAnswer } from './evaluate/answer.ts'
-import { ruleMatches } from './evaluate/conditions.ts'
-import { levelOf, outcomeFor, ruleOutcome } from './evaluate/evaluate.ts'
+import { evaluateAuditRule, hasTemplatedConditions } from './evaluate/answer.ts'
+import { auditRuleMatches } from './evaluate/conditions.ts'
+import { buildAuditOutcome, levelOfAuditRule, outcomeOfAuditRule } from './evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from './model.ts'
-import { matchStep, otherStep, unreachedSteps } from './trace/steps.ts'
+import { buildDecidingRuleStep, buildUnmatchedRuleStep, buildUnreachedRuleSteps } from './trace/steps.ts'
 
 /**
  * Which rule decides for a request, and why the rules before it do not: a step for each of them, and one for all rules
@@ -23,7 +23,7 @@ import { matchStep, otherStep, unreachedSteps } from './trace/steps.ts'
  * depends on a template, the outcome is that of the first rule that certainly matches. `rejection` is why
  * kube-apiserver does not start with the policy, if it does not.
  */
-export function explainPolicy(
+export function explainAuditPolicy(
   policy: AuditPolicy,
   object: KubernetesObject,
   request: ApiRequest,
@@ -31,13 +31,13 @@ export function explainPolicy(
   rejection?: string,
 ): ExplanationDraft {
   const attributes = normalizeRequest(request)
-  const rule = policy.rules.find(auditRule => !auditRule.incomplete && ruleMatches(auditRule, attributes, version))
+  const rule = policy.rules.find(auditRule => !auditRule.incomplete && auditRuleMatches(auditRule, attributes, version))
   const open = uncertainRules(policy).filter(
     uncertainRule =>
       uncertainRule.index < (rule?.index ?? policy.rules.length) &&
-      hasConditions(ruleAnswer(uncertainRule, attributes, version)),
+      hasConditions(evaluateAuditRule(uncertainRule, attributes, version)),
   )
-  const outcome = outcomeFor(ruleOutcome(policy, rule), attributes)
+  const outcome = buildAuditOutcome(outcomeOfAuditRule(policy, rule), attributes)
   const decision = { policy, open, rule, outcome, template: object.document.template, rejection }
   return {
     kind: 'audit-policy',
@@ -45,16 +45,21 @@ export function explainPolicy(
     reason: () => withRemarks(reasonOf(decision), ...userNote(request)),
     outcome: { ...outcome, dependsOn: dependenciesOf(decision) },
     trace: () => [
-      ...policy.rules.slice(0, rule?.index).map(earlierRule => otherStep(earlierRule, attributes, version)),
+      ...policy.rules
+        .slice(0, rule?.index)
+        .map(earlierRule => buildUnmatchedRuleStep(earlierRule, attributes, version)),
       ...(rule
-        ? [matchStep(rule, outcome, attributes, version), ...unreachedSteps(policy.rules.slice(rule.index + 1), object)]
+        ? [
+            buildDecidingRuleStep(rule, outcome, attributes, version),
+            ...buildUnreachedRuleSteps(policy.rules.slice(rule.index + 1), object),
+          ]
         : []),
     ],
   }
 }
 
 /** All others certainly match a request or not, and there can be thousands. */
-const uncertainRules = memoizeByObject(({ rules }: AuditPolicy) => rules.filter(isUncertain))
+const uncertainRules = memoizeByObject(({ rules }: AuditPolicy) => rules.filter(hasTemplatedConditions))
 
 /** Notes about the user in the verdict: [] if the request names one. */
 function userNote(request: ApiRequest): string[] {
@@ -83,7 +88,7 @@ function dependenciesOf({ policy, open, rule, template, rejection }: PolicyDecis
   const rules = [...open, ...(rule && hasPlaceholder(rule.level) ? [rule] : [])].map(({ index }) => index)
   const cause = template ? 'template values' : 'unreadable text'
   return [
-    rules.length > 0 && `${cause} in ${rules.length > 1 ? 'rules' : 'rule'} ${numbersOf(rules)}`,
+    rules.length > 0 && `${cause} in ${rules.length > 1 ? 'rules' : 'rule'} ${formatIndexRanges(rules)}`,
     rules.length === 0 && policy.incomplete && (template ? CAVEATS.added : CAVEATS.unreadable),
     rejection !== undefined && CAVEATS.rejected,
   ].filter(gap => gap !== false)
@@ -97,11 +102,11 @@ function reasonOf(decision: PolicyDecision): Reason {
   const remarks = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
   const cause = template ? 'template values' : 'unreadable text'
   if (open.length > 0) {
-    const rules = `Rule${open.length > 1 ? 's' : ''} ${numbersOf(open.map(({ index }) => index))}`
+    const rules = `Rule${open.length > 1 ? 's' : ''} ${formatIndexRanges(open.map(({ index }) => index))}`
     const otherwise = rule ? `rule ${rule.index + 1} matches, with ${levelInWords(rule)}` : 'no rule matches'
     return { text: `${rules} may match, depending on ${cause}`, remarks: [`Otherwise ${otherwise}`, ...remarks] }
   }
-  if (policy.incomplete) remarks.push(`${capital(cause)} can change the answer`)
+  if (policy.incomplete) remarks.push(`${capitalize(cause)} can change the answer`)
   return {
     text: rejection === undefined ? text : `As written, ${text.toLowerCase().slice(0, 1)}${text.slice(1)}`,
     remarks,
@@ -121,5 +126,7 @@ function decided({ policy, rule, outcome }: PolicyDecision): string {
 
 function levelInWords(rule: AuditRule): string {
   if (hasPlaceholder(rule.level)) return 'a level from the template'
-  return rule.level === '' ? 'no level' : `${levelOf(rule) ? '' : 'the unknown '}level ${quoteIfNeeded(rule.level)}`
+  return rule.level === ''
+    ? 'no level'
+    : `${levelOfAuditRule(rule) ? '' : 'the unknown '}level ${quoteIfNeeded(rule.level)}`
 }

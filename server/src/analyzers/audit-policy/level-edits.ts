@@ -4,51 +4,53 @@ import type { AuditLevel } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { formatRequest, formatTarget } from '../../request/format-request.ts'
+import { formatRequest, formatVerbAndTarget } from '../../request/format-request.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { isDefaultUser } from '../../request/user.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import { operations, type TypicalRequest } from './coverage/operations.ts'
-import { ruleAnswer } from './evaluate/answer.ts'
-import { outcomeFor, ruleOutcome } from './evaluate/evaluate.ts'
-import { exactRule } from './exact-rule.ts'
-import { leakedBy } from './lint/credentials/credential-leaks.ts'
-import { ruleValue } from './lint/rule-value.ts'
-import { load } from './loading/load.ts'
-import { validateFile } from './loading/validate-file.ts'
+import { listAuditOperations, type TypicalRequest } from './coverage/operations.ts'
+import { evaluateAuditRule } from './evaluate/answer.ts'
+import { buildAuditOutcome, outcomeOfAuditRule } from './evaluate/evaluate.ts'
+import { buildExactAuditRule } from './exact-rule.ts'
+import { findLeakedCredential } from './lint/credentials/credential-leaks.ts'
+import { auditRuleToJson } from './lint/rule-value.ts'
+import { loadAuditPolicyDocument } from './loading/load.ts'
+import { validateAuditPolicyFile } from './loading/validate-file.ts'
 
 /** The candidates, the shortest first, or why there are none. undefined if the request already has this level. */
-export function levelEdits(
+export function planLevelEdits(
   object: KubernetesObject,
   request: ApiRequest,
   level: AuditLevel,
   version: Minor,
 ): FixPlan[] | string | undefined {
-  if (!object.document.template && !load(object.document, object, version).ok)
+  if (!object.document.template && !loadAuditPolicyDocument(object.document, object, version).ok)
     return 'kube-apiserver rejects the policy'
-  const { policy } = validateFile(object, version)
+  const { policy } = validateAuditPolicyFile(object, version)
   const attributes = normalizeRequest(request)
-  const first = policy.rules.find(rule => ruleAnswer(rule, attributes, version) !== false)
-  const old = first && ruleAnswer(first, attributes, version) === true ? first : undefined
-  const outcomeOf = (rule: typeof old) => outcomeFor(ruleOutcome(policy, rule), attributes)
+  const first = policy.rules.find(rule => evaluateAuditRule(rule, attributes, version) !== false)
+  const old = first && evaluateAuditRule(first, attributes, version) === true ? first : undefined
+  const outcomeOf = (rule: typeof old) => buildAuditOutcome(outcomeOfAuditRule(policy, rule), attributes)
   const isAtLevel = (rule: typeof old) =>
     (rule?.level ?? 'None') === level && (level === 'None' || outcomeOf(rule).events?.length !== 0)
   if (first === old && isAtLevel(old)) return undefined
   // Only the level changes, unless the old rule omits all stages of the request.
   const covered = coveredRequests(request, level)
-  const exact = exactRule(covered, level)
+  const exact = buildExactAuditRule(covered, level)
   const isKept = old && level !== 'None' && isAtLevel({ ...old, level })
   const rule = isKept ? { ...exact, omitStages: old.omitStages, omitManagedFields: old.omitManagedFields } : exact
   if (!isAtLevel(rule)) return 'omitStages of the policy has all stages of this request'
-  const what = isDefaultUser(request) ? `${formatTarget(normalizeRequest(covered))} by anyone` : formatRequest(covered)
+  const what = isDefaultUser(request)
+    ? `${formatVerbAndTarget(normalizeRequest(covered))} by anyone`
+    : formatRequest(covered)
   const action = level === 'None' ? `Do not log ${what}` : `Log ${what} at level ${level}`
-  const leak = leakedBy(attributes, outcomeOf(rule))
+  const leak = findLeakedCredential(attributes, outcomeOf(rule))
   const warnings = [
     ...(leak ? [`Dangerous: writes ${leak.what} to the audit log`] : []),
     ...(level === 'None' ? blindSpotsOf(covered).map(spot => `Blind spot: ${spot}`) : []),
   ]
   const titled = (how: string) => [`${action} (${how})`, ...warnings].join('. ')
-  const value = ruleValue(rule) ?? ruleValue(exact) ?? {}
+  const value = auditRuleToJson(rule) ?? auditRuleToJson(exact) ?? {}
   const added: FixPlan = {
     title: titled(first ? `new rule before rule ${first.index + 1}` : 'new last rule'),
     changes: [{ op: 'append', path: [...policy.path, 'rules'], value, ...(first && { index: first.index }) }],
@@ -71,7 +73,7 @@ function blindSpotsOf(request: ApiRequest): string[] {
     typical.apiGroup === apiGroup &&
     typical.resource === resource &&
     typical.subresource === subresource
-  const hidden = operations().filter(({ isBlindSpot, requests }) => isBlindSpot && requests.some(isAlike))
+  const hidden = listAuditOperations().filter(({ isBlindSpot, requests }) => isBlindSpot && requests.some(isAlike))
   return resource === ''
     ? []
     : hidden.map(

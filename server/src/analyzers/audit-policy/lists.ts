@@ -3,7 +3,7 @@ import type { Minor } from '../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import {
   type AccessLists,
-  accessLists,
+  createAccessLists,
   type Identity,
   type ListForm,
   type Repeatable,
@@ -12,8 +12,8 @@ import {
 import type { Suggestion } from '../access-lists/identities.ts'
 import { ANY_GROUP_SINCE, LIVE_PATTERN } from './evaluate/conditions.ts'
 import { correctIdentityFix } from './lint/identities/identity-fixes.ts'
-import { moveToGroups } from './lint/resources/regroup.ts'
-import { ruleGroups } from './lint/resources/rule-groups.ts'
+import { auditGroupMoveFixes } from './lint/resources/regroup.ts'
+import { createRuleGroupsCache } from './lint/resources/rule-groups.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
 
 /** An entry in the `resources` of a rule. */
@@ -25,9 +25,9 @@ export interface EntryResources extends ResourceList {
 export const POLICY_FORM: ListForm = { live: LIVE_PATTERN, grants: false, anyGroupSince: ANY_GROUP_SINCE }
 
 /** The lists of a policy, for the rules that audit policies and roles share. */
-export function listsOf(policy: AuditPolicy, minor: Minor): AccessLists<EntryResources> {
+export function accessListsOfAuditPolicy(policy: AuditPolicy, minor: Minor): AccessLists<EntryResources> {
   const { rules } = policy
-  const groupsOf = ruleGroups(minor)
+  const groupsOf = createRuleGroupsCache(minor)
   const listOf = (rule: AuditRule, entry: GroupResources): EntryResources => ({
     rule,
     entry,
@@ -37,11 +37,11 @@ export function listsOf(policy: AuditPolicy, minor: Minor): AccessLists<EntryRes
     groupPath: () => [...entry.path, 'group'],
     resources: entry.resources,
     verbs: rule.verbs,
-    moveTo: moves => moveToGroups(groupsOf(rule), entry, moves),
+    moveTo: moves => auditGroupMoveFixes(groupsOf(rule), entry, moves),
   })
   const resources = rules.flatMap(rule => rule.resources.map(entry => listOf(rule, entry)))
   const identities = rules.flatMap(identitiesOf)
-  return accessLists({ ...POLICY_FORM, resources, identities, repeatable: () => repeatable(policy) }, minor)
+  return createAccessLists({ ...POLICY_FORM, resources, identities, repeatable: () => repeatable(policy) }, minor)
 }
 
 const identitiesOf = (rule: AuditRule): Identity[] =>

@@ -1,5 +1,5 @@
-import { nearest } from '../../kubernetes/nearest.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { deref } from '../../yaml/fields.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Path } from '../../yaml/path.ts'
@@ -23,10 +23,10 @@ export interface SourceLocation {
 /**
  * The policy as kube-apiserver's lenient decoder reads it. Values of the wrong type are omitted and make it partial.
  */
-export function readPolicy(root: MappingNode, where: SourceLocation): AuditPolicy {
-  const reader = readerOf(root, where.path)
+export function readAuditPolicy(root: MappingNode, where: SourceLocation): AuditPolicy {
+  const reader = createReader(root, where.path)
   const items = reader.items('rules').slice(0, where.most)
-  const rules = items.map(({ node, index, path }) => readRule(node, index, path))
+  const rules = items.map(({ node, index, path }) => readAuditRule(node, index, path))
   return {
     path: where.path,
     document: where.document,
@@ -41,8 +41,8 @@ export function readPolicy(root: MappingNode, where: SourceLocation): AuditPolic
 }
 
 /** Reads only one rule. */
-export function readRule(node: Node, index: number, path: Path): AuditRule {
-  const reader = readerOf(node, path)
+export function readAuditRule(node: Node, index: number, path: Path): AuditRule {
+  const reader = createReader(node, path)
   const level = reader.text('level')
   const levelKnown = !reader.incomplete()
   const resources = reader.items('resources').map(entry => readEntry(entry.node, entry.path))
@@ -70,12 +70,12 @@ function hasMisspelled(node: Node, keys: readonly string[]): boolean {
   const mapping = deref(node)
   return (
     mapping?.type === 'mapping' &&
-    mapping.entries.some(({ key }) => !keys.includes(keyName(key)) && nearest(keyName(key), keys) !== undefined)
+    mapping.entries.some(({ key }) => !keys.includes(keyName(key)) && findNearestWord(keyName(key), keys) !== undefined)
   )
 }
 
 function readEntry(node: Node, path: Path): { resources: GroupResources; incomplete: boolean } {
-  const reader = readerOf(node, path)
+  const reader = createReader(node, path)
   const texts = reader.texts('resources')
   const resourcesKnown = !reader.incomplete()
   const resources: GroupResources = {

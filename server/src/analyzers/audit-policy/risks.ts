@@ -1,32 +1,34 @@
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { identityMistake } from '../access-lists/identities.ts'
-import { urlReach } from '../access-lists/url-patterns.ts'
-import { compareLists } from '../compare-lists.ts'
+import { findIdentityMistake } from '../access-lists/identities.ts'
+import { computeUrlReach } from '../access-lists/url-patterns.ts'
+import { compareRuleLists } from '../compare-lists.ts'
 import type { Risk } from '../risk.ts'
-import { outcomeChanges, serializeRule } from './compare/changes.ts'
-import { isCarried } from './cover/verbs-of.ts'
+import { findOutcomeChanges, serializeAuditRule } from './compare/changes.ts'
+import { canRequestHaveVerb } from './cover/verbs-of.ts'
 import { CONDITIONS } from './evaluate/conditions.ts'
-import { type RuleOutcome, ruleOutcome } from './evaluate/evaluate.ts'
+import { outcomeOfAuditRule, type RuleOutcome } from './evaluate/evaluate.ts'
 import { LEVELS } from './levels.ts'
-import { canMatch } from './lint/resources/rule-groups.ts'
+import { canResourceEntryMatch } from './lint/resources/rule-groups.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
 
 /**
  * What kube-apiserver would no longer log after the change: a request at a lower level, or with fewer stages. Whether
  * rules are added, removed or moved, and whether levels change, is always left to the author.
  */
-export function policyRisks(before: AuditPolicy, after: AuditPolicy, version: Minor): Risk[] {
-  const { changed, moved } = compareLists([...before.path, 'rules'], before.rules, after.rules, serializeRule)
+export function findAuditPolicyRisks(before: AuditPolicy, after: AuditPolicy, version: Minor): Risk[] {
+  const { changed, moved } = compareRuleLists([...before.path, 'rules'], before.rules, after.rules, serializeAuditRule)
   if (moved.length > 0) return moved
   if (!recordsAll(ofPolicy(after), ofPolicy(before))) return [{ would: 'log less', at: before.path }]
   const risks = changed.flatMap(({ before: old, after: now }): Risk[] => {
     const at = old.path
     if (old.level !== now.level) return [{ would: 'change a level', at }]
-    if (before.incomplete || after.incomplete || hasPlaceholder(serializeRule(old) + serializeRule(now)))
+    if (before.incomplete || after.incomplete || hasPlaceholder(serializeAuditRule(old) + serializeAuditRule(now)))
       return [{ would: 'depend on a template', at }]
-    return recordsAll(ruleOutcome(before, now), ruleOutcome(before, old)) ? [] : [{ would: 'log less', at }]
+    return recordsAll(outcomeOfAuditRule(before, now), outcomeOfAuditRule(before, old))
+      ? []
+      : [{ would: 'log less', at }]
   })
   return risks.length > 0 || changed.length === 0 ? risks : lostRequests(before, after, version)
 }
@@ -34,7 +36,7 @@ export function policyRisks(before: AuditPolicy, after: AuditPolicy, version: Mi
 /** The rules whose new conditions move a request to a rule that logs less. */
 function lostRequests(before: AuditPolicy, after: AuditPolicy, version: Minor): Risk[] {
   const [old, now] = [before, after].map(({ rules }) => rules.flatMap(rule => withoutDeadValues(rule, version)))
-  const changes = outcomeChanges({ ...before, rules: old ?? [] }, { ...after, rules: now ?? [] }, version)
+  const changes = findOutcomeChanges({ ...before, rules: old ?? [] }, { ...after, rules: now ?? [] }, version)
   if (!changes) return [{ would: 'take too long to check', at: before.path }]
   // Of the two deciding rules, the earlier one has changed: otherwise it would decide in both policies.
   const causes = changes
@@ -47,24 +49,24 @@ function lostRequests(before: AuditPolicy, after: AuditPolicy, version: Minor): 
 function withoutDeadValues(rule: AuditRule, version: Minor): AuditRule[] {
   const left = {
     ...rule,
-    users: rule.users.filter(user => !identityMistake('users', user)),
-    userGroups: rule.userGroups.filter(group => !identityMistake('userGroups', group)),
-    verbs: rule.verbs.filter(verb => isCarried('resource', verb) || isCarried('url', verb)),
+    users: rule.users.filter(user => !findIdentityMistake('users', user)),
+    userGroups: rule.userGroups.filter(group => !findIdentityMistake('userGroups', group)),
+    verbs: rule.verbs.filter(verb => canRequestHaveVerb('resource', verb) || canRequestHaveVerb('url', verb)),
     namespaces: rule.namespaces.filter(name => name === '' || isDns1123Label(name)),
     resources: rule.resources.flatMap(entry => servedPart(entry, version)),
-    nonResourceURLs: rule.nonResourceURLs.filter(url => urlReach(url).kind !== 'resources'),
+    nonResourceURLs: rule.nonResourceURLs.filter(url => computeUrlReach(url).kind !== 'resources'),
   }
   return CONDITIONS.some(({ given }) => given(rule) && !given(left)) ? [] : [left]
 }
 
 function servedPart(entry: GroupResources, version: Minor): GroupResources[] {
-  if (entry.resources.length === 0) return canMatch(entry, version) ? [entry] : []
-  const resources = entry.resources.filter(item => canMatch({ ...entry, resources: [item] }, version))
+  if (entry.resources.length === 0) return canResourceEntryMatch(entry, version) ? [entry] : []
+  const resources = entry.resources.filter(item => canResourceEntryMatch({ ...entry, resources: [item] }, version))
   return resources.length === 0 ? [] : [{ ...entry, resources }]
 }
 
 /** The outcome of a rule that only has the settings of the policy. */
-const ofPolicy = (policy: AuditPolicy): RuleOutcome => ({ ...ruleOutcome(policy, undefined), level: 'Metadata' })
+const ofPolicy = (policy: AuditPolicy): RuleOutcome => ({ ...outcomeOfAuditRule(policy, undefined), level: 'Metadata' })
 
 /** Whether events with the outcome `a` contain everything that events with `b` contain. */
 function recordsAll(a: RuleOutcome, b: RuleOutcome): boolean {

@@ -1,13 +1,13 @@
 import type { ApiRequest } from '../../api/request.ts'
 import type { ExplanationDraft } from '../explanation.ts'
-import { joined } from '../quoting.ts'
+import { joinShortList } from '../quoting.ts'
 import type { AuditPolicy } from './model.ts'
 
 /** It is not a valid name, so no rule lists it. */
 const OTHER = '(another namespace)'
 
 /** The answer for a request whose namespace only the cluster knows: it depends on it if a rule for some namespaces has another level. */
-export function withUnknownNamespace(
+export function explainAuditInUnknownNamespace(
   policy: AuditPolicy,
   request: ApiRequest,
   explain: (request: ApiRequest) => ExplanationDraft,
@@ -26,7 +26,7 @@ export function withUnknownNamespace(
     reason() {
       const { text, remarks = [] } = answer.reason()
       return {
-        text: `The level is ${answer.outcome.level}, unless the pod is in ${joined(differing, 'or')}`,
+        text: `The level is ${answer.outcome.level}, unless the pod is in ${joinShortList(differing, 'or')}`,
         remarks: [text, ...remarks],
       }
     },

@@ -27,7 +27,7 @@ export type AuditPolicyError = AuditPolicyFault & { path: string; type: FieldErr
  * In the order of kube-apiserver: the stages of the policy, then for each rule level, URLs, resources, stages, and
  * their combination.
  */
-export function validatePolicy(policy: AuditPolicy, version: Minor): AuditPolicyError[] {
+export function validateAuditPolicy(policy: AuditPolicy, version: Minor): AuditPolicyError[] {
   return [
     ...stageErrors(policy.omitStages, 'omitStages', policy),
     ...policy.rules.flatMap(rule => ruleErrors(rule, version)),

@@ -5,18 +5,18 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import type { CheckContext } from '../context.ts'
 import type { Finding } from '../finding.ts'
-import { schemaOf } from '../schemas.ts'
+import { schemaOfKind } from '../schemas.ts'
 import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
-import { rejectionOf } from '../validation/rejection.ts'
-import { outsideOf, type StructureProblem, structureProblems } from '../validation/structure.ts'
+import { fieldErrorToVerdict } from '../validation/rejection.ts'
+import { createDecodableFilter, findStructureProblems, type StructureProblem } from '../validation/structure.ts'
 import { structureFindings } from '../validation/structure-findings.ts'
 import type { DriverError } from './faults.ts'
-import { type Serving, withoutCleared } from './gated-fields.ts'
-import { driverHeaderFindings, unknownVerdict } from './header.ts'
-import { misplaced } from './misplaced.ts'
+import { type Serving, withoutClearedFields } from './gated-fields.ts'
+import { driverHeaderFindings, unknownSpecFieldVerdict } from './header.ts'
+import { findMisplacedDriverKey } from './misplaced.ts'
 import type { CsiDriver } from './model.ts'
 import { readDriver } from './read.ts'
-import { hasNoOwnRule, toRejectionFinding } from './rejections.ts'
+import { driverErrorToFinding, isPlainDriverError } from './rejections.ts'
 import { validateDriver } from './validate.ts'
 import { driverWarnings } from './warnings.ts'
 
@@ -35,31 +35,31 @@ export interface Analysis {
   rejected: boolean
 }
 
-export function analyze(object: KubernetesObject, context: CheckContext): Analysis {
+export function analyzeDriver(object: KubernetesObject, context: CheckContext): Analysis {
   const { version, gates } = context
-  const schema = schemaOf('csi-driver', version)
-  const structure = structureProblems(object.root, CSIDriver, schema)
+  const schema = schemaOfKind('csi-driver', version)
+  const structure = findStructureProblems(object.root, CSIDriver, schema)
   const old = context.old && readDriver(context.old.root, context.old.path, context.old.document.problems.length === 0)
   const serving: Serving = { version, gates, old }
   const complete = structure.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
   const model = readDriver(object.root, object.path, complete)
   const tooNew = structure.filter(isTooNew)
   const meta = { name: subdomainName, namespaced: false, version, ...(old && { old: old.metadata }) }
-  const errors = validateDriver(model, serving).filter(outsideOf(structure, object))
+  const errors = validateDriver(model, serving).filter(createDecodableFilter(structure, object))
   const invalid = validateObjectMeta(model.metadata, meta).map(error => objectMetaFinding(error, 'CSIDriver'))
   const findings = [
     ...driverHeaderFindings(object),
     ...structure
       .filter(problem => !isTooNew(problem))
-      .flatMap(problem => structureFindings(object, problem, schema, misplaced)),
-    ...invalid.filter(outsideOf(structure, object)),
-    ...errors.filter(hasNoOwnRule).map(error => toRejectionFinding(error, model)),
+      .flatMap(problem => structureFindings(object, problem, schema, findMisplacedDriverKey)),
+    ...invalid.filter(createDecodableFilter(structure, object)),
+    ...errors.filter(isPlainDriverError).map(error => driverErrorToFinding(error, model)),
   ]
   const analysis = {
     model,
     serving,
     findings,
-    errors: errors.filter(error => !hasNoOwnRule(error)),
+    errors: errors.filter(error => !isPlainDriverError(error)),
     tooNew: tooNew.map(({ path }) => String(path.at(-1))),
   }
   const verdicts = verdictsOf(analysis)
@@ -75,11 +75,11 @@ function verdictsOf({
 }: Omit<Analysis, 'verdicts' | 'rejected'>): ApiServerVerdict[] {
   const rejections = [
     ...findings.flatMap(({ apiServer, message }) => (apiServer ? { message, ...apiServer } : [])),
-    ...tooNew.map(unknownVerdict),
-    ...errors.map(rejectionOf),
+    ...tooNew.map(unknownSpecFieldVerdict),
+    ...errors.map(fieldErrorToVerdict),
   ]
   const isTaken = !rejections.some(({ fatal, stage }) => fatal && stage !== 'strict')
-  return [...rejections, ...(isTaken ? driverWarnings(withoutCleared(model, serving), serving) : [])]
+  return [...rejections, ...(isTaken ? driverWarnings(withoutClearedFields(model, serving), serving) : [])]
 }
 
 /** Fields that have their own rule for versions without them. */

@@ -1,15 +1,15 @@
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
-import { schemaOf } from '../schemas.ts'
-import { analyze } from './analyze.ts'
-import { driverChanges } from './diff.ts'
-import { type DriverRuleContext, driverRuleContextOf } from './driver-context.ts'
+import { schemaOfKind } from '../schemas.ts'
+import { analyzeDriver } from './analyze.ts'
+import { diffDrivers } from './diff.ts'
+import { createDriverRuleContext, type DriverRuleContext } from './driver-context.ts'
 import { editing } from './editor/editing.ts'
-import { mountExplainer } from './explain/explain.ts'
-import { mountObstacle } from './obstacle.ts'
-import { driverReferences } from './references.ts'
-import { driverRisks } from './risks.ts'
+import { createMountExplainer } from './explain/explain.ts'
+import { findMountObstacle } from './obstacle.ts'
+import { findDriverReferences } from './references.ts'
+import { findDriverRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { applyDriverDefaults } from './stored.ts'
 
@@ -25,26 +25,26 @@ export default defineAnalyzer<DriverRuleContext>({
   },
   rules,
   read(object, context) {
-    const analysis = analyze(object, context)
-    return { model: driverRuleContextOf(object, analysis, context), findings: analysis.findings }
+    const analysis = analyzeDriver(object, context)
+    return { model: createDriverRuleContext(object, analysis, context), findings: analysis.findings }
   },
-  risks: driverRisks,
+  risks: findDriverRisks,
   editing,
   questions: {
-    explain: mountExplainer,
-    diff: driverChanges,
-    obstacle: mountObstacle,
+    explain: createMountExplainer,
+    diff: diffDrivers,
+    obstacle: findMountObstacle,
   },
   relations: {
     // There are few CSIDrivers, and each can determine which driver a nearby workload belongs to.
     partitionKey: () => '',
-    references: driverReferences,
+    references: findDriverReferences,
   },
   storage: {
     clusterScopedKinds: ['CSIDriver'],
     applyDefaults(object, context) {
-      const { model, serving, rejected } = analyze(object, context)
-      const schema = schemaOf('csi-driver', context.version)
+      const { model, serving, rejected } = analyzeDriver(object, context)
+      const schema = schemaOfKind('csi-driver', context.version)
       return schema && !model.incomplete && !rejected ? applyDriverDefaults(object, model, schema, serving) : undefined
     },
   },

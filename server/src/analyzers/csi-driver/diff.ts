@@ -1,22 +1,22 @@
 /** What changes for the mounts of each driver. It compares what kube-apiserver stores, so a default that is written out is not a change. */
 import type { DriverChange } from '../../api/diff.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
-import { forVersions, objectTitle, type Version } from '../../objects/changes.ts'
-import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
-import { isEqual } from '../compare-lists.ts'
+import { formatKindAndName, mapVersions, type Version } from '../../objects/changes.ts'
+import { canDifferFromText, type KubernetesObject } from '../../objects/object.ts'
+import { areModelsEqual } from '../compare-lists.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../diff.ts'
-import { analyze } from './analyze.ts'
-import { type DriverOf, driverOf, driversByName } from './driver-of.ts'
-import { effectsOf } from './editor/effects.ts'
+import { analyzeDriver } from './analyze.ts'
+import { type DriverOf, driversByName, readDriverWithDefaults } from './driver-of.ts'
+import { listDriverEffects } from './editor/effects.ts'
 import type { SpecField } from './model.ts'
 import { specFields } from './schema.ts'
-import { lifetimeOf } from './served.ts'
-import { isImmutable } from './validate-changes.ts'
+import { tokenLifetimeSeconds } from './served.ts'
+import { isImmutableDriverField } from './validate-changes.ts'
 
-export function* driverChanges(compared: Compared): Task<DiffDraft> {
-  const byName = forVersions(version => driversByName(compared[version].objects))
+export function* diffDrivers(compared: Compared): Task<DiffDraft> {
+  const byName = mapVersions(version => driversByName(compared[version].objects))
   const drafts = yield* flatMapTask([...new Set([...byName.after.keys(), ...byName.before.keys()])], name => {
-    const { before, after } = forVersions(version => byName[version].get(name)?.at(-1))
+    const { before, after } = mapVersions(version => byName[version].get(name)?.at(-1))
     const object = after ?? before
     const version = after ? 'after' : 'before'
     return object && compared.changes.isChanged(version, object)
@@ -42,19 +42,21 @@ function changesOf(
   const causesAt = (...path: string[]) => changes.causes([{ version, object, path: [...object.path, ...path] }])
   const entry = (field: string, effect: string): EntryDraft<DriverChange> => {
     const causes = field ? causesAt('spec', field) : causesAt('metadata', 'name')
-    return { driver, field, effect, mustRecreate: isImmutable(field, context.version), causes }
+    return { driver, field, effect, mustRecreate: isImmutableDriverField(field, context.version), causes }
   }
   if (version === 'before') return { drivers: [entry('', REMOVED)] }
   const both = old ? [object, old] : [object]
-  const obstacle = both.some(canDiffer)
+  const obstacle = both.some(canDifferFromText)
     ? 'is a template or has a syntax error'
-    : both.some(driverObject => analyze(driverObject, context).rejected) && 'kube-apiserver rejects in one version'
-  if (obstacle) return { notCompared: [{ reason: `${objectTitle(object)}, which ${obstacle}`, cause: causesAt()[0] }] }
-  const [now, was] = [driverOf(object, context), old && driverOf(old, context)]
-  const effects = effectsOf(now, context.version)
+    : both.some(driverObject => analyzeDriver(driverObject, context).rejected) &&
+      'kube-apiserver rejects in one version'
+  if (obstacle)
+    return { notCompared: [{ reason: `${formatKindAndName(object)}, which ${obstacle}`, cause: causesAt()[0] }] }
+  const [now, was] = [readDriverWithDefaults(object, context), old && readDriverWithDefaults(old, context)]
+  const effects = listDriverEffects(now, context.version)
   if (!was) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
   const changed = (Object.keys(specFields) as SpecField[]).filter(
-    field => !isEqual(meaningOf(was, field), meaningOf(now, field)),
+    field => !areModelsEqual(meaningOf(was, field), meaningOf(now, field)),
   )
   const wordsFor = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
   return { drivers: changed.map(field => entry(field, wordsFor(field) ?? 'Has no effect now.')) }
@@ -63,5 +65,5 @@ function changesOf(
 /** The order of tokens does not matter. That of the modes does, because it is immutable. */
 const meaningOf = ({ stored }: DriverOf, field: SpecField): unknown =>
   field === 'tokenRequests'
-    ? stored.tokenRequests.map(tokenRequest => `${lifetimeOf(tokenRequest)} ${tokenRequest.audience}`).sort()
+    ? stored.tokenRequests.map(tokenRequest => `${tokenLifetimeSeconds(tokenRequest)} ${tokenRequest.audience}`).sort()
     : (stored[field] ?? false)

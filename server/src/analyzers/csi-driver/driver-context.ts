@@ -2,8 +2,8 @@ import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts'
 import type { Analysis } from './analyze.ts'
-import { type DriverContext, driverContextOf } from './cluster/driver-context.ts'
-import { withoutCleared } from './gated-fields.ts'
+import { createDriverContext, type DriverContext } from './cluster/driver-context.ts'
+import { withoutClearedFields } from './gated-fields.ts'
 import type { CsiDriver } from './model.ts'
 import { specFields } from './schema.ts'
 
@@ -21,7 +21,7 @@ export interface DriverRuleContext extends Omit<Analysis, 'model' | 'findings'> 
   chart: CheckContext['chart']
 }
 
-export function driverRuleContextOf(
+export function createDriverRuleContext(
   object: KubernetesObject,
   analysis: Analysis,
   context: CheckContext,
@@ -30,8 +30,8 @@ export function driverRuleContextOf(
   return {
     object,
     driver,
-    kept: withoutCleared(driver, analysis.serving),
-    clusterContext: context.deployed?.().memo(driverContextOf),
+    kept: withoutClearedFields(driver, analysis.serving),
+    clusterContext: context.deployed?.().memo(createDriverContext),
     before: context.before,
     areTogether: context.areTogether ?? areInOneFile,
     chart: context.chart,

@@ -1,6 +1,6 @@
-import { isEnabled } from '../../kubernetes/feature-gates.ts'
+import { isGateEnabled } from '../../kubernetes/feature-gates.ts'
 import type { Minor } from '../../kubernetes/version.ts'
-import { isIn, type Schema } from '../../objects/schema-terms.ts'
+import { isFieldInVersion, type Schema } from '../../objects/schema-terms.ts'
 import type { CsiDriver, SpecField } from './model.ts'
 import { specFields } from './schema.ts'
 
@@ -15,18 +15,19 @@ const FIELDS = Object.entries(specFields) as [SpecField, Schema][]
 
 /** Whether the version has the field, and its feature gate is on (pkg/registry/storage/csidriver/strategy.go). */
 export const isFieldServed = (field: Schema, { version, gates }: Omit<Serving, 'old'>): boolean =>
-  isIn(version, field) && (field['x-gate'] === undefined || isEnabled(field['x-gate'], version, gates))
+  isFieldInVersion(version, field) && (field['x-gate'] === undefined || isGateEnabled(field['x-gate'], version, gates))
 
 /** The fields that are not stored: this version does not have them, or their gate is off and the old object has no value. */
-export const clearedFields = (serving: Serving): SpecField[] =>
+export const listClearedFields = (serving: Serving): SpecField[] =>
   FIELDS.filter(
     ([name, field]) =>
-      !isFieldServed(field, serving) && (!isIn(serving.version, field) || serving.old?.[name] === undefined),
+      !isFieldServed(field, serving) &&
+      (!isFieldInVersion(serving.version, field) || serving.old?.[name] === undefined),
   ).map(([name]) => name)
 
 /** The driver without these fields. */
-export function withoutCleared(driver: CsiDriver, serving: Serving): CsiDriver {
-  const cleared = clearedFields(serving).filter(field => driver.given.has(field))
+export function withoutClearedFields(driver: CsiDriver, serving: Serving): CsiDriver {
+  const cleared = listClearedFields(serving).filter(field => driver.given.has(field))
   if (cleared.length === 0) return driver
   const none = Object.fromEntries(cleared.map(field => [field, undefined]))
   const names = new Set<string>(cleared)

@@ -1,7 +1,7 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Finding } from '../finding.ts'
-import { headerFindings, type ServedAs } from '../validation/cluster-header.ts'
+import { type ServedAs, typeHeaderFindings } from '../validation/cluster-header.ts'
 
 const BETA = 'storage.k8s.io/v1beta1'
 
@@ -13,14 +13,14 @@ const SERVED: ServedAs = {
 
 /** The problem of apiVersion and kind. A CSIDriver of the former version needs no other change. */
 export function driverHeaderFindings(object: KubernetesObject): Finding[] {
-  const findings = headerFindings(object, SERVED)
+  const findings = typeHeaderFindings(object, SERVED)
   if (object.apiVersion !== BETA || object.kind !== 'CSIDriver') return findings
   const message = `kubectl rejects the object: CSIDriver was removed from ${BETA} in Kubernetes ${SERVED.former[BETA]}. Use ${SERVED.apiVersion}, which has the same fields.`
   return findings.map(finding => ({ ...finding, message }))
 }
 
 /** kubectl's error for a spec field that this version does not have. */
-export const unknownVerdict = (field: string): ApiServerVerdict => ({
+export const unknownSpecFieldVerdict = (field: string): ApiServerVerdict => ({
   type: 'UnknownField',
   path: `spec.${field}`,
   stage: 'strict',

@@ -5,7 +5,7 @@ import type { Path } from '../../yaml/path.ts'
 import type { Misplaced } from '../validation/unknown-field.ts'
 
 /** Where an unknown key belongs; paths start at the object. */
-export function misplaced(object: KubernetesObject, path: Path): Misplaced | undefined {
+export function findMisplacedDriverKey(object: KubernetesObject, path: Path): Misplaced | undefined {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1).join('.')
   if (parent === 'spec') return Object.hasOwn(RENAMED, key) ? renamed(object, path, RENAMED[key] ?? key) : undefined

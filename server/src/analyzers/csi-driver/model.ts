@@ -45,13 +45,17 @@ export interface TokenRequest {
   incomplete: boolean
 }
 
-export const specPath = ({ path }: CsiDriver): Path => [...path, 'spec']
+export const driverSpecPath = ({ path }: CsiDriver): Path => [...path, 'spec']
 
 /** The path of a spec field. */
-export const fieldPath = ({ path }: CsiDriver, field: string): Path => [...path, 'spec', field]
+export const driverFieldPath = ({ path }: CsiDriver, field: string): Path => [...path, 'spec', field]
 
 /** Sets the field, or adds it. */
-export const setting = (driver: CsiDriver, field: SpecField, value: Extract<Change, { op: 'set' }>['value']): Change =>
+export const setDriverField = (
+  driver: CsiDriver,
+  field: SpecField,
+  value: Extract<Change, { op: 'set' }>['value'],
+): Change =>
   driver.given.has(field)
-    ? { op: 'set', path: fieldPath(driver, field), value }
-    : { op: 'insert', path: specPath(driver), key: field, value }
+    ? { op: 'set', path: driverFieldPath(driver, field), value }
+    : { op: 'insert', path: driverSpecPath(driver), key: field, value }

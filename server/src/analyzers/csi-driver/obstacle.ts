@@ -3,26 +3,26 @@ import type { Request } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ExplainContext } from '../context.ts'
 import type { Obstacle, Remedy } from '../remedy.ts'
-import { addMode } from './advice-parts.ts'
-import { driverOf, driversByName } from './driver-of.ts'
-import { givenFacts, isGiven } from './explain/given.ts'
-import { lifecycleOf } from './explain/lifecycle.ts'
+import { addLifecycleMode } from './advice-parts.ts'
+import { driversByName, readDriverWithDefaults } from './driver-of.ts'
+import { isVolumeFullySpecified, mountFactsOfRequest } from './explain/given.ts'
+import { checkVolumeLifecycle } from './explain/lifecycle.ts'
 import { resolveMount } from './explain/resolve.ts'
 
-export function mountObstacle(
+export function findMountObstacle(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
   requests: readonly Request[],
 ): Obstacle | undefined {
   for (const request of requests.filter(anyRequest => 'volume' in anyRequest)) {
-    const facts = isGiven(request)
-      ? givenFacts(request, context.version, context.gates)
+    const facts = isVolumeFullySpecified(request)
+      ? mountFactsOfRequest(request, context.version, context.gates)
       : resolveMount(request, context)
     if ('problem' in facts) continue
     const { driver: name, at } = facts.volume
     const object = driversByName(objects).get(name)?.at(-1)
-    const resolvedDriver = object && driverOf(object, context)
-    const { mode, error } = lifecycleOf(resolvedDriver?.stored, facts)
+    const resolvedDriver = object && readDriverWithDefaults(object, context)
+    const { mode, error } = checkVolumeLifecycle(resolvedDriver?.stored, facts)
     if (error === undefined) continue
     // Without an object, PVC-backed volumes are mounted with the defaults. That stays so.
     const spec = { volumeLifecycleModes: ['Persistent', mode] }
@@ -30,7 +30,7 @@ export function mountObstacle(
     const remedy: Remedy = resolvedDriver
       ? {
           title: `Add the mode ${mode} to CSIDriver ${name} (the field is immutable, so recreate the object)`,
-          edits: [{ object, changes: [addMode(resolvedDriver.driver, mode)] }],
+          edits: [{ object, changes: [addLifecycleMode(resolvedDriver.driver, mode)] }],
         }
       : {
           title: `Add CSIDriver ${name} with the mode ${mode}`,

@@ -1,5 +1,5 @@
 import { readObjectMeta } from '../../objects/object-meta.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import type { CsiDriver, SpecValues, TokenRequest } from './model.ts'
 import { specFields } from './schema.ts'
@@ -8,14 +8,14 @@ const FIELDS = Object.entries(specFields)
 
 /** `complete`: the whole object could be read. */
 export function readDriver(root: MappingNode, path: CsiDriver['path'], complete: boolean): CsiDriver {
-  const object = readerOf(root, path)
+  const object = createReader(root, path)
   const metadata = readObjectMeta(object)
-  const spec = object.struct('spec') ?? readerOf(undefined, [...path, 'spec'])
+  const spec = object.struct('spec') ?? createReader(undefined, [...path, 'spec'])
   const values = readValues(spec)
   const volumeLifecycleModes = spec.texts('volumeLifecycleModes')
   const tokenRequests = spec
     .items('tokenRequests')
-    .map(({ node, path, index }) => readToken(readerOf(node, path), index))
+    .map(({ node, path, index }) => readToken(createReader(node, path), index))
   return {
     path,
     metadata,

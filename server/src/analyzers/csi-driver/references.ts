@@ -1,9 +1,9 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { byName, pathsOfKey, type Reference } from '../reference.ts'
+import { pathsOfKey, type Reference, referenceByName } from '../reference.ts'
 
 /** Where an object names drivers, or the StorageClasses that lead to them. */
-export const driverReferences = (object: KubernetesObject): Reference[] => [
-  ...pathsOfKey(object, 'csi').flatMap(path => byName(object, [...path, 'driver'], 'CSIDriver')),
-  ...(object.kind === 'StorageClass' ? byName(object, [...object.path, 'provisioner'], 'CSIDriver') : []),
-  ...pathsOfKey(object, 'storageClassName').flatMap(path => byName(object, path, 'StorageClass')),
+export const findDriverReferences = (object: KubernetesObject): Reference[] => [
+  ...pathsOfKey(object, 'csi').flatMap(path => referenceByName(object, [...path, 'driver'], 'CSIDriver')),
+  ...(object.kind === 'StorageClass' ? referenceByName(object, [...object.path, 'provisioner'], 'CSIDriver') : []),
+  ...pathsOfKey(object, 'storageClassName').flatMap(path => referenceByName(object, path, 'StorageClass')),
 ]

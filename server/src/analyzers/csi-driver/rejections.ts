@@ -1,11 +1,11 @@
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { atEntry } from '../../yaml/path.ts'
 import type { Finding } from '../finding.ts'
-import { joined, quoteIfNeeded, quoteValue } from '../quoting.ts'
+import { joinShortList, quoteIfNeeded, quoteValue } from '../quoting.ts'
 import { rejectionFinding, replaceValueFix, replaceValueFixes } from '../validation/rejection.ts'
 import type { DriverError } from './faults.ts'
-import { type CsiDriver, setting } from './model.ts'
+import { type CsiDriver, setDriverField } from './model.ts'
 import {
   DEFAULT_TOKEN,
   FS_GROUP_POLICIES,
@@ -20,10 +20,10 @@ const REJECTS = 'kube-apiserver rejects the object'
 /** Rejections without a rule of their own. */
 export type PlainError = Exclude<DriverError, { fault: 'changed' }>
 
-export const hasNoOwnRule = (error: DriverError): error is PlainError => error.fault !== 'changed'
+export const isPlainDriverError = (error: DriverError): error is PlainError => error.fault !== 'changed'
 
 /** The problem and its fixes for a rejection. */
-export const toRejectionFinding = (error: PlainError, driver: CsiDriver): Finding => ({
+export const driverErrorToFinding = (error: PlainError, driver: CsiDriver): Finding => ({
   ...rejectionFinding(error, messageOf(error), fixesFor(error, driver)),
   ...(error.fault === 'audience-duplicate' && {
     related: [{ at: atEntry(error.first.path), message: 'The first request for this audience.' }],
@@ -35,7 +35,7 @@ function messageOf(error: PlainError): string {
     case 'mode-unknown':
       return `${REJECTS}: ${quoteValue(error.mode)} is not a volume mode. Use ${LIFECYCLE_MODES.join(' or ')}.`
     case 'fs-group-unknown':
-      return `${REJECTS}: ${quoteValue(error.written)} is not an fsGroupPolicy. Use ${joined(FS_GROUP_POLICIES, 'or', policy => policy)}.`
+      return `${REJECTS}: ${quoteValue(error.written)} is not an fsGroupPolicy. Use ${joinShortList(FS_GROUP_POLICIES, 'or', policy => policy)}.`
     case 'update-period':
       return `${REJECTS}: this period must be at least ${SHORTEST_UPDATE_PERIOD} seconds, not ${error.seconds}.`
     case 'audience-duplicate':
@@ -56,11 +56,11 @@ function fixesFor(error: PlainError, driver: CsiDriver): FixPlan[] {
     case 'mode-unknown':
       return replaceValueFixes(
         error,
-        MEANT_MODES.get(error.mode.toLowerCase()) ?? nearest(error.mode, LIFECYCLE_MODES),
+        MEANT_MODES.get(error.mode.toLowerCase()) ?? findNearestWord(error.mode, LIFECYCLE_MODES),
         LIFECYCLE_MODES,
       )
     case 'fs-group-unknown':
-      return replaceValueFixes(error, nearest(error.written, FS_GROUP_POLICIES), FS_GROUP_POLICIES)
+      return replaceValueFixes(error, findNearestWord(error.written, FS_GROUP_POLICIES), FS_GROUP_POLICIES)
     case 'update-period':
       return [replaceValueFix(error, SHORTEST_UPDATE_PERIOD)]
     case 'audience-duplicate':
@@ -81,7 +81,7 @@ function fixesFor(error: PlainError, driver: CsiDriver): FixPlan[] {
         },
         {
           title: 'Add a token request for the API server',
-          changes: [setting(driver, 'tokenRequests', [{ audience: '' }])],
+          changes: [setDriverField(driver, 'tokenRequests', [{ audience: '' }])],
         },
       ]
   }

@@ -1,19 +1,19 @@
-import { isEqual } from '../compare-lists.ts'
-import { beyondCorrection } from '../corrections.ts'
+import { areModelsEqual } from '../compare-lists.ts'
+import { findRisksBeyondCorrection } from '../corrections.ts'
 import type { Risk } from '../risk.ts'
 import type { DriverRuleContext } from './driver-context.ts'
-import { type StoredDriver, storedDriver } from './served.ts'
+import { type StoredDriver, toStoredDriver } from './served.ts'
 
 /**
  * What a change grants to the driver, or to users of its volumes: tokens, tokens that drivers may log, pod info, inline
  * volumes, and changed file ownership.
  */
-export function driverRisks(before: DriverRuleContext, after: DriverRuleContext): Risk[] {
+export function findDriverRisks(before: DriverRuleContext, after: DriverRuleContext): Risk[] {
   const at = before.driver.path
-  if (isEqual(before.driver, after.driver)) return []
-  if (before.rejected) return beyondCorrection(before.object.root, after.object.root, at)
+  if (areModelsEqual(before.driver, after.driver)) return []
+  if (before.rejected) return findRisksBeyondCorrection(before.object.root, after.object.root, at)
   if (before.driver.incomplete || after.driver.incomplete) return [{ would: 'depend on a template', at }]
-  const [old, now] = [before, after].map(({ driver, serving }) => storedDriver(driver, serving))
+  const [old, now] = [before, after].map(({ driver, serving }) => toStoredDriver(driver, serving))
   return old && now && givesMore(old, now) ? [{ would: 'grant more', at }] : []
 }
 

@@ -1,10 +1,20 @@
 import { objectMeta } from '../../objects/object-meta-schema.ts'
-import { bool, defaulted, enumeration, gated, integer, list, since, struct, text } from '../../objects/schema-terms.ts'
+import {
+  boolSchema,
+  enumSchema,
+  integerSchema,
+  listSchema,
+  sinceVersion,
+  structSchema,
+  textSchema,
+  withDefault,
+  withFeatureGate,
+} from '../../objects/schema-terms.ts'
 import { FS_GROUP_WORDS, LIFECYCLE_WORDS } from './words.ts'
 
-const tokenRequest = struct("A token for the pod's service account, for one audience.", {
-  audience: text('The intended recipient of the token. "" or missing: the API server. Must be unique.'),
-  expirationSeconds: integer('How many seconds the token is valid, 600 to 4294967296. Default: 3600.'),
+const tokenRequest = structSchema("A token for the pod's service account, for one audience.", {
+  audience: textSchema('The intended recipient of the token. "" or missing: the API server. Must be unique.'),
+  expirationSeconds: integerSchema('How many seconds the token is valid, 600 to 4294967296. Default: 3600.'),
 })
 
 const ATTACH =
@@ -42,27 +52,39 @@ const PREVENT =
 
 /** The fields of the spec, with the defaults of SetDefaults_CSIDriver (pkg/apis/storage/v1/defaults.go). */
 export const specFields = {
-  attachRequired: defaulted(true, bool(ATTACH)),
-  podInfoOnMount: defaulted(false, bool(POD_INFO)),
-  volumeLifecycleModes: defaulted(['Persistent'], list(MODES, enumeration('A volume mode.', LIFECYCLE_WORDS))),
-  fsGroupPolicy: defaulted('ReadWriteOnceWithFSType', enumeration(FS_GROUP, FS_GROUP_WORDS)),
-  storageCapacity: since('1.19', defaulted(false, bool(CAPACITY))),
-  tokenRequests: since('1.20', list(TOKENS, tokenRequest)),
-  requiresRepublish: since('1.20', defaulted(false, bool(REPUBLISH))),
-  seLinuxMount: since('1.25', gated('SELinuxMountReadWriteOncePod', defaulted(false, bool(SE_LINUX)))),
-  serviceAccountTokenInSecrets: since('1.35', gated('CSIServiceAccountTokenSecrets', bool(IN_SECRETS))),
-  nodeAllocatableUpdatePeriodSeconds: since('1.33', gated('MutableCSINodeAllocatableCount', integer(UPDATE_PERIOD))),
-  preventPodSchedulingIfMissing: since('1.36', gated('VolumeLimitScaling', defaulted(false, bool(PREVENT)))),
+  attachRequired: withDefault(true, boolSchema(ATTACH)),
+  podInfoOnMount: withDefault(false, boolSchema(POD_INFO)),
+  volumeLifecycleModes: withDefault(['Persistent'], listSchema(MODES, enumSchema('A volume mode.', LIFECYCLE_WORDS))),
+  fsGroupPolicy: withDefault('ReadWriteOnceWithFSType', enumSchema(FS_GROUP, FS_GROUP_WORDS)),
+  storageCapacity: sinceVersion('1.19', withDefault(false, boolSchema(CAPACITY))),
+  tokenRequests: sinceVersion('1.20', listSchema(TOKENS, tokenRequest)),
+  requiresRepublish: sinceVersion('1.20', withDefault(false, boolSchema(REPUBLISH))),
+  seLinuxMount: sinceVersion(
+    '1.25',
+    withFeatureGate('SELinuxMountReadWriteOncePod', withDefault(false, boolSchema(SE_LINUX))),
+  ),
+  serviceAccountTokenInSecrets: sinceVersion(
+    '1.35',
+    withFeatureGate('CSIServiceAccountTokenSecrets', boolSchema(IN_SECRETS)),
+  ),
+  nodeAllocatableUpdatePeriodSeconds: sinceVersion(
+    '1.33',
+    withFeatureGate('MutableCSINodeAllocatableCount', integerSchema(UPDATE_PERIOD)),
+  ),
+  preventPodSchedulingIfMissing: sinceVersion(
+    '1.36',
+    withFeatureGate('VolumeLimitScaling', withDefault(false, boolSchema(PREVENT))),
+  ),
 }
 
-const spec = struct("How Kubernetes handles the driver's volumes. Every field has a default.", specFields)
+const spec = structSchema("How Kubernetes handles the driver's volumes. Every field has a default.", specFields)
 
 /** k8s.io/api/storage/v1/types.go */
-export const driverSchema = struct(
+export const driverSchema = structSchema(
   'How Kubernetes uses a CSI driver. The name must be the one that the driver reports, with at most 63 characters.',
   {
-    apiVersion: text('storage.k8s.io/v1'),
-    kind: text('CSIDriver'),
+    apiVersion: textSchema('storage.k8s.io/v1'),
+    kind: textSchema('CSIDriver'),
     metadata: objectMeta,
     spec,
   },

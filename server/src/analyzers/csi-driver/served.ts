@@ -1,5 +1,5 @@
 import type { Schema } from '../../objects/schema-terms.ts'
-import { isFieldServed, type Serving, withoutCleared } from './gated-fields.ts'
+import { isFieldServed, type Serving, withoutClearedFields } from './gated-fields.ts'
 import type { CsiDriver, SpecField, SpecValues } from './model.ts'
 import { specFields } from './schema.ts'
 import { DEFAULT_TOKEN } from './words.ts'
@@ -24,8 +24,8 @@ export type StoredDriver = Omit<SpecValues, AlwaysSet> & {
   tokenRequests: readonly { audience: string; expirationSeconds: number | undefined }[]
 }
 
-export function storedDriver(written: CsiDriver, serving: Serving): StoredDriver {
-  const driver = withoutCleared(written, serving)
+export function toStoredDriver(written: CsiDriver, serving: Serving): StoredDriver {
+  const driver = withoutClearedFields(written, serving)
   const values = (Object.entries(specFields) as [SpecField, Schema][]).map(([name, field]) => {
     const value = driver[name]
     const isUnset = value === undefined || (Array.isArray(value) && value.length === 0)
@@ -39,5 +39,5 @@ export function storedDriver(written: CsiDriver, serving: Serving): StoredDriver
 }
 
 /** How many seconds a token is valid. */
-export const lifetimeOf = ({ expirationSeconds }: { expirationSeconds: number | undefined }): number =>
+export const tokenLifetimeSeconds = ({ expirationSeconds }: { expirationSeconds: number | undefined }): number =>
   expirationSeconds ?? DEFAULT_TOKEN

@@ -1,10 +1,10 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isIn, type Schema } from '../../objects/schema-terms.ts'
+import { isFieldInVersion, type Schema } from '../../objects/schema-terms.ts'
 import { type DecodedObject, toDecodedJson } from '../validation/to-decoded-json.ts'
-import { clearedFields, type Serving } from './gated-fields.ts'
+import { listClearedFields, type Serving } from './gated-fields.ts'
 import type { CsiDriver, SpecField } from './model.ts'
 import { specFields } from './schema.ts'
-import { storedDriver } from './served.ts'
+import { toStoredDriver } from './served.ts'
 
 /** The object as stored: with defaults, without the fields that the strategy clears, and without a namespace. */
 export function applyDriverDefaults(
@@ -15,15 +15,17 @@ export function applyDriverDefaults(
 ): DecodedObject {
   const value = (toDecodedJson(object.root, schema) ?? {}) as DecodedObject
   const { namespace: _, ...metadata } = (value.metadata ?? {}) as DecodedObject
-  const { name: __, ...spec } = storedDriver(driver, serving)
+  const { name: __, ...spec } = toStoredDriver(driver, serving)
   return { ...value, metadata, spec: withoutNothing(spec) }
 }
 
 /** Fields that are set and exist in this version, but are cleared. */
-export const droppedFields = (driver: CsiDriver, serving: Serving): SpecField[] =>
-  clearedFields(serving).filter(field => isIn(serving.version, specFields[field]) && driver.given.has(field))
+export const listDroppedDriverFields = (driver: CsiDriver, serving: Serving): SpecField[] =>
+  listClearedFields(serving).filter(
+    field => isFieldInVersion(serving.version, specFields[field]) && driver.given.has(field),
+  )
 
-function withoutNothing({ tokenRequests, ...spec }: Omit<ReturnType<typeof storedDriver>, 'name'>): DecodedObject {
+function withoutNothing({ tokenRequests, ...spec }: Omit<ReturnType<typeof toStoredDriver>, 'name'>): DecodedObject {
   const tokens = tokenRequests.map(({ audience, expirationSeconds }) => ({
     audience,
     ...(expirationSeconds !== undefined && { expirationSeconds }),

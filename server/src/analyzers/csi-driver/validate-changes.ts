@@ -2,7 +2,7 @@ import type { Minor } from '../../kubernetes/version.ts'
 import { atEntry, atValue } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ErrorOf, ImmutableField } from './faults.ts'
-import { type CsiDriver, fieldPath, specPath } from './model.ts'
+import { type CsiDriver, driverFieldPath, driverSpecPath } from './model.ts'
 
 /** In this version and later, podInfoOnMount and fsGroupPolicy can be changed. Upstream's API reference says 1.29, but 1.29.4 rejects it. */
 export const MUTABLE_SINCE: Minor = 30
@@ -22,14 +22,14 @@ const IMMUTABLE: readonly Immutable[] = [
   { field: 'volumeLifecycleModes', path: 'spec.volumeLifecycleModes', until: Number.POSITIVE_INFINITY },
 ]
 
-export const isImmutable = (field: string, version: Minor): boolean =>
+export const isImmutableDriverField = (field: string, version: Minor): boolean =>
   IMMUTABLE.some(immutableField => immutableField.field === field && version < immutableField.until)
 
-export const validateChanges = (driver: CsiDriver, old: CsiDriver, version: Minor): ErrorOf<'changed'>[] =>
+export const validateDriverUpdate = (driver: CsiDriver, old: CsiDriver, version: Minor): ErrorOf<'changed'>[] =>
   IMMUTABLE.filter(({ until }) => version < until).flatMap(({ field, path }) => {
     const [before, after] = [fieldValue(old, field), fieldValue(driver, field)]
     if (before === undefined || after === undefined || before === after) return []
-    const at = driver.given.has(field) ? atValue(fieldPath(driver, field)) : atEntry(specPath(driver))
+    const at = driver.given.has(field) ? atValue(driverFieldPath(driver, field)) : atEntry(driverSpecPath(driver))
     const message =
       field === 'volumeLifecycleModes' ? {} : { message: `Invalid value: ${quoted(after)}: field is immutable` }
     return [{ fault: 'changed', field, before, after, type: 'Invalid', path, ...message, at }]

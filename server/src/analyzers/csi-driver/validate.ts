@@ -1,11 +1,11 @@
-import { invalidValue, notSupported } from '../../kubernetes/field-error.ts'
+import { invalidValueError, notSupportedError } from '../../kubernetes/field-error.ts'
 import { goQuote } from '../../kubernetes/go-text.ts'
 import { atEntry, atKey, atValue } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { DriverError, ErrorOf } from './faults.ts'
-import { type Serving, withoutCleared } from './gated-fields.ts'
-import { type CsiDriver, fieldPath, type TokenRequest } from './model.ts'
-import { validateChanges } from './validate-changes.ts'
+import { type Serving, withoutClearedFields } from './gated-fields.ts'
+import { type CsiDriver, driverFieldPath, type TokenRequest } from './model.ts'
+import { validateDriverUpdate } from './validate-changes.ts'
 import { FS_GROUP_POLICIES, LIFECYCLE_MODES, LONGEST_TOKEN, SHORTEST_TOKEN, SHORTEST_UPDATE_PERIOD } from './words.ts'
 
 /**
@@ -13,20 +13,20 @@ import { FS_GROUP_POLICIES, LIFECYCLE_MODES, LONGEST_TOKEN, SHORTEST_TOKEN, SHOR
  * cleared the fields whose feature gate is off.
  */
 export function validateDriver(written: CsiDriver, serving: Serving): DriverError[] {
-  const driver = withoutCleared(written, serving)
+  const driver = withoutClearedFields(written, serving)
   return [
     ...modeErrors(driver),
     ...fsGroupErrors(driver),
     ...tokenErrors(driver),
     ...updatePeriodErrors(driver),
     ...inSecretsErrors(driver),
-    ...(serving.old ? validateChanges(driver, serving.old, serving.version) : []),
+    ...(serving.old ? validateDriverUpdate(driver, serving.old, serving.version) : []),
   ]
 }
 
 /** The server's path is that of the list, not of the item. */
 function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
-  const at = fieldPath(driver, 'volumeLifecycleModes')
+  const at = driverFieldPath(driver, 'volumeLifecycleModes')
   return driver.volumeLifecycleModes.flatMap((mode, i) =>
     LIFECYCLE_MODES.includes(mode) || hasPlaceholder(mode)
       ? []
@@ -34,7 +34,7 @@ function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
           {
             fault: 'mode-unknown',
             mode,
-            ...notSupported('spec.volumeLifecycleModes', atValue([...at, i]), mode, LIFECYCLE_MODES),
+            ...notSupportedError('spec.volumeLifecycleModes', atValue([...at, i]), mode, LIFECYCLE_MODES),
           },
         ],
   )
@@ -43,8 +43,10 @@ function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
 function fsGroupErrors(driver: CsiDriver): ErrorOf<'fs-group-unknown'>[] {
   const { fsGroupPolicy: written } = driver
   if (written === undefined || FS_GROUP_POLICIES.includes(written) || hasPlaceholder(written)) return []
-  const at = atValue(fieldPath(driver, 'fsGroupPolicy'))
-  return [{ fault: 'fs-group-unknown', written, ...notSupported('spec.fsGroupPolicy', at, written, FS_GROUP_POLICIES) }]
+  const at = atValue(driverFieldPath(driver, 'fsGroupPolicy'))
+  return [
+    { fault: 'fs-group-unknown', written, ...notSupportedError('spec.fsGroupPolicy', at, written, FS_GROUP_POLICIES) },
+  ]
 }
 
 /** The server does not check the lifetime of a repeated audience. */
@@ -73,7 +75,7 @@ function expirationErrors(request: TokenRequest): ErrorOf<'expiration-range'>[] 
       ? 'may not specify a duration less than 10 minutes'
       : 'may not specify a duration larger than 2^32 seconds'
   const at = atValue([...request.path, 'expirationSeconds'])
-  const error = invalidValue(`spec.tokenRequests[${index}].expirationSeconds`, at, seconds, detail)
+  const error = invalidValueError(`spec.tokenRequests[${index}].expirationSeconds`, at, seconds, detail)
   return [{ fault: 'expiration-range', request, seconds, ...error }]
 }
 
@@ -86,7 +88,7 @@ function updatePeriodErrors(driver: CsiDriver): ErrorOf<'update-period'>[] {
     {
       fault: 'update-period',
       seconds,
-      ...invalidValue(`spec.${field}`, atValue(fieldPath(driver, field)), seconds, detail),
+      ...invalidValueError(`spec.${field}`, atValue(driverFieldPath(driver, field)), seconds, detail),
     },
   ]
 }
@@ -97,6 +99,6 @@ function inSecretsErrors(driver: CsiDriver): ErrorOf<'in-secrets-without-request
   if (value === undefined || tokenRequests.length > 0 || incomplete) return []
   const field = 'serviceAccountTokenInSecrets'
   const detail = 'serviceAccountTokenInSecrets is set but no tokenRequests are specified'
-  const error = invalidValue(`spec.${field}`, atKey(fieldPath(driver, field)), value, detail)
+  const error = invalidValueError(`spec.${field}`, atKey(driverFieldPath(driver, field)), value, detail)
   return [{ fault: 'in-secrets-without-requests', value, ...error }]
 }

@@ -6,12 +6,12 @@ import { specFields } from './schema.ts'
 const FIELD = 'serviceAccountTokenInSecrets'
 
 /** The server has the field, and its feature gate is on. */
-export const canSetInSecrets = (serving: Serving): boolean => isFieldServed(specFields[FIELD], serving)
+export const supportsTokensInSecrets = (serving: Serving): boolean => isFieldServed(specFields[FIELD], serving)
 
 /** Warnings of pkg/registry/storage/csidriver/strategy.go; on update only if tokenRequests changed. `kept`: without the fields of disabled gates. */
 export function driverWarnings(kept: CsiDriver, serving: Serving): ApiServerVerdict[] {
   const { tokenRequests, given, incomplete } = kept
-  if (!canSetInSecrets(serving) || tokenRequests.length === 0 || given.has(FIELD) || incomplete) return []
+  if (!supportsTokensInSecrets(serving) || tokenRequests.length === 0 || given.has(FIELD) || incomplete) return []
   const { old } = serving
   return old && tokensOf(old.tokenRequests) === tokensOf(tokenRequests) ? [] : [UNSET]
 }

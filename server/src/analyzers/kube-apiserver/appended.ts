@@ -1,17 +1,17 @@
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import type { NewMount } from './model.ts'
 
 /** Adds items to a list, which may be missing. */
-export function appended(parent: StructReader, key: string, values: readonly Json[]): Change[] {
+export function appendToList(parent: StructReader, key: string, values: readonly Json[]): Change[] {
   if (values.length === 0) return []
   if (!parent.given(key)) return [{ op: 'insert', path: parent.path, key, value: [...values] }]
   return values.map(value => ({ op: 'append', path: [...parent.path, key], value }))
 }
 
 /** The mounts with names that no volume of the list has yet. */
-export function withFreeNames(mounts: readonly NewMount[], volumes: StructReader, key: string): NewMount[] {
-  const taken = new Set(volumes.items(key).map(({ node, path }) => readerOf(node, path).text('name')))
+export function withUniqueMountNames(mounts: readonly NewMount[], volumes: StructReader, key: string): NewMount[] {
+  const taken = new Set(volumes.items(key).map(({ node, path }) => createReader(node, path).text('name')))
   return mounts.map(mount => {
     let name = mount.name
     for (let i = 2; taken.has(name); i++) name = `${mount.name}-${i}`
@@ -20,7 +20,11 @@ export function withFreeNames(mounts: readonly NewMount[], volumes: StructReader
 }
 
 /** Adds entries to a mapping, which may be missing. */
-export function inserted(parent: StructReader, key: string, entries: Readonly<Record<string, string>>): Change[] {
+export function insertIntoMapping(
+  parent: StructReader,
+  key: string,
+  entries: Readonly<Record<string, string>>,
+): Change[] {
   const pairs = Object.entries(entries)
   if (pairs.length === 0) return []
   if (!parent.given(key)) return [{ op: 'insert', path: parent.path, key, value: { ...entries } }]

@@ -4,17 +4,25 @@ import { atEntry } from '../../yaml/path.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ExplanationDraft, StepDraft } from '../explanation.ts'
 import { readKubeconfig } from './kubeconfig.ts'
-import { kubeconfigsOf, reviewOf, serversUsing } from './named-files.ts'
-import { fileOf, isBelowFile, mistakeInPath, mountOf, pathOnNode, type ServerContext, STREAMS } from './review.ts'
-import { findRemovedGates, validateFlags } from './validate.ts'
+import { findServersUsingFile, findWebhookKubeconfigs, readServerContext } from './named-files.ts'
+import {
+  findMountOfPath,
+  findPathMistake,
+  isBelowMountedFile,
+  pathOnNode,
+  resolveFileFlag,
+  type ServerContext,
+  STREAMS,
+} from './review.ts'
+import { findRemovedGates, validateAuditFlags } from './validate.ts'
 
 /** Where the servers that use an audit policy write the events that it logs. */
-export function destinationsOf(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[] {
+export function buildAuditBackendSteps(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[] {
   if (answer.kind !== 'audit-policy' || answer.outcome.level === 'None') return []
   const policy = answer.object
   const around = servers.filter(({ outer }) => outer === policy.outer)
-  return serversUsing(policy.uri, 'audit-policy-file', around.length > 0 ? around : servers).flatMap(object => {
-    const target = object.memo(reviewOf)
+  return findServersUsingFile(policy.uri, 'audit-policy-file', around.length > 0 ? around : servers).flatMap(object => {
+    const target = object.memo(readServerContext)
     return target
       ? stepsOf(target, webhookOf(object, servers), object.clusterVersion ?? OLDEST).map(step => ({ ...step, object }))
       : []
@@ -22,17 +30,17 @@ export function destinationsOf(servers: readonly KubernetesObject[], answer: Exp
 }
 
 /** Whether a server rejects requests if it cannot write their RequestReceived event under this policy. */
-export const isStrictFor = (uri: string, objects: readonly KubernetesObject[]): boolean =>
-  serversUsing(uri, 'audit-policy-file', objects).some(server =>
+export const hasStrictAuditMode = (uri: string, objects: readonly KubernetesObject[]): boolean =>
+  findServersUsingFile(uri, 'audit-policy-file', objects).some(server =>
     ['audit-log-mode', 'audit-webhook-mode'].some(
-      name => server.memo(reviewOf)?.flags.given.get(name)?.text === 'blocking-strict',
+      name => server.memo(readServerContext)?.flags.given.get(name)?.text === 'blocking-strict',
     ),
   )
 
 /** The URL in the server's kubeconfig, without a password or token that it may contain. */
 function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[]): string | undefined {
-  const kubeconfigs = kubeconfigsOf(server, objects).filter(({ uri }) =>
-    serversUsing(uri, 'audit-webhook-config-file', objects).includes(server),
+  const kubeconfigs = findWebhookKubeconfigs(server, objects).filter(({ uri }) =>
+    findServersUsingFile(uri, 'audit-webhook-config-file', objects).includes(server),
   )
   const url =
     kubeconfigs.length === 1 && kubeconfigs[0] ? readKubeconfig(kubeconfigs[0]).cluster?.text('server') : undefined
@@ -43,24 +51,24 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
 function faultOf(target: ServerContext, version: Minor): string | undefined {
   const { flags, server } = target
   const unusable = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
-    if (name !== 'audit-log-path' && mistakeInPath(flags.given.get(name)?.text ?? '')) return true
-    const file = fileOf(target, name)
+    if (name !== 'audit-log-path' && findPathMistake(flags.given.get(name)?.text ?? '')) return true
+    const file = resolveFileFlag(target, name)
     if (!file || server.incomplete) return false
-    const mount = mountOf(file.value, target)
-    if (file.value.endsWith('/') || (mount && isBelowFile(file.value, mount))) return true
+    const mount = findMountOfPath(file.value, target)
+    if (file.value.endsWith('/') || (mount && isBelowMountedFile(file.value, mount))) return true
     return mount?.needsApi || mount?.source === 'none' || (name === 'audit-log-path' ? mount?.readOnly : !mount)
   })
   if (findRemovedGates(flags, version).length > 0) return '--feature-gates'
   const [bad] = flags.bad
   if (bad?.fault === 'word') return `argument: ${bad.text}`
-  const name = bad?.name ?? validateFlags(flags.given, NEWEST)[0]?.flag ?? unusable
+  const name = bad?.name ?? validateAuditFlags(flags.given, NEWEST)[0]?.flag ?? unusable
   return name && `--${name}`
 }
 
 function placeOf(written: string, target: ServerContext): string {
-  const log = fileOf(target, 'audit-log-path')?.value
+  const log = resolveFileFlag(target, 'audit-log-path')?.value
   if (log === undefined) return written
-  const mount = mountOf(log, target)
+  const mount = findMountOfPath(log, target)
   const path = mount && pathOnNode(log, mount)
   if (path) return `${path} on the node`
   if (mount?.isShared) return `${log}, in a volume that another container mounts`

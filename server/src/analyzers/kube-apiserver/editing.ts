@@ -1,30 +1,30 @@
-import { code, escapeMarkdown, paragraphs } from '../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../base/markdown.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { CheckContext } from '../context.ts'
 import type { Editing, Refactoring } from '../editing.ts'
-import { defaultOf, definitionOf } from './flags.ts'
-import { readFlags } from './read-flags.ts'
-import { serverOf } from './server-of.ts'
-import { setUp } from './setup.ts'
+import { defaultOfFlag, findFlagDefinition } from './flags.ts'
+import { readApiServerFlags } from './read-flags.ts'
+import { readApiServer } from './server-of.ts'
+import { setUpAuditingFixes } from './setup.ts'
 
 /** What an editor offers where the arguments of kube-apiserver are written. */
 export const editing: Partial<Editing> = { hover, refactorings, forms: [] }
 
 function hover(object: KubernetesObject, { path }: { path: Path }, { version }: CheckContext): string | undefined {
-  const words = serverOf(object)?.arguments ?? []
+  const words = readApiServer(object)?.arguments ?? []
   const word = words.find(word => word.path.every((step, i) => step === path[i]))
   const name = word && /^--([^=]+)/.exec(word.text)?.[1]
-  const definition = name === undefined ? undefined : definitionOf(name.replaceAll('_', '-'))
+  const definition = name === undefined ? undefined : findFlagDefinition(name.replaceAll('_', '-'))
   if (name === undefined || !definition) return undefined
-  const initial = defaultOf(definition, version)
-  const unset = initial === '' ? undefined : `Default: ${code(initial)}`
-  return paragraphs(`**--${escapeMarkdown(name)}**`, escapeMarkdown(definition.description), unset)
+  const initial = defaultOfFlag(definition, version)
+  const unset = initial === '' ? undefined : `Default: ${inlineCode(initial)}`
+  return joinParagraphs(`**--${escapeMarkdown(name)}**`, escapeMarkdown(definition.description), unset)
 }
 
 function refactorings(object: KubernetesObject): Refactoring[] {
-  const server = serverOf(object)
+  const server = readApiServer(object)
   if (!server || server.incomplete || server.misread.length > 0) return []
-  const flags = readFlags(server.arguments)
-  return flags.given.size + flags.bad.length > 0 ? [] : setUp({ server, flags })
+  const flags = readApiServerFlags(server.arguments)
+  return flags.given.size + flags.bad.length > 0 ? [] : setUpAuditingFixes({ server, flags })
 }

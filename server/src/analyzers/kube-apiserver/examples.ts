@@ -6,7 +6,7 @@ interface ExampleServer {
 }
 
 /** A kube-apiserver for the examples of rules. */
-export function serverExample({ flags, mounts = [POLICY_FOLDER, LOG_FOLDER] }: ExampleServer): string {
+export function apiServerExample({ flags, mounts = [POLICY_FOLDER, LOG_FOLDER] }: ExampleServer): string {
   const list = flags.map(flag => {
     const [name = '', value = ''] = flag.split(': ')
     return `    - name: ${name}\n      value: ${value}\n`

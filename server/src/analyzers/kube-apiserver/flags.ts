@@ -1,4 +1,4 @@
-import { type Minor, minorOf } from '../../kubernetes/version.ts'
+import { type Minor, minorOfVersion } from '../../kubernetes/version.ts'
 
 /** A flag of kube-apiserver. */
 export interface FlagDefinition {
@@ -80,10 +80,10 @@ export const AUDIT_FLAGS: Readonly<Record<string, FlagDefinition>> = {
   ...backend('audit-webhook', { mode: 'batch', maxSize: '400', maxWait: '30s', throttle: ['true', '10', '15'] }),
 }
 
-export const definitionOf = (name: string): FlagDefinition | undefined =>
+export const findFlagDefinition = (name: string): FlagDefinition | undefined =>
   Object.hasOwn(AUDIT_FLAGS, name) ? AUDIT_FLAGS[name] : undefined
 
-const NEW_DEFAULTS = minorOf('1.36')
+const NEW_DEFAULTS = minorOfVersion('1.36')
 
-export const defaultOf = ({ before136, default: now }: FlagDefinition, version: Minor): string =>
+export const defaultOfFlag = ({ before136, default: now }: FlagDefinition, version: Minor): string =>
   version < NEW_DEFAULTS ? (before136 ?? now) : now

@@ -1,25 +1,28 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { appended } from './appended.ts'
+import { appendToList } from './appended.ts'
 import type { ApiServer } from './model.ts'
-import { isWithin } from './review.ts'
-import { withPlaceholders } from './variables.ts'
+import { isWithinFolder } from './review.ts'
+import { variablesToPlaceholders } from './variables.ts'
 
 /** If the object is a patch of a kind cluster: the server with what the nodes and the other patches add. */
-export function inKindCluster(server: ApiServer, { outer, outerPath }: KubernetesObject): ApiServer {
-  const cluster = readerOf(outer.root, [])
+export function withKindClusterSettings(server: ApiServer, { outer, outerPath }: KubernetesObject): ApiServer {
+  const cluster = createReader(outer.root, [])
   if (!outerPath.includes('kubeadmConfigPatches') || !cluster.text('apiVersion').startsWith('kind.x-k8s.io/'))
     return server
   const nodes = cluster
     .items('nodes')
     .filter(({ index }) => outerPath[0] !== 'nodes' || outerPath[1] === index)
-    .map(({ node, path }) => readerOf(node, path))
+    .map(({ node, path }) => createReader(node, path))
     .filter(node => node.text('role') !== 'worker')
   const nodeFiles = nodes
     .flatMap(node => node.items('extraMounts'))
-    .map(mount => readerOf(mount.node, mount.path))
-    .map(mount => ({ containerPath: withPlaceholders(mount.text('containerPath')), hostPath: mount.text('hostPath') }))
+    .map(mount => createReader(mount.node, mount.path))
+    .map(mount => ({
+      containerPath: variablesToPlaceholders(mount.text('containerPath')),
+      hostPath: mount.text('hostPath'),
+    }))
   const owners = [cluster, ...nodes]
   const patches = owners
     .flatMap(owner => owner.texts('kubeadmConfigPatches'))
@@ -30,10 +33,10 @@ export function inKindCluster(server: ApiServer, { outer, outerPath }: Kubernete
     owners.some(owner => owner.given('kubeadmConfigPatchesJSON6902') || owner.incomplete()) ||
     nodeFiles.some(({ containerPath }) => hasPlaceholder(containerPath))
   const addNodeFile = (path: string) => {
-    if (nodeFiles.some(({ containerPath }) => isWithin(path, containerPath))) return []
+    if (nodeFiles.some(({ containerPath }) => isWithinFolder(path, containerPath))) return []
     const extraMounts = [{ hostPath: `.${path.slice(path.lastIndexOf('/'))}`, containerPath: path, readOnly: true }]
-    if (nodes.length === 0) return appended(cluster, 'nodes', [{ role: 'control-plane', extraMounts }])
-    return nodes.flatMap(node => appended(node, 'extraMounts', extraMounts))
+    if (nodes.length === 0) return appendToList(cluster, 'nodes', [{ role: 'control-plane', extraMounts }])
+    return nodes.flatMap(node => appendToList(node, 'extraMounts', extraMounts))
   }
   return nodes.length === 0 && outerPath[0] === 'nodes' ? server : { ...server, nodeFiles, addNodeFile, incomplete }
 }

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { fieldOf } from '../../yaml/fields.ts'
 
 /** The parts of a kubeconfig that its current context selects. Each is undefined if nothing has its name. */
@@ -18,10 +18,10 @@ export function isKubeconfig({ kind, apiVersion, root }: KubernetesObject): bool
 
 /** k8s.io/client-go/tools/clientcmd, 1.34: a missing name is "", and selects an entry without a name. */
 export function readKubeconfig(object: KubernetesObject): Kubeconfig {
-  const root = readerOf(object.root, object.path)
+  const root = createReader(object.root, object.path)
   const named = (part: string, name = '') => {
-    const entry = entriesOf(root, part).find(namedEntry => namedEntry.text('name') === name)
-    return entry && (entry.struct(part) ?? readerOf(undefined, entry.path))
+    const entry = listKubeconfigEntries(root, part).find(namedEntry => namedEntry.text('name') === name)
+    return entry && (entry.struct(part) ?? createReader(undefined, entry.path))
   }
   const context = named('context', root.text('current-context'))
   return {
@@ -32,5 +32,5 @@ export function readKubeconfig(object: KubernetesObject): Kubeconfig {
   }
 }
 
-export const entriesOf = (root: StructReader, part: string): StructReader[] =>
-  root.items(`${part}s`).map(({ node, path }) => readerOf(node, path))
+export const listKubeconfigEntries = (root: StructReader, part: string): StructReader[] =>
+  root.items(`${part}s`).map(({ node, path }) => createReader(node, path))

@@ -1,22 +1,26 @@
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isKubeconfig } from './kubeconfig.ts'
-import { readFlags } from './read-flags.ts'
-import { fileOf, mountOf, pathOnNode, type ServerContext } from './review.ts'
-import { serverOf } from './server-of.ts'
+import { readApiServerFlags } from './read-flags.ts'
+import { findMountOfPath, pathOnNode, resolveFileFlag, type ServerContext } from './review.ts'
+import { readApiServer } from './server-of.ts'
 
 export type FileFlag = 'audit-policy-file' | 'audit-webhook-config-file'
 
-export function reviewOf(object: KubernetesObject): ServerContext | undefined {
-  const server = serverOf(object)
-  return server && { server, flags: readFlags(server.arguments) }
+export function readServerContext(object: KubernetesObject): ServerContext | undefined {
+  const server = readApiServer(object)
+  return server && { server, flags: readApiServerFlags(server.arguments) }
 }
 
 /**
  * The servers whose flag names a file, or that are written in it. Only its name counts, because the folder on the node is
  * not the one in the repository. If a repository has several clusters, the nearest servers are meant.
  */
-export function serversUsing(uri: string, flag: FileFlag, objects: readonly KubernetesObject[]): KubernetesObject[] {
+export function findServersUsingFile(
+  uri: string,
+  flag: FileFlag,
+  objects: readonly KubernetesObject[],
+): KubernetesObject[] {
   return nearestTo(
     uri,
     objects.filter(server => namesFile(server, flag, uri)),
@@ -24,7 +28,10 @@ export function serversUsing(uri: string, flag: FileFlag, objects: readonly Kube
 }
 
 /** The kubeconfigs that a server can mean. Others with the same name may be for another webhook. */
-export function kubeconfigsOf(server: KubernetesObject, objects: readonly KubernetesObject[]): KubernetesObject[] {
+export function findWebhookKubeconfigs(
+  server: KubernetesObject,
+  objects: readonly KubernetesObject[],
+): KubernetesObject[] {
   const kubeconfigs = objects.filter(isKubeconfig)
   return nearestTo(
     server.uri,
@@ -36,10 +43,11 @@ export function kubeconfigsOf(server: KubernetesObject, objects: readonly Kubern
  * Whether the server reads this file as its policy, whatever it contains. The name is not enough for that: the file has to
  * be next to the server, or in a folder with the right name. Cluster API and volumes can take the content out of an object.
  */
-export function readsAsPolicy(server: KubernetesObject, uri: string): boolean {
-  const target = server.memo(reviewOf)
-  const flag = target && fileOf(target, 'audit-policy-file')
-  if (!flag || server.path.length > 0 || server.uri === uri || !mountOf(flag.value, target)?.hostPath) return false
+export function isPolicyFileOfServer(server: KubernetesObject, uri: string): boolean {
+  const target = server.memo(readServerContext)
+  const flag = target && resolveFileFlag(target, 'audit-policy-file')
+  if (!flag || server.path.length > 0 || server.uri === uri || !findMountOfPath(flag.value, target)?.hostPath)
+    return false
   const folder = server.uri.slice(0, -nameOf(server.uri).length)
   const endOf = (path: string) => path.split('/').slice(-2).join('/')
   const paths = server.memo(pathsOfFiles)['audit-policy-file']
@@ -57,20 +65,20 @@ function nearestTo(uri: string, objects: readonly KubernetesObject[]): Kubernete
 }
 
 /** The version of the servers that use an audit policy, if they agree. */
-export function serverVersionOf(uri: string, objects: readonly KubernetesObject[]): Minor | undefined {
+export function findServerVersion(uri: string, objects: readonly KubernetesObject[]): Minor | undefined {
   const [version, ...others] = new Set(
-    serversUsing(uri, 'audit-policy-file', objects).map(server => server.clusterVersion),
+    findServersUsingFile(uri, 'audit-policy-file', objects).map(server => server.clusterVersion),
   )
   return others.length === 0 ? version : undefined
 }
 
 /** A file can have different names in the container, on the node, and on the computer that runs a kind cluster. */
 function pathsOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
-  const target = object.memo(reviewOf)
+  const target = object.memo(readServerContext)
   const pathsOf = (flag: FileFlag): string[] => {
-    const path = target && fileOf(target, flag)?.value
+    const path = target && resolveFileFlag(target, flag)?.value
     if (!target || path === undefined) return []
-    const mount = mountOf(path, target)
+    const mount = findMountOfPath(path, target)
     const onNode = (mount && pathOnNode(path, mount)) ?? path
     const outside = target.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
     return outside === undefined ? [path, onNode] : [outside]

@@ -1,4 +1,4 @@
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
@@ -22,7 +22,7 @@ export function readExtraArgs(
   asList: boolean,
 ): Pick<ApiServer, 'arguments' | 'misread' | 'incomplete'> {
   if (extraArgs?.type !== 'sequence' && extraArgs?.type !== 'mapping')
-    return { arguments: [], misread: [], incomplete: readerOf(extraArgs, path).incomplete() }
+    return { arguments: [], misread: [], incomplete: createReader(extraArgs, path).incomplete() }
   const entries: ExtraArgument[] =
     extraArgs.type === 'sequence'
       ? extraArgs.items.map(({ value }, i) => readItem(deref(value), [...path, i]))
@@ -52,7 +52,7 @@ export function readExtraArgs(
 function readItem(item: Node | undefined, path: Path): ExtraArgument {
   const value = item?.type === 'mapping' ? deref(fieldOf(item, 'value')?.value) : undefined
   const isWord = textOf(item) !== '' && !hasPlaceholder(textOf(item))
-  return { isWord, name: readerOf(item, path).text('name'), value, path, at: [...path, 'value'] }
+  return { isWord, name: createReader(item, path).text('name'), value, path, at: [...path, 'value'] }
 }
 
 const textOf = (node: Node | undefined): string =>

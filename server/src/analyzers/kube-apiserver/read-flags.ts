@@ -1,9 +1,9 @@
 import type { Path } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { definitionOf } from './flags.ts'
+import { findFlagDefinition } from './flags.ts'
 import type { Argument } from './model.ts'
-import { parseValue } from './parse-value.ts'
-import { withPlaceholders } from './variables.ts'
+import { parseFlagValue } from './parse-value.ts'
+import { variablesToPlaceholders } from './variables.ts'
 
 /** A flag that is given for auditing. */
 export interface GivenFlag {
@@ -32,14 +32,14 @@ export interface Flags {
 }
 
 /** Reads the flags for auditing like github.com/spf13/pflag. Of the others, only the form is checked. */
-export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Flags {
+export function readApiServerFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Flags {
   const given = new Map<string, GivenFlag>()
   const bad: BadFlag[] = []
   const gates = new Map<string, Path>()
   for (let i = 0; i < words.length; i++) {
     const { text: word, path } = words[i] as Argument
     if (word === '--') break
-    const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(withPlaceholders(word)) ?? []
+    const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(variablesToPlaceholders(word)) ?? []
     const name = written.replaceAll('_', '-')
     if (isStray(words, i)) {
       const error = `"kube-apiserver" does not take any arguments, got [${JSON.stringify(word)}]`
@@ -48,7 +48,7 @@ export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Fl
     if (name === 'feature-gates')
       for (const gate of value?.split(',') ?? []) gates.set(gate.replace(/=.*/s, '').trim(), path)
     if (!name.startsWith('audit-') || hasPlaceholder(name)) continue
-    const definition = definitionOf(name)
+    const definition = findFlagDefinition(name)
     const flag = { path, name }
     if (dashes.length > 2) {
       bad.push({ ...flag, text: '', fault: 'dashes', error: `bad flag syntax: ${word}` })
@@ -59,12 +59,13 @@ export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Fl
       bad.push({ ...flag, text: '', fault: dashes === '-' ? 'one-dash' : 'unknown', error })
       continue
     }
-    const text = value ?? (definition.type === 'bool' ? 'true' : words[++i] && withPlaceholders(words[i]?.text ?? ''))
+    const text =
+      value ?? (definition.type === 'bool' ? 'true' : words[++i] && variablesToPlaceholders(words[i]?.text ?? ''))
     if (text === undefined) {
       bad.push({ ...flag, text: '', fault: 'no-value', error: `flag needs an argument: --${name}` })
       continue
     }
-    const parsed = hasPlaceholder(text) ? { value: text } : parseValue(definition.type, text)
+    const parsed = hasPlaceholder(text) ? { value: text } : parseFlagValue(definition.type, text)
     if ('value' in parsed) given.set(name, { ...flag, text, value: parsed.value })
     else bad.push({ ...flag, text, fault: 'value', error: invalidArgument(name, text, parsed.error) })
   }
@@ -74,10 +75,12 @@ export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Fl
 /** A word that is neither a flag nor the value of one. Words before the first flag can belong to the image's program. */
 function isStray(words: readonly Pick<Argument, 'text'>[], i: number): boolean {
   const [word, before] = [words[i]?.text ?? '', words[i - 1]?.text ?? '']
-  if (word === '' || word.startsWith('-') || hasPlaceholder(withPlaceholders(word))) return false
+  if (word === '' || word.startsWith('-') || hasPlaceholder(variablesToPlaceholders(word))) return false
   if (!before.startsWith('-')) return /^\W*audit-[\w-]+=/.test(word)
   // Only Boolean flags take these values, and pflag reads theirs only after "=".
-  return word === 'true' || word === 'false' || before.includes('=') || definitionOf(before.slice(2)) !== undefined
+  return (
+    word === 'true' || word === 'false' || before.includes('=') || findFlagDefinition(before.slice(2)) !== undefined
+  )
 }
 
 const invalidArgument = (name: string, text: string, error: string): string =>

@@ -1,16 +1,16 @@
 /** Installers that mount the files themselves, or run kube-apiserver on the node. */
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { AUDIT_FLAGS } from './flags.ts'
 import type { ApiServer, Argument } from './model.ts'
-import { ownMount } from './read-kubeadm.ts'
+import { createBuiltInMount } from './read-kubeadm.ts'
 
 const onNode = (words: readonly Argument[], path: Path, incomplete: boolean): ApiServer => ({
   arguments: words,
-  mounts: [{ ...ownMount('/', path), readOnly: false }],
+  mounts: [{ ...createBuiltInMount('/', path), readOnly: false }],
   misread: [],
   incomplete,
   path,
@@ -21,8 +21,8 @@ const onNode = (words: readonly Argument[], path: Path, incomplete: boolean): Ap
 const K3S_KEYS = ['kube-apiserver-arg', 'kube-apiserver-arg+']
 
 /** config.yaml of k3s and RKE2. Other files, the command line and the profile of RKE2 can add arguments. */
-export function readK3s(root: MappingNode, path: Path): ApiServer | undefined {
-  const config = readerOf(root, path)
+export function readK3sApiServer(root: MappingNode, path: Path): ApiServer | undefined {
+  const config = createReader(root, path)
   const keys = K3S_KEYS.filter(key => config.given(key))
   if (keys[0] === undefined) return undefined
   const words = keys.flatMap(key =>
@@ -59,10 +59,10 @@ const KOPS_FLAGS = new Map(
 )
 
 /** spec.kubeAPIServer of a Cluster of kops; undefined if it has no field for auditing. */
-export function readKops(root: MappingNode, path: Path): ApiServer | undefined {
+export function readKopsApiServer(root: MappingNode, path: Path): ApiServer | undefined {
   const fields = deref(nodeAt(root, ['spec', 'kubeAPIServer']))
   if (fields?.type !== 'mapping') return undefined
-  const server = readerOf(fields, [...path, 'spec', 'kubeAPIServer'])
+  const server = createReader(fields, [...path, 'spec', 'kubeAPIServer'])
   const words = fieldsOf(fields).all.flatMap(({ key }) => readKopsField(server, key))
   const hasUnknownValues = words.some(({ text }) => text.endsWith('='))
   return words.length === 0 ? undefined : onNode(words, server.path, fields.open || hasUnknownValues)

@@ -1,31 +1,33 @@
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { Change } from '../../yaml/change.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { appended, inserted, withFreeNames } from './appended.ts'
+import { appendToList, insertIntoMapping, withUniqueMountNames } from './appended.ts'
 import { sourceOfHostPath } from './host-path.ts'
 import type { ApiServer, Mount, NewMount, ServerParts } from './model.ts'
 import { readExtraArgs } from './read-extra-args.ts'
 
 /** The kube-apiserver that kubeadm starts for a ClusterConfiguration. Without a version, new arguments are a list if `prefersList`. */
-export function readKubeadm(
+export function readKubeadmApiServer(
   root: MappingNode,
   path: Path,
   apiVersion: string | undefined,
   prefersList: boolean,
 ): ApiServer {
-  const cluster = readerOf(root, path)
-  const server = cluster.struct('apiServer') ?? readerOf(undefined, [...path, 'apiServer'])
+  const cluster = createReader(root, path)
+  const server = cluster.struct('apiServer') ?? createReader(undefined, [...path, 'apiServer'])
   const extraArgs = deref(nodeAt(root, ['apiServer', 'extraArgs']))
   const version = apiVersion?.split('/')[1]
   const isList = server.given('extraArgs') ? extraArgs?.type === 'sequence' : prefersList
   const asList = version ? !/v1beta[123]$/.test(version) : isList
   const extra = readExtraArgs(extraArgs, [...server.path, 'extraArgs'], asList)
   const builtInFolders = { 'k8s-certs': cluster.text('certificatesDir') || '/etc/kubernetes/pki', ...CERTIFICATES }
-  const mounts = new Map(Object.entries(builtInFolders).map(([name, folder]) => [name, ownMount(folder, server.path)]))
-  const volumes = server.items('extraVolumes').map(({ node, path }) => readerOf(node, path))
+  const mounts = new Map(
+    Object.entries(builtInFolders).map(([name, folder]) => [name, createBuiltInMount(folder, server.path)]),
+  )
+  const volumes = server.items('extraVolumes').map(({ node, path }) => createReader(node, path))
   // kubeadm silently keeps only the last volume with a name.
   for (const [i, volume] of volumes.entries()) mounts.set(volume.text('name') || `#${i}`, readVolume(volume))
   return {
@@ -48,7 +50,7 @@ const CERTIFICATES = {
   'usr-share-ca-certificates': '/usr/share/ca-certificates',
 }
 
-export const ownMount = (mountPath: string, path: Path): Mount => ({
+export const createBuiltInMount = (mountPath: string, path: Path): Mount => ({
   mountPath,
   readOnly: true,
   source: 'folder',
@@ -75,11 +77,13 @@ const toVolume = ({ name, path, type, readOnly }: NewMount) => ({
 
 function addToKubeadm(cluster: StructReader, server: StructReader, asList: boolean, parts: ServerParts): Change[] {
   const list = Object.entries(parts.arguments).map(([name, value]) => ({ name, value }))
-  const volumes = withFreeNames(parts.mounts, server, 'extraVolumes').map(toVolume)
+  const volumes = withUniqueMountNames(parts.mounts, server, 'extraVolumes').map(toVolume)
   if (!cluster.given('apiServer')) {
     const extraArgs = asList ? list : parts.arguments
     return [{ op: 'insert', path: cluster.path, key: 'apiServer', value: { extraArgs, extraVolumes: volumes } }]
   }
-  const words = asList ? appended(server, 'extraArgs', list) : inserted(server, 'extraArgs', parts.arguments)
-  return [...words, ...appended(server, 'extraVolumes', volumes)]
+  const words = asList
+    ? appendToList(server, 'extraArgs', list)
+    : insertIntoMapping(server, 'extraArgs', parts.arguments)
+  return [...words, ...appendToList(server, 'extraVolumes', volumes)]
 }

@@ -1,15 +1,15 @@
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { Change } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { appended, withFreeNames } from './appended.ts'
+import { appendToList, withUniqueMountNames } from './appended.ts'
 import { sourceOfHostPath } from './host-path.ts'
 import type { ApiServer, Argument, Mount, NewMount, ServerParts } from './model.ts'
 
 /** The kube-apiserver of a static pod; undefined if the pod runs something else. */
-export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
-  const pod = readerOf(root, path)
+export function readStaticPodApiServer(root: MappingNode, path: Path): ApiServer | undefined {
+  const pod = createReader(root, path)
   const spec = pod.struct('spec')
   const containers = spec ? structsOf(spec, 'containers') : []
   const container = containers.find(isApiServer)
@@ -44,7 +44,7 @@ export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
 }
 
 const structsOf = (owner: StructReader, key: string): StructReader[] =>
-  owner.items(key).map(({ node, path }) => readerOf(node, path))
+  owner.items(key).map(({ node, path }) => createReader(node, path))
 
 const PROGRAM = /^(?:[^\s=]*\/)?kube-apiserver$/
 
@@ -105,10 +105,10 @@ const toVolume = ({ name, path, type }: NewMount) => ({ name, hostPath: { path, 
 
 function addToPod(spec: StructReader, container: StructReader, list: string, parts: ServerParts): Change[] {
   const words = Object.entries(parts.arguments).map(([name, value]) => `--${name}=${value}`)
-  const added = withFreeNames(parts.mounts, spec, 'volumes')
+  const added = withUniqueMountNames(parts.mounts, spec, 'volumes')
   return [
     ...words.map((value): Change => ({ op: 'append', path: [...container.path, list], value })),
-    ...appended(container, 'volumeMounts', added.map(toMount)),
-    ...appended(spec, 'volumes', added.map(toVolume)),
+    ...appendToList(container, 'volumeMounts', added.map(toMount)),
+    ...appendToList(spec, 'volumes', added.map(toVolume)),
   ]
 }

@@ -2,7 +2,7 @@ import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import { atEntry } from '../../yaml/path.ts'
 import type { Reference } from '../reference.ts'
 import { isKubeconfig } from './kubeconfig.ts'
-import { type FileFlag, reviewOf, serversUsing } from './named-files.ts'
+import { type FileFlag, findServersUsingFile, readServerContext } from './named-files.ts'
 
 const FILES: readonly [FileFlag, (target: KubernetesObject) => boolean][] = [
   ['audit-policy-file', ({ apiVersion = '' }) => apiVersion.startsWith('audit.k8s.io/')],
@@ -10,10 +10,10 @@ const FILES: readonly [FileFlag, (target: KubernetesObject) => boolean][] = [
 ]
 
 /** The flags of kube-apiserver that name files. */
-export const fileReferences = (object: KubernetesObject, servers: readonly KubernetesObject[]): Reference[] =>
+export const findFlagFileReferences = (object: KubernetesObject, servers: readonly KubernetesObject[]): Reference[] =>
   FILES.flatMap(([flag, isContent]) => {
-    const given = object.memo(reviewOf)?.flags.given.get(flag)
+    const given = object.memo(readServerContext)?.flags.given.get(flag)
     const leadsTo = (target: KubernetesObject) =>
-      isContent(target) && serversUsing(target.uri, flag, servers).some(server => isSameObject(server, object))
+      isContent(target) && findServersUsingFile(target.uri, flag, servers).some(server => isSameObject(server, object))
     return given ? [{ object, at: atEntry(given.path), leadsTo }] : []
   })

@@ -3,8 +3,8 @@ import type { FixPlan } from '../../yaml/change.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ApiServer, NewMount, ServerParts } from './model.ts'
 import type { GivenFlag } from './read-flags.ts'
-import { isMountedItself, type ServerContext } from './review.ts'
-import { validateFlags } from './validate.ts'
+import { isExactMountPath, type ServerContext } from './review.ts'
+import { validateAuditFlags } from './validate.ts'
 
 export const POLICY_PATH = '/etc/kubernetes/audit/policy.yaml'
 export const LOG_PATH = '/var/log/kubernetes/audit/audit.log'
@@ -18,36 +18,41 @@ const LOG_ARGUMENTS = {
 }
 
 /** The policy alone, because the node has the file before the pod starts. */
-export const policyMount = (path: string): NewMount => ({ name: 'audit-policy', path, type: 'File', readOnly: true })
+export const createPolicyMount = (path: string): NewMount => ({
+  name: 'audit-policy',
+  path,
+  type: 'File',
+  readOnly: true,
+})
 
 /** The folder, because log files are renamed in it. */
-export const logMount = (path: string): NewMount => ({
+export const createLogMount = (path: string): NewMount => ({
   name: 'audit-logs',
   path: path.slice(0, path.lastIndexOf('/')) || '/',
   type: 'DirectoryOrCreate',
   readOnly: false,
 })
 
-export const addPolicy = (target: ServerContext): FixPlan[] =>
+export const addAuditPolicyFixes = (target: ServerContext): FixPlan[] =>
   addMissing(target, `Use the audit policy ${POLICY_PATH}`, {
     arguments: { 'audit-policy-file': POLICY_PATH },
-    mounts: [policyMount(POLICY_PATH)],
+    mounts: [createPolicyMount(POLICY_PATH)],
   })
 
 /** The other flags of the log are only validated once it has a path. There is no fix that stops a running server. */
-export function addLog(target: ServerContext, version: Minor): FixPlan[] {
+export function addAuditLogFixes(target: ServerContext, version: Minor): FixPlan[] {
   const log = { name: 'audit-log-path', path: [], text: LOG_PATH, value: LOG_PATH }
-  if (validateFlags(new Map(target.flags.given).set(log.name, log), version).length > 0) return []
+  if (validateAuditFlags(new Map(target.flags.given).set(log.name, log), version).length > 0) return []
   return addMissing(target, `Write the audit log to ${LOG_PATH}`, {
     arguments: LOG_ARGUMENTS,
-    mounts: [logMount(LOG_PATH)],
+    mounts: [createLogMount(LOG_PATH)],
   })
 }
 
-export const setUp = (target: ServerContext): FixPlan[] =>
+export const setUpAuditingFixes = (target: ServerContext): FixPlan[] =>
   addMissing(target, 'Set up audit logging', {
     arguments: { 'audit-policy-file': POLICY_PATH, ...LOG_ARGUMENTS },
-    mounts: [policyMount(POLICY_PATH), logMount(LOG_PATH)],
+    mounts: [createPolicyMount(POLICY_PATH), createLogMount(LOG_PATH)],
   })
 
 /** Keeps the values and mounts that the server already has, and fills in empty values. */
@@ -55,12 +60,12 @@ function addMissing({ server, flags }: ServerContext, title: string, parts: Serv
   const flagEntries = Object.entries(parts.arguments)
   const filled = flagEntries.flatMap(([name, value]) => {
     const flag = flags.given.get(name)
-    return flag?.text === '' ? [setFlag(server, flag, value)] : []
+    return flag?.text === '' ? [setFlagFixes(server, flag, value)] : []
   })
   if (server.misread.length > 0 || filled.some(fixes => fixes.length === 0)) return []
   const added = server.add({
     arguments: Object.fromEntries(flagEntries.filter(([name]) => !flags.given.has(name))),
-    mounts: parts.mounts.filter(({ path }) => !server.mounts.some(mount => isMountedItself(path, mount))),
+    mounts: parts.mounts.filter(({ path }) => !server.mounts.some(mount => isExactMountPath(path, mount))),
   })
   return [
     { title, changes: [...filled.flat().flatMap(fix => fix.changes), ...added], outer: onNodes(server, parts.mounts) },
@@ -71,8 +76,8 @@ const onNodes = ({ addNodeFile }: ApiServer, mounts: readonly NewMount[]) =>
   mounts.flatMap(({ type, path }) => (type === 'File' ? (addNodeFile?.(path) ?? []) : []))
 
 /** Mounts a path of the node: instead of the mount that is exactly at `file` or at that path, or else in addition. */
-export function mountFromNode(server: ApiServer, added: NewMount, file = added.path): FixPlan[] {
-  const old = server.mounts.find(mount => isMountedItself(file, mount) || isMountedItself(added.path, mount))
+export function mountFromNodeFixes(server: ApiServer, added: NewMount, file = added.path): FixPlan[] {
+  const old = server.mounts.find(mount => isExactMountPath(file, mount) || isExactMountPath(added.path, mount))
   const changes = old ? old.replace(added) : server.add({ arguments: {}, mounts: [added] })
   return changes.length === 0 || added.path === '/'
     ? []
@@ -80,12 +85,12 @@ export function mountFromNode(server: ApiServer, added: NewMount, file = added.p
 }
 
 /** Gives a flag another value. There is no fix if the value is a word of its own. */
-export function setFlag(server: ApiServer, { name, path }: GivenFlag, value: string): FixPlan[] {
+export function setFlagFixes(server: ApiServer, { name, path }: GivenFlag, value: string): FixPlan[] {
   const change = server.arguments.find(word => word.path === path && word.text.includes('='))?.withValue(value)
   return change ? [{ title: `Set --${name} to ${value}`, changes: [change] }] : []
 }
 
-export function withoutQuotes(server: ApiServer, flag: GivenFlag): FixPlan[] {
+export function unquoteFlagFixes(server: ApiServer, flag: GivenFlag): FixPlan[] {
   const [, path] = /^["'“‘](.+)["'”’]$/.exec(flag.text) ?? []
-  return path === undefined || hasPlaceholder(path) ? [] : setFlag(server, flag, path)
+  return path === undefined || hasPlaceholder(path) ? [] : setFlagFixes(server, flag, path)
 }

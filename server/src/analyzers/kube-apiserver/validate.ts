@@ -1,9 +1,9 @@
 import { listOr } from '../../base/wording.ts'
-import { type Minor, minorOf } from '../../kubernetes/version.ts'
+import { type Minor, minorOfVersion } from '../../kubernetes/version.ts'
 import type { Path } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { defaultOf, definitionOf } from './flags.ts'
-import { parseValue } from './parse-value.ts'
+import { defaultOfFlag, findFlagDefinition } from './flags.ts'
+import { parseFlagValue } from './parse-value.ts'
 import type { Flags, GivenFlag } from './read-flags.ts'
 
 /** A value with which kube-apiserver does not start. */
@@ -21,12 +21,12 @@ const FORMATS = ['legacy', 'json']
 const VERSION = 'audit.k8s.io/v1'
 
 /** AuditOptions.Validate (k8s.io/apiserver/pkg/server/options/audit.go), with its errors in the same order. */
-export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Minor): Rejection[] {
+export function validateAuditFlags(given: ReadonlyMap<string, GivenFlag>, version: Minor): Rejection[] {
   const settingOf = (name: string) => {
-    const definition = definitionOf(name)
+    const definition = findFlagDefinition(name)
     const givenValue = given.get(name)?.value
     if (givenValue !== undefined || !definition) return givenValue
-    const initial = parseValue(definition.type, defaultOf(definition, version))
+    const initial = parseFlagValue(definition.type, defaultOfFlag(definition, version))
     return 'value' in initial ? initial.value : undefined
   }
   const text = (name: string) => String(settingOf(name) ?? '')
@@ -101,8 +101,8 @@ function apiVersion(flag: string, value: string): Rejection[] {
 
 /** Feature gates of auditing, with the oldest version that was seen to reject each. */
 const REMOVED_GATES = new Map([
-  ['DynamicAuditing', minorOf('1.24')],
-  ['AdvancedAuditing', minorOf('1.29')],
+  ['DynamicAuditing', minorOfVersion('1.24')],
+  ['AdvancedAuditing', minorOfVersion('1.29')],
 ])
 
 export const findRemovedGates = ({ gates }: Flags, version: Minor): [name: string, path: Path][] =>

@@ -2,7 +2,7 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import type { Caller, Route, Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, selectsAll } from '../../objects/selectors.ts'
-import { podOf } from './evaluate/endpoint.ts'
+import { createPodEndpoint } from './evaluate/endpoint.ts'
 import { opensPort } from './evaluate/ports.ts'
 import type { PodLookup } from './lookup.ts'
 import type { NetworkPolicyRule, Peer, PolicyPort } from './model.ts'
@@ -37,7 +37,7 @@ function opensTo(rule: NetworkPolicyRule, { pod, port: { protocol, number }, ser
     typeof port === 'string' && !pod.ports.some(({ name }) => name === port)
   const { namespace, labels, ports } = pod
   return (
-    opensPort(rule, protocol, number, podOf({ namespace, namespaceLabels: new Map(), labels, ports })) ||
+    opensPort(rule, protocol, number, createPodEndpoint({ namespace, namespaceLabels: new Map(), labels, ports })) ||
     rule.ports.some(({ port }) => port === servicePort || isUnknownName(port))
   )
 }

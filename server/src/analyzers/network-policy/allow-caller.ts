@@ -5,20 +5,20 @@ import type { FixPlan } from '../../yaml/change.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
 import { prometheusNamespaces } from './admits-caller.ts'
 import type { BlockedRoute } from './blocked-routes.ts'
-import { addRule, directionPlace, isSectionGiven, sectionPath } from './parts.ts'
+import { appendNetworkRule, directionPlace, hasDirectionSection, sectionPath } from './parts.ts'
 import type { PolicyContext } from './policy-context.ts'
 
 /** Where a missing ingress rule is reported. */
-export const ingressPlace = (target: PolicyContext): Place =>
-  isSectionGiven(target, 'Ingress')
+export const missingIngressPlace = (target: PolicyContext): Place =>
+  hasDirectionSection(target, 'Ingress')
     ? atKey(sectionPath(target.policy, 'Ingress'))
     : directionPlace(target.policy, 'Ingress')
 
-export const blockedPorts = ({ ports }: BlockedRoute): string =>
+export const formatBlockedPorts = ({ ports }: BlockedRoute): string =>
   listAnd(ports.map(({ protocol, number }) => `${protocol} ${number}`))
 
 /** Not preferred: the author of the policy decides what it allows. */
-export function allowCaller(
+export function allowCallerFixes(
   { route: { caller }, ports: blocked, pod }: BlockedRoute,
   target: PolicyContext,
 ): FixPlan[] {
@@ -28,9 +28,9 @@ export function allowCaller(
   if (namespace === undefined || !isDns1123Label(namespace)) {
     const isWide = target.lookup.workloads(pod.namespace, target.policy.podSelector).length > 1
     const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
-    return [{ title, changes: [addRule(target, 'Ingress', { ports })] }]
+    return [{ title, changes: [appendNetworkRule(target, 'Ingress', { ports })] }]
   }
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
   const title = `Allow namespace ${namespace} ${onPorts}`
-  return [{ title, changes: [addRule(target, 'Ingress', { from, ports })] }]
+  return [{ title, changes: [appendNetworkRule(target, 'Ingress', { from, ports })] }]
 }

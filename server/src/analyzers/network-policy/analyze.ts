@@ -1,5 +1,5 @@
 import { NetworkPolicy as validate } from '../../generated/validators.js'
-import { isEnabled } from '../../kubernetes/feature-gates.ts'
+import { isGateEnabled } from '../../kubernetes/feature-gates.ts'
 import { subdomainName } from '../../kubernetes/name-rules.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -7,20 +7,20 @@ import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import { validateSelector } from '../../objects/validate-selector.ts'
 import type { CheckContext } from '../context.ts'
 import { type Finding, MAX_FINDINGS } from '../finding.ts'
-import { schemaOf } from '../schemas.ts'
-import { headerFindings, type ServedAs } from '../validation/cluster-header.ts'
+import { schemaOfKind } from '../schemas.ts'
+import { type ServedAs, typeHeaderFindings } from '../validation/cluster-header.ts'
 import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
 import { selectorFinding } from '../validation/selector-rejections.ts'
-import { outsideOf, structureProblems } from '../validation/structure.ts'
+import { createDecodableFilter, findStructureProblems } from '../validation/structure.ts'
 import { structureFindings } from '../validation/structure-findings.ts'
 import type { NetworkPolicyError } from './faults.ts'
-import { misplaced } from './misplaced.ts'
+import { findMisplacedNetworkKey } from './misplaced.ts'
 import type { NetworkPolicy } from './model.ts'
-import { readPolicy, readWhole } from './read.ts'
-import { toRejectionFinding } from './rejections.ts'
-import { validatePolicy } from './validate.ts'
+import { readLatestNetworkPolicy, readNetworkPolicy } from './read.ts'
+import { networkErrorToFinding } from './rejections.ts'
+import { validateNetworkPolicy } from './validate.ts'
 import type { PeerValidationOptions } from './validate-peers.ts'
-import { cidrsOf, cidrWarnings } from './warnings.ts'
+import { cidrWarnings, listPolicyCidrs } from './warnings.ts'
 
 export const SERVED: ServedAs = {
   apiVersion: 'networking.k8s.io/v1',
@@ -34,39 +34,41 @@ const WARNS_OF_CIDRS: Minor = 33
 const CHECKS_SELECTOR_VALUES: Minor = 26
 
 /** The policy, and all errors of kubectl and kube-apiserver, or the warnings if they accept it. */
-export function analyze(
+export function analyzeNetworkPolicy(
   object: KubernetesObject,
   context: CheckContext,
 ): { model: NetworkPolicy; findings: Finding[] } {
   const { version } = context
-  const schema = schemaOf('network-policy', version)
-  const structure = structureProblems(object.root, validate, schema)
+  const schema = schemaOfKind('network-policy', version)
+  const structure = findStructureProblems(object.root, validate, schema)
   const old = context.old && readOld(context.old)
-  const endPort = old?.usesEndPort || isEnabled('NetworkPolicyEndPort', version, context.gates)
+  const endPort = old?.usesEndPort || isGateEnabled('NetworkPolicyEndPort', version, context.gates)
   const complete = structure.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
   const isWhole = complete && endPort
-  const model = isWhole ? object.memo(readWhole) : readPolicy(object.root, { path: object.path, complete, endPort })
+  const model = isWhole
+    ? object.memo(readLatestNetworkPolicy)
+    : readNetworkPolicy(object.root, { path: object.path, complete, endPort })
   const rules = { name: subdomainName, namespaced: true, version, ...(old && { old: old.policy.metadata }) }
   const invalid = [
     ...validateObjectMeta(model.metadata, rules).map(error => objectMetaFinding(error, 'NetworkPolicy')),
-    ...validatePolicy(model, optionsFor(context, old)).slice(0, MAX_FINDINGS).map(toFinding),
+    ...validateNetworkPolicy(model, optionsFor(context, old)).slice(0, MAX_FINDINGS).map(toFinding),
   ]
   const findings = [
-    ...headerFindings(object, SERVED),
-    ...structure.flatMap(problem => structureFindings(object, problem, schema, misplaced)),
-    ...invalid.filter(outsideOf(structure, object)),
+    ...typeHeaderFindings(object, SERVED),
+    ...structure.flatMap(problem => structureFindings(object, problem, schema, findMisplacedNetworkKey)),
+    ...invalid.filter(createDecodableFilter(structure, object)),
   ]
   const isTaken = !findings.some(({ apiServer }) => apiServer?.fatal)
   const warnings = isTaken && version >= WARNS_OF_CIDRS ? cidrWarnings(model) : []
   return { model, findings: [...findings, ...warnings] }
 }
 
-const toFinding = (error: ReturnType<typeof validatePolicy>[number]): Finding =>
-  isPolicyError(error) ? toRejectionFinding(error) : selectorFinding(error)
+const toFinding = (error: ReturnType<typeof validateNetworkPolicy>[number]): Finding =>
+  isPolicyError(error) ? networkErrorToFinding(error) : selectorFinding(error)
 
 const SELECTOR_FAULTS = ['label-key', 'label-value', 'operator-unknown', 'values-missing', 'values-forbidden']
 
-const isPolicyError = (error: ReturnType<typeof validatePolicy>[number]): error is NetworkPolicyError =>
+const isPolicyError = (error: ReturnType<typeof validateNetworkPolicy>[number]): error is NetworkPolicyError =>
   !SELECTOR_FAULTS.includes(error.fault)
 
 interface Old {
@@ -75,7 +77,7 @@ interface Old {
 }
 
 function readOld(object: KubernetesObject): Old {
-  const policy = readWhole(object)
+  const policy = readLatestNetworkPolicy(object)
   const rules = [...policy.ingress, ...policy.egress]
   return { policy, usesEndPort: rules.some(({ ports }) => ports.some(({ endPort }) => endPort !== undefined)) }
 }
@@ -86,7 +88,7 @@ function optionsFor({ version, gates }: CheckContext, old: Old | undefined): Pee
     old !== undefined && validateSelector(old.policy.podSelector, '', { values: true }).length > 0
   return {
     selectorValues: version >= CHECKS_SELECTOR_VALUES && !oldSelectorInvalid,
-    strictCidrs: isEnabled('StrictIPCIDRValidation', version, gates),
-    oldCidrs: new Set(old ? cidrsOf(old.policy).map(({ text }) => text) : []),
+    strictCidrs: isGateEnabled('StrictIPCIDRValidation', version, gates),
+    oldCidrs: new Set(old ? listPolicyCidrs(old.policy).map(({ text }) => text) : []),
   }
 }

@@ -4,25 +4,25 @@ import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
 import type { CheckContext } from '../context.ts'
 import type { Finding } from '../finding.ts'
-import { schemaOf } from '../schemas.ts'
-import { labelsWithoutValue } from '../validation/label-without-value.ts'
-import { connectionObstacle } from './allow/obstacle.ts'
-import { analyze } from './analyze.ts'
-import { connectionChanges } from './diff/connection-changes.ts'
+import { schemaOfKind } from '../schemas.ts'
+import { nullLabelFindings } from '../validation/label-without-value.ts'
+import { findConnectionObstacle } from './allow/obstacle.ts'
+import { analyzeNetworkPolicy } from './analyze.ts'
+import { diffConnections } from './diff/connection-changes.ts'
 import { editing } from './editor/editing.ts'
-import { partitionKey } from './evaluate/policies.ts'
-import { connectionExplainer } from './explain/explain.ts'
+import { policyPartitionKey } from './evaluate/policies.ts'
+import { createConnectionExplainer } from './explain/explain.ts'
 import type { NetworkPolicy } from './model.ts'
-import { withOtherApis } from './other-apis.ts'
-import { allRules } from './parts.ts'
-import { clusterContextOf, type PolicyContext, policyContextOf } from './policy-context.ts'
-import { evaluatorFor, policyOf } from './policy-of.ts'
-import { reachIn } from './reach/reach.ts'
+import { withOtherPolicyApis } from './other-apis.ts'
+import { allPolicyRules } from './parts.ts'
+import { createClusterContext, createPolicyContext, type PolicyContext } from './policy-context.ts'
+import { createEvaluatorForObjects, readNetworkPolicyObject } from './policy-of.ts'
+import { computeNetworkReach } from './reach/reach.ts'
 import { selectorReferences } from './references.ts'
-import { networkRisks } from './risks.ts'
+import { findNetworkRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { withoutPolicies } from './rules/unprotected-workloads.ts'
-import { applyPolicyDefaults } from './stored.ts'
+import { applyNetworkPolicyDefaults } from './stored.ts'
 
 /** NetworkPolicies: which traffic pods accept and send. */
 const analyzer = defineAnalyzer<PolicyContext>({
@@ -36,41 +36,43 @@ const analyzer = defineAnalyzer<PolicyContext>({
   },
   rules,
   read(object, context) {
-    const { model, findings } = analyze(object, context)
-    return { model: policyContextOf(object, model, context), findings: [...findings, ...nullLabels(object, model)] }
+    const { model, findings } = analyzeNetworkPolicy(object, context)
+    return { model: createPolicyContext(object, model, context), findings: [...findings, ...nullLabels(object, model)] }
   },
-  risks: (before, after) => networkRisks(before.policy, after.policy),
+  risks: (before, after) => findNetworkRisks(before.policy, after.policy),
   editing,
   questions: {
-    explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
-    reach: (objects, context, scope) => reachIn(context.cluster, evaluatorFor(objects, context), scope),
-    obstacle: connectionObstacle,
-    diff: connectionChanges,
+    explain: (objects, context) =>
+      createConnectionExplainer(objects, object => readNetworkPolicyObject(object, context), context),
+    reach: (objects, context, scope) =>
+      computeNetworkReach(context.cluster, createEvaluatorForObjects(objects, context), scope),
+    obstacle: findConnectionObstacle,
+    diff: diffConnections,
   },
   relations: {
     checkWorkload: (workload, deployed, version) =>
-      withoutPolicies.run({ workload, ...deployed.memo(clusterContextOf) }, version),
+      withoutPolicies.run({ workload, ...deployed.memo(createClusterContext) }, version),
     references: selectorReferences,
-    partitionKey,
+    partitionKey: policyPartitionKey,
   },
 })
 
-export default withOtherApis(analyzer, storePolicy)
+export default withOtherPolicyApis(analyzer, storePolicy)
 
 function storePolicy(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined {
-  const { model, findings } = analyze(object, context)
-  const schema = schemaOf('network-policy', context.version)
+  const { model, findings } = analyzeNetworkPolicy(object, context)
+  const schema = schemaOfKind('network-policy', context.version)
   const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
-  return schema && !isRejected ? applyPolicyDefaults(object, model, schema) : undefined
+  return schema && !isRejected ? applyNetworkPolicyDefaults(object, model, schema) : undefined
 }
 
 const nullLabels = (object: KubernetesObject, policy: NetworkPolicy): Finding[] => [
-  ...labelsWithoutValue(object, policy.podSelector, 'pods'),
-  ...allRules(policy)
+  ...nullLabelFindings(object, policy.podSelector, 'pods'),
+  ...allPolicyRules(policy)
     .flatMap(({ peers }) => peers)
     .flatMap(({ podSelector, namespaceSelector }) => [
-      ...(podSelector ? labelsWithoutValue(object, podSelector, 'pods') : []),
-      ...(namespaceSelector ? labelsWithoutValue(object, namespaceSelector, 'namespaces') : []),
+      ...(podSelector ? nullLabelFindings(object, podSelector, 'pods') : []),
+      ...(namespaceSelector ? nullLabelFindings(object, namespaceSelector, 'namespaces') : []),
     ]),
 ]
 

@@ -33,11 +33,11 @@ export const findApiService = ({ services }: ManifestCluster): Service | undefin
 /** Those of kubeadm, k3s, kubespray and OpenShift. The one of EKS is left out, because its network plugin does match it. */
 const USUAL_CLUSTER_IPS = ['10.96.0.1', '10.43.0.1', '10.233.0.1', '172.30.0.1']
 
-export const isUsualClusterIp = (address: string): boolean => USUAL_CLUSTER_IPS.includes(address)
+export const isUsualApiServiceIp = (address: string): boolean => USUAL_CLUSTER_IPS.includes(address)
 
 /** Such a block was written for kube-apiserver, but does not match it. */
-export const isOnlyClusterIp = ({ cidr }: IPBlock): boolean =>
-  cidr.endsWith('/32') && isUsualClusterIp(cidr.slice(0, -'/32'.length))
+export const isOnlyApiServiceIp = ({ cidr }: IPBlock): boolean =>
+  cidr.endsWith('/32') && isUsualApiServiceIp(cidr.slice(0, -'/32'.length))
 
 type TcpPort = { protocol: 'TCP'; port: number }
 

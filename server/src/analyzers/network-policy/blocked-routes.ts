@@ -6,14 +6,14 @@ import type { AreTogether } from '../context.ts'
 import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
 import type { IndexedPolicy } from './evaluate/policies.ts'
 import {
-  acceptingRules,
   type ClusterContext,
-  isWrittenFor,
-  otherKindsFor,
-  policiesOfWorkload,
-  runningPod,
+  isWrittenForWorkload,
+  listAcceptingRules,
+  policiesIsolatingWorkload,
+  runningPodOfWorkload,
+  selectPoliciesOfOtherKinds,
 } from './pod-policies.ts'
-import { type RouteTarget, targetsIn } from './route-targets.ts'
+import { listRouteTargets, type RouteTarget } from './route-targets.ts'
 
 /** Connections that an object in the files needs, and that no policy allows. */
 export interface BlockedRoute extends RouteTarget {
@@ -46,18 +46,21 @@ export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRout
 
 /** Routes that need the same rule in the same policy are one finding. */
 function blockedIn(namespace: string, clusterContext: ClusterContext, areTogether: AreTogether): BlockedRoute[] {
-  const policiesOf = memoize((pod: Workload) => policiesOfWorkload(pod, 'Ingress', clusterContext) ?? [])
+  const policiesOf = memoize((pod: Workload) => policiesIsolatingWorkload(pod, 'Ingress', clusterContext) ?? [])
   const otherRulesOf = memoize((pod: Workload) =>
-    acceptingRules(otherKindsFor(runningPod(pod, clusterContext), 'Ingress', clusterContext), 'Ingress'),
+    listAcceptingRules(
+      selectPoliciesOfOtherKinds(runningPodOfWorkload(pod, clusterContext), 'Ingress', clusterContext),
+      'Ingress',
+    ),
   )
   const isInNamespace = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
   const open = new Set<Route>()
   const seen = new Set<string>()
-  const blocked = targetsIn(namespace, clusterContext).flatMap(target => {
+  const blocked = listRouteTargets(namespace, clusterContext).flatMap(target => {
     const { route, pod, port } = target
     const policies = policiesOf(pod)
     const intendedPolicies = policies.filter(
-      indexed => indexed.namespace === namespace && isWrittenFor(indexed, pod, areTogether),
+      indexed => indexed.namespace === namespace && isWrittenForWorkload(indexed, pod, areTogether),
     )
     const by = intendedPolicies.find(({ policy }) => policy.ingress.length > 0) ?? intendedPolicies[0]
     const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }

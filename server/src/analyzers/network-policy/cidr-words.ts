@@ -1,5 +1,5 @@
-import { shorten } from '../../base/wording.ts'
-import { type Cidr, networkText, parseCidr } from '../../kubernetes/cidr.ts'
+import { truncate } from '../../base/wording.ts'
+import { type Cidr, formatNetwork, parseCidr } from '../../kubernetes/cidr.ts'
 import { formatIp, parseIp } from '../../kubernetes/ip.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
@@ -10,10 +10,10 @@ type CidrError = Extract<NetworkPolicyError, { fault: 'cidr-invalid' | 'cidr-not
 
 const REJECTS = 'kube-apiserver rejects the policy'
 
-export function cidrMessage(error: CidrError): string {
+export function describeCidrError(error: CidrError): string {
   switch (error.fault) {
     case 'cidr-invalid':
-      return `${REJECTS}: "${shorten(error.cidr, 50)}" is not a CIDR range. ${form(error.cidr)}`
+      return `${REJECTS}: "${truncate(error.cidr, 50)}" is not a CIDR range. ${form(error.cidr)}`
     case 'cidr-not-strict':
       return looseMessage(error)
     case 'except-outside':
@@ -32,16 +32,16 @@ function form(text: string): string {
 function looseMessage({ cidr, reason }: Extract<CidrError, { fault: 'cidr-not-strict' }>): string {
   switch (reason) {
     case 'zeros':
-      return `${REJECTS}: "${shorten(cidr.text, 50)}" has leading zeros, which some programs read as octal. Use ${networkText(cidr)}.`
+      return `${REJECTS}: "${truncate(cidr.text, 50)}" has leading zeros, which some programs read as octal. Use ${formatNetwork(cidr)}.`
     case 'mapped':
-      return `${REJECTS}: "${shorten(cidr.text, 50)}" is an IPv4 range in IPv6 notation. Use ${networkText(cidr)}.`
+      return `${REJECTS}: "${truncate(cidr.text, 50)}" is an IPv4 range in IPv6 notation. Use ${formatNetwork(cidr)}.`
     case 'host-bits':
-      return `${REJECTS}: "${shorten(cidr.text, 50)}" is ambiguous. For the range, use ${networkText(cidr)}; for one address, ${singleText(cidr)}.`
+      return `${REJECTS}: "${truncate(cidr.text, 50)}" is ambiguous. For the range, use ${formatNetwork(cidr)}; for one address, ${formatSingleAddressCidr(cidr)}.`
   }
 }
 
 function outsideMessage({ except, cidr }: Extract<CidrError, { fault: 'except-outside' }>): string {
-  const [inner, outer] = [networkText(except), networkText(cidr)]
+  const [inner, outer] = [formatNetwork(except), formatNetwork(cidr)]
   if (inner === outer) return `${REJECTS}: the exception excludes all of ${outer}.`
   if (except.family !== cidr.family)
     return `${REJECTS}: ${inner} cannot be inside ${outer}, because one is IPv4 and the other IPv6.`
@@ -52,26 +52,27 @@ function outsideMessage({ except, cidr }: Extract<CidrError, { fault: 'except-ou
 }
 
 /** "10.0.0.5/32" */
-export const singleText = ({ address }: Cidr): string => `${formatIp(address)}/${address.family === 4 ? 32 : 128}`
+export const formatSingleAddressCidr = ({ address }: Cidr): string =>
+  `${formatIp(address)}/${address.family === 4 ? 32 : 128}`
 
-export function cidrFixes(error: CidrError): FixPlan[] {
+export function cidrErrorFixes(error: CidrError): FixPlan[] {
   switch (error.fault) {
     case 'cidr-invalid': {
       const suggestion = suggestCidr(error.cidr)
       return suggestion === undefined ? [] : [replaceValueFix(error, suggestion)]
     }
     case 'cidr-not-strict':
-      return clearFixes(error.cidr, error.at.path)
+      return canonicalCidrFixes(error.cidr, error.at.path)
     case 'except-outside': {
-      const title = `Remove the exception ${networkText(error.except)}`
+      const title = `Remove the exception ${formatNetwork(error.except)}`
       return [{ title, changes: [{ op: 'remove', path: error.at.path }] }]
     }
   }
 }
 
 /** The range as kube-apiserver reads it and, if one address may be meant, that address. */
-export function clearFixes(cidr: Cidr, path: Path): FixPlan[] {
-  const texts = [networkText(cidr), ...(cidr.address.value === cidr.first ? [] : [singleText(cidr)])]
+export function canonicalCidrFixes(cidr: Cidr, path: Path): FixPlan[] {
+  const texts = [formatNetwork(cidr), ...(cidr.address.value === cidr.first ? [] : [formatSingleAddressCidr(cidr)])]
   return texts.map((value, i) => ({
     title: `Change to ${value}`,
     preferred: i === 0,

@@ -1,16 +1,16 @@
 import { groupBy } from '../../base/group-by.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
-import { isFinal } from '../../objects/object.ts'
+import { isFinalObject } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { isExclusion } from './covers.ts'
-import { isolates } from './defaults.ts'
+import { isolatesDirection } from './defaults.ts'
 import { type IndexedPolicy, OTHER_KINDS } from './evaluate/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
-import { type ClusterContext, isUnprotected } from './pod-policies.ts'
-import { serversOf } from './sensitive-ports.ts'
+import { type ClusterContext, isWorkloadUnprotected } from './pod-policies.ts'
+import { listSensitivePorts } from './sensitive-ports.ts'
 
 /** The workloads of a namespace that certainly no policy isolates, by direction. */
 export interface NamespaceCoverage extends Record<Direction, Workload[]> {
@@ -18,8 +18,11 @@ export interface NamespaceCoverage extends Record<Direction, Workload[]> {
 }
 
 /** The policy at which a namespace is reported. It does not depend on the order of the files. */
-export const leadingPolicy = (policies: readonly IndexedPolicy[]): IndexedPolicy | undefined =>
-  firstBy(policies, ({ policy, object, title }) => `${isolates(policy, 'Ingress') ? 0 : 1} ${object.uri} ${title}`)
+export const findLeadingPolicy = (policies: readonly IndexedPolicy[]): IndexedPolicy | undefined =>
+  firstBy(
+    policies,
+    ({ policy, object, title }) => `${isolatesDirection(policy, 'Ingress') ? 0 : 1} ${object.uri} ${title}`,
+  )
 
 const isNamed = (namespace: string): boolean => namespace !== 'default' && !hasPlaceholder(namespace)
 
@@ -33,7 +36,7 @@ export interface NamespaceWithoutPolicies {
 }
 
 /** undefined if the namespace has policies or may get some, or if the project uses none at all. */
-export function namespaceWithoutPolicies(
+export function findUnprotectedNamespace(
   name: string,
   deployed: DeployedObjects,
   known: ClusterContext,
@@ -45,7 +48,7 @@ export function namespaceWithoutPolicies(
   const leading = firstBy(
     coverage.Ingress.filter(workload => needsPolicy(workload, 'Ingress')),
     workload =>
-      `${serversOf(workload).length > 0 ? 0 : canListen(workload) ? 1 : 2} ${workload.object.uri} ${workload.name}`,
+      `${listSensitivePorts(workload).length > 0 ? 0 : canListen(workload) ? 1 : 2} ${workload.object.uri} ${workload.name}`,
   )
   return leading && { coverage, leading }
 }
@@ -59,12 +62,13 @@ export function namespaceCoverage(
   isCounted: (workload: Workload) => boolean = () => true,
 ): NamespaceCoverage {
   const countedWorkloads = clusterContext.cluster.workloadsIn(namespace).filter(isCounted)
-  const known = countedWorkloads.filter(workload => isFinal(workload.object) && !isHook(workload))
+  const known = countedWorkloads.filter(workload => isFinalObject(workload.object) && !isHook(workload))
   // Generated install files repeat the workloads.
   const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
   const unprotected = (direction: Direction) =>
     copies.flatMap(
-      same => same.find(workload => !isExempt(workload) && isUnprotected(workload, direction, clusterContext)) ?? [],
+      same =>
+        same.find(workload => !isExempt(workload) && isWorkloadUnprotected(workload, direction, clusterContext)) ?? [],
     )
   return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
 }
@@ -85,5 +89,7 @@ export const needsPolicy = (pod: Workload, direction: Direction): boolean =>
   direction === 'Egress' || !pod.kind.endsWith('Job') || canListen(pod)
 
 /** The conditions of a policy that is for all pods, except those with certain labels. */
-export const optOutsOf = ({ podSelector: { matchLabels, matchExpressions } }: NetworkPolicy): SelectorRequirement[] =>
+export const listOptOutConditions = ({
+  podSelector: { matchLabels, matchExpressions },
+}: NetworkPolicy): SelectorRequirement[] =>
   matchLabels.size === 0 && matchExpressions.every(isExclusion) ? matchExpressions : []

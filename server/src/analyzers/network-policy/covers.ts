@@ -1,17 +1,17 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { selectsAllNamespaces, withNameLabel } from '../../cluster/read-namespace.ts'
 import { type Cidr, parseCidr } from '../../kubernetes/cidr.ts'
-import { cidrSet, contains } from '../../kubernetes/cidr-set.ts'
+import { containsCidr, createCidrSet } from '../../kubernetes/cidr-set.ts'
 import {
   type LabelSelector,
   type Labels,
   type SelectorRequirement,
-  selects,
   selectsAll,
+  selectsLabels,
 } from '../../objects/selectors.ts'
-import { protocolOf } from './defaults.ts'
+import { protocolOfPort } from './defaults.ts'
 import type { IPBlock, NetworkPolicyRule, Peer, PolicyPort } from './model.ts'
-import { bucketsBySelector } from './selector-index.ts'
+import { indexBySelector } from './selector-index.ts'
 
 /** Whether rule `wide` allows everything that `narrow` allows in the same direction, whatever pods there are. */
 export const coversRule = (wide: NetworkPolicyRule, narrow: NetworkPolicyRule, namespace: string): boolean =>
@@ -23,8 +23,10 @@ export function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], name
   const [first] = narrow
   if (!first || !wide.some(widePeer => coversPeer(widePeer, first, namespace))) return false
   const blocks = wide.filter(({ ipBlock }) => ipBlock)
-  const networks = cidrSet(blocks.flatMap(peer => (peer.ipBlock?.except.length === 0 ? (networkOf(peer) ?? []) : [])))
-  const selectors = bucketsBySelector(
+  const networks = createCidrSet(
+    blocks.flatMap(peer => (peer.ipBlock?.except.length === 0 ? (networkOf(peer) ?? []) : [])),
+  )
+  const selectors = indexBySelector(
     wide.filter(({ ipBlock }) => !ipBlock),
     labelsOf,
   )
@@ -63,7 +65,7 @@ function coversNamespaces(wide: Peer, narrow: Peer, namespace: string): boolean 
   if (!outer) return !inner
   return inner
     ? (selectsAllNamespaces(outer) && !inner.incomplete) || coversSelector(outer, inner)
-    : selects(outer, withNameLabel(namespace))
+    : selectsLabels(outer, withNameLabel(namespace))
 }
 
 /** Whether `narrow` has every condition of `wide`. */
@@ -83,28 +85,29 @@ const rangesOf = memoizeByObject(({ cidr, except }: IPBlock) => {
   return {
     network: parseCidr(cidr),
     exceptions,
-    excepted: cidrSet(exceptions.filter(exception => exception !== undefined)),
+    excepted: createCidrSet(exceptions.filter(exception => exception !== undefined)),
   }
 })
 
 function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
   const { network: outer, exceptions } = rangesOf(wide)
   const { network: inner, excepted } = rangesOf(narrow)
-  if (!outer || !inner || !contains(outer, inner)) return false
+  if (!outer || !inner || !containsCidr(outer, inner)) return false
   // Two networks only overlap if one contains the other.
   return exceptions.every(
     exception =>
-      exception && (!(contains(inner, exception) || contains(exception, inner)) || excepted.containsCidr(exception)),
+      exception &&
+      (!(containsCidr(inner, exception) || containsCidr(exception, inner)) || excepted.containsCidr(exception)),
   )
 }
 
 /** Tells whether an ipBlock includes a whole range. The block is read once, for as many ranges as are asked about. */
-export function includesRange({ cidr, except, incomplete }: IPBlock): (range: Cidr) => boolean {
+export function createBlockRangeTest({ cidr, except, incomplete }: IPBlock): (range: Cidr) => boolean {
   const outer = parseCidr(cidr)
   const exceptions = except.flatMap(text => parseCidr(text) ?? [])
   if (incomplete || !outer || exceptions.length < except.length) return () => false
-  const excepted = cidrSet(exceptions)
-  return range => contains(outer, range) && !excepted.overlaps(range)
+  const excepted = createCidrSet(exceptions)
+  return range => containsCidr(outer, range) && !excepted.overlaps(range)
 }
 
 /** An empty list matches every port. */
@@ -113,7 +116,7 @@ export const coversPorts = (wide: readonly PolicyPort[], narrow: readonly Policy
   (narrow.length > 0 && narrow.every(narrowPort => wide.some(widePort => coversPort(widePort, narrowPort))))
 
 function coversPort(wide: PolicyPort, narrow: PolicyPort): boolean {
-  if (wide.incomplete || narrow.incomplete || protocolOf(wide) !== protocolOf(narrow)) return false
+  if (wide.incomplete || narrow.incomplete || protocolOfPort(wide) !== protocolOfPort(narrow)) return false
   if (wide.port === undefined) return true
   if (typeof wide.port === 'string' || typeof narrow.port === 'string') return wide.port === narrow.port
   if (narrow.port === undefined) return false

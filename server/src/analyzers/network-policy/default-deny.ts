@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ObjectMeta } from '../../objects/object-meta.ts'
 import type { FixPlan, Json } from '../../yaml/change.ts'
-import { dnsRuleNextTo } from './dns.ts'
+import { buildDnsRuleNextTo } from './dns.ts'
 import type { PodLookup } from './lookup.ts'
 import type { Direction } from './model.ts'
 import { DIRECTIONS } from './parts.ts'
@@ -27,7 +27,7 @@ export function defaultDenyFixes(host: Host, gaps: readonly Direction[], lookup:
     beside: { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec: { podSelector: {}, ...spec } },
   })
   return [
-    fix('that allows DNS', { policyTypes: [...DIRECTIONS], egress: [dnsRuleNextTo(host.object)] }),
+    fix('that allows DNS', { policyTypes: [...DIRECTIONS], egress: [buildDnsRuleNextTo(host.object)] }),
     ...(gaps.includes('Egress') ? [] : [fix('for ingress', { policyTypes: ['Ingress'] })]),
   ]
 }

@@ -1,7 +1,7 @@
 import { withNameLabel } from '../../cluster/read-namespace.ts'
 import type { ContainerPort } from '../../cluster/workload.ts'
 import type { Labels } from '../../objects/selectors.ts'
-import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
+import { createPodEndpoint, type PodEndpoint } from './evaluate/endpoint.ts'
 
 /** Labels of the cluster DNS pods in kubeadm, k3s, managed clusters and the CoreDNS chart. */
 export const DNS_LABELS: Labels = new Map([
@@ -10,21 +10,21 @@ export const DNS_LABELS: Labels = new Map([
 ])
 
 /** Kubernetes names the Service of the cluster DNS kube-dns, and its Deployment coredns. */
-export const isDnsName = (namespace: string, name: string): boolean =>
+export const isClusterDnsName = (namespace: string, name: string): boolean =>
   namespace === 'kube-system' && (name === 'kube-dns' || name === 'coredns')
 
-export const dnsPorts = (number: number): ContainerPort[] => [
+export const dnsContainerPorts = (number: number): ContainerPort[] => [
   { path: [], name: 'dns', port: number, protocol: 'UDP' },
   { path: [], name: 'dns-tcp', port: number, protocol: 'TCP' },
 ]
 
 /** The cluster DNS if it is not in the files, with the labels of common installations. */
 export const DNS_POD: PodEndpoint = {
-  ...podOf({
+  ...createPodEndpoint({
     namespace: 'kube-system',
     namespaceLabels: withNameLabel('kube-system'),
     labels: DNS_LABELS,
-    ports: dnsPorts(53),
+    ports: dnsContainerPorts(53),
   }),
   title: 'cluster DNS',
 }

@@ -3,24 +3,24 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { parseIp } from '../../kubernetes/ip.ts'
 import { type KubernetesObject, labelsAddedToSelectors } from '../../objects/object.ts'
 import type { LabelSelector, Labels } from '../../objects/selectors.ts'
-import { selects } from '../../objects/selectors.ts'
+import { selectsLabels } from '../../objects/selectors.ts'
 import type { FixPlan, Json } from '../../yaml/change.ts'
-import { protocolOf } from './defaults.ts'
-import { DNS_LABELS, dnsPorts } from './dns-pod.ts'
-import { type Reason, truthOf, verdictAt } from './evaluate/decision.ts'
-import { type Endpoint, type PodEndpoint, podOf } from './evaluate/endpoint.ts'
+import { protocolOfPort } from './defaults.ts'
+import { DNS_LABELS, dnsContainerPorts } from './dns-pod.ts'
+import { type Reason, truthOfReason, verdictAtPort } from './evaluate/decision.ts'
+import { createPodEndpoint, type Endpoint, type PodEndpoint } from './evaluate/endpoint.ts'
 import { matchPeer } from './evaluate/peer.ts'
-import { reasonsAt } from './evaluate/port-set.ts'
+import { reasonsAtPort } from './evaluate/port-set.ts'
 import { opensPort } from './evaluate/ports.ts'
 import type { SelectedPolicy } from './evaluate/selection.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { sectionPath } from './parts.ts'
-import { acceptingRules, type ClusterContext, rulesFor } from './pod-policies.ts'
-import { sampleAddress } from './sample-ends.ts'
+import { type ClusterContext, listAcceptingRules, listRulesInTiers } from './pod-policies.ts'
+import { sampleAddressEndpoint } from './sample-ends.ts'
 
 /** Whether a selector matches the cluster DNS by labels that only its pods have. */
 export const isDnsSelector = (selector: LabelSelector): boolean =>
-  !selector.incomplete && selector.matchLabels.size > 0 && selects(selector, DNS_LABELS)
+  !selector.incomplete && selector.matchLabels.size > 0 && selectsLabels(selector, DNS_LABELS)
 
 interface DnsEndpoint {
   end: Endpoint
@@ -31,10 +31,10 @@ function targetsIn(cluster: ManifestCluster): DnsEndpoint[] {
   const pods = (namespace: string, labels: Labels, number: number): DnsEndpoint => {
     // Many clusters also set "name". Another rule reports selectors for that label.
     const namespaceLabels = new Map([...cluster.namespaceLabels(namespace), ['name', namespace]] as const)
-    const end = podOf({ namespace, namespaceLabels, labels, ports: dnsPorts(number) })
+    const end = createPodEndpoint({ namespace, namespaceLabels, labels, ports: dnsContainerPorts(number) })
     return { end, port: number }
   }
-  const address = (text: string): DnsEndpoint => ({ end: sampleAddress(parseIp(text)), port: 53 })
+  const address = (text: string): DnsEndpoint => ({ end: sampleAddressEndpoint(parseIp(text)), port: 53 })
   return [
     pods('kube-system', DNS_LABELS, 53),
     pods('openshift-dns', new Map([['dns.operator.openshift.io/daemonset-dns', 'default']]), 5353),
@@ -61,14 +61,14 @@ export function mayReachDns(
       .memo(targetsIn)
       // For Cilium, a range only has addresses outside the cluster.
       .filter(({ end }) => end.type === 'pod' || !evaluator.index.isCilium)
-      .some(({ end, port }) => verdictAt(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied') ||
+      .some(({ end, port }) => verdictAtPort(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied') ||
     protocolsWithRule(evaluator.policies('egress', pod)).includes(protocol)
   )
 }
 
 const protocolsWithRule = memoizeByObject((policies: readonly SelectedPolicy[]) =>
   (['UDP', 'TCP'] as const).filter(protocol =>
-    acceptingRules(policies, 'Egress').some(rule => isForDns(rule, protocol)),
+    listAcceptingRules(policies, 'Egress').some(rule => isRuleForDns(rule, protocol)),
   ),
 )
 
@@ -77,13 +77,13 @@ export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterC
   const [usual, ...others] = cluster.memo(targetsIn)
   const port = { protocol: 'UDP', port: 53 }
   const decision = usual && evaluator.side('egress', pod, usual.end)
-  if (!decision || verdictAt(decision, port) !== 'denied') return undefined
-  const denial = reasonsAt(decision.mayDeny, port).find(reason => truthOf(reason) === true)
+  if (!decision || verdictAtPort(decision, port) !== 'denied') return undefined
+  const denial = reasonsAtPort(decision.mayDeny, port).find(reason => truthOfReason(reason) === true)
   if (!denial?.rule) return undefined
-  const rules = rulesFor(decision.byPolicies.policies, 'Egress', ['Admin', denial.indexed.tier])
+  const rules = listRulesInTiers(decision.byPolicies.policies, 'Egress', ['Admin', denial.indexed.tier])
   // The addresses of the DNS pods are unknown, so each network can contain them.
   const mayBeForDns = (rule: NetworkPolicyRule) =>
-    isForDns(rule, 'UDP') ||
+    isRuleForDns(rule, 'UDP') ||
     (opensPort(rule, 'UDP', 53) &&
       rule.peers.some(
         peer => peer.ipBlock || others.some(({ end }) => matchPeer(peer, end, { namespace: '' }) === true),
@@ -93,7 +93,7 @@ export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterC
 }
 
 /** A rule for the DNS port was written for a DNS server. Whether its peers are right, other rules check. */
-export const isForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolean =>
+export const isRuleForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolean =>
   rule.ports.some(port => isDnsPort(port, protocol)) || isForDnsPods(rule)
 
 const isForDnsPods = ({ peers, ports }: NetworkPolicyRule): boolean =>
@@ -101,7 +101,7 @@ const isForDnsPods = ({ peers, ports }: NetworkPolicyRule): boolean =>
 
 /** Whether a port is for DNS, by its number or by its name in the pods of the cluster DNS. */
 export const isDnsPort = (port: PolicyPort, protocol: DnsProtocol): boolean =>
-  (port.isAnyProtocol || protocolOf(port) === protocol) &&
+  (port.isAnyProtocol || protocolOfPort(port) === protocol) &&
   (port.port === 53 || port.port === 5353 || port.port === 'dns' || port.port === 'dns-tcp')
 
 /** Allows the cluster DNS. */
@@ -119,14 +119,14 @@ const DNS_RULE = {
 }
 
 /** With labels added to its matchLabels, the peer would match no DNS pods. */
-export function dnsRuleNextTo(object: KubernetesObject): Json {
+export function buildDnsRuleNextTo(object: KubernetesObject): Json {
   if (labelsAddedToSelectors(object).size === 0) return DNS_RULE
   const podSelector = { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: ['kube-dns'] }] }
   return { ...DNS_RULE, to: DNS_RULE.to.map(peer => ({ ...peer, podSelector })) }
 }
 
 /** Adds a rule after the others. */
-export const allowDns = (policy: NetworkPolicy, object: KubernetesObject): FixPlan => ({
+export const allowDnsFix = (policy: NetworkPolicy, object: KubernetesObject): FixPlan => ({
   title: 'Allow DNS (kube-dns in kube-system, UDP and TCP 53)',
-  changes: [{ op: 'append', path: sectionPath(policy, 'Egress'), value: dnsRuleNextTo(object) }],
+  changes: [{ op: 'append', path: sectionPath(policy, 'Egress'), value: buildDnsRuleNextTo(object) }],
 })

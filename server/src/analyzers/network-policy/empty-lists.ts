@@ -1,8 +1,8 @@
 import { hasUnknownChanges } from '../../objects/object.ts'
-import { isNothing } from '../../objects/struct-reader.ts'
+import { isUnsetNode } from '../../objects/struct-reader.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { valueBelow } from '../../yaml/template/written.ts'
-import { isolates } from './defaults.ts'
+import { isolatesDirection } from './defaults.ts'
 import { type NetworkPolicyRule, type PolicyPort, rulesForDirection } from './model.ts'
 import { DIRECTIONS } from './parts.ts'
 import type { PolicyContext } from './policy-context.ts'
@@ -10,9 +10,9 @@ import type { PolicyContext } from './policy-context.ts'
 type ListKey = 'from' | 'to' | 'ports'
 
 /** The items of "ports" with neither a port nor a protocol, or whose "port" has no value. They allow every port. */
-export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
+export function findEmptyPorts({ policy, object }: PolicyContext): PolicyPort[] {
   if (hasUnknownChanges(object) || object.document.problems.length > 0) return []
-  const rules = DIRECTIONS.filter(direction => isolates(policy, direction)).flatMap(direction =>
+  const rules = DIRECTIONS.filter(direction => isolatesDirection(policy, direction)).flatMap(direction =>
     rulesForDirection(policy, direction),
   )
   return rules
@@ -22,15 +22,15 @@ export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
       if (!node) return false
       return node.type === 'mapping'
         ? node.entries.length === 0 || fieldOf(node, 'port') !== undefined
-        : isNothing(node)
+        : isUnsetNode(node)
     })
 }
 
 /** The rules with lists that are written but empty, each with the keys of those lists. */
-export function emptyListsOf({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
+export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
   const emptyKeysByRule = new Map<NetworkPolicyRule, ListKey[]>()
   if (hasUnknownChanges(object) || object.document.problems.length > 0) return emptyKeysByRule
-  for (const direction of DIRECTIONS.filter(candidate => isolates(policy, candidate))) {
+  for (const direction of DIRECTIONS.filter(candidate => isolatesDirection(policy, candidate))) {
     const keys: ListKey[] = [direction === 'Ingress' ? 'from' : 'to', 'ports']
     const rules = rulesForDirection(policy, direction).flatMap(rule => {
       const node = valueBelow(object.root, rule.path.slice(object.path.length))
@@ -42,7 +42,7 @@ export function emptyListsOf({ policy, object }: PolicyContext): ReadonlyMap<Net
       const empty = keys.filter(key => {
         const value = deref(fields.find(field => field.key === key)?.value)
         if (value?.type === 'sequence') return value.items.length === 0 && !value.open
-        return value !== undefined && isNothing(value) && !node.hasOutput
+        return value !== undefined && isUnsetNode(value) && !node.hasOutput
       })
       if (empty.length > 0) emptyKeysByRule.set(rule, empty)
     }

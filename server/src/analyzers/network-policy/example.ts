@@ -39,7 +39,7 @@ spec:
 `
 
 /** The Service of WEB_DEPLOYMENT. */
-export const webService = (type = 'ClusterIP'): string => `apiVersion: v1
+export const webServiceExample = (type = 'ClusterIP'): string => `apiVersion: v1
 kind: Service
 metadata:
   name: web
@@ -54,7 +54,7 @@ spec:
 `
 
 /** A policy that opens one port of WEB_DEPLOYMENT. */
-export const webPortPolicy = (port: number | string, protocol?: string): string =>
+export const webPortPolicyExample = (port: number | string, protocol?: string): string =>
   networkPolicyExample(`podSelector:
   matchLabels:
     app: web
@@ -64,7 +64,7 @@ ingress:
       - port: ${port}${protocol ? `\n        protocol: ${protocol}` : ''}`)
 
 /** A ClusterNetworkPolicy for all pods. Each rule is an action and a peer. */
-export const adminExample = (
+export const adminPolicyExample = (
   direction: Direction,
   rules: (readonly [string, string])[],
   name = 'guard',

@@ -1,13 +1,13 @@
 import { type Cidr, parseCidr } from '../../kubernetes/cidr.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { atValue, type Place } from '../../yaml/path.ts'
-import { joined } from '../quoting.ts'
-import { coversPeer, coversSelector, includesRange, isExclusion } from './covers.ts'
-import { isolates, namespaceOf } from './defaults.ts'
+import { joinShortList } from '../quoting.ts'
+import { coversPeer, coversSelector, createBlockRangeTest, isExclusion } from './covers.ts'
+import { isolatesDirection, namespaceOfPolicy } from './defaults.ts'
 import type { IndexedPolicy } from './evaluate/policies.ts'
 import type { Direction, NetworkPolicyRule, Peer } from './model.ts'
 import { rulesForDirection } from './model.ts'
-import { exceptFrom } from './peer-values.ts'
+import { addExceptRanges } from './peer-values.ts'
 import { hasKnownNamespace, isOtherPolicy, type PolicyContext } from './policy-context.ts'
 
 interface Exclusion {
@@ -19,7 +19,7 @@ interface Exclusion {
 }
 
 /** The exclusions of a selector are undone by a peer that covers it without them. */
-export function exclusionsOf(peer: Peer, { policy }: PolicyContext): Exclusion[] {
+export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclusion[] {
   const { ipBlock } = peer
   if (ipBlock) {
     return ipBlock.except.flatMap((what, i): Exclusion[] => {
@@ -36,7 +36,7 @@ export function exclusionsOf(peer: Peer, { policy }: PolicyContext): Exclusion[]
       ...peer,
       [key]: { ...peer[key], matchExpressions: conditions.filter(condition => !isExclusion(condition)) },
     }
-    const isAllowedBy = (rival: Rival) => !rival.peer || coversPeer(rival.peer, wider, namespaceOf(policy))
+    const isAllowedBy = (rival: Rival) => !rival.peer || coversPeer(rival.peer, wider, namespaceOfPolicy(policy))
     return [
       {
         at: atValue([...first.path, 'operator']),
@@ -49,13 +49,13 @@ export function exclusionsOf(peer: Peer, { policy }: PolicyContext): Exclusion[]
 }
 
 /** Only if the other rule allows a wider range than the exception. */
-export function exceptToo({ rule, peer }: Rival, ranges: readonly Cidr[]): FixPlan[] {
+export function extendExceptFixes({ rule, peer }: Rival, ranges: readonly Cidr[]): FixPlan[] {
   const block = peer?.ipBlock
   const outer = block && parseCidr(block.cidr)
   if (!outer || ranges.some(({ prefix }) => outer.prefix >= prefix)) return []
   const texts = ranges.map(({ text }) => text)
-  const title = `Also exclude ${joined(texts, 'and')} from rule ${rule.index + 1}`
-  return [{ title, changes: exceptFrom(block, texts) }]
+  const title = `Also exclude ${joinShortList(texts, 'and')} from rule ${rule.index + 1}`
+  return [{ title, changes: addExceptRanges(block, texts) }]
 }
 
 interface Rival {
@@ -67,15 +67,15 @@ interface Rival {
   policy: IndexedPolicy | undefined
 }
 
-export function rivals(direction: Direction, target: PolicyContext): Rival[] {
+export function listRivalPeers(direction: Direction, target: PolicyContext): Rival[] {
   const { policy, lookup } = target
   const others = lookup
-    .policies(namespaceOf(policy), policy.podSelector.matchLabels)
+    .policies(namespaceOfPolicy(policy), policy.podSelector.matchLabels)
     .filter(
       indexed =>
         isOtherPolicy(target, indexed) &&
         hasKnownNamespace(target) &&
-        isolates(indexed.policy, direction) &&
+        isolatesDirection(indexed.policy, direction) &&
         coversSelector(indexed.policy.podSelector, policy.podSelector),
     )
     .flatMap(indexed => peersIn(rulesForDirection(indexed.policy, direction), indexed))
@@ -91,7 +91,7 @@ const peersIn = (rules: readonly NetworkPolicyRule[], policy: IndexedPolicy | un
         : rule.peers.map(peer => ({
             rule,
             peer,
-            allowsAddresses: peer.ipBlock ? includesRange(peer.ipBlock) : () => false,
+            allowsAddresses: peer.ipBlock ? createBlockRangeTest(peer.ipBlock) : () => false,
             policy,
           })),
     )

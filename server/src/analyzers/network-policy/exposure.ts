@@ -1,18 +1,18 @@
 import { selectsAllNamespaces } from '../../cluster/read-namespace.ts'
 import { parseCidr } from '../../kubernetes/cidr.ts'
-import { isFinal } from '../../objects/object.ts'
+import { isFinalObject } from '../../objects/object.ts'
 import { selectsAll } from '../../objects/selectors.ts'
 import { hasExclusions } from './covers.ts'
-import { isolates, protocolOf } from './defaults.ts'
+import { isolatesDirection, protocolOfPort } from './defaults.ts'
 import type { Endpoint } from './evaluate/endpoint.ts'
 import { opensPort } from './evaluate/ports.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
-import { evidenceIn, pairOf } from './or-pair.ts'
-import { isElsewhereDecided, isWrittenFor, mayDeny } from './pod-policies.ts'
+import { findFirstOrPair, findOrPairEvidence } from './or-pair.ts'
+import { isDecidedElsewhere, isWrittenForWorkload, mayDenyTcpPort } from './pod-policies.ts'
 import type { PolicyContext } from './policy-context.ts'
 import { STRANGERS } from './sample-ends.ts'
 import { selectedPods } from './selected-pods.ts'
-import { type SensitivePort, sensitivePort, serversOf } from './sensitive-ports.ts'
+import { findSensitivePort, listSensitivePorts, type SensitivePort } from './sensitive-ports.ts'
 
 export interface Exposure extends SensitivePort {
   audience: 'everyone' | 'internet' | 'cluster'
@@ -21,28 +21,30 @@ export interface Exposure extends SensitivePort {
 }
 
 /** The ingress rules that open a sensitive port to everyone, each with the first such port. */
-export function exposuresOf(target: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
+export function findExposedPorts(target: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
   const { policy, object } = target
   const exposuresByRule = new Map<NetworkPolicyRule, Exposure>()
   const wide = policy.ingress.filter(rule => isWide(rule, target))
-  if (wide.length === 0 || policy.incomplete || !isFinal(object) || !isolates(policy, 'Ingress')) return exposuresByRule
-  const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', target))
+  if (wide.length === 0 || policy.incomplete || !isFinalObject(object) || !isolatesDirection(policy, 'Ingress'))
+    return exposuresByRule
+  const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isDecidedElsewhere(pod, 'Ingress', target))
   if (pods.length === 0) return exposuresByRule
   const workloads = pods.flatMap(({ workload }) =>
-    workload && isWrittenFor(target, workload, target.areTogether) ? [workload] : [],
+    workload && isWrittenForWorkload(target, workload, target.areTogether) ? [workload] : [],
   )
   const declared = workloads.flatMap(({ ports }) => ports)
   const named = new Map(declared.map(({ name, port }) => [name, port]))
-  const servers = new Map(workloads.flatMap(serversOf).map(server => [server.port, server]))
+  const servers = new Map(workloads.flatMap(listSensitivePorts).map(server => [server.port, server]))
   for (const rule of wide) {
     const listed = rule.ports
-      .filter(port => protocolOf(port) === 'TCP')
+      .filter(port => protocolOfPort(port) === 'TCP')
       .flatMap(({ port }) => (typeof port === 'string' ? named.get(port) : port) ?? [])
     const [exposure] = [
-      ...listed.flatMap(port => sensitivePort(port) ?? []),
+      ...listed.flatMap(port => findSensitivePort(port) ?? []),
       ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
     ].flatMap(exposed => {
-      const isOpenTo = (source: Endpoint) => pods.some(pod => !mayDeny(pod, 'Ingress', source, exposed.port, target))
+      const isOpenTo = (source: Endpoint) =>
+        pods.some(pod => !mayDenyTcpPort(pod, 'Ingress', source, exposed.port, target))
       const audience = audienceOf(rule, isOpenTo(STRANGERS.internet), isOpenTo(STRANGERS.cluster))
       return audience ? { ...exposed, ...audience } : []
     })
@@ -66,8 +68,8 @@ function isWide(rule: NetworkPolicyRule, target: PolicyContext): boolean {
   const { peers } = rule
   if (peers.length === 0 || peers.some(isInternet)) return true
   if (!peers.some(isEveryPod) || peers.some(peer => !peer.ipBlock && hasExclusions(peer))) return false
-  const pair = pairOf(rule)
-  return !pair || !evidenceIn(pair, target)
+  const pair = findFirstOrPair(rule)
+  return !pair || !findOrPairEvidence(pair, target)
 }
 
 /** Two halves are a common way around checks for 0.0.0.0/0. */

@@ -5,7 +5,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 export type PolicyApi = 'kubernetes' | 'admin' | 'cilium'
 
 /** For an object of this analyzer. */
-export function apiOf({ apiVersion = '', kind = '' }: KubernetesObject): PolicyApi {
+export function policyApiOf({ apiVersion = '', kind = '' }: KubernetesObject): PolicyApi {
   if (ADMIN_KINDS.kinds.includes(kind)) return 'admin'
   return CILIUM_KINDS.kinds.includes(kind) && apiVersion.startsWith(`${CILIUM_KINDS.group}/`) ? 'cilium' : 'kubernetes'
 }

@@ -1,12 +1,12 @@
 import { memoize } from '../../base/memoize.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
-import { mayProvide } from '../../cluster/gap.ts'
+import { mayBeInGap } from '../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import type { Service, Workload } from '../../cluster/workload.ts'
-import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
-import { type IndexedPolicy, isFilledIn, type PolicyIndex } from './evaluate/policies.ts'
-import { bucketsBySelector, selectedBy } from './selector-index.ts'
+import { type LabelSelector, type Labels, selectsLabels } from '../../objects/selectors.ts'
+import { type IndexedPolicy, isTemplatedSelector, type PolicyIndex } from './evaluate/policies.ts'
+import { indexByLabels, indexBySelector } from './selector-index.ts'
 
 /** Finds objects by label fast, even in large files. Results for labels are complete, but may contain more than requested. */
 export interface PodLookup extends ClusterLookup {
@@ -30,12 +30,14 @@ interface ClusterLookup {
   services(namespace: string, labels: Labels): readonly Service[]
 }
 
-export const lookupIn = (cluster: ManifestCluster, index: PolicyIndex): PodLookup => ({
+export const createPodLookup = (cluster: ManifestCluster, index: PolicyIndex): PodLookup => ({
   ...cluster.memo(lookupInCluster),
   policies: perNamespace(name =>
-    bucketsBySelector(index.inNamespace(name), ({ policy }) => policy.podSelector.matchLabels),
+    indexBySelector(index.inNamespace(name), ({ policy }) => policy.podSelector.matchLabels),
   ),
-  hasOpenSelectors: memoize(name => index.inNamespace(name).some(({ policy }) => isFilledIn(policy.podSelector))),
+  hasOpenSelectors: memoize(name =>
+    index.inNamespace(name).some(({ policy }) => isTemplatedSelector(policy.podSelector)),
+  ),
   policiesIn: name => index.inNamespace(name),
 })
 
@@ -44,10 +46,10 @@ function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
   const incomplete = new Set(cluster.workloads.flatMap(workload => (workload.incomplete ? [workload.namespace] : [])))
   return {
     namespaces,
-    hasIncomplete: namespace => incomplete.has(namespace) || mayProvide(cluster, WORKLOAD_KINDS, namespace),
-    workloads: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ labels }) => labels)),
-    owners: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ metadata }) => metadata.labels)),
-    services: perNamespace(name => bucketsBySelector(cluster.servicesIn(name), ({ selector }) => selector)),
+    hasIncomplete: namespace => incomplete.has(namespace) || mayBeInGap(cluster, WORKLOAD_KINDS, namespace),
+    workloads: perNamespace(name => indexByLabels(cluster.workloadsIn(name), ({ labels }) => labels)),
+    owners: perNamespace(name => indexByLabels(cluster.workloadsIn(name), ({ metadata }) => metadata.labels)),
+    services: perNamespace(name => indexBySelector(cluster.servicesIn(name), ({ selector }) => selector)),
   }
 }
 
@@ -58,12 +60,12 @@ function perNamespace<Asked extends unknown[], Result>(open: (namespace: string)
 }
 
 /** Namespaces with workloads that a namespaceSelector selects. */
-export function namespacesOf(
+export function findSelectedNamespaces(
   selector: LabelSelector,
   { namespaces }: PodLookup,
   cluster: ManifestCluster,
 ): readonly string[] {
-  const isSelected = (name: string) => selects(selector, cluster.namespaceLabels(name))
+  const isSelected = (name: string) => selectsLabels(selector, cluster.namespaceLabels(name))
   const only = selector.matchLabels.get(NAMESPACE_NAME_LABEL)
   if (only !== undefined) return cluster.workloadsIn(only).length > 0 && isSelected(only) ? [only] : []
   return namespaces.filter(isSelected)

@@ -3,18 +3,18 @@ import { listAnd } from '../../base/wording.ts'
 import { selectorRequirement } from '../../objects/label-selector-schema.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isFieldOf } from '../../objects/schema-terms.ts'
-import { isNothing } from '../../objects/struct-reader.ts'
+import { isUnsetNode } from '../../objects/struct-reader.ts'
 import type { Change, FixPlan, Json } from '../../yaml/change.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import type { FindMisplaced, Misplaced } from '../validation/unknown-field.ts'
 import { peer, port } from './schema.ts'
 
 /** Keys of a NetworkPolicy that are one level too high or too low, or in the wrong direction. */
-export const misplaced: FindMisplaced = (object, path) => {
+export const findMisplacedNetworkKey: FindMisplaced = (object, path) => {
   const key = String(path.at(-1))
   const parent = path.slice(0, -1)
   const place = parent.filter(step => typeof step === 'string').join('.')
@@ -22,7 +22,7 @@ export const misplaced: FindMisplaced = (object, path) => {
   if (place === 'spec.ingress' || place === 'spec.egress') return inRule(object, path, key)
   if (/^spec\.(ingress\.from|egress\.to)$/.test(place)) return inPeer(object, path, key)
   if (/^spec\.(in|e)gress\.ports$/.test(place)) return inPort(object, path, key)
-  return /[sS]elector$/.test(place) ? inSelector(object, path, key) : undefined
+  return /[sS]elector$/.test(place) ? findMisplacedInSelector(object, path, key) : undefined
 }
 
 function inSpec(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
@@ -38,7 +38,7 @@ function inRule(object: KubernetesObject, path: Path, key: string): Misplaced | 
   const [list, oppositeList] = path[1] === 'ingress' ? ['from', 'to'] : ['to', 'from']
   if (key === oppositeList) {
     const side = path[1] === 'ingress' ? 'An ingress rule has "from"' : 'An egress rule has "to"'
-    const fixes = isFree(object, path, list) ? [rename(object, path, list)] : []
+    const fixes = isFieldUnset(object, path, list) ? [rename(object, path, list)] : []
     return { advice: `${side}, for the other end of the connection.`, fixes }
   }
   if (isFieldOf(peer, key)) {
@@ -72,12 +72,12 @@ function inPort(object: KubernetesObject, path: Path, key: string): Misplaced | 
 function moveUp(object: KubernetesObject, path: Path): FixPlan[] {
   const key = String(path.at(-1))
   const up = path.slice(0, -3)
-  if (!isFree(object, [...up, key], key)) return []
+  if (!isFieldUnset(object, [...up, key], key)) return []
   const changes: Change[] = [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...up] }]
   return [{ title: `Move "${key}" up to the rule`, changes }]
 }
 
-export function inSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+export function findMisplacedInSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
   if (isFieldOf(selectorRequirement, key)) {
     return { advice: 'Conditions belong in the list "matchExpressions".', fixes: [] }
   }
@@ -103,14 +103,14 @@ function inNestedSelector(object: KubernetesObject, path: Path, selector: Mappin
     preferred: true,
     changes: [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...path.slice(0, -2)] }],
   }
-  const fixes = isFree(object, path.slice(0, -1), String(key)) ? [move] : []
+  const fixes = isFieldUnset(object, path.slice(0, -1), String(key)) ? [move] : []
   return { advice: `It belongs next to "${outerKey}".`, fixes }
 }
 
 /** Replaces a key with the entries of its value. */
 function unwrap(object: KubernetesObject, path: Path, selector: MappingNode): FixPlan[] {
   const keys = fieldsOf(selector).all.map(({ key }) => key)
-  if (keys.length === 0 || !keys.every(key => isFree(object, path, key))) return []
+  if (keys.length === 0 || !keys.every(key => isFieldUnset(object, path, key))) return []
   const wrapperPath = [...object.path, ...path]
   const moves = keys.map(
     (key): Change => ({ op: 'moveEntry', path: [...wrapperPath, key], to: wrapperPath.slice(0, -1) }),
@@ -130,7 +130,7 @@ const strayLabelsFinder = (object: KubernetesObject) =>
     const value = Object.fromEntries(labels)
     const title = labels.length === 1 ? 'Move it under matchLabels' : 'Move the labels under matchLabels'
     const written = selector && deref(fieldOf(selector, 'matchLabels')?.value)
-    const isFree = selector !== undefined && (written === undefined || isNothing(written))
+    const isFree = selector !== undefined && (written === undefined || isUnsetNode(written))
     const added: Change = written
       ? { op: 'set', path: [...at, 'matchLabels'], value }
       : { op: 'insert', path: at, key: 'matchLabels', value }
@@ -155,7 +155,7 @@ const mappingAt = (object: KubernetesObject, path: Path): MappingNode | undefine
 }
 
 /** Whether the object that contains `path` does not have this field yet. */
-export function isFree(object: KubernetesObject, path: Path, field: string): boolean {
+export function isFieldUnset(object: KubernetesObject, path: Path, field: string): boolean {
   const mapping = mappingAt(object, path.slice(0, -1))
   return mapping !== undefined && fieldOf(mapping, field) === undefined
 }
@@ -167,14 +167,14 @@ const rename = (object: KubernetesObject, path: Path, to: string): FixPlan => ({
 
 const renameTo = (object: KubernetesObject, path: Path, to: string): Misplaced => ({
   advice: `The field is "${to}".`,
-  fixes: isFree(object, path, to) ? [{ ...rename(object, path, to), preferred: true }] : [],
+  fixes: isFieldUnset(object, path, to) ? [{ ...rename(object, path, to), preferred: true }] : [],
 })
 
-export const valueAt = (object: KubernetesObject, path: Path): Json => toValue(nodeAt(object.root, path)) as Json
+export const jsonAtPath = (object: KubernetesObject, path: Path): Json => nodeToValue(nodeAt(object.root, path)) as Json
 
 /** `podSelector: …` of a rule as the only item of a new list `from`. */
 function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[] {
-  if (!isFree(object, path, list)) return []
+  if (!isFieldUnset(object, path, list)) return []
   const key = String(path.at(-1))
   const parent = [...object.path, ...path.slice(0, -1)]
   return [
@@ -183,7 +183,7 @@ function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[
       preferred: true,
       changes: [
         { op: 'remove', path: [...parent, key] },
-        { op: 'insert', path: parent, key: list, value: [{ [key]: valueAt(object, path) }] },
+        { op: 'insert', path: parent, key: list, value: [{ [key]: jsonAtPath(object, path) }] },
       ],
     },
   ]
@@ -194,12 +194,12 @@ function wrapIn(object: KubernetesObject, path: Path, names: readonly string[]):
   const key = String(path.at(-1))
   const parent = [...object.path, ...path.slice(0, -1)]
   return names
-    .filter(name => isFree(object, path, name))
+    .filter(name => isFieldUnset(object, path, name))
     .map(name => ({
       title: `Move it into "${name}"`,
       changes: [
         { op: 'remove', path: [...parent, key] },
-        { op: 'insert', path: parent, key: name, value: { [key]: valueAt(object, path) } },
+        { op: 'insert', path: parent, key: name, value: { [key]: jsonAtPath(object, path) } },
       ],
     }))
 }

@@ -131,12 +131,12 @@ export interface PolicyPort {
 export const rulesForDirection = (policy: NetworkPolicy, direction: Direction): NetworkPolicyRule[] =>
   direction === 'Ingress' ? policy.ingress : policy.egress
 
-export const actionOf = ({ action }: NetworkPolicyRule): Action => action ?? 'Accept'
+export const actionOfRule = ({ action }: NetworkPolicyRule): Action => action ?? 'Accept'
 
-export const ruleLabel = ({ label, index }: NetworkPolicyRule): string => label ?? `rule ${index + 1}`
+export const networkRuleLabel = ({ label, index }: NetworkPolicyRule): string => label ?? `rule ${index + 1}`
 
 /** The selector of a policy or a peer without one. If it is partial, a template or another file can add one. */
-export const everything = (path: Path, incomplete = false): LabelSelector => ({
+export const createEmptySelector = (path: Path, incomplete = false): LabelSelector => ({
   path,
   matchLabels: new Map(),
   matchExpressions: [],
@@ -144,7 +144,7 @@ export const everything = (path: Path, incomplete = false): LabelSelector => ({
 })
 
 /** A peer with only some of its members. */
-export const peerOf = (given: Pick<Peer, 'index' | 'path'> & Partial<Peer>): Peer => ({
+export const createPeer = (given: Pick<Peer, 'index' | 'path'> & Partial<Peer>): Peer => ({
   podSelector: undefined,
   namespaceSelector: undefined,
   ipBlock: undefined,

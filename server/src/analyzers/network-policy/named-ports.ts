@@ -2,9 +2,9 @@ import type { ContainerPort } from '../../cluster/workload.ts'
 import { portNameProblem } from '../../kubernetes/names.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { PolicyPort } from './model.ts'
-import { allRules } from './parts.ts'
+import { allPolicyRules } from './parts.ts'
 import type { PolicyContext } from './policy-context.ts'
-import { destinationsOf, selectsWholeNamespace } from './selected-pods.ts'
+import { destinationsOfRule, selectsWholeNamespace } from './selected-pods.ts'
 
 export interface NamedPort {
   port: PolicyPort
@@ -18,15 +18,15 @@ export interface NamedPort {
 }
 
 /** Named ports of rules whose pods are in the files. */
-export function namedPorts(target: PolicyContext): NamedPort[] {
+export function listNamedPorts(target: PolicyContext): NamedPort[] {
   // A program completes a policy without a name, usually also its selector and the pods' ports.
   if (target.policy.metadata.name === '') return []
-  return allRules(target.policy).flatMap(rule => {
+  return allPolicyRules(target.policy).flatMap(rule => {
     const named = rule.ports.flatMap(port =>
       typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],
     )
     if (named.length === 0 || rule.incomplete || target.policy.podSelector.incomplete) return []
-    const pods = destinationsOf(rule, target)
+    const pods = destinationsOfRule(rule, target)
     if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
     const ports = pods.flatMap(pod => pod.ports)
     const wide = selectsWholeNamespace(rule, target)

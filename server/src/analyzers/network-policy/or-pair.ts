@@ -1,9 +1,9 @@
 import { selectsAllNamespaces } from '../../cluster/read-namespace.ts'
 import { selectsAll } from '../../objects/selectors.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import { namespaceOf } from './defaults.ts'
+import { namespaceOfPolicy } from './defaults.ts'
 import { isDnsSelector } from './dns.ts'
-import { namespacesOf } from './lookup.ts'
+import { findSelectedNamespaces } from './lookup.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import type { PolicyContext } from './policy-context.ts'
 
@@ -14,10 +14,10 @@ export interface OrPair {
 }
 
 /** Adjacent peers, one with only a namespaceSelector and one with only a podSelector that is not empty. */
-export const pairsIn = ({ peers, incomplete }: NetworkPolicyRule): OrPair[] =>
+export const findOrPairs = ({ peers, incomplete }: NetworkPolicyRule): OrPair[] =>
   incomplete ? [] : peers.flatMap((peer, i) => pairOfTwo(peers[i - 1], peer) ?? [])
 
-export const pairOf = (rule: NetworkPolicyRule): OrPair | undefined => pairsIn(rule)[0]
+export const findFirstOrPair = (rule: NetworkPolicyRule): OrPair | undefined => findOrPairs(rule)[0]
 
 function pairOfTwo(previousPeer: Peer | undefined, two: Peer): OrPair | undefined {
   if (!previousPeer) return undefined
@@ -25,7 +25,7 @@ function pairOfTwo(previousPeer: Peer | undefined, two: Peer): OrPair | undefine
   return isPods(previousPeer) && isNamespaces(two) ? { namespaces: two, pods: previousPeer } : undefined
 }
 
-export function joinPair({ namespaces, pods }: OrPair): FixPlan {
+export function joinOrPairFix({ namespaces, pods }: OrPair): FixPlan {
   const [first, second] = [namespaces.index, pods.index].sort((a, b) => a - b).map(index => index + 1)
   return {
     title: `Join items ${first} and ${second} (these pods in these namespaces)`,
@@ -43,7 +43,7 @@ const isPods = ({ namespaceSelector, podSelector, ipBlock }: Peer): boolean =>
  * The evidence that one item was meant: all namespaces are selected, or the pods exist only elsewhere.
  * undefined: there is no evidence.
  */
-export function evidenceIn(
+export function findOrPairEvidence(
   { namespaces, pods }: OrPair,
   { policy, cluster, lookup }: PolicyContext,
 ): 'all' | 'elsewhere' | undefined {
@@ -51,7 +51,7 @@ export function evidenceIn(
   const { podSelector } = pods
   if (!namespaceSelector || !podSelector) return undefined
   if (selectsAllNamespaces(namespaceSelector)) return 'all'
-  const policyNamespace = namespaceOf(policy)
+  const policyNamespace = namespaceOfPolicy(policy)
   // An overlay can add further labels to the selector.
   const isForDns = isDnsSelector(podSelector) || podSelector.matchLabels.get('k8s-app') === 'kube-dns'
   if (isForDns && policyNamespace !== 'kube-system') return 'elsewhere'
@@ -59,6 +59,7 @@ export function evidenceIn(
   const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
   if (hasPods(policyNamespace)) return undefined
   const isElsewhere =
-    cluster.workloadsIn(policyNamespace).length > 0 && namespacesOf(namespaceSelector, lookup, cluster).some(hasPods)
+    cluster.workloadsIn(policyNamespace).length > 0 &&
+    findSelectedNamespaces(namespaceSelector, lookup, cluster).some(hasPods)
   return isElsewhere ? 'elsewhere' : undefined
 }

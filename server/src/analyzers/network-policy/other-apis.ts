@@ -1,33 +1,36 @@
 import { ADMIN_KINDS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type Analyzer, defineSupport, type ObjectSupport, type Storage } from '../analyzer.ts'
-import { anyChange } from '../corrections.ts'
+import { type Analyzer, defineObjectSupport, type ObjectSupport, type Storage } from '../analyzer.ts'
+import { treatAnyChangeAsRisk } from '../corrections.ts'
 import { defineRule } from '../rule.ts'
 import { adminKindOf, USUAL_VERSIONS } from './admin/schema.ts'
 import { admin, storeAdminPolicy } from './admin/support.ts'
 import ciliumDnsBlocked from './cilium/dns-blocked.ts'
-import { apiOf, type PolicyApi } from './kinds.ts'
-import { type PolicyContext, policyContextOf } from './policy-context.ts'
-import { readWhole } from './read.ts'
+import { type PolicyApi, policyApiOf } from './kinds.ts'
+import { createPolicyContext, type PolicyContext } from './policy-context.ts'
+import { readLatestNetworkPolicy } from './read.ts'
 import apiClient from './rules/caller-blocked/api-client.ts'
 import callerBlocked from './rules/caller-blocked/rule.ts'
 import dnsBlocked from './rules/dns-blocked/rule.ts'
 
 /** Cilium's fields change with its releases, so its policies are not validated. */
-const cilium = defineSupport<PolicyContext>({
+const cilium = defineObjectSupport<PolicyContext>({
   rules: [
     defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked] }),
     defineRule<PolicyContext>()({ ...callerBlocked, checks: [apiClient] }),
   ],
   // The checks find the specs in the index.
-  read: (object, context) => ({ model: policyContextOf(object, object.memo(readWhole), context), findings: [] }),
-  risks: (before, after) => anyChange(before.object, after.object),
+  read: (object, context) => ({
+    model: createPolicyContext(object, object.memo(readLatestNetworkPolicy), context),
+    findings: [],
+  }),
+  risks: (before, after) => treatAnyChangeAsRisk(before.object, after.object),
 })
 
 /** Adds the policies of other APIs. What `analyzer` does with a single object is then only done for NetworkPolicies. */
-export function withOtherApis(analyzer: Analyzer, storePolicy: Storage['applyDefaults']): Analyzer {
+export function withOtherPolicyApis(analyzer: Analyzer, storePolicy: Storage['applyDefaults']): Analyzer {
   const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium }
-  const of = (object: KubernetesObject) => byApi[apiOf(object)]
+  const of = (object: KubernetesObject) => byApi[policyApiOf(object)]
   const storeByApi = { kubernetes: storePolicy, admin: storeAdminPolicy, cilium: () => undefined }
   const apiSupports = Object.values(byApi)
   return {
@@ -36,7 +39,7 @@ export function withOtherApis(analyzer: Analyzer, storePolicy: Storage['applyDef
       ...analyzer.detection,
       customKinds: [{ ...ADMIN_KINDS, apiVersions: USUAL_VERSIONS }, CILIUM_KINDS],
       schemaVariant: object =>
-        ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],
+        ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[policyApiOf(object)],
     },
     // A rule can have checks for several kinds.
     rules: [...new Map(apiSupports.flatMap(({ rules }) => rules.map(rule => [rule.id, rule] as const))).values()],
@@ -45,7 +48,7 @@ export function withOtherApis(analyzer: Analyzer, storePolicy: Storage['applyDef
     risks: (before, after, context) => of(before).risks(before, after, context),
     storage: {
       clusterScopedKinds: CLUSTER_WIDE_KINDS,
-      applyDefaults: (object, context) => storeByApi[apiOf(object)](object, context),
+      applyDefaults: (object, context) => storeByApi[policyApiOf(object)](object, context),
     },
     editing: {
       ...analyzer.editing,

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { atKey, atValue, type Path, type Place } from '../../yaml/path.ts'
 import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from './model.ts'
@@ -8,7 +8,7 @@ export const SECTIONS: Readonly<Record<Direction, string>> = { Ingress: 'ingress
 
 export const DIRECTIONS: readonly Direction[] = ['Ingress', 'Egress']
 
-export const allRules = ({ ingress, egress }: NetworkPolicy): NetworkPolicyRule[] => [...ingress, ...egress]
+export const allPolicyRules = ({ ingress, egress }: NetworkPolicy): NetworkPolicyRule[] => [...ingress, ...egress]
 
 /** The path of `from` or `to`. */
 export const peersPath = ({ path, direction }: NetworkPolicyRule): Path => [
@@ -16,29 +16,33 @@ export const peersPath = ({ path, direction }: NetworkPolicyRule): Path => [
   direction === 'Ingress' ? 'from' : 'to',
 ]
 
-export const specPath = ({ path }: NetworkPolicy): Path => [...path, 'spec']
+export const policySpecPath = ({ path }: NetworkPolicy): Path => [...path, 'spec']
 
 export const sectionPath = (policy: NetworkPolicy, direction: Direction): Path => [
-  ...specPath(policy),
+  ...policySpecPath(policy),
   SECTIONS[direction],
 ]
 
 /** Whether the key of the section exists, whatever its value is. */
-export const isSectionGiven = (
+export const hasDirectionSection = (
   { object, policy }: { object: KubernetesObject; policy: NetworkPolicy },
   direction: Direction,
-): boolean => readerOf(object.root, policy.path).struct('spec')?.given(SECTIONS[direction]) ?? false
+): boolean => createReader(object.root, policy.path).struct('spec')?.given(SECTIONS[direction]) ?? false
 
 /** Where the policy says that it isolates a direction. */
 export function directionPlace(policy: NetworkPolicy, type: Direction): Place {
   const at = policy.policyTypes.indexOf(type)
-  return at < 0 ? atKey(policy.podSelector.path) : atValue([...specPath(policy), 'policyTypes', at])
+  return at < 0 ? atKey(policy.podSelector.path) : atValue([...policySpecPath(policy), 'policyTypes', at])
 }
 
 /** Adds a rule after the others. */
-export function addRule(target: Parameters<typeof isSectionGiven>[0], direction: Direction, value: Json): Change {
+export function appendNetworkRule(
+  target: Parameters<typeof hasDirectionSection>[0],
+  direction: Direction,
+  value: Json,
+): Change {
   const path = sectionPath(target.policy, direction)
   if (rulesForDirection(target.policy, direction).length > 0) return { op: 'append', path, value }
-  if (isSectionGiven(target, direction)) return { op: 'set', path, value: [value] }
-  return { op: 'insert', path: specPath(target.policy), key: SECTIONS[direction], value: [value] }
+  if (hasDirectionSection(target, direction)) return { op: 'set', path, value: [value] }
+  return { op: 'insert', path: policySpecPath(target.policy), key: SECTIONS[direction], value: [value] }
 }

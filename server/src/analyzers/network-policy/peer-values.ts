@@ -9,7 +9,7 @@ const selectorOf = (labels: Iterable<readonly [string, string]>): Selector => ({
 })
 
 /** A peer for pods with these labels; `own` is the policy's namespace. */
-export const peerFor = (
+export const buildPodPeer = (
   labels: Iterable<readonly [string, string]>,
   namespace: string,
   policyNamespace: string,
@@ -19,7 +19,7 @@ export const peerFor = (
 })
 
 /** Adds a range to "except". */
-export const exceptFrom = ({ path, except }: IPBlock, ranges: string[]): Change[] =>
+export const addExceptRanges = ({ path, except }: IPBlock, ranges: string[]): Change[] =>
   except.length > 0
     ? ranges.map(value => ({ op: 'append', path: [...path, 'except'], value }))
     : [{ op: 'insert', path, key: 'except', value: ranges }]

@@ -6,19 +6,19 @@ import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { type BlockedRoutes, createBlockedRoutes } from './blocked-routes.ts'
-import { leadingPolicy, type NamespaceWithoutPolicies, namespaceWithoutPolicies } from './coverage.ts'
+import { findLeadingPolicy, findUnprotectedNamespace, type NamespaceWithoutPolicies } from './coverage.ts'
 import { createEvaluator } from './evaluate/evaluator.ts'
 import {
   type IndexedPolicy,
   indexPolicies,
-  namespaceIn,
   type PolicyIndex,
   policiesByNamespace,
+  readPolicyNamespace,
 } from './evaluate/policies.ts'
-import { lookupIn } from './lookup.ts'
+import { createPodLookup } from './lookup.ts'
 import type { NetworkPolicy } from './model.ts'
 import type { ClusterContext as PodContext } from './pod-policies.ts'
-import { readWhole } from './read.ts'
+import { readLatestNetworkPolicy } from './read.ts'
 
 /** A policy with everything else that the advice rules need. */
 export interface PolicyContext extends ClusterContext {
@@ -35,37 +35,37 @@ export interface ClusterContext extends PodContext {
   withoutPolicies(namespace: string): NamespaceWithoutPolicies | undefined
 }
 
-export function policyContextOf(
+export function createPolicyContext(
   object: KubernetesObject,
   policy: NetworkPolicy,
   { deployed, areTogether = areInOneFile }: CheckContext,
 ): PolicyContext {
   const index = () => indexPolicies(policiesByNamespace([object]), () => policy)
-  const clusterContext = deployed ? deployed().memo(clusterContextOf) : clusterContextFrom(EMPTY_CLUSTER, index())
+  const clusterContext = deployed ? deployed().memo(createClusterContext) : clusterContextFrom(EMPTY_CLUSTER, index())
   return { policy, object, hasDeployed: deployed !== undefined, areTogether, ...clusterContext }
 }
 
 /** All policies whose namespace a template fills in are neighbors, so that PLACEHOLDER finds them. */
-export function clusterContextOf(deployed: DeployedObjects): ClusterContext {
+export function createClusterContext(deployed: DeployedObjects): ClusterContext {
   const { partition, cluster } = deployed
   const objectsIn = (name: string) =>
     name !== PLACEHOLDER && hasPlaceholder(name)
-      ? partition(PLACEHOLDER).filter(object => namespaceIn(object) === name)
+      ? partition(PLACEHOLDER).filter(object => readPolicyNamespace(object) === name)
       : partition(name)
   return clusterContextFrom(
     cluster,
-    indexPolicies(objectsIn, object => object.memo(readWhole), cluster),
+    indexPolicies(objectsIn, object => object.memo(readLatestNetworkPolicy), cluster),
     deployed,
   )
 }
 
 function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deployed?: DeployedObjects): ClusterContext {
-  const known = { cluster, index, lookup: lookupIn(cluster, index), evaluator: createEvaluator(index) }
+  const known = { cluster, index, lookup: createPodLookup(cluster, index), evaluator: createEvaluator(index) }
   return {
     ...known,
     blockedRoutes: createBlockedRoutes(known),
-    leadingPolicyIn: memoize(namespace => leadingPolicy(index.inNamespace(namespace))),
-    withoutPolicies: memoize(namespace => deployed && namespaceWithoutPolicies(namespace, deployed, known)),
+    leadingPolicyIn: memoize(namespace => findLeadingPolicy(index.inNamespace(namespace))),
+    withoutPolicies: memoize(namespace => deployed && findUnprotectedNamespace(namespace, deployed, known)),
   }
 }
 

@@ -1,4 +1,4 @@
-import { shorten } from '../../base/wording.ts'
+import { truncate } from '../../base/wording.ts'
 import { portNameProblem } from '../../kubernetes/names.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { replaceValueFix } from '../validation/rejection.ts'
@@ -9,12 +9,12 @@ type PortNameError = Extract<NetworkPolicyError, { fault: 'port-name' }>
 
 const REJECTS = 'kube-apiserver rejects the policy'
 
-export function portNameMessage(port: string): string {
+export function describePortNameError(port: string): string {
   if (/^\d+$/.test(port))
-    return `${REJECTS}: "${shorten(port, 30)}" in quotes is a port name, and names need a letter. Remove the quotes.`
+    return `${REJECTS}: "${truncate(port, 30)}" in quotes is a port name, and names need a letter. Remove the quotes.`
   if (rangeOf(port))
-    return `${REJECTS}: "${shorten(port, 30)}" is read as a port name, not as a range. Use port and endPort.`
-  return `${REJECTS}: "${shorten(port, 30)}" is not a valid port name. Use at most 15 characters (a-z, 0-9 and single "-"), with at least one letter.`
+    return `${REJECTS}: "${truncate(port, 30)}" is read as a port name, not as a range. Use port and endPort.`
+  return `${REJECTS}: "${truncate(port, 30)}" is not a valid port name. Use at most 15 characters (a-z, 0-9 and single "-"), with at least one letter.`
 }
 
 /** "8000-8100" or "8000:8100" */
@@ -23,12 +23,12 @@ function rangeOf(text: string): { from: number; to: number } | undefined {
   return from === undefined ? undefined : { from: Number(from), to: Number(to) }
 }
 
-export function endPortMessage({ reason, port }: EndPortError): string {
+export function describeEndPortError({ reason, port }: EndPortError): string {
   switch (reason) {
     case 'no-port':
       return `${REJECTS}: endPort needs "port", the first port of the range.`
     case 'named-port':
-      return `${REJECTS}: endPort needs a port number, but "${shorten(String(port.port), 30)}" is a name.`
+      return `${REJECTS}: endPort needs a port number, but "${truncate(String(port.port), 30)}" is a name.`
     case 'below-port':
       return `${REJECTS}: endPort ${port.endPort} is lower than port ${port.port}.`
     case 'range':
@@ -36,7 +36,7 @@ export function endPortMessage({ reason, port }: EndPortError): string {
   }
 }
 
-export const portFixes = (error: EndPortError | PortNameError): FixPlan[] =>
+export const portErrorFixes = (error: EndPortError | PortNameError): FixPlan[] =>
   error.fault === 'port-name' ? nameFixes(error) : endPortFixes(error)
 
 function nameFixes(error: PortNameError): FixPlan[] {

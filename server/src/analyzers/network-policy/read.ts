@@ -1,12 +1,12 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
-import { readSelector } from '../../objects/selectors.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { readLabelSelector } from '../../objects/selectors.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import {
+  createEmptySelector,
   type Direction,
-  everything,
   type IPBlock,
   type NetworkPolicy,
   type NetworkPolicyRule,
@@ -23,14 +23,16 @@ export interface PolicyLocation {
 }
 
 /** Reads a policy as the newest kube-apiserver does. */
-export const readWhole = ({ root, path }: KubernetesObject): NetworkPolicy =>
-  readPolicy(root, { path, complete: true, endPort: true })
+export const readLatestNetworkPolicy = ({ root, path }: KubernetesObject): NetworkPolicy =>
+  readNetworkPolicy(root, { path, complete: true, endPort: true })
 
-export function readPolicy(root: MappingNode, { path, complete, endPort }: PolicyLocation): NetworkPolicy {
-  const object = readerOf(root, path)
-  const spec = object.struct('spec') ?? readerOf(undefined, [...path, 'spec'])
+export function readNetworkPolicy(root: MappingNode, { path, complete, endPort }: PolicyLocation): NetworkPolicy {
+  const object = createReader(root, path)
+  const spec = object.struct('spec') ?? createReader(undefined, [...path, 'spec'])
   const selector = spec.struct('podSelector')
-  const podSelector = selector ? readSelector(selector) : everything([...spec.path, 'podSelector'], spec.incomplete())
+  const podSelector = selector
+    ? readLabelSelector(selector)
+    : createEmptySelector([...spec.path, 'podSelector'], spec.incomplete())
   const ingress = readRules(spec, 'Ingress', endPort)
   const egress = readRules(spec, 'Egress', endPort)
   const metadata = readObjectMeta(object)
@@ -53,12 +55,12 @@ export function readPolicy(root: MappingNode, { path, complete, endPort }: Polic
 const readRules = (spec: StructReader, direction: Direction, endPort: boolean): NetworkPolicyRule[] =>
   spec
     .items(direction === 'Ingress' ? 'ingress' : 'egress')
-    .map(({ node, path, index }) => readRule(readerOf(node, path), direction, index, endPort))
+    .map(({ node, path, index }) => readRule(createReader(node, path), direction, index, endPort))
 
 function readRule(reader: StructReader, direction: Direction, index: number, endPort: boolean): NetworkPolicyRule {
   const peersKey = direction === 'Ingress' ? 'from' : 'to'
-  const peers = reader.items(peersKey).map(item => readPeer(readerOf(item.node, item.path), item.index))
-  const ports = reader.items('ports').map(item => readPort(readerOf(item.node, item.path), item.index, endPort))
+  const peers = reader.items(peersKey).map(item => readPeer(createReader(item.node, item.path), item.index))
+  const ports = reader.items('ports').map(item => readPort(createReader(item.node, item.path), item.index, endPort))
   const open = reader.incomplete()
   return {
     direction,
@@ -76,7 +78,7 @@ function readRule(reader: StructReader, direction: Direction, index: number, end
 function readPeer(reader: StructReader, index: number): Peer {
   const selector = (key: string) => {
     const selectorReader = reader.struct(key)
-    return selectorReader && readSelector(selectorReader)
+    return selectorReader && readLabelSelector(selectorReader)
   }
   const podSelector = selector('podSelector')
   const namespaceSelector = selector('namespaceSelector')

@@ -2,17 +2,17 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { readNamespace } from '../../cluster/read-namespace.ts'
 import { readWorkload } from '../../cluster/read-workload.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
+import { type LabelSelector, type Labels, selectsLabels } from '../../objects/selectors.ts'
 import { atEntry } from '../../yaml/path.ts'
 import type { Reference } from '../reference.ts'
-import { namespaceOf } from './defaults.ts'
-import { allRules } from './parts.ts'
-import { readWhole } from './read.ts'
+import { namespaceOfPolicy } from './defaults.ts'
+import { allPolicyRules } from './parts.ts'
+import { readLatestNetworkPolicy } from './read.ts'
 
 /** The selectors of a policy, which lead to workloads and Namespaces. */
 export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestCluster): Reference[] {
   if (object.kind !== 'NetworkPolicy' || !object.apiVersion?.startsWith('networking.k8s.io/')) return []
-  const policy = object.memo(readWhole)
+  const policy = object.memo(readLatestNetworkPolicy)
   const reference = (
     selector: LabelSelector | undefined,
     labelsOf: (target: KubernetesObject) => Labels | undefined,
@@ -20,7 +20,7 @@ export function selectorReferences(object: KubernetesObject, _: unknown, cluster
     if (!selector || selector.incomplete) return []
     const leadsTo = (target: KubernetesObject) => {
       const labels = labelsOf(target)
-      return labels !== undefined && selects(selector, labels)
+      return labels !== undefined && selectsLabels(selector, labels)
     }
     return [{ object, at: atEntry(selector.path), leadsTo }]
   }
@@ -28,12 +28,12 @@ export function selectorReferences(object: KubernetesObject, _: unknown, cluster
     const { namespace, labels } = target.memo(readWorkload) ?? {}
     if (namespace === undefined) return undefined
     const isThere = namespaces
-      ? selects(namespaces, cluster.namespaceLabels(namespace))
-      : namespace === namespaceOf(policy)
+      ? selectsLabels(namespaces, cluster.namespaceLabels(namespace))
+      : namespace === namespaceOfPolicy(policy)
     return isThere ? labels : undefined
   }
   return [
-    ...allRules(policy)
+    ...allPolicyRules(policy)
       .flatMap(({ peers }) => peers)
       .flatMap(({ podSelector, namespaceSelector }) => [
         ...reference(podSelector, podsIn(namespaceSelector)),

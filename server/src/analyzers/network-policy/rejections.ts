@@ -1,17 +1,17 @@
 import { listAnd, listOr } from '../../base/wording.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Finding } from '../finding.ts'
 import { rejectionFinding, replaceValueFixes } from '../validation/rejection.ts'
-import { cidrFixes, cidrMessage } from './cidr-words.ts'
+import { cidrErrorFixes, describeCidrError } from './cidr-words.ts'
 import type { NetworkPolicyError } from './faults.ts'
-import { endPortMessage, portFixes, portNameMessage } from './port-words.ts'
+import { describeEndPortError, describePortNameError, portErrorFixes } from './port-words.ts'
 import { POLICY_TYPES, PROTOCOLS } from './words.ts'
 
 const REJECTS = 'kube-apiserver rejects the policy'
 
 /** The problem and its fixes for a rejection. */
-export const toRejectionFinding = (error: NetworkPolicyError): Finding =>
+export const networkErrorToFinding = (error: NetworkPolicyError): Finding =>
   rejectionFinding(error, messageOf(error), fixesFor(error))
 
 function messageOf(error: NetworkPolicyError): string {
@@ -25,15 +25,15 @@ function messageOf(error: NetworkPolicyError): string {
     case 'cidr-invalid':
     case 'cidr-not-strict':
     case 'except-outside':
-      return cidrMessage(error)
+      return describeCidrError(error)
     case 'protocol-unknown':
       return `${REJECTS}: "${error.protocol}" is not a protocol. Use ${listOr(PROTOCOLS)}.`
     case 'port-range':
       return `${REJECTS}: ${error.port} is not a port. Use 1 to 65535, or leave out "port" for every port.`
     case 'port-name':
-      return portNameMessage(error.port)
+      return describePortNameError(error.port)
     case 'end-port':
-      return endPortMessage(error)
+      return describeEndPortError(error)
     case 'too-many-types':
       return `${REJECTS}: policyTypes can have at most two entries, ${listAnd(POLICY_TYPES)}.`
     case 'type-unknown':
@@ -52,20 +52,20 @@ function fixesFor(error: NetworkPolicyError): FixPlan[] {
     case 'cidr-invalid':
     case 'cidr-not-strict':
     case 'except-outside':
-      return cidrFixes(error)
+      return cidrErrorFixes(error)
     case 'protocol-unknown':
       return replaceValueFixes(
         error,
-        LAYERS.get(error.protocol.toLowerCase()) ?? nearest(error.protocol, PROTOCOLS),
+        LAYERS.get(error.protocol.toLowerCase()) ?? findNearestWord(error.protocol, PROTOCOLS),
         PROTOCOLS,
       )
     case 'port-name':
     case 'end-port':
-      return portFixes(error)
+      return portErrorFixes(error)
     case 'too-many-types':
       return distinctTypes(error.types, error)
     case 'type-unknown':
-      return replaceValueFixes(error, nearest(error.written, POLICY_TYPES), POLICY_TYPES)
+      return replaceValueFixes(error, findNearestWord(error.written, POLICY_TYPES), POLICY_TYPES)
   }
 }
 

@@ -1,26 +1,27 @@
 import type { FixRisk } from '../../api/problem.ts'
 import type { Path } from '../../yaml/path.ts'
-import { compareLists, isEqual } from '../compare-lists.ts'
+import { areModelsEqual, compareRuleLists } from '../compare-lists.ts'
 import type { Risk } from '../risk.ts'
 import { coversPeers, coversPorts, coversRule } from './covers.ts'
-import { isolates, namespaceOf } from './defaults.ts'
+import { isolatesDirection, namespaceOfPolicy } from './defaults.ts'
 import { type Direction, type NetworkPolicy, type NetworkPolicyRule, type Peer, rulesForDirection } from './model.ts'
 
 /** The connections that would be allowed after the change, and are not before it. */
-export function networkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[] {
+export function findNetworkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[] {
   const riskAt = (at: Path, would: FixRisk = 'allow more'): Risk => ({ would, at })
-  if (isEqual(before, after)) return []
+  if (areModelsEqual(before, after)) return []
   if (before.incomplete || after.incomplete) return [riskAt(before.path, 'depend on a template')]
-  const isSamePlace = before.metadata.name === after.metadata.name && namespaceOf(before) === namespaceOf(after)
+  const isSamePlace =
+    before.metadata.name === after.metadata.name && namespaceOfPolicy(before) === namespaceOfPolicy(after)
   // Pods that the policy leaves are no longer isolated; to pods that it takes in, others may have allowed less.
-  if (!isSamePlace || !isEqual(before.podSelector, after.podSelector)) return [riskAt(before.path)]
+  if (!isSamePlace || !areModelsEqual(before.podSelector, after.podSelector)) return [riskAt(before.path)]
   return DIRECTIONS.flatMap(direction => {
     const [old, now] = [rulesForDirection(before, direction), rulesForDirection(after, direction)]
-    if (!isolates(after, direction)) return isolates(before, direction) ? [riskAt(before.path)] : []
-    if (!isolates(before, direction)) return now.length > 0 ? [riskAt(before.path)] : []
+    if (!isolatesDirection(after, direction)) return isolatesDirection(before, direction) ? [riskAt(before.path)] : []
+    if (!isolatesDirection(before, direction)) return now.length > 0 ? [riskAt(before.path)] : []
     const list = [...before.path, 'spec', direction.toLowerCase()]
-    const { changed, moved } = compareLists(list, old, now, serializeRule)
-    const wider = changed.filter(ruleChange => !allowsAll(old, ruleChange.after, namespaceOf(before)))
+    const { changed, moved } = compareRuleLists(list, old, now, serializeRule)
+    const wider = changed.filter(ruleChange => !allowsAll(old, ruleChange.after, namespaceOfPolicy(before)))
     return [...moved, ...wider.map(({ before: rule }) => riskAt(rule.path))]
   })
 }

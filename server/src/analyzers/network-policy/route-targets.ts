@@ -2,10 +2,10 @@ import { groupBy } from '../../base/group-by.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { ANY_NAMESPACE } from '../../cluster/read-caller.ts'
 import type { Backend, Route, Service, ServicePort, Workload } from '../../cluster/workload.ts'
-import { isFinal } from '../../objects/object.ts'
+import { isFinalObject } from '../../objects/object.ts'
 import type { CalledPort } from './admits-caller.ts'
 import type { ClusterContext } from './pod-policies.ts'
-import { selectedBy } from './selector-index.ts'
+import { indexByLabels } from './selector-index.ts'
 
 /** A port of a pod that an object in the files needs to be open. */
 export interface RouteTarget {
@@ -18,15 +18,15 @@ export interface RouteTarget {
 }
 
 /** Empty if a template may add pods. */
-export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
+export function listRouteTargets(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
   const sentTo = (name: string) => cluster.memo(sentByNamespace).get(name) ?? []
   const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE)]
   if (sent.length === 0 || lookup.hasIncomplete(namespace)) return []
   const services = cluster
     .servicesIn(namespace)
-    .filter(service => !service.incomplete && isFinal(service.object) && service.selector.size > 0)
+    .filter(service => !service.incomplete && isFinalObject(service.object) && service.selector.size > 0)
   const named = groupBy(services, ({ name }) => name)
-  const labeled = selectedBy(services, ({ metadata }) => metadata.labels)
+  const labeled = indexByLabels(services, ({ metadata }) => metadata.labels)
   return sent.flatMap(({ route, backend }) => {
     const targetsOf = (pods: readonly Workload[], entry: Forwarding): RouteTarget[] =>
       pods.flatMap(pod => {

@@ -3,14 +3,14 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import { type IpAddress, parseIp } from '../../kubernetes/ip.ts'
-import { type Endpoint, type PodEndpoint, podOf } from './evaluate/endpoint.ts'
-import { parseBlock } from './evaluate/peer.ts'
+import { createPodEndpoint, type Endpoint, type PodEndpoint } from './evaluate/endpoint.ts'
+import { parseIpBlock } from './evaluate/peer.ts'
 import type { IPBlock, Peer } from './model.ts'
 
 /** No namespace has this name. */
 const UNNAMED = '-'
 
-export const sampleAddress = (ip: IpAddress | undefined): Endpoint => ({
+export const sampleAddressEndpoint = (ip: IpAddress | undefined): Endpoint => ({
   type: 'address',
   title: '',
   ip,
@@ -19,14 +19,14 @@ export const sampleAddress = (ip: IpAddress | undefined): Endpoint => ({
 
 /** A pod and a public address that no policy names. */
 export const STRANGERS = {
-  cluster: podOf({ namespace: UNNAMED, namespaceLabels: new Map(), labels: new Map(), ports: [] }),
-  internet: sampleAddress(parseIp('1.2.3.4')),
+  cluster: createPodEndpoint({ namespace: UNNAMED, namespaceLabels: new Map(), labels: new Map(), ports: [] }),
+  internet: sampleAddressEndpoint(parseIp('1.2.3.4')),
 }
 
 export type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector'>>
 
 /** It may have any further label, so what is certain for it is true for all pods that the selectors can match. */
-export function anyPodOf(
+export function createOpenSamplePod(
   { podSelector, namespaceSelector }: PodSelectors,
   cluster: ManifestCluster,
   policyNamespace = UNNAMED,
@@ -36,14 +36,19 @@ export function anyPodOf(
     : policyNamespace
   const known = namespace === UNNAMED ? [] : cluster.namespaceLabels(namespace)
   const namespaceLabels = new Map([...known, ...(namespaceSelector?.matchLabels ?? [])])
-  const pod = podOf({ namespace, namespaceLabels, labels: podSelector?.matchLabels ?? new Map(), ports: [] })
+  const pod = createPodEndpoint({
+    namespace,
+    namespaceLabels,
+    labels: podSelector?.matchLabels ?? new Map(),
+    ports: [],
+  })
   const isNamespaceUnknown = !cluster.namespaces.has(namespace)
   return { ...pod, unknown: true, portsKnown: false, isNamespaceUnknown } satisfies PodEndpoint
 }
 
 /** The addresses at which a block starts or stops to match. Between those of all blocks, no answer changes. */
-export const boundsOf = memoizeByObject((block: IPBlock): IpAddress[] => {
-  const { cidr, except } = parseBlock(block)
+export const boundsOfIpBlock = memoizeByObject((block: IPBlock): IpAddress[] => {
+  const { cidr, except } = parseIpBlock(block)
   return [cidr, ...except].flatMap(range =>
     range ? [range.first, range.last + 1n].map(value => ({ family: range.family, value })) : [],
   )

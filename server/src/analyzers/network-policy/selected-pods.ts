@@ -2,34 +2,34 @@ import { memoize } from '../../base/memoize.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, type Labels, selectsAll } from '../../objects/selectors.ts'
-import { namespaceOf } from './defaults.ts'
-import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
-import { namespacesOf } from './lookup.ts'
+import { namespaceOfPolicy } from './defaults.ts'
+import { createPodEndpoint, type PodEndpoint } from './evaluate/endpoint.ts'
+import { findSelectedNamespaces } from './lookup.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import type { PolicyContext } from './policy-context.ts'
-import { anyPodOf } from './sample-ends.ts'
+import { createOpenSamplePod } from './sample-ends.ts'
 
 /** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
 export function selectedPods(target: PolicyContext): PodEndpoint[] {
   const { policy, cluster } = target
   const known = selectedWorkloads(target).filter(({ incomplete }) => !incomplete)
-  if (known.length > 0) return known.map(cluster.memo(createEndpoints))
-  const namespace = namespaceOf(policy)
-  const labels = labelsFor(policy.podSelector)
+  if (known.length > 0) return known.map(cluster.memo(createEndpointCache))
+  const namespace = namespaceOfPolicy(policy)
+  const labels = minimalLabelsForSelector(policy.podSelector)
   return [
     {
-      ...podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] }),
+      ...createPodEndpoint({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] }),
       portsKnown: false,
     },
   ]
 }
 
 /** The evaluator keeps its results for an endpoint, so all policies share them. */
-export const createEndpoints = (cluster: ManifestCluster) =>
+export const createEndpointCache = (cluster: ManifestCluster) =>
   memoize((workload: Workload): PodEndpoint => {
     const { namespace, labels, ports, hostNetwork } = workload
     return {
-      ...podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports }),
+      ...createPodEndpoint({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports }),
       hostNetwork,
       workload,
     }
@@ -40,20 +40,20 @@ export function samplePods(peer: Peer, target: PolicyContext): PodEndpoint[] {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector || !namespaceSelector) return []
   const known = podsMatchingPeer(peer, target).filter(({ incomplete, hostNetwork }) => !incomplete && !hostNetwork)
-  if (known.length > 0) return known.map(target.cluster.memo(createEndpoints))
-  const matchLabels = labelsFor(namespaceSelector)
-  const { namespace, namespaceLabels } = anyPodOf(
+  if (known.length > 0) return known.map(target.cluster.memo(createEndpointCache))
+  const matchLabels = minimalLabelsForSelector(namespaceSelector)
+  const { namespace, namespaceLabels } = createOpenSamplePod(
     { namespaceSelector: { ...namespaceSelector, matchLabels } },
     target.cluster,
   )
-  return [podOf({ namespace, namespaceLabels, labels: labelsFor(podSelector), ports: [] })]
+  return [createPodEndpoint({ namespace, namespaceLabels, labels: minimalLabelsForSelector(podSelector), ports: [] })]
 }
 
 export const selectedWorkloads = ({ policy, lookup }: PolicyContext): readonly Workload[] =>
-  lookup.workloads(namespaceOf(policy), policy.podSelector)
+  lookup.workloads(namespaceOfPolicy(policy), policy.podSelector)
 
 /** The smallest set of labels that a selector matches. */
-export function labelsFor({ matchLabels, matchExpressions }: LabelSelector): Labels {
+export function minimalLabelsForSelector({ matchLabels, matchExpressions }: LabelSelector): Labels {
   const labels = new Map(matchLabels)
   for (const { key, operator, values } of matchExpressions) {
     if (operator === 'In' && values[0] !== undefined) labels.set(key, values[0])
@@ -69,7 +69,7 @@ export function namespacesOfPeer(
 ): readonly string[] {
   const { policy, cluster, lookup } = target
   if (ipBlock || (!podSelector && !namespaceSelector)) return []
-  return namespaceSelector ? namespacesOf(namespaceSelector, lookup, cluster) : [namespaceOf(policy)]
+  return namespaceSelector ? findSelectedNamespaces(namespaceSelector, lookup, cluster) : [namespaceOfPolicy(policy)]
 }
 
 /** Workloads in the files that a peer selects. */
@@ -84,7 +84,10 @@ export function podsMatchingPeer(peer: Peer, target: PolicyContext): readonly Wo
 }
 
 /** Workloads to which the ports of a rule apply: the selected ones for ingress, the peers for egress. */
-export function destinationsOf({ direction, peers }: NetworkPolicyRule, target: PolicyContext): readonly Workload[] {
+export function destinationsOfRule(
+  { direction, peers }: NetworkPolicyRule,
+  target: PolicyContext,
+): readonly Workload[] {
   if (direction === 'Ingress') return selectedWorkloads(target)
   return [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
 }

@@ -1,9 +1,9 @@
-import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
+import { type LabelSelector, type Labels, selectsLabels } from '../../objects/selectors.ts'
 
 const word = (key: string, value: string): string => `${key}=${value}`
 
 /** Finds the objects that a selector selects. Many policies have the same selectors, so each is only evaluated once. */
-export function selectedBy<T>(
+export function indexByLabels<T>(
   items: readonly T[],
   labelsOf: (item: T) => Labels,
 ): (selector: LabelSelector) => readonly T[] {
@@ -19,14 +19,14 @@ export function selectedBy<T>(
     if (before) return before
     const [first] = matchLabels
     const candidates = first ? (buckets.get(word(...first)) ?? []) : items
-    const matchingItems = candidates.filter(item => selects(selector, labelsOf(item)))
+    const matchingItems = candidates.filter(item => selectsLabels(selector, labelsOf(item)))
     known.set(signature, matchingItems)
     return matchingItems
   }
 }
 
 /** Finds selectors by labels: returns those whose first condition the labels meet, which may be too many. */
-export function bucketsBySelector<T>(
+export function indexBySelector<T>(
   items: readonly T[],
   wishesOf: (item: T) => Labels,
 ): (labels: Labels) => readonly T[] {

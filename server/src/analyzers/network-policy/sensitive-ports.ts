@@ -32,8 +32,8 @@ const SERVERS: readonly [server: string, ports: number[]][] = [
 
 const BY_PORT = new Map(SERVERS.flatMap(([server, ports]) => ports.map(port => [port, { server, port }])))
 
-export const sensitivePort = (port: number): SensitivePort | undefined => BY_PORT.get(port)
+export const findSensitivePort = (port: number): SensitivePort | undefined => BY_PORT.get(port)
 
 /** The sensitive ports that a workload's containers declare. */
-export const serversOf = ({ ports }: Workload): SensitivePort[] =>
-  ports.flatMap(({ port, protocol }) => (protocol === 'TCP' ? (sensitivePort(port) ?? []) : []))
+export const listSensitivePorts = ({ ports }: Workload): SensitivePort[] =>
+  ports.flatMap(({ port, protocol }) => (protocol === 'TCP' ? (findSensitivePort(port) ?? []) : []))

@@ -1,11 +1,15 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Schema } from '../../objects/schema-terms.ts'
 import { type DecodedObject, toDecodedJson } from '../validation/to-decoded-json.ts'
-import { policyTypesOf, protocolOf } from './defaults.ts'
+import { effectivePolicyTypes, protocolOfPort } from './defaults.ts'
 import type { NetworkPolicy, NetworkPolicyRule } from './model.ts'
 
 /** The policy with its defaults (pkg/apis/networking/v1/defaults.go), without what the strategy clears. */
-export function applyPolicyDefaults(object: KubernetesObject, policy: NetworkPolicy, schema: Schema): DecodedObject {
+export function applyNetworkPolicyDefaults(
+  object: KubernetesObject,
+  policy: NetworkPolicy,
+  schema: Schema,
+): DecodedObject {
   const value = (toDecodedJson(object.root, schema) ?? {}) as DecodedObject
   const spec = (value.spec ?? {}) as DecodedObject
   const ruleList = (key: 'ingress' | 'egress') => {
@@ -17,7 +21,7 @@ export function applyPolicyDefaults(object: KubernetesObject, policy: NetworkPol
     podSelector: spec.podSelector ?? {},
     ...ruleList('ingress'),
     ...ruleList('egress'),
-    policyTypes: policyTypesOf(policy),
+    policyTypes: effectivePolicyTypes(policy),
   }
   return { ...value, spec: served }
 }
@@ -27,7 +31,7 @@ function storedRule(value: DecodedObject, rule: NetworkPolicyRule): DecodedObjec
   if (rule.ports.length === 0) return value
   const ports = rule.ports.map((port, i) => {
     const { endPort, ...written } = (value.ports as DecodedObject[])[i] ?? {}
-    return { ...written, ...(port.endPort !== undefined && { endPort }), protocol: protocolOf(port) }
+    return { ...written, ...(port.endPort !== undefined && { endPort }), protocol: protocolOfPort(port) }
   })
   return { ...value, ports }
 }

@@ -1,7 +1,7 @@
 import type { Workload } from '../../cluster/workload.ts'
 import { isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
-import { type LabelSelector, type Labels, meets, selectsAll } from '../../objects/selectors.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { type LabelSelector, type Labels, meetsRequirement, selectsAll } from '../../objects/selectors.ts'
 import type { Change } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
 import { isExclusion } from './covers.ts'
@@ -29,7 +29,7 @@ export function findUnmatchedSelector(
   if (owner) return { owner }
   // A gap can have pods with similar labels, but hardly pods with the labels of another workload.
   if (known.some(lookup.hasIncomplete)) return undefined
-  const near = nearLabel(selector, labelsIn(known, cluster))
+  const near = findLabelTypo(selector, labelsIn(known, cluster))
   return near && { near }
 }
 
@@ -46,7 +46,7 @@ interface NearLabel {
 }
 
 /** A typo in one key or value, while one of the sets meets all other conditions. */
-export function nearLabel(selector: LabelSelector, candidates: Iterable<Labels>): NearLabel | undefined {
+export function findLabelTypo(selector: LabelSelector, candidates: Iterable<Labels>): NearLabel | undefined {
   for (const labels of candidates) {
     for (const [key, value] of selector.matchLabels) {
       if (labels.get(key) === value || !othersHold(selector, key, labels)) continue
@@ -61,13 +61,13 @@ function slipIn(path: Path, key: string, value: string, labels: Labels): NearLab
   const at = [...path, 'matchLabels', key]
   const had = labels.get(key)
   if (had !== undefined) {
-    if (!isLabelValue(had) || isVariant(value, had) || nearest(value, [had]) === undefined) return undefined
+    if (!isLabelValue(had) || isVariant(value, had) || findNearestWord(value, [had]) === undefined) return undefined
     return { at, suggestion: `${key}: ${had}`, change: { op: 'set', path: at, value: had } }
   }
   const keys = [...labels]
     .filter(([labelKey, its]) => its === value && isLabelKey(labelKey))
     .map(([labelKey]) => labelKey)
-  const suggestion = nearest(key, keys)
+  const suggestion = findNearestWord(key, keys)
   return suggestion === undefined
     ? undefined
     : { at, suggestion: `${suggestion}: ${value}`, change: { op: 'rename', path: at, to: suggestion } }
@@ -86,5 +86,5 @@ const SHORT = 3
 /** Whether the labels meet all conditions except the label `key`. */
 function othersHold({ matchLabels, matchExpressions }: LabelSelector, key: string, labels: Labels): boolean {
   for (const [otherKey, value] of matchLabels) if (otherKey !== key && labels.get(otherKey) !== value) return false
-  return matchExpressions.every(requirement => meets(labels, requirement))
+  return matchExpressions.every(requirement => meetsRequirement(labels, requirement))
 }

@@ -1,5 +1,5 @@
-import { type Cidr, hasHostBits, isStrictSubset, parseCidr } from '../../kubernetes/cidr.ts'
-import { forbidden, invalidValue, required } from '../../kubernetes/field-error.ts'
+import { type Cidr, hasHostBits, isStrictSubnet, parseCidr } from '../../kubernetes/cidr.ts'
+import { forbiddenError, invalidValueError, requiredError } from '../../kubernetes/field-error.ts'
 import { type SelectorError, validateSelector } from '../../objects/validate-selector.ts'
 import { atEntry, atValue, type Place } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
@@ -16,7 +16,7 @@ export interface PeerValidationOptions {
 }
 
 /** ValidateNetworkPolicyPeer; `path` is the field path in messages of kube-apiserver. */
-export function peerErrors(
+export function validatePeer(
   peer: Peer,
   path: string,
   options: PeerValidationOptions,
@@ -31,17 +31,19 @@ export function peerErrors(
   ]
   const at = atEntry(peer.path)
   if (given.length === 0 && !peer.incomplete) {
-    return [...errors, { fault: 'peer-empty', peer, ...required(path, at, 'must specify a peer') }]
+    return [...errors, { fault: 'peer-empty', peer, ...requiredError(path, at, 'must specify a peer') }]
   }
   if (given.length < 2 || !ipBlock) return errors
-  const error = forbidden(path, at, 'may not specify both ipBlock and another peer')
+  const error = forbiddenError(path, at, 'may not specify both ipBlock and another peer')
   return [...errors, { fault: 'peer-mixed', peer, ...error }]
 }
 
 function blockErrors(block: IPBlock, path: string, options: PeerValidationOptions): NetworkPolicyError[] {
   const at = atValue([...block.path, 'cidr'])
   if (block.cidr === '') {
-    return block.incomplete ? [] : [{ fault: 'cidr-missing', block, ...required(`${path}.cidr`, atEntry(block.path)) }]
+    return block.incomplete
+      ? []
+      : [{ fault: 'cidr-missing', block, ...requiredError(`${path}.cidr`, atEntry(block.path)) }]
   }
   const cidr = parseCidr(block.cidr)
   return [
@@ -62,8 +64,8 @@ const exceptErrors = (
     const at = atValue([...block.path, 'except', i])
     const except = parseCidr(text)
     const errors = cidrErrors(text, except, exceptPath, at, options)
-    if (!except || !cidr || isStrictSubset(except, cidr)) return errors
-    const error = invalidValue(exceptPath, at, text, 'must be a strict subset of `cidr`')
+    if (!except || !cidr || isStrictSubnet(except, cidr)) return errors
+    const error = invalidValueError(exceptPath, at, text, 'must be a strict subset of `cidr`')
     return [...errors, { fault: 'except-outside' as const, except, cidr, ...error }]
   })
 
@@ -78,7 +80,7 @@ function cidrErrors(
   if (oldCidrs.has(text) || hasPlaceholder(text)) return []
   if (!cidr) return [{ fault: 'cidr-invalid', cidr: text, type: 'Invalid', path, at }]
   const reason = strictCidrs ? looseness(cidr) : undefined
-  return reason ? [{ fault: 'cidr-not-strict', cidr, reason, ...invalidValue(path, at, text, LOOSE[reason]) }] : []
+  return reason ? [{ fault: 'cidr-not-strict', cidr, reason, ...invalidValueError(path, at, text, LOOSE[reason]) }] : []
 }
 
 const LOOSE = {

@@ -1,15 +1,15 @@
-import { invalidValue, notSupported } from '../../kubernetes/field-error.ts'
+import { invalidValueError, notSupportedError } from '../../kubernetes/field-error.ts'
 import { portNameProblem } from '../../kubernetes/names.ts'
 import { type SelectorError, validateSelector } from '../../objects/validate-selector.ts'
 import { atKey, atValue, type Place } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { NetworkPolicyError } from './faults.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
-import { type PeerValidationOptions, peerErrors } from './validate-peers.ts'
+import { type PeerValidationOptions, validatePeer } from './validate-peers.ts'
 import { POLICY_TYPES, PROTOCOLS } from './words.ts'
 
 /** ValidateNetworkPolicySpec of pkg/apis/networking/validation/validation.go. */
-export function validatePolicy(
+export function validateNetworkPolicy(
   policy: NetworkPolicy,
   options: PeerValidationOptions,
 ): (NetworkPolicyError | SelectorError)[] {
@@ -30,7 +30,7 @@ function ruleErrors(
 ): (NetworkPolicyError | SelectorError)[] {
   return [
     ...rule.ports.flatMap((port, i) => portErrors(port, `${path}.ports[${i}]`)),
-    ...rule.peers.flatMap((peer, i) => peerErrors(peer, `${path}.${peersKey}[${i}]`, options)),
+    ...rule.peers.flatMap((peer, i) => validatePeer(peer, `${path}.${peersKey}[${i}]`, options)),
   ]
 }
 
@@ -42,7 +42,7 @@ function typeErrors({ path, policyTypes }: NetworkPolicy): NetworkPolicyError[] 
   }
   return policyTypes.flatMap((type, i): NetworkPolicyError[] => {
     if (POLICY_TYPES.includes(type) || hasPlaceholder(type)) return []
-    const error = notSupported(`spec.policyTypes[${i}]`, atValue([...at, i]), type, POLICY_TYPES)
+    const error = notSupportedError(`spec.policyTypes[${i}]`, atValue([...at, i]), type, POLICY_TYPES)
     return [{ fault: 'type-unknown', written: type, ...error }]
   })
 }
@@ -53,7 +53,11 @@ function portErrors(port: PolicyPort, path: string): NetworkPolicyError[] {
   const { protocol } = port
   if (protocol !== undefined && !PROTOCOLS.includes(protocol) && !hasPlaceholder(protocol)) {
     const at = atValue([...port.path, 'protocol'])
-    errors.push({ fault: 'protocol-unknown', protocol, ...notSupported(`${path}.protocol`, at, protocol, PROTOCOLS) })
+    errors.push({
+      fault: 'protocol-unknown',
+      protocol,
+      ...notSupportedError(`${path}.protocol`, at, protocol, PROTOCOLS),
+    })
   }
   return [...errors, ...numberErrors(port, path), ...endPortErrors(port, path)]
 }
@@ -66,11 +70,11 @@ function numberErrors({ port, path: at }: PolicyPort, path: string): NetworkPoli
   if (typeof port === 'number') {
     return isPortNumber(port)
       ? []
-      : [{ fault: 'port-range', port, ...invalidValue(`${path}.port`, place, port, IN_RANGE) }]
+      : [{ fault: 'port-range', port, ...invalidValueError(`${path}.port`, place, port, IN_RANGE) }]
   }
   const problem = port === undefined || hasPlaceholder(port) ? undefined : portNameProblem(port)
   if (port === undefined || problem === undefined) return []
-  return [{ fault: 'port-name', port, ...invalidValue(`${path}.port`, place, port, problem) }]
+  return [{ fault: 'port-name', port, ...invalidValueError(`${path}.port`, place, port, problem) }]
 }
 
 function endPortErrors(port: PolicyPort, path: string): NetworkPolicyError[] {
@@ -86,7 +90,7 @@ function endPortErrors(port: PolicyPort, path: string): NetworkPolicyError[] {
     fault: 'end-port',
     port,
     reason,
-    ...invalidValue(`${path}.endPort`, place, value, detail),
+    ...invalidValueError(`${path}.endPort`, place, value, detail),
   })
   if (port.port === undefined) {
     return port.incomplete ? [] : [error('no-port', atKey(at), 'may not be specified when `port` is not specified')]

@@ -1,10 +1,10 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
-import { type Cidr, hasHostBits, networkText, parseCidr } from '../../kubernetes/cidr.ts'
+import { type Cidr, formatNetwork, hasHostBits, parseCidr } from '../../kubernetes/cidr.ts'
 import { goQuote } from '../../kubernetes/go-text.ts'
 import { formatIp } from '../../kubernetes/ip.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import type { Finding } from '../finding.ts'
-import { clearFixes, singleText } from './cidr-words.ts'
+import { canonicalCidrFixes, formatSingleAddressCidr } from './cidr-words.ts'
 import type { NetworkPolicy } from './model.ts'
 
 /** A CIDR range exactly as the policy has it. */
@@ -16,7 +16,7 @@ export interface WrittenCidr {
 }
 
 /** The ranges of all peers, including exceptions. */
-export function cidrsOf({ ingress, egress }: NetworkPolicy): WrittenCidr[] {
+export function listPolicyCidrs({ ingress, egress }: NetworkPolicy): WrittenCidr[] {
   const of = (rules: NetworkPolicy['ingress'], field: string, peersKey: string) =>
     rules.flatMap((rule, i) =>
       rule.peers.flatMap(({ ipBlock }, j): WrittenCidr[] => {
@@ -35,7 +35,7 @@ export function cidrsOf({ ingress, egress }: NetworkPolicy): WrittenCidr[] {
 
 /** GetWarningsForCIDR of apimachinery, pkg/util/validation/ip.go, which the strategy calls in Kubernetes 1.33 and later. */
 export const cidrWarnings = (policy: NetworkPolicy): Finding[] =>
-  cidrsOf(policy).flatMap(written => {
+  listPolicyCidrs(policy).flatMap(written => {
     const cidr = parseCidr(written.text)
     return cidr ? warningsFor(cidr, written) : []
   })
@@ -46,7 +46,7 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
   // Nearly all ranges are ordinary IPv4 ranges, and need none of the texts below.
   if (cidr.strict && cidr.written.bits === 32 && !hasHostBits(cidr)) return []
   const value = goQuote(cidr.text)
-  const network = networkText(cidr)
+  const network = formatNetwork(cidr)
   const findings: Finding[] = []
   const warn = (warningKind: WarningKind, message: string, server: string, suggest: string[]) =>
     findings.push({
@@ -63,7 +63,7 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
         warningKind,
         suggest,
       },
-      fixes: clearFixes(cidr, at),
+      fixes: canonicalCidrFixes(cidr, at),
     })
   if (hasHostBits(cidr)) {
     const single = `${formatIp(cidr.address)}/${cidr.written.bits}`
@@ -82,14 +82,14 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
 }
 
 const ambiguous = (cidr: Cidr): string =>
-  `The cluster reads "${cidr.text}" as the range ${networkText(cidr)}, and Kubernetes 1.36 and later rejects it. For one address, use ${singleText(cidr)}.`
+  `The cluster reads "${cidr.text}" as the range ${formatNetwork(cidr)}, and Kubernetes 1.36 and later rejects it. For one address, use ${formatSingleAddressCidr(cidr)}.`
 
 function nonstandard(cidr: Cidr): string {
   const what = cidr.mapped
     ? 'is an IPv4 range in IPv6 notation'
     : 'has leading zeros, which some programs read as octal'
-  return `"${cidr.text}" ${what}. Kubernetes 1.36 and later rejects it. Use ${networkText(cidr)}.`
+  return `"${cidr.text}" ${what}. Kubernetes 1.36 and later rejects it. Use ${formatNetwork(cidr)}.`
 }
 
 const noncanonical = (cidr: Cidr): string =>
-  `kube-apiserver warns about "${cidr.text}", because programs that compare text may not match it. Use ${networkText(cidr)}.`
+  `kube-apiserver warns about "${cidr.text}", because programs that compare text may not match it. Use ${formatNetwork(cidr)}.`

@@ -15,4 +15,4 @@ export const POLICY_TYPES = Object.keys(POLICY_TYPE_WORDS)
 export const PROTOCOLS = Object.keys(PROTOCOL_WORDS)
 
 /** For Cilium, an ipBlock only matches addresses outside the cluster. */
-export const allowEntity = (entities: string): string => `Allow ${entities} in a CiliumNetworkPolicy`
+export const allowEntityAdvice = (entities: string): string => `Allow ${entities} in a CiliumNetworkPolicy`

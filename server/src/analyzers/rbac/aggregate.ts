@@ -1,6 +1,6 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
-import { type LabelSelector, selects } from '../../objects/selectors.ts'
+import { type LabelSelector, selectsLabels } from '../../objects/selectors.ts'
 import type { AggregationRule, AnyRole, IndexedRole, PolicyRule } from './model.ts'
 
 /** A rule of a role as the authorizer sees it. */
@@ -45,7 +45,7 @@ export function createAggregation(
     let isCut = depth === INPUT_LIMITS.aggregation.depth
     for (const selector of isCut ? [] : selectors) {
       for (const from of clusterRoles()) {
-        if (from.model === role || !selects(selector, labelsOf(from.model))) continue
+        if (from.model === role || !selectsLabels(selector, labelsOf(from.model))) continue
         if (left <= 0) return { rules: [...rules.values()], isCut: true }
         const source = aggregate(from.model, depth + 1)
         isCut ||= source.isCut

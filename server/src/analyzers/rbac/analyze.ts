@@ -5,20 +5,20 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import type { CheckContext } from '../context.ts'
 import { type Finding, MAX_FINDINGS } from '../finding.ts'
-import { schemaOf } from '../schemas.ts'
-import { headerFindings, type ServedAs } from '../validation/cluster-header.ts'
-import { labelsWithoutValue } from '../validation/label-without-value.ts'
+import { schemaOfKind } from '../schemas.ts'
+import { type ServedAs, typeHeaderFindings } from '../validation/cluster-header.ts'
+import { nullLabelFindings } from '../validation/label-without-value.ts'
 import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
 import { selectorFinding } from '../validation/selector-rejections.ts'
-import { outsideOf, structureProblems } from '../validation/structure.ts'
+import { createDecodableFilter, findStructureProblems } from '../validation/structure.ts'
 import { structureFindings } from '../validation/structure-findings.ts'
 import type { AnyRbacError } from './faults.ts'
-import { isKindCertain, rbacKindOf } from './kind-of.ts'
-import { misplaced } from './misplaced.ts'
-import { isBinding, isRole, type RbacObject } from './model.ts'
+import { inferRbacKind, isRbacKindCertain } from './kind-of.ts'
+import { findMisplacedRbacKey } from './misplaced.ts'
+import { isBindingModel, isRoleModel, type RbacObject } from './model.ts'
 import { CLUSTER_SCOPED, RBAC_GROUP, RBAC_KINDS } from './names.ts'
 import { readRbac } from './read.ts'
-import { toRejectionFinding } from './rejections.ts'
+import { rbacErrorToFinding } from './rejections.ts'
 import { validateBinding } from './validate-binding.ts'
 import { validateRole } from './validate-role.ts'
 
@@ -26,13 +26,16 @@ import { validateRole } from './validate-role.ts'
 const CHECKS_SELECTOR_VALUES: Minor = 26
 
 /** The object, and every error that kubectl and kube-apiserver would report for it. */
-export function analyze(object: KubernetesObject, context: CheckContext): { model: RbacObject; findings: Finding[] } {
+export function analyzeRbacObject(
+  object: KubernetesObject,
+  context: CheckContext,
+): { model: RbacObject; findings: Finding[] } {
   const { version } = context
   const isReadable = object.document.problems.length === 0
   const old = context.old && readRbac(context.old)
   const guess = readRbac(object)
-  const schema = schemaOf('rbac', version, guess.kind)
-  const structure = structureProblems(object.root, VALIDATORS[guess.kind], schema)
+  const schema = schemaOfKind('rbac', version, guess.kind)
+  const structure = findStructureProblems(object.root, VALIDATORS[guess.kind], schema)
   const isDecodable = structure.every(({ type }) => type !== 'Decode')
   const model = isDecodable ? guess : readRbac(object, false)
   const rules = {
@@ -49,10 +52,10 @@ export function analyze(object: KubernetesObject, context: CheckContext): { mode
   return {
     model: isReadable ? model : { ...model, incomplete: true },
     findings: [
-      ...headerFindings(object, servedAs(object)),
-      ...structure.flatMap(problem => structureFindings(object, problem, schema, misplaced)),
-      ...invalid.filter(outsideOf(structure, object)),
-      ...selectors.flatMap(selector => labelsWithoutValue(object, selector, 'ClusterRoles')),
+      ...typeHeaderFindings(object, servedAs(object)),
+      ...structure.flatMap(problem => structureFindings(object, problem, schema, findMisplacedRbacKey)),
+      ...invalid.filter(createDecodableFilter(structure, object)),
+      ...selectors.flatMap(selector => nullLabelFindings(object, selector, 'ClusterRoles')),
     ],
   }
 }
@@ -62,23 +65,23 @@ const VALIDATORS = { Role, ClusterRole, RoleBinding, ClusterRoleBinding, Service
 const wordFor = (kind: RbacObject['kind']): string => (kind === 'ServiceAccount' ? 'service account' : kind)
 
 function errorsOf(model: RbacObject, old: RbacObject | undefined, version: Minor): AnyRbacError[] {
-  if (isRole(model)) return validateRole(model, { selectorValues: version >= CHECKS_SELECTOR_VALUES })
-  if (!isBinding(model)) return []
-  const before = old && isBinding(old) ? old : undefined
+  if (isRoleModel(model)) return validateRole(model, { selectorValues: version >= CHECKS_SELECTOR_VALUES })
+  if (!isBindingModel(model)) return []
+  const before = old && isBindingModel(old) ? old : undefined
   return validateBinding(model, before).map(error => ({ of: 'rbac', error }))
 }
 
 const toFinding = ({ of, error }: AnyRbacError): Finding =>
-  of === 'rbac' ? toRejectionFinding(error) : selectorFinding(error)
+  of === 'rbac' ? rbacErrorToFinding(error) : selectorFinding(error)
 
 /** API versions that were removed in Kubernetes 1.22. */
 const FORMER = { [`${RBAC_GROUP}/v1beta1`]: '1.22', [`${RBAC_GROUP}/v1alpha1`]: '1.22' }
 
 /** The apiVersion and kinds that are valid for an object; without a kind, its fields determine the expected one. */
 function servedAs(object: KubernetesObject): ServedAs {
-  const suggestion = rbacKindOf(object)
+  const suggestion = inferRbacKind(object)
   if (suggestion === 'ServiceAccount') return { apiVersion: 'v1', kinds: [suggestion], former: {} }
-  const isSuggested = object.kind === undefined && isKindCertain(object.root)
+  const isSuggested = object.kind === undefined && isRbacKindCertain(object.root)
   const others = RBAC_KINDS.filter(kind => kind !== suggestion)
   return { apiVersion: `${RBAC_GROUP}/v1`, kinds: isSuggested ? [suggestion] : [suggestion, ...others], former: FORMER }
 }

@@ -1,25 +1,25 @@
 import { defineAnalyzer } from '../analyzer.ts'
-import { schemaOf } from '../schemas.ts'
-import { permissionObstacle } from './allow/obstacle.ts'
-import { analyze } from './analyze.ts'
-import { isDefaultObject } from './default-roles.ts'
-import { indexUnguarded } from './deployed-index.ts'
-import { permissionChanges } from './diff/permission-changes.ts'
+import { schemaOfKind } from '../schemas.ts'
+import { findPermissionObstacle } from './allow/obstacle.ts'
+import { analyzeRbacObject } from './analyze.ts'
+import { isDefaultRbacObject } from './default-roles.ts'
+import { indexUnguardedRbac } from './deployed-index.ts'
+import { diffPermissions } from './diff/permission-changes.ts'
 import { editing } from './editor/editing.ts'
-import { rbacExplainer } from './explain/explain.ts'
-import { looksLikeRbac, rbacKindOf } from './kind-of.ts'
+import { createRbacExplainer } from './explain/explain.ts'
+import { inferRbacKind, looksLikeRbac } from './kind-of.ts'
 import { CLUSTER_SCOPED, RBAC_GROUP, RBAC_KINDS } from './names.ts'
-import { holdersOf } from './permissions/holders.ts'
-import { permissionsOf } from './permissions/permissions.ts'
-import { type RbacContext, rbacContextOf } from './rbac-context.ts'
-import { readBody } from './read.ts'
-import { rbacReferences } from './references.ts'
-import { rbacRisks } from './risks.ts'
+import { findPermissionHolders } from './permissions/holders.ts'
+import { listUserPermissions } from './permissions/permissions.ts'
+import { createRbacContext, type RbacContext } from './rbac-context.ts'
+import { readRbacRequestBody } from './read.ts'
+import { findRbacReferences } from './references.ts'
+import { findRbacRisks } from './risks.ts'
 import { annotationsOnWorkload } from './rules/annotation-without-effect.ts'
 import { rules } from './rules/index.ts'
-import { isGuarded, readGuarded } from './sdewan/guarded-object.ts'
-import { bucketNames } from './sdewan/names.ts'
-import { withoutSuperseded } from './sdewan/superseded.ts'
+import { isGuardedObject, readGuardedObject } from './sdewan/guarded-object.ts'
+import { resolveBucketNames } from './sdewan/names.ts'
+import { removeSupersededFindings } from './sdewan/superseded.ts'
 import { applyRbacDefaults } from './stored.ts'
 
 /** Roles, bindings and service accounts. */
@@ -30,44 +30,45 @@ export default defineAnalyzer<RbacContext>({
   kinds: RBAC_KINDS,
   detection: {
     builtInKinds: [{ group: '', kinds: ['ServiceAccount'] }],
-    furtherGroup: ({ bucketPermission }) => bucketNames(bucketPermission).group,
-    schemaVariant: object => (isGuarded(object) ? 'GuardedObject' : rbacKindOf(object)),
+    furtherGroup: ({ bucketPermission }) => resolveBucketNames(bucketPermission).group,
+    schemaVariant: object => (isGuardedObject(object) ? 'GuardedObject' : inferRbacKind(object)),
     words: ['roleRef', 'apiGroups', 'aggregationRule'],
     looksLike: looksLikeRbac,
   },
   rules,
   read(object, context) {
-    if (isGuarded(object, context.bucketPermission))
-      return { model: rbacContextOf(object, readGuarded(object), context), findings: [] }
-    const { model, findings: said } = analyze(object, context)
-    const { findings, verdicts } = withoutSuperseded(said, object, context)
-    return { model: rbacContextOf(object, model, context, verdicts), findings }
+    if (isGuardedObject(object, context.bucketPermission))
+      return { model: createRbacContext(object, readGuardedObject(object), context), findings: [] }
+    const { model, findings: said } = analyzeRbacObject(object, context)
+    const { findings, verdicts } = removeSupersededFindings(said, object, context)
+    return { model: createRbacContext(object, model, context, verdicts), findings }
   },
-  risks: rbacRisks,
+  risks: findRbacRisks,
   editing,
   questions: {
-    explain: rbacExplainer,
+    explain: createRbacExplainer,
     permissions: (objects, context, { user, groups }) =>
-      permissionsOf(user, groups, indexUnguarded(objects, context), context),
-    diff: permissionChanges,
-    obstacle: permissionObstacle,
-    holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),
+      listUserPermissions(user, groups, indexUnguardedRbac(objects, context), context),
+    diff: diffPermissions,
+    obstacle: findPermissionObstacle,
+    holders: (objects, context, request) =>
+      findPermissionHolders(request, context, indexUnguardedRbac(objects, context)),
   },
   relations: {
     partitionKey: () => '',
     checkWorkloadAlone: annotationsOnWorkload.run,
-    references: rbacReferences,
+    references: findRbacReferences,
   },
   storage: {
     clusterScopedKinds: CLUSTER_SCOPED,
-    isDefault: isDefaultObject,
+    isDefault: isDefaultRbacObject,
     applyDefaults(object, context) {
-      if (isGuarded(object, context.bucketPermission)) return undefined
-      const { model, findings } = analyze(object, context)
-      const schema = schemaOf('rbac', context.version, model.kind)
+      if (isGuardedObject(object, context.bucketPermission)) return undefined
+      const { model, findings } = analyzeRbacObject(object, context)
+      const schema = schemaOfKind('rbac', context.version, model.kind)
       const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
       return schema && !isRejected ? applyRbacDefaults(object, model, schema) : undefined
     },
-    readBody,
+    readBody: readRbacRequestBody,
   },
 })

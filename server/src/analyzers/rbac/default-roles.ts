@@ -5,7 +5,7 @@ import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { RequestAttributes } from '../../request/normalize.ts'
-import { type AggregationRule, type AnyRole, isBinding, type LocatedObject } from './model.ts'
+import { type AggregationRule, type AnyRole, isBindingModel, type LocatedObject } from './model.ts'
 import { readRbac } from './read.ts'
 
 /** A role that every cluster has, so that files need not contain it. */
@@ -73,11 +73,11 @@ const aggregating = (name: string): AggregationRule => ({
  * Whether installed operators usually add rules for such a request to a default role: those for their own resources to
  * admin, edit and view.
  */
-export const mayBeExtended = (title: string, { resourceRequest, apiGroup }: RequestAttributes): boolean =>
+export const canOperatorsExtendRole = (title: string, { resourceRequest, apiGroup }: RequestAttributes): boolean =>
   resourceRequest && !isBuiltInGroup(apiGroup) && title.startsWith('ClusterRole ') && AGGREGATED.has(title.slice(12))
 
 /** Whether every cluster creates a role with this name, in some version. */
-export const isDefaultName = (name: string): boolean =>
+export const isDefaultRoleName = (name: string): boolean =>
   name.startsWith('system:') || name === 'cluster-admin' || AGGREGATED.has(name)
 
 /** Whether kube-apiserver has created this role or binding of a running cluster. */
@@ -85,10 +85,10 @@ export const isStoredDefault = ({ object, model: { metadata } }: Pick<LocatedObj
   object.isStored === true && metadata.labels.get('kubernetes.io/bootstrapping') === 'rbac-defaults'
 
 /** A default role, or a default binding to which no one has added a subject. */
-export function isDefaultObject(object: KubernetesObject, version: Minor): boolean {
+export function isDefaultRbacObject(object: KubernetesObject, version: Minor): boolean {
   const model = readRbac(object)
   if (!isStoredDefault({ object, model })) return false
-  if (!isBinding(model)) return true
+  if (!isBindingModel(model)) return true
   const { kind, name } = model.roleRef
   const defaultSubjects = defaultSubjectsOf(kind === 'Role' ? `${model.metadata.namespace}/${name}` : name, version)
   return model.subjects.every(({ kind, name, namespace }) =>
@@ -97,7 +97,7 @@ export function isDefaultObject(object: KubernetesObject, version: Minor): boole
 }
 
 /** The weakest default role that gets the rules of this one. The stronger ones include it. */
-export const aggregatedInto = ({ kind, metadata }: AnyRole): string | undefined =>
+export const findAggregationTarget = ({ kind, metadata }: AnyRole): string | undefined =>
   [...AGGREGATED.keys()].findLast(
     name => kind === 'ClusterRole' && metadata.labels.get(`${AGGREGATE}${name}`) === 'true',
   )

@@ -2,17 +2,17 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { CheckContext } from '../context.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { indexRbac, type RbacIndex } from './rbac-index.ts'
-import { isGuarded, isOfWebhook } from './sdewan/guarded-object.ts'
+import { isGuardedByAnyWebhook, isGuardedObject } from './sdewan/guarded-object.ts'
 
 /** The roles, bindings and service accounts in the same files as an object; only the object itself if it is checked alone. */
-export const deployedIndex = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
-  deployed ? deployed().memo(indexDeployedObjects) : indexRbac([object])
+export const getDeployedRbacIndex = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
+  deployed ? deployed().memo(indexDeployedRbac) : indexRbac([object])
 
 /** Without the object itself, whose last word is incomplete in the files while it is being typed. */
-export const indexOfOthers = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
+export const indexOtherRbacObjects = (object: KubernetesObject, { deployed }: CheckContext): RbacIndex =>
   indexRbac(
     (deployed?.().objects ?? []).filter(
-      deployedObject => !isOfWebhook(deployedObject) && !isSamePlace(deployedObject, object),
+      deployedObject => !isGuardedByAnyWebhook(deployedObject) && !isSamePlace(deployedObject, object),
     ),
   )
 
@@ -20,15 +20,15 @@ const isSamePlace = (a: KubernetesObject, b: KubernetesObject): boolean =>
   a.uri === b.uri && a.index === b.index && `${a.outerPath} ${a.path}` === `${b.outerPath} ${b.path}`
 
 /** For `deployed.memo`. */
-export const indexDeployedObjects = ({ objects }: DeployedObjects): RbacIndex =>
-  indexRbac(objects.filter(object => !isOfWebhook(object)))
+export const indexDeployedRbac = ({ objects }: DeployedObjects): RbacIndex =>
+  indexRbac(objects.filter(object => !isGuardedByAnyWebhook(object)))
 
 /** Leaves out the objects that a label-permission webhook guards. */
-export const indexUnguarded = (
+export const indexUnguardedRbac = (
   objects: readonly KubernetesObject[],
   { bucketPermission, version }: Pick<CheckContext, 'bucketPermission' | 'version'>,
 ): RbacIndex =>
   indexRbac(
-    objects.filter(object => !isGuarded(object, bucketPermission)),
+    objects.filter(object => !isGuardedObject(object, bucketPermission)),
     version,
   )

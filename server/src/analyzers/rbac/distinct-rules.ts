@@ -3,8 +3,8 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { serializeRoleRule } from './aggregate.ts'
 import type { PolicyRule } from './model.ts'
 
-export const ruleKey = memoizeByObject(serializeRoleRule)
+export const roleRuleKey = memoizeByObject(serializeRoleRule)
 
 /** The key does not say whether a template fills in a part, so such a rule is only equal to itself. */
-export const distinctRules = (rules: readonly PolicyRule[]): PolicyRule[] =>
-  distinctBy(rules, rule => (rule.incomplete ? rule : ruleKey(rule)))
+export const distinctRoleRules = (rules: readonly PolicyRule[]): PolicyRule[] =>
+  distinctBy(rules, rule => (rule.incomplete ? rule : roleRuleKey(rule)))

@@ -1,4 +1,4 @@
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, type Field, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
@@ -10,9 +10,9 @@ type KindName = RbacObject['kind']
 const NAMES: readonly string[] = [...RBAC_KINDS, 'ServiceAccount']
 
 /** The intended kind of an object: by its "kind", even if misspelled, otherwise by its fields. */
-export function rbacKindOf({ kind, root }: KubernetesObject): KindName {
+export function inferRbacKind({ kind, root }: KubernetesObject): KindName {
   if (kind !== undefined) {
-    const suggestion = NAMES.includes(kind) ? kind : nearest(kind, NAMES)
+    const suggestion = NAMES.includes(kind) ? kind : findNearestWord(kind, NAMES)
     if (suggestion !== undefined) return suggestion as KindName
   }
   if (fieldOf(root, 'roleRef') || fieldOf(root, 'subjects')) {
@@ -22,7 +22,7 @@ export function rbacKindOf({ kind, root }: KubernetesObject): KindName {
 }
 
 /** Whether the fields allow only one kind; an object without a namespace may still be namespaced. */
-export const isKindCertain = (root: MappingNode): boolean =>
+export const isRbacKindCertain = (root: MappingNode): boolean =>
   isNamespaced(root) || bindsRole(root) || fieldOf(root, 'aggregationRule') !== undefined
 
 const isNamespaced = (root: MappingNode): boolean => fieldIn(root, 'metadata', 'namespace') !== undefined

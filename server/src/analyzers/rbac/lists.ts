@@ -2,7 +2,7 @@ import { once } from '../../base/memoize.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import {
   type AccessLists,
-  accessLists,
+  createAccessLists,
   type Identity,
   type ListForm,
   type Repeatable,
@@ -10,39 +10,39 @@ import {
 } from '../access-lists/access-lists.ts'
 import type { Suggestion } from '../access-lists/identities.ts'
 import { LIVE_PATTERN } from './evaluate/match.ts'
-import { faultyRules } from './lint/faulty-rules.ts'
-import { holderRules } from './lint/other-rules.ts'
-import { certainRules, type RuleResources, resourceRules } from './lint/resource-rules.ts'
-import { moveToGroups } from './lint/right-groups.ts'
+import { findFaultyRoleRules } from './lint/faulty-rules.ts'
+import { listRulesOfRoleHolder } from './lint/other-rules.ts'
+import { listResourceRules, listUntemplatedRules, type RuleResources } from './lint/resource-rules.ts'
+import { roleGroupMoveFixes } from './lint/right-groups.ts'
 import {
-  identityList,
+  changeSubjectFix,
+  identityListOfSubject,
   isCertainSubject,
   isLiteralWildcard,
-  otherKind,
-  principalOf,
-  setSubject,
+  subjectOfSuggestion,
+  suggestOtherSubjectKind,
 } from './lint/set-subject.ts'
 import { isReadVerb } from './lint/verbs.ts'
-import { isBinding, isRole, itemPath, type PolicyRule } from './model.ts'
+import { isBindingModel, isRoleModel, type PolicyRule, ruleItemPath } from './model.ts'
 import type { RbacContext } from './rbac-context.ts'
-import { annotationOf } from './sdewan/annotation.ts'
+import { readBucketAnnotation } from './sdewan/annotation.ts'
 import { hasLabelPermission } from './sdewan/bucket-context.ts'
-import { bucketNames, bucketResources } from './sdewan/names.ts'
+import { bucketResources, resolveBucketNames } from './sdewan/names.ts'
 
 export const ROLE_FORM: ListForm = { live: LIVE_PATTERN, grants: true, anyGroupSince: 0 }
 
 /** The lists of a role, for the rules that audit policies and roles share. */
-export function listsOf(target: RbacContext, minor: Minor): AccessLists<RuleResources> {
+export function accessListsOfRole(target: RbacContext, minor: Minor): AccessLists<RuleResources> {
   const inCore = reportedAsCoreGroup(target)
-  const others = once(() => holderRules(target))
-  const resources = resourceRules(target).map(
+  const others = once(() => listRulesOfRoleHolder(target))
+  const resources = listResourceRules(target).map(
     ({ role, rule }): RuleResources => ({
       role,
       rule,
       path: rule.path,
       groups: rule.apiGroups,
       isGroupGiven: true,
-      groupPath: index => itemPath(rule, 'apiGroups', index),
+      groupPath: index => ruleItemPath(rule, 'apiGroups', index),
       resources: rule.resources,
       verbs: rule.verbs,
       ...(rule.apiGroups.includes('') && { reported: inCore }),
@@ -50,15 +50,15 @@ export function listsOf(target: RbacContext, minor: Minor): AccessLists<RuleReso
         [() => role.rules, others].some(rules =>
           rules().some(grantingRule => grants(grantingRule, group, resource, rule, share)),
         ),
-      moveTo: moves => moveToGroups({ role, rule }, moves, minor),
+      moveTo: moves => roleGroupMoveFixes({ role, rule }, moves, minor),
     }),
   )
-  const lists: AccessLists<RuleResources> = accessLists(
+  const lists: AccessLists<RuleResources> = createAccessLists(
     {
       ...ROLE_FORM,
       resources,
       identities: identitiesOf(target),
-      repeatable: () => repeatable(target, lists.memo(faultyRules)),
+      repeatable: () => repeatable(target, lists.memo(findFaultyRoleRules)),
     },
     minor,
   )
@@ -76,7 +76,7 @@ const hasWrites = (verbs: readonly string[]): boolean => !verbs.every(isReadVerb
 
 /** Without the lists of rules with mistakes, which have to be corrected first. */
 function* repeatable(target: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
-  for (const { rule } of certainRules(target).filter(({ rule }) => !faulty.has(rule))) {
+  for (const { rule } of listUntemplatedRules(target).filter(({ rule }) => !faulty.has(rule))) {
     for (const list of RULE_LISTS) {
       const patternsFor = (item: string) => [
         ...(list === 'resourceNames' ? [] : ['*']),
@@ -86,7 +86,7 @@ function* repeatable(target: RbacContext, faulty: ReadonlySet<PolicyRule>): Gene
     }
   }
   const { model } = target
-  if (!isBinding(model)) return
+  if (!isBindingModel(model)) return
   const items = model.subjects.map(subject => {
     const { kind, name, namespace } = subject
     return isCertainSubject(subject) && name !== ''
@@ -100,20 +100,20 @@ const RULE_LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonReso
 
 /** The users and groups of a binding. rbac/wrong-subject-kind and rbac/literal-wildcard report the others. */
 const identitiesOf = ({ model }: RbacContext): Identity[] =>
-  (isBinding(model) ? model.subjects.filter(isCertainSubject) : []).flatMap(subject => {
-    const list = identityList(subject)
-    if (!list || otherKind(subject) || isLiteralWildcard(subject)) return []
+  (isBindingModel(model) ? model.subjects.filter(isCertainSubject) : []).flatMap(subject => {
+    const list = identityListOfSubject(subject)
+    if (!list || suggestOtherSubjectKind(subject) || isLiteralWildcard(subject)) return []
     const changeTo = (suggestion: Suggestion, preferred: boolean) => [
-      { ...setSubject(subject, principalOf(suggestion)), preferred },
+      { ...changeSubjectFix(subject, subjectOfSuggestion(suggestion)), preferred },
     ]
     return [{ path: [...subject.path, 'name'], list, name: subject.name, changeTo }]
   })
 
 /** The resources of the guarded group that sdewan/rules-disagree reports if a rule lists them in the core group. */
 function reportedAsCoreGroup(target: RbacContext): ReadonlySet<string> {
-  const names = bucketNames(target.context.bucketPermission)
-  const annotation = annotationOf(target.object, names.annotation)
+  const names = resolveBucketNames(target.context.bucketPermission)
+  const annotation = readBucketAnnotation(target.object, names.annotation)
   return new Set(
-    isRole(target.model) && hasLabelPermission({ annotation, target, names }) ? bucketResources(names) : [],
+    isRoleModel(target.model) && hasLabelPermission({ annotation, target, names }) ? bucketResources(names) : [],
   )
 }

@@ -2,10 +2,10 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { FindMisplaced, Misplaced } from '../validation/unknown-field.ts'
-import { rbacKindOf } from './kind-of.ts'
+import { inferRbacKind } from './kind-of.ts'
 
 /** Keys of roles and bindings that are in the wrong place, or belong to another kind. */
-export const misplaced: FindMisplaced = (object, path) => {
+export const findMisplacedRbacKey: FindMisplaced = (object, path) => {
   const key = String(path.at(-1))
   const place = path
     .slice(0, -1)
@@ -22,7 +22,7 @@ export const misplaced: FindMisplaced = (object, path) => {
 }
 
 function atTop(object: KubernetesObject, key: string): Misplaced | undefined {
-  const kind = rbacKindOf(object)
+  const kind = inferRbacKind(object)
   if (key === 'aggregationRule')
     return { advice: `Only a ClusterRole can aggregate others, and this is a ${kind}.`, fixes: [] }
   if (key === 'rules') return { advice: 'Rules belong in a Role or ClusterRole, a separate object.', fixes: [] }
@@ -38,7 +38,7 @@ function inRoleRef(object: KubernetesObject, path: Path, key: string): Misplaced
   if (key === 'apiVersion') return versionOf(object, path)
   if (key !== 'namespace') return undefined
   const advice =
-    rbacKindOf(object) === 'RoleBinding'
+    inferRbacKind(object) === 'RoleBinding'
       ? "A Role is always in the binding's own namespace."
       : 'A ClusterRole is not in a namespace.'
   return { advice, fixes: [removal(object, path)] }

@@ -65,7 +65,7 @@ export const toPolicyRule = (rule: GrantedRule): PolicyRule => {
 /** The string lists of a rule. The path of item `i` in `verbs` is [...rule.path, 'verbs', i]. */
 export type RuleList = 'verbs' | 'apiGroups' | 'resources' | 'resourceNames' | 'nonResourceURLs'
 
-export const itemPath = (rule: PolicyRule, list: RuleList, index: number): Path => [...rule.path, list, index]
+export const ruleItemPath = (rule: PolicyRule, list: RuleList, index: number): Path => [...rule.path, list, index]
 
 export interface AggregationRule {
   path: Path
@@ -126,9 +126,9 @@ export interface GuardedObject extends RbacObjectFields {
 
 export type AnyObject = RbacObject | GuardedObject
 
-export const isRole = (model: AnyObject): model is AnyRole => model.kind === 'Role' || model.kind === 'ClusterRole'
+export const isRoleModel = (model: AnyObject): model is AnyRole => model.kind === 'Role' || model.kind === 'ClusterRole'
 
-export const isBinding = (model: AnyObject): model is AnyBinding =>
+export const isBindingModel = (model: AnyObject): model is AnyBinding =>
   model.kind === 'RoleBinding' || model.kind === 'ClusterRoleBinding'
 
 /** An RBAC object with the object that it was read from. */

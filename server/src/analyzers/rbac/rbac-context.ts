@@ -14,7 +14,7 @@ export interface RbacContext {
   hasDeployed: boolean
 }
 
-export const rbacContextOf = (
+export const createRbacContext = (
   object: KubernetesObject,
   model: AnyObject,
   context: CheckContext,

@@ -1,27 +1,27 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { type Minor, NEWEST } from '../../kubernetes/version.ts'
-import { titleIn } from '../../objects/applied-to.ts'
+import { formatNamespacedName } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
-import { canBecome, displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
+import { canBecomeText, displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { type AggregatedRules, createAggregation, type EffectiveRule } from './aggregate.ts'
 import { type DefaultRole, defaultRolesAt } from './default-roles.ts'
-import { accountOf, namespaceOf } from './defaults.ts'
+import { namespaceOfRbacObject, userOfAccountSubject } from './defaults.ts'
 import {
   type AnyBinding,
   type AnyRole,
   type IndexedBinding,
   type IndexedRole,
-  isBinding,
-  isRole,
+  isBindingModel,
+  isRoleModel,
   type LocatedObject,
   type RbacObject,
   type ServiceAccount,
   type Subject,
 } from './model.ts'
 import { readRbac } from './read.ts'
-import { possibleSubjects } from './templated.ts'
+import { listPossibleSubjects } from './templated.ts'
 
 /** A subject of a binding that matches, or may match. */
 export interface MatchedSubject {
@@ -83,19 +83,22 @@ export interface RbacIndex {
 
 /** The title in messages: "Role shop/pod-reader", "ClusterRole {{…}}-viewer". */
 export const rbacObjectTitle = (kind: string, namespace: string, name: string): string =>
-  displayText(`${kind} ${namespace === '' ? name : titleIn(namespace, name)}`)
+  displayText(`${kind} ${namespace === '' ? name : formatNamespacedName(namespace, name)}`)
 
 /** The key of an object in the index. */
 const objectKey = (kind: string, namespace: string, name: string): string =>
   `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 
-export function indexedRbac<Model extends RbacObject>(object: KubernetesObject, model: Model): LocatedObject<Model> {
-  const namespace = namespaceOf(model)
+export function toLocatedObject<Model extends RbacObject>(
+  object: KubernetesObject,
+  model: Model,
+): LocatedObject<Model> {
+  const namespace = namespaceOfRbacObject(model)
   const name = model.metadata.name || `${model.metadata.generateName}…`
   return { object, model, title: rbacObjectTitle(model.kind, namespace, name), namespace }
 }
 
-const readPlaced = (object: KubernetesObject): LocatedObject => indexedRbac(object, readRbac(object))
+const readPlaced = (object: KubernetesObject): LocatedObject => toLocatedObject(object, readRbac(object))
 
 /** The default roles are those of the version. */
 export function indexRbac(objects: readonly KubernetesObject[], version: Minor = NEWEST): RbacIndex {
@@ -121,7 +124,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     : createAggregation(
         roles,
         () => [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
-        role => defaults.get(objectKey(role.kind, namespaceOf(role), role.metadata.name))?.model,
+        role => defaults.get(objectKey(role.kind, namespaceOfRbacObject(role), role.metadata.name))?.model,
       )
   const serviceAccounts = once(() => placed().filter(isIndexedAccount))
   const subjects = once(() => indexSubjects(bindings()))
@@ -185,8 +188,8 @@ const storedRules = ({ rules }: AnyRole): AggregatedRules => ({
   isCut: false,
 })
 
-export const isIndexedRole = (located: LocatedObject): located is IndexedRole => isRole(located.model)
-export const isIndexedBinding = (located: LocatedObject): located is IndexedBinding => isBinding(located.model)
+export const isIndexedRole = (located: LocatedObject): located is IndexedRole => isRoleModel(located.model)
+export const isIndexedBinding = (located: LocatedObject): located is IndexedBinding => isBindingModel(located.model)
 const isIndexedAccount = (located: LocatedObject): located is LocatedObject<ServiceAccount> =>
   located.model.kind === 'ServiceAccount'
 
@@ -230,7 +233,7 @@ function indexSubjects(
   const groups = new Map<string, MatchedSubject[]>()
   const open: { name: string; bound: MatchedSubject }[] = []
   for (const binding of bindings) {
-    for (const subject of possibleSubjects(binding)) {
+    for (const subject of listPossibleSubjects(binding)) {
       const name = subjectName(subject, binding.model)
       if (name === undefined) continue
       if (hasPlaceholder(name) || hasPlaceholder(subject.kind)) open.push({ name, bound: { binding, subject } })
@@ -247,7 +250,7 @@ function indexSubjects(
           ...(kind === 'Group' || user === undefined ? [] : [user]),
           ...(kind === 'Group' || hasPlaceholder(kind) ? groups : []),
         ]
-        return names.some(identityName => canBecome(name, identityName)) ? [bound] : []
+        return names.some(identityName => canBecomeText(name, identityName)) ? [bound] : []
       }),
   }
 }
@@ -259,7 +262,7 @@ function subjectName(subject: Subject, binding: AnyBinding): string | undefined 
     case 'Group':
       return subject.name
     case 'ServiceAccount':
-      return accountOf(subject, binding)
+      return userOfAccountSubject(subject, binding)
     default:
       return hasPlaceholder(subject.kind) ? subject.name : undefined
   }

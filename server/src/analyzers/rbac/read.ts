@@ -1,20 +1,20 @@
 import type { RequestBody } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
-import { readSelector } from '../../objects/selectors.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { readLabelSelector } from '../../objects/selectors.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { isOutputAt } from '../../yaml/template/written.ts'
+import { isTemplateOutputAt } from '../../yaml/template/written.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { rbacKindOf } from './kind-of.ts'
+import { inferRbacKind } from './kind-of.ts'
 import type { AggregationRule, PolicyRule, RbacObject, RoleRef, Subject } from './model.ts'
 
 /** Reads the object like the decoder of kube-apiserver: values of the wrong type are omitted and make it partial. */
 export function readRbac(object: KubernetesObject, complete = object.document.problems.length === 0): RbacObject {
   const { root, path } = object
-  const kind = rbacKindOf(object)
-  const reader = readerOf(root, path)
+  const kind = inferRbacKind(object)
+  const reader = createReader(root, path)
   const metadata = readObjectMeta(reader)
   const common = { path, metadata }
   const isIncomplete = () => !complete || reader.incomplete()
@@ -34,7 +34,7 @@ export function readRbac(object: KubernetesObject, complete = object.document.pr
     }
     case 'RoleBinding':
     case 'ClusterRoleBinding': {
-      const subjects = reader.items('subjects').map(item => readSubject(readerOf(item.node, item.path), item.index))
+      const subjects = reader.items('subjects').map(item => readSubject(createReader(item.node, item.path), item.index))
       const roleRef = readRoleRef(reader)
       return {
         kind,
@@ -48,7 +48,7 @@ export function readRbac(object: KubernetesObject, complete = object.document.pr
 }
 
 /** What a role or binding grants, for the request that writes it. */
-export function readBody(object: KubernetesObject): RequestBody | undefined {
+export function readRbacRequestBody(object: KubernetesObject): RequestBody | undefined {
   const model = readRbac(object)
   if (model.kind === 'ServiceAccount') return undefined
   if ('roleRef' in model) return { roleRef: { kind: model.roleRef.kind, name: model.roleRef.name } }
@@ -67,7 +67,7 @@ const readRules = (object: StructReader): PolicyRule[] =>
   object.items('rules').map(({ node, path, index }) => readRule(node, path, index))
 
 function readRule(node: Node, path: Path, index: number): PolicyRule {
-  const reader = readerOf(node, path)
+  const reader = createReader(node, path)
   const lists = {
     verbs: reader.texts('verbs'),
     apiGroups: reader.texts('apiGroups'),
@@ -76,13 +76,15 @@ function readRule(node: Node, path: Path, index: number): PolicyRule {
     nonResourceURLs: reader.texts('nonResourceURLs'),
   }
   // An empty list would allow all names.
-  if (reader.incomplete() && lists.resourceNames.length === 0 && isOutputAt(node, 'resourceNames'))
+  if (reader.incomplete() && lists.resourceNames.length === 0 && isTemplateOutputAt(node, 'resourceNames'))
     lists.resourceNames.push(PLACEHOLDER)
   return { index, path: reader.path, ...lists, incomplete: reader.incomplete() }
 }
 
 function readAggregation(reader: StructReader): AggregationRule {
-  const selectors = reader.items('clusterRoleSelectors').map(({ node, path }) => readSelector(readerOf(node, path)))
+  const selectors = reader
+    .items('clusterRoleSelectors')
+    .map(({ node, path }) => readLabelSelector(createReader(node, path)))
   return {
     path: reader.path,
     clusterRoleSelectors: selectors,
@@ -102,7 +104,7 @@ function readSubject(reader: StructReader, index: number): Subject {
 
 function readRoleRef(object: StructReader): RoleRef {
   const writtenRoleRef = object.struct('roleRef')
-  const reader = writtenRoleRef ?? readerOf(undefined, [...object.path, 'roleRef'])
+  const reader = writtenRoleRef ?? createReader(undefined, [...object.path, 'roleRef'])
   const texts = { kind: reader.text('kind'), name: reader.text('name'), apiGroup: reader.text('apiGroup') }
   return {
     path: reader.path,

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { byName, pathsOfKey, type Reference } from '../reference.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { pathsOfKey, type Reference, referenceByName } from '../reference.ts'
 
 const KINDS_OF_RESOURCES = new Map([
   ['roles', 'Role'],
@@ -9,27 +9,27 @@ const KINDS_OF_RESOURCES = new Map([
 ])
 
 /** Where an object names roles and service accounts. */
-export function rbacReferences(object: KubernetesObject): Reference[] {
-  const reader = readerOf(object.root, object.path)
+export function findRbacReferences(object: KubernetesObject): Reference[] {
+  const reader = createReader(object.root, object.path)
   const namespace = object.kind?.startsWith('Cluster') ? '' : reader.struct('metadata')?.text('namespace')
   const homeOf = (kind: string) => (kind === 'ClusterRole' ? '' : namespace)
-  const itemsOf = (key: string) => reader.items(key).map(({ node, path }) => readerOf(node, path))
+  const itemsOf = (key: string) => reader.items(key).map(({ node, path }) => createReader(node, path))
   const role = reader.struct('roleRef')
   return [
-    ...(role ? byName(object, [...role.path, 'name'], role.text('kind'), homeOf(role.text('kind'))) : []),
+    ...(role ? referenceByName(object, [...role.path, 'name'], role.text('kind'), homeOf(role.text('kind'))) : []),
     ...itemsOf('subjects').flatMap(subject =>
-      byName(object, [...subject.path, 'name'], subject.text('kind'), subject.text('namespace') || namespace),
+      referenceByName(object, [...subject.path, 'name'], subject.text('kind'), subject.text('namespace') || namespace),
     ),
     ...itemsOf('rules').flatMap(rule => {
       const kinds = new Set(
         rule.texts('resources').flatMap(resource => KINDS_OF_RESOURCES.get(resource.split('/')[0] ?? '') ?? []),
       )
       return [...kinds].flatMap(kind =>
-        rule.items('resourceNames').flatMap(({ path }) => byName(object, path, kind, homeOf(kind))),
+        rule.items('resourceNames').flatMap(({ path }) => referenceByName(object, path, kind, homeOf(kind))),
       )
     }),
     ...['serviceAccountName', 'serviceAccount']
       .flatMap(key => pathsOfKey(object, key))
-      .flatMap(path => byName(object, path, 'ServiceAccount', namespace)),
+      .flatMap(path => referenceByName(object, path, 'ServiceAccount', namespace)),
   ]
 }

@@ -1,10 +1,10 @@
-import { serviceAccountOf } from '../../kubernetes/identities.ts'
+import { parseServiceAccountUser } from '../../kubernetes/identities.ts'
 import { subdomainName } from '../../kubernetes/name-rules.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { resourcesNamed } from '../../kubernetes/resources.ts'
 import type { Change, FixPlan } from '../../yaml/change.ts'
 import type { Finding } from '../finding.ts'
-import { joined, quoteIfNeeded } from '../quoting.ts'
+import { joinShortList, quoteIfNeeded } from '../quoting.ts'
 import { rejectionFinding, replaceValueFix } from '../validation/rejection.ts'
 import type { RbacError } from './faults.ts'
 import type { PolicyRule, Subject } from './model.ts'
@@ -13,7 +13,7 @@ import { RBAC_GROUP, SUBJECT_KINDS } from './names.ts'
 const REJECTS = 'kube-apiserver rejects the object'
 
 /** The message and the fixes for an error of kube-apiserver. */
-export const toRejectionFinding = (error: RbacError): Finding =>
+export const rbacErrorToFinding = (error: RbacError): Finding =>
   rejectionFinding(error, messageOf(error), fixesFor(error))
 
 function messageOf(error: RbacError): string {
@@ -40,7 +40,7 @@ function messageOf(error: RbacError): string {
       return `kube-apiserver rejects the change: roleRef is immutable (${error.before.kind} ${quoteIfNeeded(error.before.name)}). Delete the binding first, or create another one.`
     case 'subject-kind': {
       const { kind } = error.subject
-      return `${REJECTS}: ${kind === '' ? 'the subject has no kind' : `${quoteIfNeeded(kind)} is not a kind of subject`}. Use ${joined(SUBJECT_KINDS, 'or')}.`
+      return `${REJECTS}: ${kind === '' ? 'the subject has no kind' : `${quoteIfNeeded(kind)} is not a kind of subject`}. Use ${joinShortList(SUBJECT_KINDS, 'or')}.`
     }
     case 'subject-group': {
       const right = error.wanted === '' ? 'Leave out apiGroup' : `Use ${error.wanted}, or leave out apiGroup`
@@ -111,7 +111,7 @@ function groupsFix(rule: PolicyRule): FixPlan[] {
 /** Changes to the intended word, or offers every valid one. A missing word cannot be changed. */
 function kindFixes(written: string, words: readonly string[], error: RbacError): FixPlan[] {
   if (written === '' || (written === 'Role' && words.length === 1)) return []
-  const suggestion = nearest(written, words)
+  const suggestion = findNearestWord(written, words)
   return suggestion === undefined
     ? words.map(word => replaceValueFix(error, word, false))
     : [replaceValueFix(error, suggestion)]
@@ -120,14 +120,14 @@ function kindFixes(written: string, words: readonly string[], error: RbacError):
 /** The message for an invalid service account name. */
 function accountNameMessage({ name }: Subject): string {
   const start = `kube-apiserver rejects the object: ${quoteIfNeeded(name)} is not a valid service account name.`
-  const account = serviceAccountOf(name)
+  const account = parseServiceAccountUser(name)
   if (account) return `${start} Use only the name, ${account.name}, and set namespace: ${account.namespace}.`
   return `${start} A name is ${subdomainName.words}.`
 }
 
 /** Changes the name to the last part of a service account's user name, or to a valid spelling. */
 function accountNameFixes({ name, namespace, path }: Subject): FixPlan[] {
-  const account = serviceAccountOf(name)
+  const account = parseServiceAccountUser(name)
   const suggestion = account?.name ?? subdomainName.correct(name)
   if (suggestion === undefined || (account && namespace !== '' && namespace !== account.namespace)) return []
   const changes: Change[] = [{ op: 'set', path: [...path, 'name'], value: suggestion }]

@@ -1,36 +1,36 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Path } from '../../yaml/path.ts'
-import { compareLists, isEqual } from '../compare-lists.ts'
-import { beyondCorrection } from '../corrections.ts'
+import { areModelsEqual, compareRuleLists } from '../compare-lists.ts'
+import { findRisksBeyondCorrection } from '../corrections.ts'
 import type { Risk } from '../risk.ts'
 import { isOnlyForAccounts, KNOWN_ANNOTATIONS } from './annotations/table.ts'
-import { accountOf, namespaceOf, roleGroupOf, subjectGroupOf } from './defaults.ts'
+import { apiGroupOfRoleRef, apiGroupOfSubject, namespaceOfRbacObject, userOfAccountSubject } from './defaults.ts'
 import { roleRuleCovers } from './lint/covers.ts'
 import {
   type AnyBinding,
   type AnyObject,
   type AnyRole,
-  isBinding,
-  isRole,
+  isBindingModel,
+  isRoleModel,
   type PolicyRule,
   type Subject,
 } from './model.ts'
 import type { RbacContext } from './rbac-context.ts'
-import { annotationOf } from './sdewan/annotation.ts'
-import { bucketNames } from './sdewan/names.ts'
+import { readBucketAnnotation } from './sdewan/annotation.ts'
+import { resolveBucketNames } from './sdewan/names.ts'
 
 /** The rights that a subject would gain by the change, and the entries that a role would lose. */
-export function rbacRisks(before: RbacContext, after: RbacContext): Risk[] {
+export function findRbacRisks(before: RbacContext, after: RbacContext): Risk[] {
   const [old, now] = [before.model, after.model]
-  if (isEqual(old, now)) return []
+  if (areModelsEqual(old, now)) return []
   const isRejected = [...before.verdicts.values()].some(({ fatal }) => fatal)
-  if (isRejected) return beyondCorrection(before.object.root, after.object.root, old.path)
+  if (isRejected) return findRisksBeyondCorrection(before.object.root, after.object.root, old.path)
   if (old.incomplete || now.incomplete) return [{ would: 'depend on a template', at: old.path }]
   if (old.kind !== now.kind || !isSamePlace(old, now)) return [grantAt(old.path)]
   return [
     ...metadataRisks(before, after),
-    ...(isRole(old) && isRole(now) ? roleRisks(old, now) : []),
-    ...(isBinding(old) && isBinding(now) ? bindingRisks(old, now) : []),
+    ...(isRoleModel(old) && isRoleModel(now) ? roleRisks(old, now) : []),
+    ...(isBindingModel(old) && isBindingModel(now) ? bindingRisks(old, now) : []),
   ]
 }
 
@@ -41,7 +41,7 @@ const isSamePlace = (a: AnyObject, b: AnyObject): boolean =>
   a.metadata.name === b.metadata.name &&
   (a.kind === 'GuardedObject' || b.kind === 'GuardedObject'
     ? a.metadata.namespace === b.metadata.namespace
-    : namespaceOf(a) === namespaceOf(b))
+    : namespaceOfRbacObject(a) === namespaceOfRbacObject(b))
 
 /**
  * Annotations that give rights: those of service accounts alone name a role in a cloud, and the first one makes
@@ -66,14 +66,14 @@ function metadataRisks(before: RbacContext, after: RbacContext): Risk[] {
 
 /** Whether the annotation for a label-permission webhook permits a bucket that it did not. */
 function permitsMore(before: RbacContext, after: RbacContext): boolean {
-  const { annotation } = bucketNames(before.context.bucketPermission)
-  const [old, now] = [before, after].map(({ object }) => annotationOf(object, annotation)?.grants)
+  const { annotation } = resolveBucketNames(before.context.bucketPermission)
+  const [old, now] = [before, after].map(({ object }) => readBucketAnnotation(object, annotation)?.grants)
   return [...(now ?? [])].some(([key, values]) => values.some(value => !old?.get(key)?.includes(value)))
 }
 
 function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
   const list = [...before.path, 'rules']
-  const { changed, moved } = compareLists(list, before.rules, after.rules, rule =>
+  const { changed, moved } = compareRuleLists(list, before.rules, after.rules, rule =>
     JSON.stringify({ ...rule, ...NO_PLACE }),
   )
   const selectors = (role: AnyRole) => (role.kind === 'ClusterRole' ? role.aggregationRule?.clusterRoleSelectors : [])
@@ -85,7 +85,7 @@ function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
       // permission to create them can come from another role, so this applies to all roles.
       return grantsAll(after.rules, old) ? [] : [{ would: 'grant less', at: old.path }]
     }),
-    ...(isEqual(selectors(before), selectors(after)) ? [] : [grantAt(before.path)]),
+    ...(areModelsEqual(selectors(before), selectors(after)) ? [] : [grantAt(before.path)]),
   ]
 }
 
@@ -115,7 +115,7 @@ function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
 
 function bindingRisks(before: AnyBinding, after: AnyBinding): Risk[] {
   const [old, now] = [before.roleRef, after.roleRef]
-  const isSameRole = old.kind === now.kind && old.name === now.name && roleGroupOf(old) === roleGroupOf(now)
+  const isSameRole = old.kind === now.kind && old.name === now.name && apiGroupOfRoleRef(old) === apiGroupOfRoleRef(now)
   const known = new Set(before.subjects.map(subject => subjectKey(subject, before)))
   const gained = after.subjects.filter(subject => !known.has(subjectKey(subject, after)))
   return [
@@ -126,5 +126,5 @@ function bindingRisks(before: AnyBinding, after: AnyBinding): Risk[] {
 
 const subjectKey = (subject: Subject, binding: AnyBinding): string =>
   subject.kind === 'ServiceAccount'
-    ? `${subjectGroupOf(subject)} ${accountOf(subject, binding)}`
-    : JSON.stringify([subject.kind, subjectGroupOf(subject), subject.name])
+    ? `${apiGroupOfSubject(subject)} ${userOfAccountSubject(subject, binding)}`
+    : JSON.stringify([subject.kind, apiGroupOfSubject(subject), subject.name])

@@ -1,61 +1,69 @@
-import { labelSelector } from '../../objects/label-selector-schema.ts'
+import { labelSelectorSchema } from '../../objects/label-selector-schema.ts'
 import { objectMeta } from '../../objects/object-meta-schema.ts'
-import { bool, enumeration, list, type Schema, struct, text, texts } from '../../objects/schema-terms.ts'
+import {
+  boolSchema,
+  enumSchema,
+  listSchema,
+  type Schema,
+  structSchema,
+  textListSchema,
+  textSchema,
+} from '../../objects/schema-terms.ts'
 import type { RbacObject } from './model.ts'
 import { SUBJECT_WORDS } from './names.ts'
 
-const rule = struct(
+const rule = structSchema(
   'Grants every listed verb on every listed resource of every listed group. Rules are additive; there are no deny rules.',
   {
-    apiGroups: texts(
+    apiGroups: textListSchema(
       'API groups without a version: "apps", "batch". "" is the core group (pods, secrets, services).',
       'The name of a group, or "*" for every group.',
     ),
-    resources: texts(
+    resources: textListSchema(
       'Lowercase plural names. "pods" does not include "pods/log"; "pods/*" matches nothing.',
       '"pods", "pods/log", "*/scale" (that subresource of any resource), "*" (everything, including subresources).',
     ),
-    verbs: texts(
+    verbs: textListSchema(
       'Allowed verbs: get, list, watch, create, update, patch, delete, deletecollection. No verb includes another.',
       'A lowercase verb, or "*" for every verb.',
     ),
-    resourceNames: texts(
+    resourceNames: textListSchema(
       'Names of objects, compared literally. Missing or empty: any name. A create, list, watch or deletecollection request has no name, so it matches none of them.',
       'The name of an object; wildcards are not supported.',
     ),
-    nonResourceURLs: texts(
+    nonResourceURLs: textListSchema(
       'Paths of non-resource URLs, such as /healthz or /metrics. Only in a ClusterRole that a ClusterRoleBinding grants, and not together with "resources".',
       'A path, a prefix that ends with "*", or "*" for every path.',
     ),
   },
 )
 
-const rules = list('The granted permissions. A request is allowed if one rule allows all of it.', rule)
+const rules = listSchema('The granted permissions. A request is allowed if one rule allows all of it.', rule)
 
-const aggregationRule = struct(
+const aggregationRule = structSchema(
   'Aggregates the rules of other ClusterRoles. A controller overwrites "rules" with them.',
   {
-    clusterRoleSelectors: list(
+    clusterRoleSelectors: listSchema(
       'Selectors of ClusterRoles. Those that any selector matches are aggregated.',
-      labelSelector('Selects ClusterRoles by their labels; {} selects every ClusterRole.'),
+      labelSelectorSchema('Selects ClusterRoles by their labels; {} selects every ClusterRole.'),
     ),
   },
 )
 
-const subject = struct('Who the role is granted to.', {
-  kind: enumeration('The kind of subject.', SUBJECT_WORDS),
-  name: text('Compared literally; wildcards are not supported.'),
-  namespace: text("The namespace of a ServiceAccount. Default in a RoleBinding: the binding's own."),
-  apiGroup: text(
+const subject = structSchema('Who the role is granted to.', {
+  kind: enumSchema('The kind of subject.', SUBJECT_WORDS),
+  name: textSchema('Compared literally; wildcards are not supported.'),
+  namespace: textSchema("The namespace of a ServiceAccount. Default in a RoleBinding: the binding's own."),
+  apiGroup: textSchema(
     'Default: rbac.authorization.k8s.io for User and Group, "" for ServiceAccount. No other value is valid.',
   ),
 })
 
 const roleRef = (kinds: Readonly<Record<string, string>>): Schema =>
-  struct('The granted role. Immutable: for another role, create another binding.', {
-    apiGroup: text('Default: rbac.authorization.k8s.io, without a version. No other value is valid.'),
-    kind: enumeration('The kind of the role.', kinds),
-    name: text('The name of the role.'),
+  structSchema('The granted role. Immutable: for another role, create another binding.', {
+    apiGroup: textSchema('Default: rbac.authorization.k8s.io, without a version. No other value is valid.'),
+    kind: enumSchema('The kind of the role.', kinds),
+    name: textSchema('The name of the role.'),
   })
 
 const CLUSTER_ROLE = { ClusterRole: 'A cluster-scoped role.' }
@@ -66,17 +74,17 @@ const ROLES = {
 
 const binding = (kinds: Readonly<Record<string, string>>): Record<string, Schema> => ({
   roleRef: roleRef(kinds),
-  subjects: list('Users, groups and service accounts that get the role. Missing or empty: none.', subject),
+  subjects: listSchema('Users, groups and service accounts that get the role. Missing or empty: none.', subject),
 })
 
-const reference = struct('A reference to another object.', {
-  name: text('The name of the object.'),
-  namespace: text('The namespace of the object.'),
-  kind: text('The kind of the object.'),
-  apiVersion: text('The API version of the object.'),
-  fieldPath: text('A part of the object.'),
-  resourceVersion: text('The resource version of the object.'),
-  uid: text('The UID of the object.'),
+const reference = structSchema('A reference to another object.', {
+  name: textSchema('The name of the object.'),
+  namespace: textSchema('The namespace of the object.'),
+  kind: textSchema('The kind of the object.'),
+  apiVersion: textSchema('The API version of the object.'),
+  fieldPath: textSchema('A part of the object.'),
+  resourceVersion: textSchema('The resource version of the object.'),
+  uid: textSchema('The UID of the object.'),
 })
 
 const RBAC_V1 = 'rbac.authorization.k8s.io/v1'
@@ -113,19 +121,24 @@ const KINDS: Readonly<Record<RbacObject['kind'], Described>> = {
     apiVersion: 'v1',
     description: 'An identity for processes in pods: the user system:serviceaccount:<namespace>:<name>.',
     fields: {
-      automountServiceAccountToken: bool('Whether its token is mounted into pods automatically. Default: true.'),
-      imagePullSecrets: list(
+      automountServiceAccountToken: boolSchema('Whether its token is mounted into pods automatically. Default: true.'),
+      imagePullSecrets: listSchema(
         'Secrets for pulling the images of pods that use this service account.',
-        struct('A Secret in the same namespace.', { name: text('The name of the Secret.') }),
+        structSchema('A Secret in the same namespace.', { name: textSchema('The name of the Secret.') }),
       ),
-      secrets: list('Secrets that pods with this service account can use.', reference),
+      secrets: listSchema('Secrets that pods with this service account can use.', reference),
     },
   },
 }
 
 function schemaFor(kind: RbacObject['kind']): Schema {
   const { apiVersion, description, fields } = KINDS[kind]
-  return struct(description, { apiVersion: text(apiVersion), kind: text(kind), metadata: objectMeta, ...fields })
+  return structSchema(description, {
+    apiVersion: textSchema(apiVersion),
+    kind: textSchema(kind),
+    metadata: objectMeta,
+    ...fields,
+  })
 }
 
 /** An object that a label-permission webhook guards is a custom resource, whose own fields are unknown. */
@@ -133,8 +146,8 @@ const guarded: Schema = {
   type: ['object', 'null'],
   description: 'A custom resource that a webhook guards: writing it requires a role that allows its label.',
   properties: {
-    apiVersion: text('The group and version of the custom resource.'),
-    kind: text('The kind of the custom resource.'),
+    apiVersion: textSchema('The group and version of the custom resource.'),
+    kind: textSchema('The kind of the custom resource.'),
     metadata: objectMeta,
   },
 }

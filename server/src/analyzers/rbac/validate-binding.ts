@@ -1,8 +1,8 @@
-import { notSupported, required } from '../../kubernetes/field-error.ts'
+import { notSupportedError, requiredError } from '../../kubernetes/field-error.ts'
 import { dns1123SubdomainProblem, isPathSegmentName } from '../../kubernetes/names.ts'
 import { atEntry, atValue, type Path, type Place } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { roleGroupOf, subjectGroupOf } from './defaults.ts'
+import { apiGroupOfRoleRef, apiGroupOfSubject } from './defaults.ts'
 import type { RbacError } from './faults.ts'
 import type { AnyBinding, RoleRef, Subject } from './model.ts'
 import { RBAC_GROUP, SUBJECT_KINDS } from './names.ts'
@@ -28,18 +28,18 @@ const valueAt = (path: Path, key: string, value: string): Place =>
 function roleErrors({ roleRef, kind: binding }: AnyBinding): RbacError[] {
   const { kind, name, path, incomplete } = roleRef
   const kinds = ROLE_KINDS[binding]
-  const group = roleGroupOf(roleRef)
+  const group = apiGroupOfRoleRef(roleRef)
   const errors: RbacError[] = []
   if (group !== RBAC_GROUP && !hasPlaceholder(group)) {
-    const error = notSupported('roleRef.apiGroup', atValue([...path, 'apiGroup']), group, [RBAC_GROUP])
+    const error = notSupportedError('roleRef.apiGroup', atValue([...path, 'apiGroup']), group, [RBAC_GROUP])
     errors.push({ fault: 'role-group', roleRef, ...error })
   }
   if (!kinds.includes(kind) && !mayBeFilledIn(kind, incomplete)) {
-    const error = notSupported('roleRef.kind', valueAt(path, 'kind', kind), kind, kinds)
+    const error = notSupportedError('roleRef.kind', valueAt(path, 'kind', kind), kind, kinds)
     errors.push({ fault: 'role-kind', roleRef, kinds, binding, ...error })
   }
   if (name === '' && !incomplete) {
-    errors.push({ fault: 'role-name-missing', roleRef, ...required('roleRef.name', atEntry(path)) })
+    errors.push({ fault: 'role-name-missing', roleRef, ...requiredError('roleRef.name', atEntry(path)) })
   } else if (name !== '' && !isPathSegmentName(name) && !hasPlaceholder(name)) {
     const at = atValue([...path, 'name'])
     errors.push({ fault: 'role-name-invalid', roleRef, type: 'Invalid', path: 'roleRef.name', at })
@@ -55,12 +55,12 @@ function subjectErrors(subject: Subject, path: string, binding: AnyBinding['kind
   const { kind, name, path: at, incomplete } = subject
   const errors: RbacError[] = []
   if (name === '' && !incomplete) {
-    errors.push({ fault: 'subject-name-missing', subject, ...required(`${path}.name`, atEntry(at)) })
+    errors.push({ fault: 'subject-name-missing', subject, ...requiredError(`${path}.name`, atEntry(at)) })
   }
   if (kind === 'ServiceAccount') return [...errors, ...accountErrors(subject, path, binding)]
   if (kind === 'User' || kind === 'Group') return [...errors, ...groupErrors(subject, path, RBAC_GROUP)]
   if (mayBeFilledIn(kind, incomplete)) return errors
-  const error = notSupported(`${path}.kind`, valueAt(at, 'kind', kind), kind, SUBJECT_KINDS)
+  const error = notSupportedError(`${path}.kind`, valueAt(at, 'kind', kind), kind, SUBJECT_KINDS)
   return [...errors, { fault: 'subject-kind', subject, ...error }]
 }
 
@@ -73,21 +73,22 @@ function accountErrors(subject: Subject, path: string, binding: AnyBinding['kind
   }
   errors.push(...groupErrors(subject, path, ''))
   if (binding === 'ClusterRoleBinding' && namespace === '' && !incomplete) {
-    errors.push({ fault: 'account-namespace-missing', subject, ...required(`${path}.namespace`, atEntry(at)) })
+    errors.push({ fault: 'account-namespace-missing', subject, ...requiredError(`${path}.namespace`, atEntry(at)) })
   }
   return errors
 }
 
 function groupErrors(subject: Subject, path: string, wanted: string): RbacError[] {
-  const group = subjectGroupOf(subject)
+  const group = apiGroupOfSubject(subject)
   if (group === wanted || hasPlaceholder(group)) return []
-  const error = notSupported(`${path}.apiGroup`, atValue([...subject.path, 'apiGroup']), group, [wanted])
+  const error = notSupportedError(`${path}.apiGroup`, atValue([...subject.path, 'apiGroup']), group, [wanted])
   return [{ fault: 'subject-group', subject, wanted, ...error }]
 }
 
 /** Both are compared after defaults are set. */
 function changeErrors(now: RoleRef, before: RoleRef): RbacError[] {
-  const isSame = now.kind === before.kind && now.name === before.name && roleGroupOf(now) === roleGroupOf(before)
+  const isSame =
+    now.kind === before.kind && now.name === before.name && apiGroupOfRoleRef(now) === apiGroupOfRoleRef(before)
   const isKnown = !now.incomplete && !before.incomplete && now.given
   if (isSame || !isKnown) return []
   return [{ fault: 'role-changed', before, type: 'Invalid', path: 'roleRef', at: atEntry(now.path) }]

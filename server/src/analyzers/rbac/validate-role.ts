@@ -1,4 +1,4 @@
-import { invalidValue, required } from '../../kubernetes/field-error.ts'
+import { invalidValueError, requiredError } from '../../kubernetes/field-error.ts'
 import { validateSelector } from '../../objects/validate-selector.ts'
 import { atEntry, atKey, atValue } from '../../yaml/path.ts'
 import type { AnyRbacError, RbacError } from './faults.ts'
@@ -48,7 +48,9 @@ function missing(
   words: string,
 ): RbacError[] {
   if (rule[list].length > 0 || rule.incomplete) return []
-  return [{ fault: 'list-missing', rule, list, ...required(`${path}.${list}`, atEntry([...rule.path, list]), words) }]
+  return [
+    { fault: 'list-missing', rule, list, ...requiredError(`${path}.${list}`, atEntry([...rule.path, list]), words) },
+  ]
 }
 
 /** ValidateClusterRole reports an invalid selector twice. */
@@ -61,7 +63,7 @@ function aggregationErrors(aggregation: AggregationRule, { selectorValues }: Rol
     return [
       {
         of: 'rbac',
-        error: { fault: 'selectors-missing', aggregation, ...required(path, atKey(aggregation.path), words) },
+        error: { fault: 'selectors-missing', aggregation, ...requiredError(path, atKey(aggregation.path), words) },
       },
     ]
   }
@@ -78,6 +80,6 @@ function aggregationErrors(aggregation: AggregationRule, { selectorValues }: Rol
 }
 
 function useless(path: string, at: AggregationRule['path']): AnyRbacError {
-  const { type } = invalidValue(path, atValue(at), '', '')
+  const { type } = invalidValueError(path, atValue(at), '', '')
   return { of: 'rbac', error: { fault: 'selector-useless', type, path, at: atValue(at) } }
 }

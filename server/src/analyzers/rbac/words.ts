@@ -1,31 +1,31 @@
-import { titleIn } from '../../objects/applied-to.ts'
-import { urlPrefix } from '../access-lists/url-patterns.ts'
-import { formatShortList, identity, joined, quoteIfNeeded } from '../quoting.ts'
+import { formatNamespacedName } from '../../objects/applied-to.ts'
+import { urlPatternPrefix } from '../access-lists/url-patterns.ts'
+import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from '../quoting.ts'
 import type { PolicyRule, Subject } from './model.ts'
 
 /** What a rule grants, for a sentence: "get, list and watch on pods and pods/log (core)", "get on the URL /metrics". */
-export function ruleInWords(rule: PolicyRule): string {
+export function roleRuleInWords(rule: PolicyRule): string {
   const template = rule.incomplete ? ', partly unknown' : ''
-  return `${verbsInWords(rule)} on ${targetInWords(rule)}${template}`
+  return `${verbsInWords(rule)} on ${roleRuleTargetInWords(rule)}${template}`
 }
 
 /** Lists of five to eight verbs are common and not shortened. */
 function verbsInWords({ verbs }: PolicyRule): string {
   if (verbs.length === 0) return 'no verb'
   if (verbs.includes('*')) return 'every verb'
-  if (verbs.length < 5 || verbs.length > 8) return joined(verbs, 'and')
+  if (verbs.length < 5 || verbs.length > 8) return joinShortList(verbs, 'and')
   const words = verbs.map(quoteIfNeeded)
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 }
 
-export function targetInWords({
+export function roleRuleTargetInWords({
   resources,
   apiGroups,
   resourceNames,
   nonResourceURLs,
 }: Pick<PolicyRule, 'resources' | 'apiGroups' | 'resourceNames' | 'nonResourceURLs'>): string {
   if (nonResourceURLs.length > 0) return urlsInWords(nonResourceURLs)
-  const names = resourceNames.length > 0 ? ` named ${joined(resourceNames, 'or', nameInWords)}` : ''
+  const names = resourceNames.length > 0 ? ` named ${joinShortList(resourceNames, 'or', nameInWords)}` : ''
   if (!resources.includes('*')) return `${resourcesInWords(resources)} (${groupsInWords(apiGroups)})${names}`
   const of = apiGroups.includes('*')
     ? 'every group'
@@ -36,7 +36,7 @@ export function targetInWords({
 }
 
 const resourcesInWords = (resources: readonly string[]): string =>
-  resources.length === 0 ? 'no resource' : joined(resources, 'and', resourceInWords)
+  resources.length === 0 ? 'no resource' : joinShortList(resources, 'and', resourceInWords)
 
 function resourceInWords(resource: string): string {
   const isPattern = resource.startsWith('*/') && !resource.includes('*', 1)
@@ -51,7 +51,7 @@ function groupsInWords(groups: readonly string[]): string {
     ? 'no group'
     : formatShortList(
         groups.map(group => (group === '' ? 'core' : quoteIfNeeded(group))),
-        identity,
+        unquoted,
       )
 }
 
@@ -59,16 +59,17 @@ const groupInSentence = (group: string): string => (group === '' ? 'the core gro
 
 function urlsInWords(urls: readonly string[]): string {
   if (urls.includes('*')) return 'every non-resource URL'
-  const paths = urls.filter(url => urlPrefix(url) === undefined).map(quoteIfNeeded)
-  const prefixes = urls.flatMap(url => urlPrefix(url) ?? [])
-  const below = prefixes.length > 0 ? [`any URL that starts with ${joined(prefixes, 'or')}`] : []
-  return joined([...paths, ...below], 'and', identity)
+  const paths = urls.filter(url => urlPatternPrefix(url) === undefined).map(quoteIfNeeded)
+  const prefixes = urls.flatMap(url => urlPatternPrefix(url) ?? [])
+  const below = prefixes.length > 0 ? [`any URL that starts with ${joinShortList(prefixes, 'or')}`] : []
+  return joinShortList([...paths, ...below], 'and', unquoted)
 }
 
 /** "User alice", "Group dev", "ServiceAccount shop/web"; `home` is the namespace of the binding, "" if it has none. */
 export function subjectInWords({ kind, name, namespace }: Subject, home: string): string {
   const accountNamespace = namespace || home
-  const full = kind === 'ServiceAccount' && accountNamespace !== '' ? titleIn(accountNamespace, name) : name
+  const full =
+    kind === 'ServiceAccount' && accountNamespace !== '' ? formatNamespacedName(accountNamespace, name) : name
   return `${quoteIfNeeded(kind === '' ? 'subject' : kind)} ${quoteIfNeeded(full)}`
 }
 
@@ -78,6 +79,6 @@ export function subjectsInWords(subjects: readonly Subject[], home: string): str
     ? 'no one'
     : formatShortList(
         subjects.map(subject => subjectInWords(subject, home)),
-        identity,
+        unquoted,
       )
 }

@@ -1,5 +1,5 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Change, FixPlan } from '../../yaml/change.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
@@ -19,7 +19,7 @@ export interface ServedAs {
  * What kubectl checks in apiVersion and kind before it sends an object: both are required, and the server must serve them.
  * They are case-sensitive. At most one finding.
  */
-export function headerFindings(object: KubernetesObject, served: ServedAs): Finding[] {
+export function typeHeaderFindings(object: KubernetesObject, served: ServedAs): Finding[] {
   const { apiVersion, kind, implied, path } = object
   if (implied || hasPlaceholder(apiVersion ?? '') || hasPlaceholder(kind ?? '')) return []
   if (kind === undefined || apiVersion === undefined) {
@@ -72,7 +72,9 @@ function nextAfter({ root }: KubernetesObject, key: string): string | undefined 
 }
 
 function unservedHeader(apiVersion: string, kind: string, path: KubernetesObject['path'], served: ServedAs): Finding {
-  const suggestion = served.kinds.includes(kind) ? kind : (nearest(kind, served.kinds) ?? served.kinds[0] ?? kind)
+  const suggestion = served.kinds.includes(kind)
+    ? kind
+    : (findNearestWord(kind, served.kinds) ?? served.kinds[0] ?? kind)
   const wrong = [...(apiVersion === served.apiVersion ? [] : ['apiVersion']), ...(kind === suggestion ? [] : ['kind'])]
   const values: Record<string, string> = { apiVersion: served.apiVersion, kind: suggestion }
   const titles = wrong.map(key => (key === 'kind' ? `kind ${suggestion}` : served.apiVersion))

@@ -1,19 +1,19 @@
 /** What kube-apiserver does with a custom resource, apart from its metadata and the types of its values. */
-import { formatCount, listAnd, listOr, shorten } from '../../base/wording.ts'
+import { formatCount, listAnd, listOr, truncate } from '../../base/wording.ts'
 import type { FieldError } from '../../kubernetes/field-error.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { objectMeta } from '../../objects/object-meta-schema.ts'
 import { type Schema, schemaAt } from '../../objects/schema-terms.ts'
-import { isNothing, readerOf } from '../../objects/struct-reader.ts'
+import { createReader, isUnsetNode } from '../../objects/struct-reader.ts'
 import type { Change, FixPlan } from '../../yaml/change.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { atEntry, atKey, atValue, formatPath, type Path, type Place } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Node, ScalarNode, SequenceNode } from '../../yaml/tree.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { type Finding, MAX_FINDINGS } from '../finding.ts'
-import { rejectionFinding, rejectionOf, replaceValueFixes } from './rejection.ts'
+import { fieldErrorToVerdict, rejectionFinding, replaceValueFixes } from './rejection.ts'
 import { type DecodedObject, toDecodedJson } from './to-decoded-json.ts'
 
 /** A value with its schema. `path` starts at the root of the document. */
@@ -44,7 +44,7 @@ export function constraintFindings(object: KubernetesObject, schema: Schema, rul
     if (node.type !== 'mapping' || !schema.properties) return
     // The server drops fields that are null.
     for (const { key, value } of fieldsOf(node).all)
-      if (!isNothing(deref(value))) visit(value, schemaAt(schema, [key]), [...path, key])
+      if (!isUnsetNode(deref(value))) visit(value, schemaAt(schema, [key]), [...path, key])
   }
   visit(object.root, schema, object.path)
   return findings
@@ -57,7 +57,12 @@ const errorAt = ({ path }: KubernetesObject, type: FieldError['type'], at: Place
 })
 
 /** `reason` follows the path of the part: "must be …". */
-export function rejected(part: Part, type: FieldError['type'], reason: string, fixes: FixPlan[] = []): Finding {
+export function rejectedPartFinding(
+  part: Part,
+  type: FieldError['type'],
+  reason: string,
+  fixes: FixPlan[] = [],
+): Finding {
   const { object, node, path } = part
   const place = node.type === 'scalar' ? atValue : typeof path.at(-1) === 'string' ? atKey : atEntry
   const error = errorAt(object, type, path.length > object.path.length ? place(path) : atKey([...path, 'kind']))
@@ -68,10 +73,10 @@ export function rejected(part: Part, type: FieldError['type'], reason: string, f
 function ownFindings(part: Part, rules: CustomRules): Finding[] {
   const { node } = part
   // Metadata is decoded as for built-in kinds, where a null item is an empty one.
-  if (isNothing(node))
+  if (isUnsetNode(node))
     return part.path[part.object.path.length] === 'metadata'
       ? []
-      : [rejected(part, 'Invalid', 'is empty. Complete it or remove it.')]
+      : [rejectedPartFinding(part, 'Invalid', 'is empty. Complete it or remove it.')]
   if (node.type === 'scalar') return scalarFindings(part, node, rules)
   return node.type === 'sequence' ? listFindings(part, node) : structFindings(part)
 }
@@ -79,22 +84,24 @@ function ownFindings(part: Part, rules: CustomRules): Finding[] {
 function scalarFindings(part: Part, { value, text }: ScalarNode, { synonyms }: CustomRules): Finding[] {
   const { bounds: [min, max] = [-Infinity, Infinity], isEnum } = part.schema['x-constraints'] ?? {}
   if (typeof value === 'number' && (value < min || value > max))
-    return [rejected(part, 'Invalid', `must be from ${min} to ${max}.`)]
+    return [rejectedPartFinding(part, 'Invalid', `must be from ${min} to ${max}.`)]
   if (typeof value === 'string' && [...value].length > max)
-    return [rejected(part, 'TooLong', `has more than ${max} characters. Shorten it.`)]
+    return [rejectedPartFinding(part, 'TooLong', `has more than ${max} characters. Shorten it.`)]
   const words = Object.keys(part.schema['x-values'] ?? {})
   if (!isEnum || words.includes(text)) return []
-  const meant = words.find(word => word === synonyms.get(text.toLowerCase())) ?? nearest(text, words)
+  const meant = words.find(word => word === synonyms.get(text.toLowerCase())) ?? findNearestWord(text, words)
   const fixes = replaceValueFixes(errorAt(part.object, 'NotSupported', atValue(part.path)), meant, words)
-  return [rejected(part, 'NotSupported', `cannot be "${shorten(text, 40)}". Use ${listOr(words)}.`, fixes)]
+  return [rejectedPartFinding(part, 'NotSupported', `cannot be "${truncate(text, 40)}". Use ${listOr(words)}.`, fixes)]
 }
 
 function listFindings(part: Part, { items, open }: SequenceNode): Finding[] {
   if (open) return []
   const { bounds: [min, max] = [0, Infinity], isSet } = part.schema['x-constraints'] ?? {}
-  if (items.length < min) return [rejected(part, 'Invalid', 'is an empty list. Add an entry.')]
+  if (items.length < min) return [rejectedPartFinding(part, 'Invalid', 'is an empty list. Add an entry.')]
   if (items.length > max)
-    return [rejected(part, 'Invalid', `has ${formatCount(items.length)} entries, but can have at most ${max}.`)]
+    return [
+      rejectedPartFinding(part, 'Invalid', `has ${formatCount(items.length)} entries, but can have at most ${max}.`),
+    ]
   if (!isSet) return []
   const nodes = items.map(({ value }) => deref(value))
   const texts = nodes.map(node => (node?.type === 'scalar' && !hasPlaceholder(node.text) ? node.text : undefined))
@@ -102,21 +109,22 @@ function listFindings(part: Part, { items, open }: SequenceNode): Finding[] {
     if (!node || !texts[i] || texts.indexOf(texts[i]) === i) return []
     const path = [...part.path, i]
     const fix: FixPlan = { title: 'Remove the repeated entry', preferred: true, changes: [{ op: 'remove', path }] }
-    return rejected({ ...part, node, path }, 'Duplicate', 'repeats an earlier entry.', [fix])
+    return rejectedPartFinding({ ...part, node, path }, 'Duplicate', 'repeats an earlier entry.', [fix])
   })
 }
 
 function structFindings(part: Part): Finding[] {
   const { node, schema, path } = part
-  const reader = readerOf(node, path)
+  const reader = createReader(node, path)
   if (node.type !== 'mapping' || reader.incomplete() || fieldsOf(node).all.some(({ key }) => hasPlaceholder(key)))
     return []
   const { required = [], isUnion } = schema['x-constraints'] ?? {}
   const fields = Object.keys(schema.properties ?? {})
   const given = fields.filter(key => reader.given(key))
   const quoted = (keys: readonly string[]) => keys.map(key => `"${key}"`)
-  if (isUnion && given.length === 0) return [rejected(part, 'Invalid', `needs ${listOr(quoted(fields))}.`)]
-  if (isUnion && given.length > 1) return [rejected(part, 'Invalid', `can only have one of ${listAnd(quoted(given))}.`)]
+  if (isUnion && given.length === 0) return [rejectedPartFinding(part, 'Invalid', `needs ${listOr(quoted(fields))}.`)]
+  if (isUnion && given.length > 1)
+    return [rejectedPartFinding(part, 'Invalid', `can only have one of ${listAnd(quoted(given))}.`)]
   return required
     .filter(key => !given.includes(key))
     .map(key => {
@@ -125,15 +133,15 @@ function structFindings(part: Part): Finding[] {
         : { op: 'insert', path, key, value: {} }
       const isSelector = schemaAt(schema, [key, 'matchLabels']) !== undefined
       const fixes = isSelector ? [{ title: `Add ${key}: {} (selects all)`, preferred: true, changes: [empty] }] : []
-      const finding = rejected(part, 'Required', `needs "${key}".`, fixes)
-      return { ...finding, apiServer: rejectionOf(errorAt(part.object, 'Required', atKey([...path, key]))) }
+      const finding = rejectedPartFinding(part, 'Required', `needs "${key}".`, fixes)
+      return { ...finding, apiServer: fieldErrorToVerdict(errorAt(part.object, 'Required', atKey([...path, key]))) }
     })
 }
 
 /** An accepted cluster-scoped object as it is stored. Unlike for built-in kinds, empty lists and mappings stay. */
-export function storedCustomResource({ root }: KubernetesObject, schema: Schema): DecodedObject {
+export function toStoredCustomResource({ root }: KubernetesObject, schema: Schema): DecodedObject {
   const { namespace: _, ...metadata } = toDecodedJson(fieldOf(root, 'metadata')?.value, objectMeta) as DecodedObject
-  return { ...(withDefaults(toValue(root), schema) as DecodedObject), metadata }
+  return { ...(withDefaults(nodeToValue(root), schema) as DecodedObject), metadata }
 }
 
 function withDefaults(value: unknown, schema: Schema): unknown {

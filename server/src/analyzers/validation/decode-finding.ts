@@ -6,7 +6,7 @@ import { deref } from '../../yaml/fields.ts'
 import { atValue, formatPath, type Path } from '../../yaml/path.ts'
 import type { Node } from '../../yaml/tree.ts'
 import type { Finding } from '../finding.ts'
-import { converted } from './rename-field.ts'
+import { convertScalar } from './rename-field.ts'
 import type { RequiredType, StructureProblem } from './structure.ts'
 
 const NAMES: Record<RequiredType, string> = {
@@ -25,7 +25,12 @@ type WrongType = Extract<StructureProblem, { type: 'Decode' }>
 /**
  * A value of the wrong type. The server's decoder rejects the whole object, or audit policy file, which is `thing`.
  */
-export function decodeFinding(object: KubernetesObject, problem: WrongType, thing: string, schema?: Schema): Finding {
+export function wrongTypeFinding(
+  object: KubernetesObject,
+  problem: WrongType,
+  thing: string,
+  schema?: Schema,
+): Finding {
   const node = deref(problem.node)
   const path = [...object.path, ...problem.path]
   const where = formatPath(problem.path) || 'the document'
@@ -55,7 +60,7 @@ function describe(node: ReturnType<typeof deref>): string {
 }
 
 function fixesFor(node: Node | undefined, path: Path, wanted: RequiredType): FixPlan[] {
-  const value = converted(node, wanted)
+  const value = convertScalar(node, wanted)
   if (value === undefined) return []
   const title =
     typeof value === 'string'

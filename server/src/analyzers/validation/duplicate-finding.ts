@@ -6,7 +6,7 @@ import type { StructureProblem } from './structure.ts'
 type DuplicateField = Extract<StructureProblem, { type: 'DuplicateField' }>
 
 /** Two equal keys in one mapping; `fatal` if the server rejects them by default. */
-export function duplicateFinding(
+export function duplicateKeyFinding(
   object: KubernetesObject,
   problem: DuplicateField,
   { fatal }: { fatal: boolean },

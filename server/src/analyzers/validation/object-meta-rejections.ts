@@ -1,9 +1,9 @@
-import { shorten } from '../../base/wording.ts'
+import { truncate } from '../../base/wording.ts'
 import { ANNOTATIONS_LIMIT, type ObjectMetaError } from '../../objects/validate-object-meta.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Finding } from '../finding.ts'
 import { rejectionFinding, replaceValueFix } from './rejection.ts'
-import { correctedLabel, labelMessage } from './selector-rejections.ts'
+import { invalidLabelMessage, suggestValidLabel } from './selector-rejections.ts'
 
 const REJECTS = 'kube-apiserver rejects the object'
 
@@ -16,26 +16,26 @@ function messageOf(error: ObjectMetaError, kind: string): string {
     case 'name-missing':
       return `${REJECTS}: it has no name. Add metadata.name.`
     case 'name-invalid':
-      return `${REJECTS}: "${shorten(error.name, 40)}" is not a valid ${kind} name. Use ${error.rule.words}.`
+      return `${REJECTS}: "${truncate(error.name, 40)}" is not a valid ${kind} name. Use ${error.rule.words}.`
     case 'prefix-invalid':
-      return `${REJECTS}: a ${kind} name cannot start with "${shorten(error.prefix, 40)}". Use ${error.rule.words}.`
+      return `${REJECTS}: a ${kind} name cannot start with "${truncate(error.prefix, 40)}". Use ${error.rule.words}.`
     case 'namespace-invalid':
-      return `${REJECTS}: "${shorten(error.namespace, 40)}" is not a valid namespace. Use at most 63 lowercase letters, digits and "-".`
+      return `${REJECTS}: "${truncate(error.namespace, 40)}" is not a valid namespace. Use at most 63 lowercase letters, digits and "-".`
     case 'label-key':
     case 'label-value':
-      return labelMessage(error)
+      return invalidLabelMessage(error)
     case 'annotation-key':
-      return `${REJECTS}: "${shorten(error.key, 40)}" is not a valid annotation key. Use letters, digits, "-", "_" and ".", with an optional domain and "/" in front.`
+      return `${REJECTS}: "${truncate(error.key, 40)}" is not a valid annotation key. Use letters, digits, "-", "_" and ".", with an optional domain and "/" in front.`
     case 'annotations-too-long':
       return `${REJECTS}: the annotations have ${error.bytes} bytes, and at most ${ANNOTATIONS_LIMIT} are allowed.`
     case 'finalizer-unqualified':
-      return `${REJECTS}: "${shorten(error.finalizer, 40)}" is not a valid finalizer. Use a domain, "/" and a name.`
+      return `${REJECTS}: "${truncate(error.finalizer, 40)}" is not a valid finalizer. Use a domain, "/" and a name.`
     case 'finalizers-contradict':
       return `${REJECTS}: the finalizers orphan and foregroundDeletion cannot be combined. Remove one of them.`
     case 'owner-field-missing':
       return `${REJECTS}: the owner has no ${error.field}. Usually the cluster sets owners, not a file.`
     case 'owner-version-invalid':
-      return `${REJECTS}: "${shorten(error.apiVersion, 40)}" is not an API version. Use a group, "/" and a version, or "v1".`
+      return `${REJECTS}: "${truncate(error.apiVersion, 40)}" is not an API version. Use a group, "/" and a version, or "v1".`
     case 'owner-is-event':
       return `${REJECTS}: an Event cannot be an owner.`
     case 'two-controllers':
@@ -62,7 +62,7 @@ function fixesFor(error: ObjectMetaError): FixPlan[] {
         : [renameFix(error, error.namespace, corrected)]
     }
     case 'label-value':
-      return correctedLabel(error.value).map(value => replaceValueFix(error, value, false))
+      return suggestValidLabel(error.value).map(value => replaceValueFix(error, value, false))
     case 'uid-changed':
       return [{ title: 'Remove the uid', preferred: true, changes: [{ op: 'remove', path: error.at.path }] }]
     default:

@@ -18,12 +18,12 @@ export const rejectionFinding = (error: FieldError, message: string, fixes: FixP
   severity: 'error',
   message,
   at: error.at,
-  apiServer: rejectionOf(error),
+  apiServer: fieldErrorToVerdict(error),
   fixes,
 })
 
 /** The server's error. */
-export const rejectionOf = ({ type, path, message }: FieldError): ApiServerVerdict => ({
+export const fieldErrorToVerdict = ({ type, path, message }: FieldError): ApiServerVerdict => ({
   type,
   path,
   stage: 'validation',

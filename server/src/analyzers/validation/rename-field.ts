@@ -6,11 +6,11 @@ import type { Node } from '../../yaml/tree.ts'
 import type { RequiredType } from './structure.ts'
 
 /** The fix that renames a key. It also converts the value if the field requires it. [] if the value does not fit. */
-export function fittingRename(rename: FixPlan, written: Node | undefined, field: Schema | undefined): FixPlan[] {
+export function adaptRenameFix(rename: FixPlan, written: Node | undefined, field: Schema | undefined): FixPlan[] {
   const [change] = rename.changes
   const wanted = field?.type ?? []
   if (!field || change?.op !== 'rename' || wanted.some(type => hasType(written, type))) return [rename]
-  const value = wanted.map(type => (type === 'null' ? undefined : converted(written, type))).find(isGiven)
+  const value = wanted.map(type => (type === 'null' ? undefined : convertScalar(written, type))).find(isGiven)
   return value === undefined ? [] : [{ ...rename, changes: [change, { op: 'set', path: change.path, value }] }]
 }
 
@@ -25,7 +25,7 @@ function hasType(written: Node | undefined, type: SchemaType | 'null'): boolean 
 }
 
 /** A value of another type with the same meaning. */
-export function converted(written: Node | undefined, wanted: RequiredType): Json | undefined {
+export function convertScalar(written: Node | undefined, wanted: RequiredType): Json | undefined {
   const node = deref(written)
   if (node?.type !== 'scalar') return undefined
   if (wanted === 'string') return node.text

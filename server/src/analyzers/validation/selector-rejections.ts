@@ -1,12 +1,12 @@
-import { shorten } from '../../base/wording.ts'
+import { truncate } from '../../base/wording.ts'
 import { isLabelValue } from '../../kubernetes/names.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { OPERATOR_WORDS } from '../../objects/label-selector-schema.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
 import type { SelectorError, SelectorFault } from '../../objects/validate-selector.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Finding } from '../finding.ts'
-import { joined } from '../quoting.ts'
+import { joinShortList } from '../quoting.ts'
 import { rejectionFinding, replaceValueFix } from './rejection.ts'
 
 const REJECTS = 'kube-apiserver rejects the object'
@@ -14,9 +14,9 @@ const OPERATORS = Object.keys(OPERATOR_WORDS)
 
 /** The message for an error in a label selector. */
 export const selectorFinding = (error: SelectorError): Finding =>
-  rejectionFinding(error, `${REJECTS}: ${selectorReason(error)}`, selectorFixes(error))
+  rejectionFinding(error, `${REJECTS}: ${selectorErrorInWords(error)}`, selectorFixes(error))
 
-export function selectorReason(error: SelectorError): string {
+export function selectorErrorInWords(error: SelectorError): string {
   switch (error.fault) {
     case 'label-key':
     case 'label-value':
@@ -24,7 +24,7 @@ export function selectorReason(error: SelectorError): string {
     case 'operator-unknown': {
       const { operator } = error.requirement
       const what = operator === '' ? 'the condition has no operator' : `"${operator}" is not an operator`
-      return `${what}. Use ${joined(OPERATORS, 'or')}.`
+      return `${what}. Use ${joinShortList(OPERATORS, 'or')}.`
     }
     case 'values-missing':
       return `${error.requirement.operator} needs "values". ${instead(error.requirement)}`
@@ -41,20 +41,20 @@ const withValues = ({ operator }: SelectorRequirement): string => (operator === 
 type LabelFault = Extract<SelectorFault, { fault: 'label-key' | 'label-value' }>
 
 /** The message for an invalid label key or value, in an object or a selector. */
-export const labelMessage = (error: LabelFault): string => `${REJECTS}: ${labelReason(error)}`
+export const invalidLabelMessage = (error: LabelFault): string => `${REJECTS}: ${labelReason(error)}`
 
 function labelReason(error: LabelFault): string {
   if (error.fault === 'label-key') {
     if (error.key === '') return `the condition has no key. Add the label to compare.`
-    return `"${shorten(error.key, 30)}" is not a valid label key. Use at most 63 letters, digits, "-", "_" and ".", with an optional domain and "/" in front.`
+    return `"${truncate(error.key, 30)}" is not a valid label key. Use at most 63 letters, digits, "-", "_" and ".", with an optional domain and "/" in front.`
   }
-  return `"${shorten(error.value, 30)}" is not a valid label value. Use at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends.`
+  return `"${truncate(error.value, 30)}" is not a valid label value. Use at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends.`
 }
 
 export function selectorFixes(error: SelectorError): FixPlan[] {
   switch (error.fault) {
     case 'label-value':
-      return correctedLabel(error.value).map(value => replaceValueFix(error, value, false))
+      return suggestValidLabel(error.value).map(value => replaceValueFix(error, value, false))
     case 'operator-unknown':
       return operatorFixes(error.requirement)
     case 'values-missing': {
@@ -78,7 +78,7 @@ function operatorFixes({ operator, path, values }: SelectorRequirement): FixPlan
     const word = values.length > 0 ? 'In' : 'Exists'
     return [{ title: `Add operator: ${word}`, changes: [{ op: 'insert', path, key: 'operator', value: word }] }]
   }
-  const suggestion = SYNONYMS.get(operator) ?? nearest(operator, OPERATORS)
+  const suggestion = SYNONYMS.get(operator) ?? findNearestWord(operator, OPERATORS)
   return suggestion === undefined
     ? OPERATORS.map(word => setOperator(path, word, false))
     : [setOperator(path, suggestion, true)]
@@ -102,7 +102,7 @@ const setOperator = (path: SelectorRequirement['path'], word: string, preferred:
 })
 
 /** "web server" to "web-server", if that is valid. */
-export function correctedLabel(value: string): string[] {
+export function suggestValidLabel(value: string): string[] {
   const corrected = value.replace(/[^-A-Za-z0-9_.]+/g, '-')
   return corrected !== value && isLabelValue(corrected) ? [corrected] : []
 }

@@ -1,8 +1,8 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Schema } from '../../objects/schema-terms.ts'
 import type { Finding } from '../finding.ts'
-import { decodeFinding } from './decode-finding.ts'
-import { duplicateFinding } from './duplicate-finding.ts'
+import { wrongTypeFinding } from './decode-finding.ts'
+import { duplicateKeyFinding } from './duplicate-finding.ts'
 import type { StructureProblem } from './structure.ts'
 import { type FindMisplaced, unknownFieldFinding } from './unknown-field.ts'
 
@@ -19,10 +19,10 @@ export function structureFindings(
 ): Finding[] {
   switch (problem.type) {
     case 'Decode':
-      return [decodeFinding(object, problem, 'object', schema)]
+      return [wrongTypeFinding(object, problem, 'object', schema)]
     case 'UnknownField':
       return [unknownFieldFinding(object, problem, schema, findMisplaced)]
     case 'DuplicateField':
-      return problem.merge === 'first' ? [] : [duplicateFinding(object, problem, { fatal: false })]
+      return problem.merge === 'first' ? [] : [duplicateKeyFinding(object, problem, { fatal: false })]
   }
 }

@@ -1,12 +1,12 @@
 import type { ErrorObject, ValidateFunction } from 'ajv'
 import { type FieldVersions, type Schema, type SchemaType, schemaAt } from '../../objects/schema-terms.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
-import { locatorOf, type NodeLocator } from '../../yaml/locate.ts'
+import { createNodeLocator, type NodeLocator } from '../../yaml/locate.ts'
 import type { Path, Place } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isMergeKey } from '../../yaml/resolve.ts'
 import type { Entry, MappingNode, Node, Span } from '../../yaml/tree.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { MAX_FINDINGS } from '../finding.ts'
 
 /** Problems that the Kubernetes decoder finds before validation. Paths start at the object. */
@@ -27,13 +27,17 @@ export type RequiredType = SchemaType | 'int-or-string' | 'int32' | 'date-time'
  * Wrong types and unknown fields, found by ajv, then duplicate fields. `validate` is compiled from the schema for all
  * versions, and `schema` is the one for this version.
  */
-export function structureProblems(root: MappingNode, validate: ValidateFunction, schema: Schema): StructureProblem[] {
+export function findStructureProblems(
+  root: MappingNode,
+  validate: ValidateFunction,
+  schema: Schema,
+): StructureProblem[] {
   let isDuplicate = false
-  const value = toValue(root, ({ duplicates }) => {
+  const value = nodeToValue(root, ({ duplicates }) => {
     if (duplicates.length > 0) isDuplicate = true
   })
   if (validate(value) && !isDuplicate) return []
-  const locator = locatorOf(root)
+  const locator = createNodeLocator(root)
   const problems = firstOfEach(validate.errors ?? []).flatMap(error => fromAjv(error, value, schema, locator))
   return isDuplicate ? [...problems, ...duplicates(root)] : problems
 }
@@ -49,7 +53,7 @@ function firstOfEach(errors: readonly ErrorObject[]): readonly ErrorObject[] {
 }
 
 /** false inside a value of the wrong type, for which only the wrong type is reported. */
-export function outsideOf(
+export function createDecodableFilter(
   structure: readonly StructureProblem[],
   { path }: { path: Path },
 ): (finding: { at: Place }) => boolean {

@@ -1,5 +1,5 @@
 import { memoize } from '../../base/memoize.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type FieldVersions, type Schema, schemaAt } from '../../objects/schema-terms.ts'
 import type { FixPlan } from '../../yaml/change.ts'
@@ -7,7 +7,7 @@ import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atKey, formatPath, type Path } from '../../yaml/path.ts'
 import type { Finding } from '../finding.ts'
-import { fittingRename } from './rename-field.ts'
+import { adaptRenameFix } from './rename-field.ts'
 import type { StructureProblem } from './structure.ts'
 
 type UnknownField = Extract<StructureProblem, { type: 'UnknownField' }>
@@ -43,7 +43,7 @@ export function unknownFieldFinding(
   const written = nodeAt(object.root, path)
   const fixes = intended.flatMap(fix => {
     const [change] = fix.changes
-    return change?.op === 'rename' ? fittingRename(fix, written, schemaAt(schema, [...parent, change.to])) : [fix]
+    return change?.op === 'rename' ? adaptRenameFix(fix, written, schemaAt(schema, [...parent, change.to])) : [fix]
   })
   const unknown = parent.length === 0 ? `unknown field "${key}"` : `${formatPath(parent)} has no field "${key}"`
   return {
@@ -101,7 +101,7 @@ const fieldsFinder = (_: KubernetesObject) => memoize(fieldsOf)
 function likelyField(object: KubernetesObject, path: Path, schema: Schema | undefined): Misplaced {
   const parent = path.slice(0, -1)
   const fields = Object.keys(schemaAt(schema, parent)?.properties ?? {})
-  const suggestion = nearest(String(path.at(-1)), fields)
+  const suggestion = findNearestWord(String(path.at(-1)), fields)
   if (suggestion === undefined) {
     const few = fields.length > 0 && fields.length <= 5
     return { advice: few ? `Its fields: ${fields.join(', ')}.` : '', fixes: [] }

@@ -2,10 +2,16 @@
 import { relative } from 'node:path'
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff'
 import type { Allowance } from '../../api/allow.ts'
-import { withSlashes } from '../../node/files/configuration.ts'
+import { withForwardSlashes } from '../../node/files/configuration.ts'
 import { BYTE_ORDER_MARK } from '../../node/files/decode.ts'
-import { comment, objectsToApply, section, sideEffectsComment, titleComment } from '../../output/edit-comments.ts'
-import { paintFor } from '../color.ts'
+import {
+  formatCommentLine,
+  formatCommentSection,
+  formatEditTitleComment,
+  formatObjectsToApply,
+  formatSideEffectsComment,
+} from '../../output/edit-comments.ts'
+import { createPaint } from '../color.ts'
 import type { Terminal } from '../terminal.ts'
 import type { TextFile } from '../text-file.ts'
 
@@ -22,20 +28,20 @@ export function formatAllowance(
   changes: readonly FileChange[],
   { cwd, color }: Terminal,
 ): string {
-  if (isAllowed) return ['Already allowed. No edit is needed.', ...notes].map(comment).join('')
-  const paint = paintFor(color)
+  if (isAllowed) return ['Already allowed. No edit is needed.', ...notes].map(formatCommentLine).join('')
+  const paint = createPaint(color)
   const patch = changes
     .map(change => patchOf(change, cwd))
     .join('')
     .replace(/^[-+].*/gm, line => paint.result(line.startsWith('+') ? 'match' : 'no-match', line))
   return [
-    ...(best ? [titleComment(best) + patch, objectsToApply(best), sideEffectsComment(best)] : []),
-    [...advice, ...notes].map(comment).join(''),
-    section(
+    ...(best ? [formatEditTitleComment(best) + patch, formatObjectsToApply(best), formatSideEffectsComment(best)] : []),
+    [...advice, ...notes].map(formatCommentLine).join(''),
+    formatCommentSection(
       'Other edits:',
       others.map(({ title }) => title),
     ),
-    section(
+    formatCommentSection(
       'No edit allows:',
       remaining.flatMap(({ request, reason }) => [request, `  ${reason}`]),
     ),
@@ -45,7 +51,7 @@ export function formatAllowance(
 }
 
 function patchOf({ file, text }: FileChange, cwd: string): string {
-  const name = file.path === undefined ? file.uri : withSlashes(relative(cwd, file.path))
+  const name = file.path === undefined ? file.uri : withForwardSlashes(relative(cwd, file.path))
   const mark = file.byteOrderMark ? BYTE_ORDER_MARK : ''
   const before = file.isNew ? '/dev/null' : `a/${name}`
   const options = { context: 3, headerOptions: FILE_HEADERS_ONLY }

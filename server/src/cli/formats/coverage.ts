@@ -1,24 +1,24 @@
-import { decidingRuleInWords, levelInWords } from '../../analyzers/recordings.ts'
+import { decidingRuleInWords, recordedLevelInWords } from '../../analyzers/recordings.ts'
 import type { Coverage } from '../../api/coverage.ts'
-import { printable } from '../../base/printable.ts'
-import { coverageGroups } from '../../features/query/coverage-rows.ts'
-import { type LogWords, logInWords } from '../../node/audit-log/words.ts'
-import { type Paint, paintFor } from '../color.ts'
+import { toPrintableLine } from '../../base/printable.ts'
+import { groupCoverageRows } from '../../features/query/coverage-rows.ts'
+import { type LogWords, logCoverageInWords } from '../../node/audit-log/words.ts'
+import { createPaint, type Paint } from '../color.ts'
 import type { View } from '../report.ts'
 
 export const COVERAGE_FORMATS = ['text', 'markdown', 'json'] as const
 
 export function formatCoverage(coverage: Coverage, format: (typeof COVERAGE_FORMATS)[number], view: View): string {
   if (format === 'json') return `${JSON.stringify(coverage)}\n`
-  return format === 'markdown' ? markdown(coverage) : text(coverage, paintFor(view.color))
+  return format === 'markdown' ? markdown(coverage) : text(coverage, createPaint(view.color))
 }
 
 function text(coverage: Coverage, paint: Paint): string {
   const { operations } = coverage
   const width = Math.max(...operations.map(({ title }) => title.length))
-  const groups = coverageGroups(coverage).map(([group, groupRows]) => {
+  const groups = groupCoverageRows(coverage).map(([group, groupRows]) => {
     const rows = groupRows.map(row => {
-      const level = levelInWords(row).padEnd(15)
+      const level = recordedLevelInWords(row).padEnd(15)
       const shown = row.level === 'None' ? paint.result('no-match', level) : level
       return `  ${row.title.padEnd(width)}  ${shown}  ${decidingRuleInWords(row).padEnd(8)}  ${paint.dim(row.request)}`.trimEnd()
     })
@@ -28,11 +28,11 @@ function text(coverage: Coverage, paint: Paint): string {
 }
 
 function markdown(coverage: Coverage): string {
-  const rows = coverageGroups(coverage).flatMap(([group, groupRows]) => [
+  const rows = groupCoverageRows(coverage).flatMap(([group, groupRows]) => [
     `| **${group}** | | | |`,
     ...groupRows.map(row => {
       const request = row.request === '' ? '' : `\`${row.request}\``
-      return `| ${row.title.replaceAll('|', '\\|')} | ${levelInWords(row)} | ${decidingRuleInWords(row)} | ${request} |`
+      return `| ${row.title.replaceAll('|', '\\|')} | ${recordedLevelInWords(row)} | ${decidingRuleInWords(row)} | ${request} |`
     }),
   ])
   const table = ['| operation | logged | by | for example |', '| --- | --- | --- | --- |', ...rows, ''].join('\n')
@@ -41,23 +41,25 @@ function markdown(coverage: Coverage): string {
 
 function logAsText({ log }: Coverage, paint: Paint): string[] {
   if (!log) return []
-  const logWords = logInWords(log)
+  const logWords = logCoverageInWords(log)
   if (log.events === 0) return [`${paint.bold(logWords.title)}\n`, ...notesOn(logWords)]
   const rows = [{ share: 'share', size: 'size', events: 'events', what: 'rule', level: 'level' }, ...logWords.rows]
   const widthOf = (column: 'size' | 'events') => Math.max(...rows.map(row => row[column].length))
   const table = rows.map(({ share, size, events, what, level }) => {
     const amounts = `  ${share.padStart(6)}  ${size.padStart(widthOf('size'))}  ${events.padStart(widthOf('events'))}`
-    return level === '' ? paint.dim(`${amounts}    ${printable(what)}`) : `${amounts}  ${what.padEnd(8)}  ${level}`
+    return level === ''
+      ? paint.dim(`${amounts}    ${toPrintableLine(what)}`)
+      : `${amounts}  ${what.padEnd(8)}  ${level}`
   })
   return [`${[paint.bold(logWords.title), ...table].join('\n')}\n`, ...notesOn(logWords)]
 }
 
 function logAsMarkdown({ log }: Coverage): string[] {
   if (!log) return []
-  const logWords = logInWords(log)
+  const logWords = logCoverageInWords(log)
   if (log.events === 0) return [`${logWords.title}\n`, ...notesOn(logWords)]
   const cells = logWords.rows.map(({ share, size, events, what, level }) => {
-    const shown = level === '' ? `\`${printable(what)}\`` : `**${what}** (${level})`
+    const shown = level === '' ? `\`${toPrintableLine(what)}\`` : `**${what}** (${level})`
     return `| ${shown.replaceAll('|', '\\|')} | ${share} | ${size} | ${events} |`
   })
   const table = [

@@ -1,5 +1,5 @@
 import type { Range } from '../../api/text.ts'
-import { printable } from '../../base/printable.ts'
+import { toPrintableLine } from '../../base/printable.ts'
 
 /** A line of a file as a terminal shows it, and the carets below it. */
 export interface Excerpt {
@@ -14,7 +14,7 @@ const SHOWN = 160
 export const splitLines = (text: string): string[] => text.split(LINE_BREAK)
 
 /** The range's first line; for a very long line, the part around the start. */
-export function excerptOf(lines: readonly string[], { start, end }: Range): Excerpt {
+export function extractExcerpt(lines: readonly string[], { start, end }: Range): Excerpt {
   const line = lines[start.line] ?? ''
   const last = end.line === start.line ? end.character : line.trimEnd().length
   const from = start.character > SHOWN_BEFORE ? start.character - SHOWN_BEFORE : 0
@@ -38,7 +38,7 @@ function cellsOf(text: string): { text: string; width: number } {
   let shown = ''
   let width = 0
   for (const char of text) {
-    const cell = char === '\t' ? '  ' : printable(char)
+    const cell = char === '\t' ? '  ' : toPrintableLine(char)
     shown += cell
     width += NO_WIDTH.test(cell) ? 0 : WIDE.test(cell) ? 2 : cell.length === 2 && char === '\t' ? 2 : 1
   }

@@ -4,7 +4,7 @@ import type { CheckReport, View } from '../report.ts'
 const COMMAND: Record<Severity, string> = { error: 'error', warning: 'warning', information: 'notice', hint: 'notice' }
 
 /** Workflow commands of GitHub Actions: annotations next to the changed lines. */
-export function github({ problems }: CheckReport, { nameObject }: View = { color: false }): string {
+export function formatGithubReport({ problems }: CheckReport, { nameObject }: View = { color: false }): string {
   return problems.map(problem => `${workflowCommand(problem, nameObject?.(problem.uri, problem.range))}\n`).join('')
 }
 

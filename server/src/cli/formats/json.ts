@@ -9,7 +9,7 @@ interface Placed {
 }
 
 /** In a running cluster, a place has the name of its `object` instead of a range, and a fix has no edits. */
-export function jsonText(value: unknown, { nameObject }: Pick<View, 'nameObject'>, indent?: number): string {
+export function formatJsonOutput(value: unknown, { nameObject }: Pick<View, 'nameObject'>, indent?: number): string {
   const named = (_: string, property: Placed | null | undefined) => {
     if (Array.isArray(property?.edits))
       return { ...property, edits: property.edits.filter(({ uri }) => !nameObject?.(uri)) }

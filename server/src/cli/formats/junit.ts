@@ -5,7 +5,7 @@ import type { CheckReport, View } from '../report.ts'
  * JUnit XML: a suite for each file, and a case for each problem. Errors are failures. Other problems are the output of
  * a passing case, in line with the exit status. A file without problems has one passing case.
  */
-export function junit({ problems, files }: CheckReport, view: View = { color: false }): string {
+export function formatJunitReport({ problems, files }: CheckReport, view: View = { color: false }): string {
   const suites = [...new Set([...files, ...problems.map(({ uri }) => uri)])]
   const byFile = new Map(suites.map(uri => [uri, [] as Problem[]]))
   for (const problem of problems) byFile.get(problem.uri)?.push(problem)

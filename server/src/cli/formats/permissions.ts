@@ -1,8 +1,8 @@
 import {
-  bindingInWords,
-  dependsOnLines,
-  deploymentLines,
-  holderName,
+  formatBindingVia,
+  formatDependsOnLines,
+  formatDeploymentLines,
+  formatHolderName,
   namespaceInWords,
   sourceInWords,
 } from '../../api/answer-notes.ts'
@@ -10,48 +10,52 @@ import type { Holder, Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { printable } from '../../base/printable.ts'
+import { toPrintableLine } from '../../base/printable.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
-import { requestTitle } from '../../request/format-request.ts'
+import { formatRequestTitle } from '../../request/format-request.ts'
 import { ANY_NAMESPACE } from '../../request/normalize.ts'
-import { type Paint, paintFor } from '../color.ts'
+import { createPaint, type Paint } from '../color.ts'
 import type { View } from '../report.ts'
 
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */
-export function permissionsText(
+export function formatPermissionsText(
   { user, groups, permissions, ...notes }: Permissions,
   { color, nameObject }: View,
 ): string {
-  const paint = paintFor(color)
+  const paint = createPaint(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, by, actions, ...place }) => ({
-    cells: [namespaceInWords(namespace), words, bindingInWords(place)],
+    cells: [namespaceInWords(namespace), words, formatBindingVia(place)],
     where: `${countRuleFromOne(by)}  ${formatLocation(place, nameObject)}`,
     dangers: [...new Set(actions.flatMap(({ danger }) => danger ?? []))],
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
   const none = rows.length === 0 ? [`no ${certain}permissions in ${sourceInWords(notes)}`] : table(rows, paint)
-  return lines([paint.bold(printable(who)), ...none, ...noteLines(notes, paint)])
+  return lines([paint.bold(toPrintableLine(who)), ...none, ...noteLines(notes, paint)])
 }
 
 /** Who can send a request: each subject once, with a line for each of its bindings. */
-export function holdersText({ holders, byOtherVerbs, ...notes }: Holders, request: ApiRequest, view: View): string {
-  const paint = paintFor(view.color)
+export function formatHoldersText(
+  { holders, byOtherVerbs, ...notes }: Holders,
+  request: ApiRequest,
+  view: View,
+): string {
+  const paint = createPaint(view.color)
   const { user, groups, ...asked } = request
   const rowOf = (holder: Holder, index: number) => ({
     cells: [
-      index === 0 ? holderName(holder) : '',
+      index === 0 ? formatHolderName(holder) : '',
       ...(holder.verb ? [holder.verb] : []),
       ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(holder.grantedIn)] : []),
       countRuleFromOne(holder.by),
-      bindingInWords(holder),
+      formatBindingVia(holder),
     ],
     where: formatLocation(holder, view.nameObject),
   })
   const rowsOf = (listedHolders: Holder[]) =>
-    [...groupBy(listedHolders, holderName).values()].flatMap(subjectHolders => subjectHolders.map(rowOf))
+    [...groupBy(listedHolders, formatHolderName).values()].flatMap(subjectHolders => subjectHolders.map(rowOf))
   return lines([
-    paint.bold(printable(grantTitle(asked))),
+    paint.bold(toPrintableLine(grantTitle(asked))),
     ...(holders.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : table(rowsOf(holders), paint)),
     ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...table(rowsOf(byOtherVerbs), paint)] : []),
     ...noteLines(notes, paint),
@@ -59,14 +63,14 @@ export function holdersText({ holders, byOtherVerbs, ...notes }: Holders, reques
 }
 
 const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
-  ...dependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${printable(line)}`),
-  ...(byDefault.length === 0 ? [] : [printable(`In every cluster: ${byDefault.join('; ')}`)]),
-  ...deploymentLines(about).map(line => paint.dim(printable(line))),
+  ...formatDependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${toPrintableLine(line)}`),
+  ...(byDefault.length === 0 ? [] : [toPrintableLine(`In every cluster: ${byDefault.join('; ')}`)]),
+  ...formatDeploymentLines(about).map(line => paint.dim(toPrintableLine(line))),
 ]
 
 /** Without the user, who is ignored. */
 const grantTitle = (asked: Omit<ApiRequest, 'user' | 'groups'>): string =>
-  requestTitle({ ...asked, user: '' }).split(' · ')[0] ?? ''
+  formatRequestTitle({ ...asked, user: '' }).split(' · ')[0] ?? ''
 
 interface TableRow {
   cells: string[]
@@ -77,9 +81,9 @@ interface TableRow {
 function table(rows: readonly TableRow[], paint: Paint): string[] {
   const widths = (rows[0]?.cells ?? []).map((_, i) => Math.max(...rows.map(({ cells }) => (cells[i] ?? '').length)))
   return rows.flatMap(({ cells, where, dangers = [] }) => {
-    const padded = cells.map((cell, i) => printable(cell).padEnd(widths[i] ?? 0))
-    const marks = dangers.map(danger => paint.severity('error', `  ! can ${printable(danger)}`))
-    return [`${padded.join('  ')}  ${paint.dim(printable(where))}`, ...marks]
+    const padded = cells.map((cell, i) => toPrintableLine(cell).padEnd(widths[i] ?? 0))
+    const marks = dangers.map(danger => paint.severity('error', `  ! can ${toPrintableLine(danger)}`))
+    return [`${padded.join('  ')}  ${paint.dim(toPrintableLine(where))}`, ...marks]
   })
 }
 

@@ -4,10 +4,10 @@ import { pathToFileURL } from 'node:url'
 import type { Fix, Problem, Severity } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
 import { rulePages } from '../../rules/index.ts'
-import { ruleMarkdown } from '../../rules/markdown.ts'
-import { docsPage, type RulePage } from '../../rules/rule-page.ts'
+import { formatRuleMarkdown } from '../../rules/markdown.ts'
+import { type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
 import { STDIN_URI } from '../files.ts'
-import { type CheckReport, isFailure, pathInObject, type View } from '../report.ts'
+import { type CheckReport, isFailedReport, pathInObject, type View } from '../report.ts'
 import { VERSION } from '../version.ts'
 import { splitLines } from './excerpt.ts'
 
@@ -21,7 +21,7 @@ const LEVEL: Record<Severity, 'error' | 'warning' | 'note'> = {
 }
 
 /** SARIF 2.1.0, for code scanning. */
-export function sarif(report: CheckReport, view: View = { color: false }): string {
+export function formatSarifReport(report: CheckReport, view: View = { color: false }): string {
   const index = new Map(rulePages.map(({ id }, i) => [id, i]))
   const fingerprints = fingerprintsOf(report, view)
   const run = {
@@ -30,7 +30,7 @@ export function sarif(report: CheckReport, view: View = { color: false }): strin
     },
     columnKind: 'utf16CodeUnits',
     invocations: [
-      { executionSuccessful: !report.hasFailed, exitCode: report.hasFailed ? 2 : isFailure(report) ? 1 : 0 },
+      { executionSuccessful: !report.hasFailed, exitCode: report.hasFailed ? 2 : isFailedReport(report) ? 1 : 0 },
     ],
     artifacts: report.files.filter(uri => !view.nameObject?.(uri)).map(uri => ({ location: { uri: sarifUri(uri) } })),
     results: report.problems.map((problem, i) => ({
@@ -49,9 +49,9 @@ function descriptor(rule: RulePage) {
     id: rule.id,
     shortDescription: { text: rule.docs.finds },
     fullDescription: { text: `${rule.docs.finds} ${rule.docs.why}` },
-    help: { text: `${rule.docs.finds}\n\n${rule.docs.why}`, markdown: ruleMarkdown(rule) },
+    help: { text: `${rule.docs.finds}\n\n${rule.docs.why}`, markdown: formatRuleMarkdown(rule) },
     defaultConfiguration: { level: LEVEL[rule.severity] },
-    properties: { docs: docsPage(rule.id), tags: [rule.id.split('/', 1)[0]] },
+    properties: { docs: ruleDocsPath(rule.id), tags: [rule.id.split('/', 1)[0]] },
   }
 }
 

@@ -1,11 +1,11 @@
 import { isCollection, isScalar } from 'yaml'
 import type { ServedObject } from '../../api/served-object.ts'
 import { collapsePlaceholders, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { createDocument, printDocument } from '../../yaml/print.ts'
+import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
 
 /** The object as YAML, with a comment at each difference from the file. */
-export function servedYaml({ object, differences }: ServedObject): string {
-  const document = createDocument(object)
+export function formatServedYaml({ object, differences }: ServedObject): string {
+  const document = createPrintableDocument(object)
   for (const { path, change, reason } of differences) {
     const isRemoved = change === 'removed'
     const node = document.getIn(isRemoved ? path.slice(0, -1) : path, true)

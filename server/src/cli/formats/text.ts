@@ -2,22 +2,22 @@ import type { Problem, RelatedPlace } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
-import { printable } from '../../base/printable.ts'
+import { toPrintableLine } from '../../base/printable.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
-import { type Paint, paintFor } from '../color.ts'
-import { type CheckReport, isFailure, type NameObject, riskOf, SEVERITIES, type View } from '../report.ts'
-import { excerptOf, splitLines } from './excerpt.ts'
+import { createPaint, type Paint } from '../color.ts'
+import { type CheckReport, isFailedReport, type NameObject, riskOfFixes, SEVERITIES, type View } from '../report.ts'
+import { extractExcerpt, splitLines } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
-export function text(report: CheckReport, { color, nameObject }: View): string {
-  const paint = paintFor(color)
+export function formatTextReport(report: CheckReport, { color, nameObject }: View): string {
+  const paint = createPaint(color)
   const { problems, texts, minor = [] } = report
-  const blocks = problemBlocks(problems, texts, paint, nameObject)
+  const blocks = formatProblemBlocks(problems, texts, paint, nameObject)
   const least = SEVERITIES.findLast(level => minor.some(({ severity }) => severity === level))
   const hasFiles = report.writable.size + report.notUtf8.size > 0
   const advice = [
     ...(least ? [`Not shown: ${bySeverity(minor).join(', ')}. List them with --severity ${least}.`] : []),
-    ...(isFailure(report) && hasFiles
+    ...(isFailedReport(report) && hasFiles
       ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
       : []),
   ]
@@ -31,10 +31,10 @@ const bySeverity = (problems: readonly Problem[]): string[] =>
   })
 
 /** Only the blocks, separated by empty lines; `texts` by URI. A repeated message has no excerpt and no fix. */
-export function problemBlocks(
+export function formatProblemBlocks(
   problems: readonly Problem[],
   texts: ReadonlyMap<string, string>,
-  paint: Paint = paintFor(false),
+  paint: Paint = createPaint(false),
   nameObject?: NameObject,
 ): string {
   const linesOf = memoize((uri: string) => splitLines(texts.get(uri) ?? ''))
@@ -58,8 +58,8 @@ const repeat = (problem: Problem, paint: Paint, nameObject?: NameObject): string
   ].join('\n')
 
 function headline({ severity, message, rule, range, uri }: Problem, paint: Paint, nameObject?: NameObject): string {
-  const place = paint.bold(`${printable(nameObject?.(uri, range) ?? `${uri}:${position(range)}`)}:`)
-  return `${place} ${paint.severity(severity, severity)}: ${printable(message)} ${paint.dim(`[${rule}]`)}`
+  const place = paint.bold(`${toPrintableLine(nameObject?.(uri, range) ?? `${uri}:${position(range)}`)}:`)
+  return `${place} ${paint.severity(severity, severity)}: ${toPrintableLine(message)} ${paint.dim(`[${rule}]`)}`
 }
 
 function block(problem: Problem, lines: readonly string[], paint: Paint, nameObject?: NameObject): string {
@@ -67,13 +67,13 @@ function block(problem: Problem, lines: readonly string[], paint: Paint, nameObj
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0]
   const number = nameObject?.(problem.uri) ? '' : String(range.start.line + 1)
   const margin = ' '.repeat(number.length)
-  const { line, carets } = excerptOf(lines, range)
+  const { line, carets } = extractExcerpt(lines, range)
   const bar = paint.dim('|')
   return [
     headline(problem, paint, nameObject),
     `  ${paint.dim(number)} ${bar} ${line}`,
     `  ${margin} ${bar} ${paint.severity(severity, carets)}`,
-    ...[...notes(problem, nameObject), ...(fix ? [`fix: ${printable(fix.title)}`] : [])].map(
+    ...[...notes(problem, nameObject), ...(fix ? [`fix: ${toPrintableLine(fix.title)}`] : [])].map(
       note => `  ${margin} ${paint.dim('=')} ${note}`,
     ),
     '',
@@ -89,7 +89,7 @@ function notes({ versions, related = [], uri }: Problem, nameObject?: NameObject
 
 function relatedNote(place: RelatedPlace, uri: string, nameObject?: NameObject): string {
   const where = place.uri === uri ? `line ${place.range.start.line + 1}` : `${place.uri}:${position(place.range)}`
-  return `${printable(nameObject?.(place.uri, place.range) ?? where)}: ${printable(place.message)}`
+  return `${toPrintableLine(nameObject?.(place.uri, place.range) ?? where)}: ${toPrintableLine(place.message)}`
 }
 
 const position = ({ start }: Range): string => `${start.line + 1}:${start.character + 1}`
@@ -121,7 +121,7 @@ function totals(
 
 function fixNote(problems: readonly Problem[]): string {
   const safe = problems.filter(({ fixes }) => fixes.some(fix => fix.safe)).length
-  const unsafe = problems.filter(({ fixes }) => riskOf(fixes) !== undefined).length
+  const unsafe = problems.filter(({ fixes }) => riskOfFixes(fixes) !== undefined).length
   if (safe === 0) return unsafe === 0 ? '' : ` --fix --unsafe fixes ${unsafe}.`
   return unsafe === 0 ? ` --fix fixes ${safe}.` : ` --fix fixes ${safe}, --fix --unsafe ${safe + unsafe}.`
 }

@@ -7,16 +7,16 @@ import type { Allowance, AllowEdit, AllowOptions } from '../../api/allow.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
-import { requestTitle } from '../../request/format-request.ts'
-import { renewBudget, type Snapshot, snapshotFor } from '../../workspace/snapshot.ts'
-import { readInput } from '../query/explain.ts'
-import { firstAttempt, type ProvedAttempt } from './attempt.ts'
+import { formatRequestTitle } from '../../request/format-request.ts'
+import { renewBudget, type Snapshot, snapshotForDeployment } from '../../workspace/snapshot.ts'
+import { readRequestInput } from '../query/explain.ts'
+import { createFirstAttempt, type ProvedAttempt } from './attempt.ts'
 import { describeEdit } from './describe.ts'
 import { logLess, NOT_DENIED, wasAuthorized } from './log-less.ts'
-import { adviseAfterEdit, assumptionsFor } from './notes.ts'
-import { createOriginFinder, whyRefused } from './pasted-text.ts'
+import { adviseAfterEdit, listAssumptions } from './notes.ts'
+import { createOriginFinder, explainRefusal } from './pasted-text.ts'
 import { type Copy, findDenyingCopies, groupIntoQuestions, type Question } from './question.ts'
-import { type Search, sizeOf } from './remove-obstacle.ts'
+import { countOpenings, type Search } from './remove-obstacle.ts'
 import { searchEdits, verdictUnlessAllowed } from './search.ts'
 
 interface AllowSettings extends AllowOptions {
@@ -29,7 +29,7 @@ export function* allowRequests(
   given: Snapshot,
   { isLog = false, ...options }: AllowSettings,
 ): Task<Allowance> {
-  const snapshot = snapshotFor(given, options)
+  const snapshot = snapshotForDeployment(given, options)
   const needed = requests.filter(request => !('verb' in request && request.isOptional))
   const distinct = distinctBy(needed, request => JSON.stringify(request))
   const [first] = distinct
@@ -39,14 +39,14 @@ export function* allowRequests(
   const accepted: Request[] = []
   const refused: Allowance['remaining'] = []
   for (const request of distinct) {
-    const reason = wasAuthorized(request) ? NOT_DENIED : whyRefused(request, originOf(request))
+    const reason = wasAuthorized(request) ? NOT_DENIED : explainRefusal(request, originOf(request))
     const isHarmless =
       reason === undefined || (yield* verdictUnlessAllowed(request, snapshot, false, options)) === undefined
     if (isHarmless) accepted.push(request)
-    else refused.push({ request: requestTitle(request), reason })
+    else refused.push({ request: formatRequestTitle(request), reason })
   }
   const isPasted = accepted.some(request => originOf(request) !== 'typed')
-  const allowance = yield* findEdits(accepted, { start: firstAttempt(snapshot), options, isPasted })
+  const allowance = yield* findEdits(accepted, { start: createFirstAttempt(snapshot), options, isPasted })
   if (refused.length === 0) return allowance
   return { ...allowance, isAllowed: false, remaining: [...refused, ...allowance.remaining] }
 }
@@ -56,12 +56,12 @@ function* findEdits(requests: readonly Request[], common: Omit<Search, 'question
   const [questions = [], ...forOtherCopies] = yield* questionsForEachCopy(requests, start.snapshot, options)
   const search = { ...common, questions }
   const { attempts, denied } = yield* searchEdits(search)
-  const remaining = Array.from(denied, ([request, reason]) => ({ request: requestTitle(request), reason }))
+  const remaining = Array.from(denied, ([request, reason]) => ({ request: formatRequestTitle(request), reason }))
   const [best] = attempts
   if (!best && remaining.length > 0) return { edits: [], isAllowed: false, remaining }
 
   const samples = best ? questions.map(question => question.requests[0]) : requests
-  const notes = yield* assumptionsFor(samples, start.snapshot, options)
+  const notes = yield* listAssumptions(samples, start.snapshot, options)
   const withoutEdits = { edits: [], isAllowed: !best, ...(notes.length > 0 && { notes }), remaining }
   if (!best) return withoutEdits
 
@@ -115,8 +115,8 @@ function* withExactSecond(attempts: readonly ProvedAttempt[], search: Search): T
   if (!best || search.options.exact || !best.remedies.some(({ isUsual }) => isUsual)) return [...attempts]
   const exactSearch = { ...search, options: { ...search.options, exact: true } }
   const alternatives = rest.length > 0 ? rest : (yield* searchEdits(exactSearch)).attempts
-  const [least] = alternatives.toSorted((a, b) => sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens))
-  const isWorthIt = least && sizeOf(least.alsoOpens) < sizeOf(best.alsoOpens)
+  const [least] = alternatives.toSorted((a, b) => countOpenings(a.alsoOpens) - countOpenings(b.alsoOpens))
+  const isWorthIt = least && countOpenings(least.alsoOpens) < countOpenings(best.alsoOpens)
   return [...new Set([best, ...(isWorthIt ? [least] : []), ...rest])]
 }
 
@@ -126,7 +126,7 @@ export function allowInputs(
   snapshot: Snapshot,
   options: AllowOptions,
 ): Allowance {
-  const parsed = inputs.map(input => readInput(input, snapshot, options))
+  const parsed = inputs.map(input => readRequestInput(input, snapshot, options))
   const [problem] = parsed.flatMap(result => ('problem' in result ? result.problem : []))
   if (problem) return { edits: [], isAllowed: false, remaining: [], problem }
   const requests = parsed.flatMap(result => ('requests' in result ? result.requests : []))

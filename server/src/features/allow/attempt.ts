@@ -7,13 +7,13 @@ import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
-import { createDocument, printDocument } from '../../yaml/print.ts'
-import { type ClusterPair, clusterPairs } from '../diff/cluster-pairs.ts'
+import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
+import { type ClusterPair, pairClusters } from '../diff/cluster-pairs.ts'
 import { diffClusters, joinDiffs } from '../diff/diff.ts'
-import { textsAfter } from './file-edit.ts'
+import { applyFileEdits } from './file-edit.ts'
 import type { Placement } from './files.ts'
-import { withoutUnknown } from './new-objects.ts'
-import { findCluster, type Question } from './question.ts'
+import { withoutUnknownValues } from './new-objects.ts'
+import { findAskedCluster, type Question } from './question.ts'
 
 export interface AppliedRemedy extends Remedy {
   /** The user or the source of the requests that it is for. */
@@ -38,7 +38,7 @@ export interface ProvedAttempt extends Attempt {
   alsoOpens: Diff
 }
 
-export const firstAttempt = (snapshot: Snapshot): ProvedAttempt => ({
+export const createFirstAttempt = (snapshot: Snapshot): ProvedAttempt => ({
   snapshot,
   texts: new Map(),
   printed: [],
@@ -50,7 +50,7 @@ export const firstAttempt = (snapshot: Snapshot): ProvedAttempt => ({
 
 export function withFileEdits(attempt: Attempt, remedy: AppliedRemedy, { edits, isInBase }: Placement): Attempt {
   const { snapshot } = attempt
-  const texts = textsAfter(edits, snapshot)
+  const texts = applyFileEdits(edits, snapshot)
   const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
   return {
     ...attempt,
@@ -65,7 +65,7 @@ export function withFileEdits(attempt: Attempt, remedy: AppliedRemedy, { edits, 
 /** The remedy only has new objects. */
 export function withPrintedObjects(attempt: Attempt, remedy: AppliedRemedy): Attempt {
   const values = remedy.edits.flatMap(edit => ('values' in edit ? edit.values : []))
-  const printed = values.map(value => printDocument(createDocument(withoutUnknown(value)), {}))
+  const printed = values.map(value => printDocument(createPrintableDocument(withoutUnknownValues(value)), {}))
   return {
     ...attempt,
     printed: [...attempt.printed, ...printed],
@@ -78,7 +78,7 @@ export function withPrintedObjects(attempt: Attempt, remedy: AppliedRemedy): Att
 const linesIn = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0
 
 /** What changes apart from the requests: in the clusters that they are about, and in all other deployments. */
-export function* sideEffects(
+export function* findSideEffects(
   before: Attempt,
   after: Attempt,
   questions: readonly Question[],
@@ -89,7 +89,7 @@ export function* sideEffects(
   const settings = { ...options, deployment: undefined, openFile: undefined }
   const askedPaths = new Set(asked.flatMap(pair => pair.after.map(({ path }) => path)))
   const except = questions.flatMap(({ requests }) => requests)
-  const otherPairs = (yield* clusterPairs(snapshots, settings)).filter(pair =>
+  const otherPairs = (yield* pairClusters(snapshots, settings)).filter(pair =>
     pair.after.some(({ path }) => !askedPaths.has(path)),
   )
   const inOthers = yield* diffClusters(
@@ -120,8 +120,8 @@ export function* sideEffects(
 
 function* askedPairs(before: Attempt, after: Attempt, questions: readonly Question[], options: ExplainOptions) {
   const pairs = yield* mapTask(questions, function* (question): Task<ClusterPair> {
-    const old = yield* findCluster(before, question, options)
-    const { candidate, namespace } = yield* findCluster(after, question, options)
+    const old = yield* findAskedCluster(before, question, options)
+    const { candidate, namespace } = yield* findAskedCluster(after, question, options)
     return { before: old.candidate.deployments, after: candidate.deployments, parts: candidate.parts, namespace }
   })
   return distinctBy(pairs, ({ namespace, parts, after: deployments }) =>
@@ -130,7 +130,7 @@ function* askedPairs(before: Attempt, after: Attempt, questions: readonly Questi
 }
 
 /** What it opens and the titles of its remedies do not say. */
-export const unstatedEffects = ({ alsoOpens, remedies }: ProvedAttempt): Diff => ({
+export const findUnstatedEffects = ({ alsoOpens, remedies }: ProvedAttempt): Diff => ({
   ...alsoOpens,
   permissions: alsoOpens.permissions.filter(entry => !remedies.some(({ isStated }) => isStated?.(entry))),
 })

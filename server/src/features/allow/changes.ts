@@ -1,25 +1,25 @@
 /** Where a change of a built object is written: in its own file, a patch, a template or the values that have it. */
 
 import { groupBy } from '../../base/group-by.ts'
-import { type KubernetesObject, labelsAddedToSelectors, sourceOf } from '../../objects/object.ts'
+import { findWrittenPlace, type KubernetesObject, labelsAddedToSelectors } from '../../objects/object.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
-import { itemLines } from '../../yaml/edit/render.ts'
-import { styleAround } from '../../yaml/edit/style.ts'
-import { editsFor } from '../../yaml/edit.ts'
-import { nodeAt, pathAt, spanOf } from '../../yaml/locate.ts'
+import { renderBlockItem } from '../../yaml/edit/render.ts'
+import { detectStyleAround } from '../../yaml/edit/style.ts'
+import { editsForChanges } from '../../yaml/edit.ts'
+import { nodeAt, pathAt, spanOfPlace } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
-import { type FileEdit, inFile, mapStrings, offsetOf } from './file-edit.ts'
-import { forAnyRelease } from './release.ts'
+import { type FileEdit, findDocumentOffset, mapStrings, placeEditsInFile } from './file-edit.ts'
+import { createReleaseNameMask } from './release.ts'
 import {
-  blocksAt,
-  columnAt,
+  findColumnInText,
+  findEnclosingBlocks,
+  findItemInTemplate,
+  findKeyInTemplate,
   hasLogicInItem,
-  insertAfter,
-  isInRange,
-  isTemplate,
-  itemInTemplate,
-  keyInTemplate,
+  insertAfterTemplateKey,
+  isFromTemplate,
+  isInRangeLoop,
 } from './template.ts'
 
 /** [] if one of the changes has no place. */
@@ -38,8 +38,10 @@ export function writeChanges(built: KubernetesObject, given: readonly Change[], 
 function widensLogic(built: KubernetesObject, { path }: Change, snapshot: Snapshot): boolean {
   const item = path.findIndex((step, i) => i >= built.path.length && typeof step === 'number')
   if (item < 0) return false
-  const [list, key] = [path.slice(0, item), path].map(keyPath => keyInTemplate(built, keyPath, snapshot))
-  return !!list && !!key && (`${blocksAt(key)}` !== `${blocksAt(list)}` || hasLogicInItem(list, key))
+  const [list, key] = [path.slice(0, item), path].map(keyPath => findKeyInTemplate(built, keyPath, snapshot))
+  return (
+    !!list && !!key && (`${findEnclosingBlocks(key)}` !== `${findEnclosingBlocks(list)}` || hasLogicInItem(list, key))
+  )
 }
 
 /** kustomize adds them to selectors again. */
@@ -60,7 +62,11 @@ function whereWritten(built: KubernetesObject, changes: readonly Change[], snaps
     groupBy(written, ({ object }) => object),
     ([object, ofObject]) => {
       const objectChanges = ofObject.map(({ change }) => change)
-      return inFile(object.uri, offsetOf(object, built, snapshot), editsFor(object.document, objectChanges))
+      return placeEditsInFile(
+        object.uri,
+        findDocumentOffset(object, built, snapshot),
+        editsForChanges(object.document, objectChanges),
+      )
     },
   )
   return written.length === changes.length && edits.every(({ length }) => length > 0) ? edits.flat() : []
@@ -72,31 +78,34 @@ function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: 
   if (!first) return []
   const { path } = first
   const neighbor =
-    first.op === 'append' && first.index ? itemInTemplate(built, [...path, first.index - 1], snapshot) : undefined
+    first.op === 'append' && first.index ? findItemInTemplate(built, [...path, first.index - 1], snapshot) : undefined
   const source = writtenAt(built, path)?.object
-  if (!neighbor && source && !isTemplate(source, built)) return whereWritten(built, changes, snapshot)
-  const key = neighbor ?? keyInTemplate(built, path, snapshot)
-  if (!key || isInRange(key)) return []
-  const { hide, reveal } = forAnyRelease([built], key, snapshot)
+  if (!neighbor && source && !isFromTemplate(source, built)) return whereWritten(built, changes, snapshot)
+  const key = neighbor ?? findKeyInTemplate(built, path, snapshot)
+  if (!key || isInRangeLoop(key)) return []
+  const { hide, reveal } = createReleaseNameMask([built], key, snapshot)
   const hidden = changes.map(change => ('value' in change ? { ...change, value: hide(change.value, path) } : change))
   const { root, text } = built.document
   const list = nodeAt(root, path)
   if (list?.type !== 'sequence' || list.flow || changes.some(({ op }) => op !== 'append'))
     return whereWritten(built, hidden, snapshot).map(reveal)
 
-  const style = styleAround(built.document, list, String(path.at(-1)), [built.root])
-  const lines = hidden.flatMap(change => ('value' in change ? itemLines(change.value, String(path.at(-1)), style) : []))
+  const style = detectStyleAround(built.document, list, String(path.at(-1)), [built.root])
+  const lines = hidden.flatMap(change =>
+    'value' in change ? renderBlockItem(change.value, String(path.at(-1)), style) : [],
+  )
   const indentedTo = (column: number) => lines.map(line => ' '.repeat(Math.max(column, 0)) + line)
-  const column = columnAt(key.text, key.offset)
-  if (neighbor) return [reveal(insertAfter(neighbor, column + 1, indentedTo(column)))]
-  const dashIndent = columnAt(text, list.start) - columnAt(text, spanOf(root, { path, part: 'key' }).start)
-  return [reveal(insertAfter(key, column, indentedTo(column + dashIndent)))]
+  const column = findColumnInText(key.text, key.offset)
+  if (neighbor) return [reveal(insertAfterTemplateKey(neighbor, column + 1, indentedTo(column)))]
+  const dashIndent =
+    findColumnInText(text, list.start) - findColumnInText(text, spanOfPlace(root, { path, part: 'key' }).start)
+  return [reveal(insertAfterTemplateKey(key, column, indentedTo(column + dashIndent)))]
 }
 
 /** The first scalar of a value leads to the place where it is written. */
 function writtenAt(built: KubernetesObject, path: Path): { object: KubernetesObject; path: Path } | undefined {
   const below = firstScalarIn(built, path)
-  const { object, at } = sourceOf(built, atValue([...path, ...below]))
+  const { object, at } = findWrittenPlace(built, atValue([...path, ...below]))
   const full = at.span ? pathAt(object.document.root, at.span.end) : at.path
   const ownerPath = full.slice(0, full.length - below.length)
   return `${full.slice(ownerPath.length).map(step => typeof step)}` === `${below.map(step => typeof step)}`

@@ -1,7 +1,7 @@
 /** An edit in words: what it grants, what else it opens, and what it leaves alone. */
 
-import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { formatSubjectName, permissionsInWords } from '../../analyzers/granted-rule.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Remedy } from '../../analyzers/remedy.ts'
 import type { AllowEdit } from '../../api/allow.ts'
 import type { Diff, PermissionChange } from '../../api/diff.ts'
@@ -9,10 +9,10 @@ import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { isSwitchedOn } from '../../workspace/deployment.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Attempt, ProvedAttempt } from './attempt.ts'
-import { unstatedEffects } from './attempt.ts'
-import { findOtherDenying } from './question.ts'
+import { findUnstatedEffects } from './attempt.ts'
+import { findOtherDenyingDeployments } from './question.ts'
 import type { Search } from './remove-obstacle.ts'
 
 export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Search): Task<AllowEdit> {
@@ -20,7 +20,7 @@ export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Se
   const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
   const denied = questions.filter(({ copy }) => copy)
   const copies = yield* mapTask(printed.length > 0 ? [] : denied, question =>
-    findOtherDenying(attempt.snapshot, question, options),
+    findOtherDenyingDeployments(attempt.snapshot, question, options),
   )
   const otherCopies = [...new Set(copies.flat())]
   const switches = new Set(denied.flatMap(({ copy }) => copy?.switchTitle ?? []))
@@ -28,7 +28,7 @@ export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Se
     ...remediesInWords(remedies),
     ...Array.from(switches, title => `This applies with ${title}`),
     ...sentenceAbout('It changes', yield* changedDeployments(attempt), otherCopies.length > 0 ? 1 : 2),
-    ...sentenceAbout('It also allows', effectsInWords(unstatedEffects(attempt))),
+    ...sentenceAbout('It also allows', effectsInWords(findUnstatedEffects(attempt))),
     ...dangersIn(sideChanges)
       .filter(danger => !dangersIn(remedies).includes(danger))
       .map(warn),
@@ -45,7 +45,7 @@ export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Se
 }
 
 const sentenceAbout = (start: string, items: readonly string[], fewest = 1): string[] =>
-  items.length >= fewest ? [`${start} ${items.length === 2 ? listAnd(items) : formatShortList(items, identity)}`] : []
+  items.length >= fewest ? [`${start} ${items.length === 2 ? listAnd(items) : formatShortList(items, unquoted)}`] : []
 
 const dangersIn = (causes: readonly { danger?: string | undefined }[]): string[] => [
   ...new Set(causes.flatMap(({ danger }) => danger ?? [])),
@@ -63,12 +63,12 @@ function effectsInWords({ permissions, connections }: Diff): string[] {
 }
 
 const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
-  `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${subjectName(subject)}`
+  `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${formatSubjectName(subject)}`
 
 /** The names of the deployments that are built from an edited file, such as the overlays of a base. */
 function* changedDeployments({ snapshot, texts }: Attempt): Task<string[]> {
   const { built, charts } = yield* snapshot.deployments()
-  const paths = [...texts.keys()].map(uri => pathOf(uri))
+  const paths = [...texts.keys()].map(uri => resolvePath(uri))
   const applied = built.filter(deployment => isSwitchedOn(deployment) && deployment.resources.length > 0)
   const changed = [...applied, ...charts].filter(({ files }) => paths.some(path => files.has(path)))
   return changed.map(({ path }) => snapshot.nameOf(path)).sort()

@@ -1,9 +1,9 @@
 /** Edits of the files that the user writes. */
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Json } from '../../yaml/change.ts'
 import { applyEdits, type SpanEdit } from '../../yaml/edit.ts'
@@ -15,7 +15,7 @@ export interface FileEdit extends SpanEdit {
 }
 
 /** The new text of each file. */
-export const textsAfter = (edits: readonly FileEdit[], { files }: Snapshot): Map<string, string> =>
+export const applyFileEdits = (edits: readonly FileEdit[], { files }: Snapshot): Map<string, string> =>
   new Map(
     Array.from(
       groupBy(edits, ({ uri }) => uri),
@@ -23,17 +23,21 @@ export const textsAfter = (edits: readonly FileEdit[], { files }: Snapshot): Map
     ),
   )
 
-export const isInFolder = (uri: string, folder: string): boolean => pathOf(uri).startsWith(prefixOf(folder))
+export const isInFolder = (uri: string, folder: string): boolean => resolvePath(uri).startsWith(toFolderPrefix(folder))
 
 /** Where a document of `built` starts. undefined if it is in a string, an archive, a dependency or the output of a program. */
-export function offsetOf(written: KubernetesObject, built: KubernetesObject, { files }: Snapshot): number | undefined {
+export function findDocumentOffset(
+  written: KubernetesObject,
+  built: KubernetesObject,
+  { files }: Snapshot,
+): number | undefined {
   const file = files.get(written.uri)
   const isDependency = installedChartOf(built)?.chart.subchartFolders.some(folder => isInFolder(written.uri, folder))
   if (written.embedding || file?.outputOf || file?.path.endsWith('.tgz') || isDependency) return undefined
   return file?.stream().documents.find(({ document }) => document === written.outer)?.offset
 }
 
-export const inFile = (uri: string, offset: number | undefined, edits: readonly SpanEdit[]): FileEdit[] =>
+export const placeEditsInFile = (uri: string, offset: number | undefined, edits: readonly SpanEdit[]): FileEdit[] =>
   offset === undefined
     ? []
     : edits.map(({ span, newText }) => ({ uri, newText, span: { start: span.start + offset, end: span.end + offset } }))

@@ -4,20 +4,20 @@ import type { NewObjects, ObjectEdit } from '../../analyzers/remedy.ts'
 import { type ChangedObject, zipAlternatives } from '../../analyzers/remedy.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { isEntryPoint } from '../../workspace/deployment.ts'
-import { type Kustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { type Kustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findGeneratedRole } from '../markers/generated-roles.ts'
 import { editMarkers } from '../markers/marker-edits.ts'
 import { writeChanges } from './changes.ts'
 import { type FileEdit, isInFolder } from './file-edit.ts'
-import { placesForObjects } from './new-objects.ts'
+import { findPlacesForObjects } from './new-objects.ts'
 import type { AskedCluster } from './question.ts'
 
 export interface Placement {
@@ -27,7 +27,7 @@ export interface Placement {
 }
 
 /** The ways to write all edits, the best first. */
-export function placements(edits: readonly ObjectEdit[], snapshot: Snapshot, cluster: AskedCluster): Placement[] {
+export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot, cluster: AskedCluster): Placement[] {
   const objectEdits = edits.filter(edit => 'object' in edit)
   const ofChanges = Array.from(
     groupBy(objectEdits, ({ object }) => object),
@@ -63,7 +63,7 @@ function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedClu
     if (!neighbor) return []
     const overlays = kustomizationsAbove(neighbor, snapshot, cluster.candidate.deployments)
     const isInBase = createBaseTest(neighbor, overlays, snapshot)
-    return placesForObjects({ ...edit, near }, overlays, snapshot)
+    return findPlacesForObjects({ ...edit, near }, overlays, snapshot)
       .filter(({ length }) => length > 0)
       .map(edits => ({ edits, isInBase: !cluster.hasAlternatives && edits.some(isInBase) }))
       .toSorted((a, b) => Number(a.isInBase) - Number(b.isInBase))
@@ -79,10 +79,10 @@ function createBaseTest(object: KubernetesObject, overlays: readonly Kustomizati
   if (!top) {
     const layers = installedChartOf(object)?.release.values ?? []
     const valuesFiles = isNamed ? layers.flatMap(layer => ('file' in layer ? layer.file.path : [])) : []
-    return ({ uri }: FileEdit) => valuesFiles.length > 0 && !valuesFiles.includes(pathOf(uri))
+    return ({ uri }: FileEdit) => valuesFiles.length > 0 && !valuesFiles.includes(resolvePath(uri))
   }
   const nested = overlays.filter(
-    ({ folder }) => isNamed && folder !== top.folder && folder.startsWith(prefixOf(top.folder)),
+    ({ folder }) => isNamed && folder !== top.folder && folder.startsWith(toFolderPrefix(top.folder)),
   )
   return ({ uri }: FileEdit) => !isInFolder(uri, top.folder) || nested.some(({ folder }) => isInFolder(uri, folder))
 }
@@ -91,7 +91,7 @@ function createBaseTest(object: KubernetesObject, overlays: readonly Kustomizati
 const hasObject = ({ resources }: Deployment, object: KubernetesObject): boolean =>
   resources.some(({ object: applied }) => {
     if (applied.uri !== object.uri || applied.index !== object.index) return false
-    const [a, b] = [nameOf(applied), nameOf(object)]
+    const [a, b] = [readObjectName(applied), readObjectName(object)]
     return a.name === b.name && ['', b.namespace].includes(a.namespace)
   })
 
@@ -125,8 +125,10 @@ function installerOfAccount(
 ): KubernetesObject | undefined {
   const gaps = deployments.flatMap(deployment => deployment.gaps).filter(gap => gap.namespace === namespace)
   const installers = [...new Set(gaps.flatMap(({ object }) => object ?? []))]
-  const namesakes = installers.filter(object => name.includes(nameOf(object).name) && nameOf(object).name !== '')
-  const [longest] = namesakes.toSorted((a, b) => nameOf(b).name.length - nameOf(a).name.length)
+  const namesakes = installers.filter(
+    object => name.includes(readObjectName(object).name) && readObjectName(object).name !== '',
+  )
+  const [longest] = namesakes.toSorted((a, b) => readObjectName(b).name.length - readObjectName(a).name.length)
   return longest ?? (installers.length === 1 ? installers[0] : undefined)
 }
 
@@ -140,19 +142,19 @@ function kustomizationsAbove(
   const { uri } = object
   const homes = deployments.filter(deployment => hasObject(deployment, object))
   const paths = new Set(
-    (homes.length > 0 ? homes : deployments).flatMap(({ files }) => (files.has(pathOf(uri)) ? [...files] : [])),
+    (homes.length > 0 ? homes : deployments).flatMap(({ files }) => (files.has(resolvePath(uri)) ? [...files] : [])),
   )
   const kustomizations = [...paths].flatMap(path => {
-    const kustomization = project.kustomizationAt(pathOf(path, '..'))
-    return kustomization && pathOf(kustomization.object.uri) === path ? kustomization : []
+    const kustomization = project.kustomizationAt(resolvePath(path, '..'))
+    return kustomization && resolvePath(kustomization.object.uri) === path ? kustomization : []
   })
   const sizes = new Map(kustomizations.map(kustomization => [kustomization, project.filesFor(kustomization)]))
   const takesIn = (kustomization: Kustomization) =>
     sizes.get(kustomization)?.some(file => typeof file === 'object' && 'uri' in file && file.uri === uri)
   const above = kustomizations.filter(takesIn)
   // One entry point can apply several overlays of a base.
-  const namespaceOf = (kustomization: Kustomization) => readerOf(kustomization.object.root, []).text('namespace')
-  const { namespace } = nameOf(object)
+  const namespaceOf = (kustomization: Kustomization) => createReader(kustomization.object.root, []).text('namespace')
+  const { namespace } = readObjectName(object)
   const isSet = namespace !== '' && above.some(kustomization => namespaceOf(kustomization) === namespace)
   return above
     .filter(kustomization => !isSet || ['', namespace].includes(namespaceOf(kustomization)))

@@ -4,7 +4,7 @@ import type { Allowance } from '../../api/allow.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { requestTitle } from '../../request/format-request.ts'
+import { formatRequestTitle } from '../../request/format-request.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { logRequest } from './log.ts'
 
@@ -21,5 +21,5 @@ export function* logLess(request: ApiRequest, snapshot: Snapshot, options: Expla
   )
   const edits = allowances.flatMap(allowance => allowance.edits)
   if (edits.length > 0) return { edits, isAllowed: false, advice: [`${NOT_DENIED}.`], remaining: [] }
-  return { edits, isAllowed: false, remaining: [{ request: requestTitle(request), reason: NOT_DENIED }] }
+  return { edits, isAllowed: false, remaining: [{ request: formatRequestTitle(request), reason: NOT_DENIED }] }
 }

@@ -1,20 +1,20 @@
 /** The edit after which an audit policy logs requests at a level. It is proved like those of `allowRequests`. */
 
-import { levelEdits } from '../../analyzers/audit-policy/level-edits.ts'
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { planLevelEdits } from '../../analyzers/audit-policy/level-edits.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Allowance } from '../../api/allow.ts'
 import type { AuditLevel, ExplainOptions, Explanation } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import type { Task } from '../../base/task.ts'
-import { formatRequest, requestTitle } from '../../request/format-request.ts'
-import { versionsOf } from '../../workspace/options.ts'
+import { formatRequest, formatRequestTitle } from '../../request/format-request.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import { diffStandalone, joinDiffs } from '../diff/diff.ts'
 import { applyFixes } from '../fix/apply-fixes.ts'
 import { planEdits } from '../fix/plan-edits.ts'
-import { whyRefused } from './pasted-text.ts'
+import { explainRefusal } from './pasted-text.ts'
 
 /** `isAllowed` means that all requests already have this level. There is at most one edit. */
 export function* logRequest(
@@ -36,18 +36,18 @@ export function* logRequest(
     'verb' in request && !request.isOptional ? (request.sentAs ?? request) : [],
   )
   const remaining: Allowance['remaining'] = []
-  const leave = (request: Request, reason: string) => remaining.push({ request: requestTitle(request), reason })
+  const leave = (request: Request, reason: string) => remaining.push({ request: formatRequestTitle(request), reason })
   if (!start.policy || except.length === 0) {
     for (const request of requests) leave(request, 'No audit policy in this document applies to it')
     return { edits: [], isAllowed: false, remaining }
   }
   const { object: before, analyzer } = withServerVersion(start.policy, () => snapshot.written().policies)
-  const version = versionsOf(options.kubernetesVersion, before).to
+  const version = resolveVersionRange(options.kubernetesVersion, before).to
   let best = { text: start.text, object: before, titles: [] as string[], alsoOpens: joinDiffs([]) }
   for (const request of except) {
-    const plans = levelEdits(best.object, request, level, version)
+    const plans = planLevelEdits(best.object, request, level, version)
     if (plans === undefined) continue
-    const refusal = whyRefused(request, 'typed')
+    const refusal = explainRefusal(request, 'typed')
     if (refusal !== undefined) {
       leave(request, refusal)
       continue
@@ -57,7 +57,7 @@ export function* logRequest(
       const edits = planEdits(best.object, plan).map(edit => ({ ...edit, uri }))
       const fix = { title: plan.title, edits, safe: false, preferred: false }
       const { text, policy } = policyIn(applyFixes(new Map([[uri, best.text]]), [fix]).texts.get(uri) ?? best.text)
-      if (!policy || levelEdits(policy.object, request, level, version)) continue
+      if (!policy || planLevelEdits(policy.object, request, level, version)) continue
       const pair = { analyzer, deployment: '', before, after: policy.object }
       const alsoOpens = joinDiffs([yield* diffStandalone(pair, { kubernetesVersion: `1.${version}` }, except)])
       proved.push({ text, object: policy.object, titles: [...best.titles, plan.title], alsoOpens })
@@ -70,7 +70,7 @@ export function* logRequest(
   }
   const { text, titles, alsoOpens } = best
   const others = alsoOpens.audit.map(({ request }) => formatRequest(request))
-  const also = others.length > 0 ? [`It also applies to others, such as ${formatShortList(others, identity)}`] : []
+  const also = others.length > 0 ? [`It also applies to others, such as ${formatShortList(others, unquoted)}`] : []
   const edits =
     titles.length > 0
       ? [{ title: [...titles, ...also].join('. '), files: [{ uri, text }], alsoOpens, dangers: [], subjectCount: 0 }]

@@ -1,31 +1,31 @@
 /** Where new objects are written. */
 
-import { freeName, type NewObject, type NewObjects } from '../../analyzers/remedy.ts'
+import { type NewObject, type NewObjects, pickUnusedName } from '../../analyzers/remedy.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
 import type { Kustomization } from '../../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { isSameJson } from '../../yaml/edit/difference.ts'
-import { breakOf } from '../../yaml/edit/lines.ts'
-import { newDocumentAfter } from '../../yaml/edit/new-document.ts'
-import { styleAround } from '../../yaml/edit/style.ts'
-import { editsFor } from '../../yaml/edit.ts'
+import { detectLineEnding } from '../../yaml/edit/lines.ts'
+import { addDocumentAfter } from '../../yaml/edit/new-document.ts'
+import { detectStyleAround } from '../../yaml/edit/style.ts'
+import { editsForChanges } from '../../yaml/edit.ts'
 import { fieldOf } from '../../yaml/fields.ts'
-import { createDocument, printDocument, printObject } from '../../yaml/print.ts'
+import { createPrintableDocument, printDocument, printObject } from '../../yaml/print.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { withoutAddedLabels } from './changes.ts'
-import { type FileEdit, inFile, mapStrings, offsetOf } from './file-edit.ts'
-import { forAnyRelease } from './release.ts'
-import { blocksAt, insertAfter, isInRange, keyInTemplate } from './template.ts'
+import { type FileEdit, findDocumentOffset, mapStrings, placeEditsInFile } from './file-edit.ts'
+import { createReleaseNameMask } from './release.ts'
+import { findEnclosingBlocks, findKeyInTemplate, insertAfterTemplateKey, isInRangeLoop } from './template.ts'
 
 type Value = { [key: string]: Json }
 
 /** After a neighbor in its file or template; or in a new file of a kustomization that takes the neighbor in, or of its folder. */
-export function placesForObjects(
+export function findPlacesForObjects(
   { values, near }: NewObjects,
   overlays: readonly Kustomization[],
   snapshot: Snapshot,
@@ -33,16 +33,20 @@ export function placesForObjects(
   const [first] = near
   if (!first || snapshot.files.get(first.uri)?.outputOf) return []
   const getsNamespace = first.rendered || overlays.some(({ object }) => fieldOf(object.root, 'namespace'))
-  const placed = values.map(value => (getsNamespace ? withoutUnknown(value) : asWrittenNextTo(first, value)))
+  const placed = values.map(value => (getsNamespace ? withoutUnknownValues(value) : asWrittenNextTo(first, value)))
   const inOverlays = overlays.map(({ object }) => {
-    const prefix = readerOf(object.root, []).text('namePrefix') ?? ''
+    const prefix = createReader(object.root, []).text('namePrefix') ?? ''
     const written = placed.map(value => withoutAddedLabels(withoutPrefix(value, prefix), first) as Value)
     const file = newFile(written, object.uri, first, snapshot)
     const name = file.uri.slice(file.uri.lastIndexOf('/') + 1)
     const change: Change = fieldOf(object.root, 'resources')
       ? { op: 'append', path: ['resources'], value: name }
       : { op: 'insert', path: [], key: 'resources', value: [name] }
-    const listed = inFile(object.uri, offsetOf(object, object, snapshot), editsFor(object.document, [change]))
+    const listed = placeEditsInFile(
+      object.uri,
+      findDocumentOffset(object, object, snapshot),
+      editsForChanges(object.document, [change]),
+    )
     return listed.length > 0 ? [file, ...listed] : []
   })
   if (first.rendered) return [inTemplate(values, near, snapshot), ...inOverlays]
@@ -53,10 +57,10 @@ export function placesForObjects(
       // "kubectl apply -n" rejects a file that names another namespace.
       const isOpen = snapshot.files.get(object.uri)?.objects().some(dependsOnTargetNamespace)
       const isForeign = ({ metadata }: NewObject) =>
-        'namespace' in metadata && metadata.namespace !== nameOf(object).namespace
+        'namespace' in metadata && metadata.namespace !== readObjectName(object).namespace
       if (isOpen && (written as NewObject[]).some(isForeign)) return []
-      const edits = written.flatMap(value => newDocumentAfter(object.document, value))
-      return inFile(object.uri, offsetOf(object, object, snapshot), edits)
+      const edits = written.flatMap(value => addDocumentAfter(object.document, value))
+      return placeEditsInFile(object.uri, findDocumentOffset(object, object, snapshot), edits)
     })
   const inNewFile = overlays.length > 0 ? inOverlays : [[newFile(placed, first.uri, first, snapshot)]]
   return [beside.find(({ length }) => length > 0) ?? [], ...inNewFile]
@@ -70,13 +74,15 @@ function inTemplate(values: readonly NewObject[], near: readonly KubernetesObjec
   const similar = ofChart.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
   const keys = (similar.length > 0 ? similar : ofChart).map(neighbor => ({
     neighbor,
-    key: keyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot),
+    key: findKeyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot),
   }))
-  for (const { neighbor, key } of keys.toSorted((a, b) => Number(isInRange(a.key)) - Number(isInRange(b.key)))) {
-    if (!key || neighbor.path.length > 0 || blocksAt(key).some(block => block.startsWith('define'))) continue
-    const { hide, reveal } = forAnyRelease(ofChart, isInRange(key) ? { ...key, offset: 0 } : key, snapshot)
+  for (const { neighbor, key } of keys.toSorted(
+    (a, b) => Number(isInRangeLoop(a.key)) - Number(isInRangeLoop(b.key)),
+  )) {
+    if (!key || neighbor.path.length > 0 || findEnclosingBlocks(key).some(block => block.startsWith('define'))) continue
+    const { hide, reveal } = createReleaseNameMask(ofChart, isInRangeLoop(key) ? { ...key, offset: 0 } : key, snapshot)
     const hidden = values.map(value => hide(asWrittenNextTo(neighbor, value), []) as Value)
-    if (!isInRange(key)) return [reveal(insertAfter(key, -1, linesOf(hidden, neighbor)))]
+    if (!isInRangeLoop(key)) return [reveal(insertAfterTemplateKey(key, -1, linesOf(hidden, neighbor)))]
     const { uri } = newFile(values, key.uri, neighbor, snapshot)
     return [reveal({ ...newFile(hidden, key.uri, neighbor, snapshot), uri })]
   }
@@ -89,7 +95,7 @@ function isForOneCustomer(
   near: readonly KubernetesObject[],
   { release, inlineValues }: InstalledChart,
 ): boolean {
-  const known = [FILES_NAMESPACE, release.namespace, ...near.map(object => nameOf(object).namespace)]
+  const known = [FILES_NAMESPACE, release.namespace, ...near.map(object => readObjectName(object).namespace)]
   return inlineValues === undefined && 'namespace' in metadata && !known.includes(metadata.namespace)
 }
 
@@ -98,14 +104,16 @@ const linesOf = (values: readonly Value[], { document, root }: KubernetesObject)
   values.flatMap(value => [
     '---',
     ...(document.format === 'json'
-      ? printDocument(createDocument(value), {}).trimEnd().split('\n')
-      : printObject(value, styleAround(document, root, '', []))),
+      ? printDocument(createPrintableDocument(value), {}).trimEnd().split('\n')
+      : printObject(value, detectStyleAround(document, root, '', []))),
   ])
 
 function newFile(values: readonly Value[], besides: string, like: KubernetesObject, { files }: Snapshot): FileEdit {
   const folder = besides.slice(0, besides.lastIndexOf('/') + 1)
-  const name = freeName([(values[0] as NewObject).metadata.name], fileName => files.has(`${folder}${fileName}.yaml`))
-  const newText = [...linesOf(values, like).slice(1), ''].join(breakOf(like.document.text))
+  const name = pickUnusedName([(values[0] as NewObject).metadata.name], fileName =>
+    files.has(`${folder}${fileName}.yaml`),
+  )
+  const newText = [...linesOf(values, like).slice(1), ''].join(detectLineEnding(like.document.text))
   return { uri: `${folder}${name}.yaml`, span: { start: 0, end: 0 }, newText }
 }
 
@@ -120,20 +128,20 @@ const withoutNamespace = (value: NewObject): Value => ({
   metadata: { name: value.metadata.name },
 })
 
-export const withoutUnknown = (value: NewObject): Value =>
+export const withoutUnknownValues = (value: NewObject): Value =>
   'namespace' in value.metadata && value.metadata.namespace === FILES_NAMESPACE ? withoutNamespace(value) : value
 
 /** If the neighbor gets its namespace when it is applied, so does the new object. */
 function asWrittenNextTo(neighbor: KubernetesObject, value: NewObject): Value {
-  const written = readerOf(neighbor.document.root, []).struct('metadata')?.text('namespace') ?? ''
-  const isSame = 'namespace' in value.metadata && value.metadata.namespace === nameOf(neighbor).namespace
-  return isSame && written === '' ? withoutNamespace(value) : withoutUnknown(value)
+  const written = createReader(neighbor.document.root, []).struct('metadata')?.text('namespace') ?? ''
+  const isSame = 'namespace' in value.metadata && value.metadata.namespace === readObjectName(neighbor).namespace
+  return isSame && written === '' ? withoutNamespace(value) : withoutUnknownValues(value)
 }
 
 /** kustomize only renames and moves a subject if it is written like its account. So a new binding repeats that of its neighbor. */
 function withSubjectsAsWritten(value: Value, neighbor: KubernetesObject): Value {
   const subjectsIn = (root: Node | undefined) =>
-    readerOf(root, [])
+    createReader(root, [])
       .structs('subjects')
       .map(subject => ({
         kind: subject.text('kind'),

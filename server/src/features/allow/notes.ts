@@ -1,17 +1,17 @@
 /** What is said next to the edits: what they assume, and what is left to do by hand. */
 
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { AllowOptions } from '../../api/allow.ts'
-import { deploymentLines } from '../../api/answer-notes.ts'
+import { formatDeploymentLines } from '../../api/answer-notes.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
-import { answersTo } from '../query/answers.ts'
-import { verdictOf } from '../query/verdict.ts'
+import { answerRequest } from '../query/answers.ts'
+import { formatVerdict } from '../query/verdict.ts'
 import type { Attempt } from './attempt.ts'
-import { findCluster } from './question.ts'
+import { findAskedCluster } from './question.ts'
 import type { Search } from './remove-obstacle.ts'
 
 export function* adviseAfterEdit(attempt: Attempt, otherCopies: readonly string[], search: Search): Task<string[]> {
@@ -28,11 +28,11 @@ export function* adviseAfterEdit(attempt: Attempt, otherCopies: readonly string[
 const warnOfGeneratedFiles = ({ texts, snapshot }: Attempt): string[] =>
   [...texts]
     .filter(([, text]) => /^\W*Code generated .*DO NOT EDIT/m.test(text))
-    .map(([uri]) => `${snapshot.nameOf(pathOf(uri))} says that it is generated. Make the change in its source.`)
+    .map(([uri]) => `${snapshot.nameOf(resolvePath(uri))} says that it is generated. Make the change in its source.`)
 
 function nameOtherCopies(otherCopies: readonly string[]): string[] {
   if (otherCopies.length === 0) return []
-  return [`Other copies still deny it: ${formatShortList(otherCopies, identity)}. To edit one, use --deployment.`]
+  return [`Other copies still deny it: ${formatShortList(otherCopies, unquoted)}. To edit one, use --deployment.`]
 }
 
 /** Without the chart, neither its role nor its values are known, so the edit can only be new objects. */
@@ -41,7 +41,7 @@ function* adviseDownload({ remedies }: Attempt, { start, questions, options }: S
     edits.flatMap(edit => ('values' in edit ? (edit.account ?? []) : [])),
   )
   const clusters = yield* mapTask(accounts.length > 0 ? questions : [], question =>
-    findCluster(start, question, options),
+    findAskedCluster(start, question, options),
   )
   const gaps = clusters.flatMap(({ candidate }) => candidate.deployments.flatMap(deployment => deployment.gaps))
   const isMissing = gaps.some(gap => gap.remote && accounts.some(({ namespace }) => namespace === gap.namespace))
@@ -51,18 +51,20 @@ function* adviseDownload({ remedies }: Attempt, { start, questions, options }: S
 }
 
 /** What `explain` assumes for the requests, and which switches would change its answer. */
-export function* assumptionsFor(
+export function* listAssumptions(
   requests: readonly Request[],
   snapshot: Snapshot,
   options: AllowOptions,
 ): Task<string[]> {
-  const answers = yield* mapTask(requests, request => answersTo(request, snapshot, { ...options, auditPolicies: [] }))
+  const answers = yield* mapTask(requests, request =>
+    answerRequest(request, snapshot, { ...options, auditPolicies: [] }),
+  )
   const described = yield* mapTask(answers.flat(), answer => answer.about())
   // These say why a connection can still fail, such as a source without DNS.
   const remarks = answers
     .flat()
     .flatMap(answer =>
-      answer.kind === 'network-policy' && answer.outcome.allowed === true ? verdictOf(answer).remarks : [],
+      answer.kind === 'network-policy' && answer.outcome.allowed === true ? formatVerdict(answer).remarks : [],
     )
-  return [...new Set([...remarks, ...described.flatMap(about => deploymentLines({ ...about, deployments: [] }))])]
+  return [...new Set([...remarks, ...described.flatMap(about => formatDeploymentLines({ ...about, deployments: [] }))])]
 }

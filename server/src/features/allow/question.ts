@@ -8,21 +8,21 @@ import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
-import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
-import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/candidate.ts'
+import { admittedPolicies, resolveServerSettings } from '../../workspace/choice/admitted.ts'
+import { type ClusterCandidate, createClusterCandidate } from '../../workspace/choice/candidate.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
-import { policyKindsOf } from '../../workspace/choice/contents.ts'
+import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { hasTarget, mayHaveTarget } from '../../workspace/choice/question.ts'
-import { type QueryTarget, targetsOf } from '../../workspace/choice/targets.ts'
+import { listQueryTargets, type QueryTarget } from '../../workspace/choice/targets.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
-import { sourcesOf } from '../../workspace/scenarios/alternatives.ts'
-import { type Switch, switchesOf } from '../../workspace/scenarios/switches.ts'
-import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
+import { findSourcePaths } from '../../workspace/scenarios/alternatives.ts'
+import { findSwitchedOffParts, type Switch } from '../../workspace/scenarios/switches.ts'
+import { findTargetNamespaces, listRequestNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
-import { analyzersFor } from '../query/answers.ts'
+import { findAnsweringAnalyzers } from '../query/answers.ts'
 
 /** Requests about the same subjects in the same namespaces. They are asked in the same cluster. */
 export interface Question {
@@ -43,13 +43,15 @@ export interface Copy {
 }
 
 export function groupIntoQuestions(requests: readonly Request[]): Question[] {
-  const keyOf = (request: Request) => JSON.stringify([analyzersFor(request), targetsOf(request), namespacesIn(request)])
+  const keyOf = (request: Request) =>
+    JSON.stringify([findAnsweringAnalyzers(request), listQueryTargets(request), listRequestNamespaces(request)])
   return [...groupBy(requests, keyOf).values()].flatMap(([first, ...rest]) =>
     first ? { requests: [first, ...rest] } : [],
   )
 }
 
-export const analyzerOf = ({ requests }: Question): Analyzer => analyzerById(analyzersFor(requests[0]).at(-1) ?? 'rbac')
+export const findQuestionAnalyzer = ({ requests }: Question): Analyzer =>
+  analyzerById(findAnsweringAnalyzers(requests[0]).at(-1) ?? 'rbac')
 
 export interface AskedCluster {
   candidate: ClusterCandidate
@@ -65,12 +67,16 @@ export interface AskedCluster {
 
 function* listClusters(snapshot: Snapshot, question: Question, options: ExplainOptions) {
   const [request] = question.requests
-  const targets = targetsOf(request)
+  const targets = listQueryTargets(request)
   const given = options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
-  const choice = yield* chooseClusters(snapshot, { analyzer: analyzerOf(question).id, targets, request }, options)
+  const choice = yield* chooseClusters(
+    snapshot,
+    { analyzer: findQuestionAnalyzer(question).id, targets, request },
+    options,
+  )
   const toAsked = (candidate: ClusterCandidate): AskedCluster => ({
     candidate,
-    namespace: given ?? (targetNamespaces(candidate, targets, namespacesIn(request))[0] as string),
+    namespace: given ?? (findTargetNamespaces(candidate, targets, listRequestNamespaces(request))[0] as string),
     selected: choice.selected,
     hasAlternatives: choice.clusters.length > 1,
     hasPlace: !choice.isEmpty && targets.every(target => target.type !== 'account' || isAccountOf(candidate, target)),
@@ -84,7 +90,7 @@ const isAccountOf = ({ deployments }: ClusterCandidate, account: QueryTarget): b
   deployments.some(deployment => hasTarget(deployment, account) || mayHaveTarget(deployment, account))
 
 /** The cluster of the question's copy. `printed` are further documents that count as applied. */
-export function* findCluster(
+export function* findAskedCluster(
   { snapshot, printed }: { snapshot: Snapshot; printed: readonly string[] },
   question: Question,
   options: ExplainOptions,
@@ -98,7 +104,7 @@ export function* findCluster(
   const { deployments, parts } =
     switches.find(({ title }) => title === copy?.switchTitle)?.candidate ?? cluster.candidate
   const applied = printed.length > 0 ? [deploymentOfDocuments(printed)] : []
-  return { ...cluster, candidate: clusterCandidate(snapshot, [...deployments, ...applied], parts) }
+  return { ...cluster, candidate: createClusterCandidate(snapshot, [...deployments, ...applied], parts) }
 }
 
 function deploymentOfDocuments(documents: readonly string[]): Deployment {
@@ -107,13 +113,13 @@ function deploymentOfDocuments(documents: readonly string[]): Deployment {
 }
 
 function* switchesIn({ candidate }: AskedCluster, question: Question, snapshot: Snapshot): Task<Switch[]> {
-  return (yield* switchesOf(snapshot, candidate, policyKindsOf(analyzerOf(question).id))).switches
+  return (yield* findSwitchedOffParts(snapshot, candidate, listPolicyKinds(findQuestionAnalyzer(question).id))).switches
 }
 
 /** What denies the first request that is denied in a cluster. */
-export function obstacleIn(cluster: AskedCluster, question: Question, options: ExplainOptions): Obstacle | undefined {
-  const analyzer = analyzerOf(question)
-  const server = serverSettingsOf(options)
+export function findObstacle(cluster: AskedCluster, question: Question, options: ExplainOptions): Obstacle | undefined {
+  const analyzer = findQuestionAnalyzer(question)
+  const server = resolveServerSettings(options)
   const stored = admittedPolicies(cluster.candidate.cluster(), analyzer, server).accepted.appliedTo(cluster.namespace)
   return analyzer.questions.obstacle?.(
     stored.memo(policyObjects),
@@ -124,7 +130,11 @@ export function obstacleIn(cluster: AskedCluster, question: Question, options: E
 
 /** The policies that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
 export function countFaults({ candidate }: AskedCluster, question: Question, options: ExplainOptions): number {
-  const { rejected } = admittedPolicies(candidate.cluster(), analyzerOf(question), serverSettingsOf(options))
+  const { rejected } = admittedPolicies(
+    candidate.cluster(),
+    findQuestionAnalyzer(question),
+    resolveServerSettings(options),
+  )
   return rejected.length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(({ isError }) => isError).length
 }
 
@@ -132,11 +142,11 @@ export function countFaults({ candidate }: AskedCluster, question: Question, opt
 export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
   const { clusters } = yield* listClusters(snapshot, question, options)
   const copiesIn = (cluster: AskedCluster): Copy[] => {
-    const obstacle = obstacleIn(cluster, question, options)
+    const obstacle = findObstacle(cluster, question, options)
     return obstacle ? [copyOf(cluster, obstacle, snapshot)] : []
   }
   const denying = yield* flatMapTask(clusters, copiesIn)
-  if (denying.length > 0 || analyzerOf(question).id !== 'network-policy') return rankCopies(denying)
+  if (denying.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy') return rankCopies(denying)
 
   // Whoever asks for an edit was denied, so a policy that the files switch off is on in their cluster.
   const switchedOn = yield* mapTask(clusters, function* (cluster) {
@@ -152,7 +162,7 @@ export function* findDenyingCopies(snapshot: Snapshot, question: Question, optio
 function copyOf({ candidate }: AskedCluster, { remedies }: Obstacle, { nameOf }: Snapshot): Copy {
   const paths = candidate.deployments.map(({ path }) => path)
   const blamed = remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
-  const home = sourcesOf(blamed, candidate).find(path => paths.includes(path)) ?? paths[0] ?? ''
+  const home = findSourcePaths(blamed, candidate).find(path => paths.includes(path)) ?? paths[0] ?? ''
   const hasObjectAtFault = remedies.some(({ edits }) => edits.some(edit => 'object' in edit))
   return { name: nameOf(home), paths: new Set(paths), hasObjectAtFault }
 }
@@ -169,11 +179,15 @@ function rankCopies(copies: readonly Copy[]): Copy[] {
 }
 
 /** The names of the deployments that deny a question although they are not its copy: alternatives, and what has lost to them. */
-export function* findOtherDenying(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<string[]> {
+export function* findOtherDenyingDeployments(
+  snapshot: Snapshot,
+  question: Question,
+  options: ExplainOptions,
+): Task<string[]> {
   const { choice, clusters, toAsked } = yield* listClusters(snapshot, question, options)
   const outranked = (yield* choice.outranked()).map(({ cluster }) => toAsked(cluster))
   return yield* flatMapTask([...clusters, ...outranked], cluster => {
-    const obstacle = obstacleIn(cluster, question, options)
+    const obstacle = findObstacle(cluster, question, options)
     return obstacle ? [copyOf(cluster, obstacle, snapshot).name] : []
   })
 }

@@ -1,17 +1,17 @@
 /** Keeps the name and the namespace of one release out of a template. */
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type InstalledChart, installedChartOf, outputFor } from '../../workspace/charts/install.ts'
+import { type InstalledChart, installedChartOf, renderForReleaseName } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Json } from '../../yaml/change.ts'
 import { lineEnd } from '../../yaml/edit/lines.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import { type FileEdit, mapStrings } from './file-edit.ts'
-import { blocksAt, keyInTemplate, type TemplateKey } from './template.ts'
+import { findEnclosingBlocks, findKeyInTemplate, type TemplateKey } from './template.ts'
 
 /** Template parts are not YAML. So `hide` puts a word in their place, and `reveal` replaces it in the printed text. */
-export function forAnyRelease(neighbors: readonly KubernetesObject[], at: TemplateKey, snapshot: Snapshot) {
+export function createReleaseNameMask(neighbors: readonly KubernetesObject[], at: TemplateKey, snapshot: Snapshot) {
   const installed = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
   const parts: string[] = []
   const wordFor = (part: string) => `template-part-${parts.push(part) - 1}`
@@ -33,14 +33,14 @@ export function forAnyRelease(neighbors: readonly KubernetesObject[], at: Templa
   }
 }
 
-const hasRootScope = (key: TemplateKey): boolean => blocksAt(key).every(block => block.startsWith('if'))
+const hasRootScope = (key: TemplateKey): boolean => findEnclosingBlocks(key).every(block => block.startsWith('if'))
 
 /** What a neighbor's template writes for the same namespace or account, unless that needs a variable or a block. */
 function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapshot: Snapshot): string | undefined {
   const isAccount = keys[0] === 'subjects' && neighbor.kind === 'ServiceAccount'
   const path = isAccount ? ['metadata', ...keys.slice(1)] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
   const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
-  const key = node?.type === 'scalar' && node.value === text ? keyInTemplate(neighbor, path, snapshot) : undefined
+  const key = node?.type === 'scalar' && node.value === text ? findKeyInTemplate(neighbor, path, snapshot) : undefined
   const written = key?.text.slice(key.text.indexOf(':', key.offset) + 1, lineEnd(key.text, key.offset)).trim() ?? ''
   return key && hasRootScope(key) && written.includes('{{') && !/\$\w|\{\{-?\s*(?:if|with)/.test(written)
     ? written
@@ -49,7 +49,7 @@ function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapsh
 
 /** A release often has the name of its chart. What a release with a longer name prints tells which of them is meant. */
 const linesOfOtherRelease = memoizeByObject((installed: InstalledChart) => {
-  const lines = outputFor(installed, `${installed.release.name}0`).split('\n')
+  const lines = renderForReleaseName(installed, `${installed.release.name}0`).split('\n')
   return new Set(lines.map(line => line.replace(/^[ -]+|["'\r]/g, '')))
 })
 

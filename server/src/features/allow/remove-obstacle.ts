@@ -7,20 +7,27 @@ import type { Diff } from '../../api/diff.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
-import { policyKindsOf } from '../../workspace/choice/contents.ts'
+import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import {
   type AppliedRemedy,
   type Attempt,
+  findSideEffects,
+  findUnstatedEffects,
   type ProvedAttempt,
-  sideEffects,
-  unstatedEffects,
   withFileEdits,
   withPrintedObjects,
 } from './attempt.ts'
-import { placements } from './files.ts'
+import { findPlacements } from './files.ts'
 import { isForEveryone } from './pasted-text.ts'
-import { type AskedCluster, analyzerOf, countFaults, findCluster, obstacleIn, type Question } from './question.ts'
-import { type ValuesEdit, valuesEdits } from './values.ts'
+import {
+  type AskedCluster,
+  countFaults,
+  findAskedCluster,
+  findObstacle,
+  findQuestionAnalyzer,
+  type Question,
+} from './question.ts'
+import { proposeValuesEdits, type ValuesEdit } from './values.ts'
 
 /** What stays the same while edits are searched. */
 export interface Search {
@@ -81,7 +88,7 @@ export function* removeObstacle(denial: Denial, current: ProvedAttempt, search: 
 
 /** Whether it is written into files, and opens no more than the edits before it. */
 const isExact = ({ attempt }: Removal, current: ProvedAttempt): boolean =>
-  attempt.printed === current.printed && sizeOf(attempt.alsoOpens) <= sizeOf(current.alsoOpens)
+  attempt.printed === current.printed && countOpenings(attempt.alsoOpens) <= countOpenings(current.alsoOpens)
 
 const isUnbeatable = (removal: Removal, current: ProvedAttempt): boolean =>
   removal.preference !== 'unusual' || (isExact(removal, current) && removal.attempt.inBases === current.inBases)
@@ -93,8 +100,8 @@ function* listCandidates(
 ): Task<Candidate[]> {
   const remedies = obstacle.remedies.filter(({ isUsual }) => !(isUsual && options.exact))
   const applied = (remedy: Remedy): AppliedRemedy => ({ ...remedy, subject: senderOf(obstacle.requests[0]) })
-  const { id } = analyzerOf(question)
-  const inValues = yield* valuesEdits({ ...obstacle, remedies }, policyKindsOf(id), current.snapshot)
+  const { id } = findQuestionAnalyzer(question)
+  const inValues = yield* proposeValuesEdits({ ...obstacle, remedies }, listPolicyKinds(id), current.snapshot)
   const ofValues = inValues.map(
     (edit): Candidate => ({
       remedy: edit.remedy,
@@ -109,7 +116,7 @@ function* listCandidates(
       remedy,
       preference: remedy.isUsual ? usual : 'unusual',
       *attempts() {
-        const places = cluster.hasPlace ? placements(remedy.edits, current.snapshot, cluster) : []
+        const places = cluster.hasPlace ? findPlacements(remedy.edits, current.snapshot, cluster) : []
         for (const placement of places) yield withFileEdits(current, applied(remedy), placement)
         if (isNew) yield withPrintedObjects(current, applied(remedy))
       },
@@ -143,12 +150,12 @@ function preferenceAfterProof({ preference }: Candidate, { alsoOpens }: ProvedAt
 function* prove(attempt: Attempt, denial: Denial, search: Search): Task<ProvedAttempt | undefined> {
   const { start, questions, options, isPasted } = search
   const { obstacle, question } = denial
-  const cluster = yield* findCluster(attempt, question, options)
+  const cluster = yield* findAskedCluster(attempt, question, options)
   if (countFaults(cluster, question, options) > countFaults(denial.cluster, question, options)) return undefined
-  if (obstacleIn(cluster, question, options)?.key === obstacle.key) return undefined
-  const proved = { ...attempt, alsoOpens: yield* sideEffects(start, attempt, questions, options) }
+  if (findObstacle(cluster, question, options)?.key === obstacle.key) return undefined
+  const proved = { ...attempt, alsoOpens: yield* findSideEffects(start, attempt, questions, options) }
   if (isPasted && proved.alsoOpens.permissions.some(isForEveryone)) return undefined
-  return closesAny(unstatedEffects(proved)) ? undefined : proved
+  return closesAny(findUnstatedEffects(proved)) ? undefined : proved
 }
 
 const closesAny = ({ permissions, connections }: Diff): boolean =>
@@ -167,7 +174,7 @@ function senderOf(request: Request | undefined): string {
 const rankOf = ({ preference }: { preference: Preference }): number => PREFERENCES.indexOf(preference)
 
 /** How much an edit opens apart from the requests. The same effect in several overlays counts once. */
-export function sizeOf({ permissions, connections }: Diff): number {
+export function countOpenings({ permissions, connections }: Diff): number {
   const effects = distinctBy(
     [...permissions, ...connections],
     ({ deployment, location, relatedLocations, ...effect }) => JSON.stringify(effect),
@@ -178,9 +185,10 @@ export function sizeOf({ permissions, connections }: Diff): number {
 /** The usual remedies for the object at fault are meant to open more, so only what their titles do not say counts against them. */
 function compareRemovals(a: Removal, b: Removal): number {
   if (a.preference !== b.preference) return rankOf(a) - rankOf(b)
-  if (a.preference === 'object at fault') return sizeOf(unstatedEffects(a.attempt)) - sizeOf(unstatedEffects(b.attempt))
+  if (a.preference === 'object at fault')
+    return countOpenings(findUnstatedEffects(a.attempt)) - countOpenings(findUnstatedEffects(b.attempt))
   return (
-    sizeOf(a.attempt.alsoOpens) - sizeOf(b.attempt.alsoOpens) ||
+    countOpenings(a.attempt.alsoOpens) - countOpenings(b.attempt.alsoOpens) ||
     a.attempt.printed.length - b.attempt.printed.length ||
     a.attempt.inBases - b.attempt.inBases ||
     a.attempt.lines - b.attempt.lines

@@ -4,10 +4,10 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { renewBudget, type Snapshot } from '../../workspace/snapshot.ts'
-import { answersTo } from '../query/answers.ts'
-import { verdictOf } from '../query/verdict.ts'
+import { answerRequest } from '../query/answers.ts'
+import { formatVerdict } from '../query/verdict.ts'
 import type { Attempt, ProvedAttempt } from './attempt.ts'
-import { findCluster, obstacleIn, type Question } from './question.ts'
+import { findAskedCluster, findObstacle, type Question } from './question.ts'
 import { removeObstacle, type Search } from './remove-obstacle.ts'
 
 export interface SearchResult {
@@ -51,8 +51,8 @@ function* removeAllObstacles(search: Search): Task<Progress & { attempts: Proved
     renewBudget(start.snapshot)
     for (let question: Question | undefined = whole; question; ) {
       const current = attempts[0] ?? start
-      const cluster = yield* findCluster(current, question, options)
-      const obstacle = obstacleIn(cluster, question, options)
+      const cluster = yield* findAskedCluster(current, question, options)
+      const obstacle = findObstacle(cluster, question, options)
       if (!obstacle) break
       const removals = yield* removeObstacle({ obstacle, cluster, question }, current, search)
       if (removals.length > 0) {
@@ -73,7 +73,7 @@ function* asCompleteAsFirst(attempts: readonly ProvedAttempt[], { questions, opt
   if (attempts.length < 2) return [...attempts]
   const obstaclesLeft = yield* mapTask(attempts, function* (attempt) {
     const keys = yield* mapTask(questions, function* (question) {
-      return obstacleIn(yield* findCluster(attempt, question, options), question, options)?.key
+      return findObstacle(yield* findAskedCluster(attempt, question, options), question, options)?.key
     })
     return keys.join()
   })
@@ -86,7 +86,7 @@ function* deniedByExplain(attempt: Attempt, { questions, options }: Search, { re
   for (const question of questions) {
     for (const request of question.requests.filter(candidate => !reasons.has(candidate))) {
       const alone: Question = { ...question, requests: [request] }
-      const isObstructed = obstacleIn(yield* findCluster(attempt, alone, options), alone, options) !== undefined
+      const isObstructed = findObstacle(yield* findAskedCluster(attempt, alone, options), alone, options) !== undefined
       // `explain` does not see printed objects, or what is switched off.
       if (attempt.printed.length > 0 && !isObstructed) continue
       const verdict = yield* verdictUnlessAllowed(request, attempt.snapshot, edited.has(request), options)
@@ -104,11 +104,11 @@ export function* verdictUnlessAllowed(
 ): Task<string | undefined> {
   // An error is about the cluster before the edit.
   const asked = 'wasDenied' in request && isEdited ? { ...request, wasDenied: false } : request
-  const answers = yield* answersTo(asked, snapshot, { ...options, auditPolicies: [] })
+  const answers = yield* answerRequest(asked, snapshot, { ...options, auditPolicies: [] })
   if (answers.length === 0) return 'The files have no objects that decide it'
   const denying = answers.findLast(({ outcome }) => {
     const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
     return result === false || (result === 'depends' && !isEdited)
   })
-  return denying && verdictOf(denying).verdict
+  return denying && formatVerdict(denying).verdict
 }

@@ -1,20 +1,20 @@
 /** Writes values where the user of a chart has them. */
 import { groupBy } from '../../base/group-by.ts'
-import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import type { InlineValues, InstalledChart } from '../../workspace/charts/install.ts'
 import { nestValues, type ValueChange } from '../../workspace/charts/policy-templates.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { Change } from '../../yaml/change.ts'
-import { breakOf } from '../../yaml/edit/lines.ts'
-import { editsFor } from '../../yaml/edit.ts'
+import { detectLineEnding } from '../../yaml/edit/lines.ts'
+import { editsForChanges } from '../../yaml/edit.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Path } from '../../yaml/path.ts'
-import { createDocument, printDocument } from '../../yaml/print.ts'
+import { createPrintableDocument, printDocument } from '../../yaml/print.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { isCollection } from '../../yaml/tree.ts'
-import { type FileEdit, inFile } from './file-edit.ts'
+import { type FileEdit, placeEditsInFile } from './file-edit.ts'
 
 /** A mapping of values in a document. It does not have to exist yet. */
 export interface ValuesPlace {
@@ -28,7 +28,7 @@ export interface ValuesPlace {
 }
 
 /** The values with the last word, if they are the user's. Otherwise the chart's values.yaml, or new values for a downloaded chart. */
-export function valuesPlaceOf(installed: InstalledChart, snapshot: Snapshot): ValuesPlace | undefined {
+export function findValuesPlace(installed: InstalledChart, snapshot: Snapshot): ValuesPlace | undefined {
   const { chart, release, inlineValues } = installed
   const inFile = (path: string | undefined, isDefault: boolean): ValuesPlace | undefined => {
     const file = path === undefined ? undefined : snapshot.project().fileAt(path)
@@ -40,7 +40,10 @@ export function valuesPlaceOf(installed: InstalledChart, snapshot: Snapshot): Va
   if (hasInline && inline) return inline
   return (
     inFile(files.at(-1)?.path, false) ??
-    inFile(release.defaults?.at(-1)?.path ?? `${prefixOf(chart.folder)}values.yaml`, inlineValues === undefined) ??
+    inFile(
+      release.defaults?.at(-1)?.path ?? `${toFolderPrefix(chart.folder)}values.yaml`,
+      inlineValues === undefined,
+    ) ??
     inline
   )
 }
@@ -57,18 +60,23 @@ export function writeValues({ file, path, document: index }: ValuesPlace, values
   if (!document?.root || !isCollection(document.root)) return path.length === 0 ? [appendValues(file, values)] : []
   const holder = nodeAt(document.root, path)
   if (holder?.type !== 'scalar' || typeof holder.value !== 'string')
-    return inFile(file.uri, offset, editsFor(document, changesAt(document.root, path, values)))
+    return placeEditsInFile(file.uri, offset, editsForChanges(document, changesAt(document.root, path, values)))
   // The field "values" of an Application is YAML in a string.
   const inner = parseDocument(holder.text)
-  const edits = inner.root ? editsFor(inner, changesAt(inner.root, [], values)) : []
-  return edits.length > 0 ? inFile(file.uri, offset, editsFor(document, [{ op: 'edit', path, edits }])) : []
+  const edits = inner.root ? editsForChanges(inner, changesAt(inner.root, [], values)) : []
+  return edits.length > 0
+    ? placeEditsInFile(file.uri, offset, editsForChanges(document, [{ op: 'edit', path, edits }]))
+    : []
 }
 
 /** The file is empty, or only has comments. */
 function appendValues(file: SourceFile, values: readonly ValueChange[]): FileEdit {
   const text = file.text()
-  const printed = printDocument(createDocument(nestValues(values)), {}).replaceAll('\n', breakOf(text))
-  const separator = text === '' || text.endsWith('\n') ? '' : breakOf(text)
+  const printed = printDocument(createPrintableDocument(nestValues(values)), {}).replaceAll(
+    '\n',
+    detectLineEnding(text),
+  )
+  const separator = text === '' || text.endsWith('\n') ? '' : detectLineEnding(text)
   return { uri: file.uri, span: { start: text.length, end: text.length }, newText: separator + printed }
 }
 

@@ -15,7 +15,7 @@ import {
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import type { FileEdit } from './file-edit.ts'
-import { valuesPlaceOf, writeValues } from './user-values.ts'
+import { findValuesPlace, writeValues } from './user-values.ts'
 
 /** A remedy that is written as values. */
 export interface ValuesEdit {
@@ -27,7 +27,11 @@ export interface ValuesEdit {
 }
 
 /** They are only candidates. `kinds` are those of the objects that decide. */
-export function* valuesEdits(obstacle: Obstacle, kinds: readonly string[], snapshot: Snapshot): Task<ValuesEdit[]> {
+export function* proposeValuesEdits(
+  obstacle: Obstacle,
+  kinds: readonly string[],
+  snapshot: Snapshot,
+): Task<ValuesEdit[]> {
   const charts = new Set(
     obstacle.remedies
       .flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
@@ -43,7 +47,7 @@ function* editsForChart(
   kinds: readonly string[],
   snapshot: Snapshot,
 ): Task<ValuesEdit[]> {
-  const place = valuesPlaceOf(installed, snapshot)
+  const place = findValuesPlace(installed, snapshot)
   if (!place) return []
   const search = searchInTemplates(installed, kinds)
   const where = snapshot.nameOf(place.file.path)

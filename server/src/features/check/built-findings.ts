@@ -2,17 +2,17 @@
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
-import { joined } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/quoting.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
-import { withSeverity } from '../../rules/severity.ts'
+import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
+import { applyConfiguredSeverity } from '../../rules/severity.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
-import { admittedPolicies, serverSettingsOf, validatePolicies } from '../../workspace/choice/admitted.ts'
-import { type Cluster, inNamespace } from '../../workspace/cluster.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { admittedPolicies, resolveServerSettings, validatePolicies } from '../../workspace/choice/admitted.ts'
+import { type Cluster, placeInNamespace } from '../../workspace/cluster.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { FixPlan } from '../../yaml/change.ts'
@@ -21,12 +21,12 @@ import type { Path } from '../../yaml/path.ts'
 import type { ProblemLimit } from './listed-problems.ts'
 import {
   type AnalyzerFinding,
-  placeKeyOf,
-  policyFindings,
+  checkPolicy,
+  checkWorkload,
+  identifyFindingPlace,
   type SourceFinding,
-  workloadFindings,
 } from './object-findings.ts'
-import { inOutput, isAboutUnsetValue } from './rendered-findings.ts'
+import { isAboutUnsetValue, withRenderingNote } from './rendered-findings.ts'
 
 export interface BuiltSettings extends CheckOptions {
   snapshot: Snapshot
@@ -39,7 +39,7 @@ export interface BuiltSettings extends CheckOptions {
 }
 
 /** The findings whose place is in this document. One that several overlays have is listed once. */
-export function* builtFindings(
+export function* checkBuiltObjects(
   document: YamlDocument,
   built: readonly BuiltObject[],
   settings: BuiltSettings,
@@ -53,8 +53,10 @@ export function* builtFindings(
       const reports = yield* findingsOf(build, settings)
       return (policy ? settings.limit.add(policy, reports) : reports)
         .filter(({ finding }) => !isAboutUnsetValue(finding, build))
-        .map(report => (build.object.rendered ? { ...report, finding: inOutput(report.finding, build) } : report))
-        .map(report => toSource(report, inNamespace(build.object, settings.namespace)))
+        .map(report =>
+          build.object.rendered ? { ...report, finding: withRenderingNote(report.finding, build) } : report,
+        )
+        .map(report => toSource(report, placeInNamespace(build.object, settings.namespace)))
         .filter(({ object }) => object.outer === document)
         .map(report => ({ ...report, build }))
     })
@@ -70,15 +72,15 @@ export function* builtFindings(
 /** Only the object's own deployment can contradict it, and only what all that can share its cluster lack is missing. */
 function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
   const { snapshot, lookUp, namespace } = settings
-  const object = inNamespace(build.object, namespace)
-  const ofWorkload = workloadFindings(object, settings, { cluster: lookUp && (() => lookUp(build.shared())) })
+  const object = placeInNamespace(build.object, namespace)
+  const ofWorkload = checkWorkload(object, settings, { cluster: lookUp && (() => lookUp(build.shared())) })
   const analyzer = snapshot.reader.policyOf(build.object)?.analyzer
   if (!analyzer?.storage) return ofWorkload
   // The earlier version of an object is not built, so it is only compared with one that is not either.
   const findOld = build.overlay === undefined ? settings.findOld : undefined
   let hasLookedUp = false
   const findIn = (cluster: () => Cluster): AnalyzerFinding[] =>
-    policyFindings({ object, analyzer }, settings, {
+    checkPolicy({ object, analyzer }, settings, {
       findOld,
       cluster:
         lookUp &&
@@ -87,33 +89,35 @@ function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
           return lookUp(withAdmitted(cluster(), build.object, analyzer, settings))
         }),
     })
-  if (lookUp) yield* validatePolicies(build.own(), analyzer, serverSettingsOf(settings))
+  if (lookUp) yield* validatePolicies(build.own(), analyzer, resolveServerSettings(settings))
   const inOwnCluster = findIn(build.own)
-  if (!inOwnCluster.some(({ finding }) => withSeverity(finding, settings).length > 0))
+  if (!inOwnCluster.some(({ finding }) => applyConfiguredSeverity(finding, settings).length > 0))
     return [...inOwnCluster, ...ofWorkload]
-  const places = new Set(inOwnCluster.map(placeKeyOf))
+  const places = new Set(inOwnCluster.map(identifyFindingPlace))
   const wider = hasLookedUp ? yield* build.withCharts() : undefined
   const confirmed =
-    wider && wider !== build.own() ? findIn(() => wider).filter(report => places.has(placeKeyOf(report))) : inOwnCluster
+    wider && wider !== build.own()
+      ? findIn(() => wider).filter(report => places.has(identifyFindingPlace(report)))
+      : inOwnCluster
   return [...withWrittenNames(confirmed, build, settings), ...ofWorkload]
 }
 
 /** Rules see the policies that answers see. One that is rejected or replaced itself is still checked, next to all others. */
 function withAdmitted(cluster: Cluster, object: KubernetesObject, analyzer: Analyzer, settings: CheckOptions): Cluster {
-  const { accepted, leftOut } = admittedPolicies(cluster, analyzer, serverSettingsOf(settings))
+  const { accepted, leftOut } = admittedPolicies(cluster, analyzer, resolveServerSettings(settings))
   return leftOut.size === 0 || leftOut.has(object) ? cluster : accepted
 }
 
 /** If kustomize renames objects, messages and fixes still need the names in the files. */
 function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
   const written = build.overlay === undefined || build.object.rendered ? undefined : settings.writtenOf(build.object)
-  if (!written || nameOf(written.object).name === nameOf(build.object).name) return reports
+  if (!written || readObjectName(written.object).name === readObjectName(build.object).name) return reports
   const { lookUp, snapshot } = settings
-  const asWritten = policyFindings(written, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
-  const byPlace = groupBy(asWritten, placeKeyOf)
+  const asWritten = checkPolicy(written, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
+  const byPlace = groupBy(asWritten, identifyFindingPlace)
   return reports.map(report => {
-    const isPatched = sourceOf(build.object, report.finding.at).object !== build.object
-    const same = isPatched ? undefined : byPlace.get(placeKeyOf(report))?.shift()
+    const isPatched = findWrittenPlace(build.object, report.finding.at).object !== build.object
+    const same = isPatched ? undefined : byPlace.get(identifyFindingPlace(report))?.shift()
     return same && (!build.object.patches?.length || same.finding.severity === report.finding.severity) ? same : report
   })
 }
@@ -122,9 +126,9 @@ function toSource(report: AnalyzerFinding, built: KubernetesObject): SourceFindi
   const { finding } = report
   const isMoved = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
   if (!isMoved(built) && !finding.related?.some(({ object }) => isMoved(object))) return { ...report, object: built }
-  const { object, at } = sourceOf(built, finding.at)
+  const { object, at } = findWrittenPlace(built, finding.at)
   const related = finding.related?.map(relatedPlace => {
-    const source = sourceOf(relatedPlace.object ?? built, relatedPlace.at)
+    const source = findWrittenPlace(relatedPlace.object ?? built, relatedPlace.at)
     return { at: source.at, message: relatedPlace.message, ...(source.object !== object && { object: source.object }) }
   })
   const fixes = object === built ? finding.fixes?.filter(fix => isInFile(fix, built)) : []
@@ -149,25 +153,27 @@ function mergeOverlays(
   snapshot: Snapshot,
 ): SourceFinding[] {
   const overlays = new Set(builds.map(({ overlay }) => overlay))
-  return [...groupBy(reports, report => `${placeKeyOf(report)} ${report.finding.severity}`).values()].flatMap(same => {
-    const byBuild = [...groupBy(same, ({ build }) => build).values()]
-    const names = [...new Set(same.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
-    const note = names.length < overlays.size ? ` Only in ${joined(names, 'and', name => name)}.` : ''
-    const isUnknown = same.every(({ build }) => build.object.changedBy !== undefined)
-    return (byBuild[0] ?? []).map(({ build, ...report }, i) => {
-      const isCommon = (fix: FixPlan) =>
-        byBuild.every(others =>
-          others[i]?.finding.fixes?.some(otherFix => JSON.stringify(otherFix) === JSON.stringify(fix)),
-        )
-      const { message, fixes } = report.finding
-      const finding = {
-        ...report.finding,
-        message: message + note,
-        fixes: byBuild.length > 1 ? fixes?.filter(isCommon) : fixes,
-      }
-      return { ...report, finding: isUnknown ? withUnknownChange(finding) : finding }
-    })
-  })
+  return [...groupBy(reports, report => `${identifyFindingPlace(report)} ${report.finding.severity}`).values()].flatMap(
+    same => {
+      const byBuild = [...groupBy(same, ({ build }) => build).values()]
+      const names = [...new Set(same.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
+      const note = names.length < overlays.size ? ` Only in ${joinShortList(names, 'and', name => name)}.` : ''
+      const isUnknown = same.every(({ build }) => build.object.changedBy !== undefined)
+      return (byBuild[0] ?? []).map(({ build, ...report }, i) => {
+        const isCommon = (fix: FixPlan) =>
+          byBuild.every(others =>
+            others[i]?.finding.fixes?.some(otherFix => JSON.stringify(otherFix) === JSON.stringify(fix)),
+          )
+        const { message, fixes } = report.finding
+        const finding = {
+          ...report.finding,
+          message: message + note,
+          fixes: byBuild.length > 1 ? fixes?.filter(isCommon) : fixes,
+        }
+        return { ...report, finding: isUnknown ? withUnknownChange(finding) : finding }
+      })
+    },
+  )
 }
 
 /** A base can have a placeholder such as "cidr: PATCH_ME", and the overlays a change that only kustomize knows. */

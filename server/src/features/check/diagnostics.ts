@@ -1,7 +1,7 @@
 /** The problems of files: those of their text, of the objects that are built from them, and of their comments. */
 
 import type { Finding } from '../../analyzers/finding.ts'
-import { objectsOf } from '../../analyzers/objects.ts'
+import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { Position } from '../../api/text.ts'
 import { isGoFile } from '../../base/file-names.ts'
@@ -9,39 +9,39 @@ import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
-import { mayHoldWorkloads } from '../../cluster/pod-places.ts'
+import { mayHaveWorkloads } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { rangeFinder } from '../../objects/ranges.ts'
-import { textObject } from '../../objects/text-object.ts'
-import { withSeverity } from '../../rules/severity.ts'
+import { createRangeFinder } from '../../objects/ranges.ts'
+import { createTextObject } from '../../objects/text-object.ts'
+import { applyConfiguredSeverity } from '../../rules/severity.ts'
 import { createBaseline, type FindOld } from '../../workspace/baseline.ts'
-import { builtFrom } from '../../workspace/built-objects.ts'
+import { findBuiltObjects } from '../../workspace/built-objects.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
-import { unknownDefinitions } from '../../workspace/deployments.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { findUnknownDefinitions } from '../../workspace/deployments.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotFor } from '../../workspace/snapshot.ts'
+import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { withStrictMode } from '../../workspace/strict-mode.ts'
 import { mayBeManifest, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { parseFile } from '../../yaml/open-file.ts'
+import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { createRiskFinder } from '../fix/fix-safety.ts'
 import { listMarkers } from '../markers/generated-roles.ts'
 import { DEAD_ENTRY_RULES, goFileProblems } from '../markers/go-problems.ts'
 import { markerLinksAt } from '../markers/links.ts'
 import { findingsFromMarkers } from '../markers/role-findings.ts'
 import { checkExpectations } from '../query/comments/expectations.ts'
-import { builtFindings } from './built-findings.ts'
-import { editedDocument, firstAccepted } from './first-accepted.ts'
-import { createProblemLimit, removeDuplicates } from './listed-problems.ts'
+import { checkBuiltObjects } from './built-findings.ts'
+import { applyEditsToDocument, findFirstAcceptedFix } from './first-accepted.ts'
+import { createProblemLimit, removeDuplicateFindings } from './listed-problems.ts'
 import { namedPolicyFindings } from './named-policy-file.ts'
-import { placeKeyOf, policyFindings, type SourceFinding, workloadFindings } from './object-findings.ts'
-import { keepValidOptions, optionProblems } from './option-problems.ts'
+import { checkPolicy, checkWorkload, identifyFindingPlace, type SourceFinding } from './object-findings.ts'
+import { findOptionProblems, keepValidOptions } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
-import { isForOtherVersions, mergeWithText } from './rendered-findings.ts'
-import { suppressed } from './suppressed.ts'
+import { isForOtherVersions, mergeRenderedFindings } from './rendered-findings.ts'
+import { applyDisableComments } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
 
@@ -51,7 +51,7 @@ export function checkSnapshot(
   given: CheckOptions = {},
   isChecked = (_: SourceFile) => true,
 ): Problem[] {
-  const snapshot = snapshotFor(wholeSnapshot, given)
+  const snapshot = snapshotForDeployment(wholeSnapshot, given)
   const options = keepValidOptions(given)
   const files = [...snapshot.files.values()].filter(isChecked)
   const settings = { ...options, snapshot, findOld: createBaseline(options.baseline) }
@@ -59,9 +59,11 @@ export function checkSnapshot(
     ...files
       .slice(0, 1)
       .flatMap(({ uri }) =>
-        optionProblems(uri, given, unknownDefinitions(snapshot.project(), snapshot.settings.deployments)).flatMap(
-          problem => withSeverity(problem, options),
-        ),
+        findOptionProblems(
+          uri,
+          given,
+          findUnknownDefinitions(snapshot.project(), snapshot.settings.deployments),
+        ).flatMap(problem => applyConfiguredSeverity(problem, options)),
       ),
     ...files.flatMap(file => documentsOf(file, options).flatMap(at => checkDocument(file.uri, at, settings))),
     ...problemsInGoFiles(files, snapshot, options),
@@ -80,7 +82,9 @@ function documentsOf(file: SourceFile, { as }: CheckOptions): readonly StreamDoc
   // A large file that cannot matter has not counted for the limit on what is parsed.
   if (!as && text.length > INPUT_LIMITS.smallFileBytes && !mayBeManifest({ uri: file.uri, text })) return []
   const { documents } = file.stream()
-  return as ? [parseFile(documents.map(({ document }) => document.text).join('')), ...documents.slice(1)] : documents
+  return as
+    ? [parseFirstDocument(documents.map(({ document }) => document.text).join('')), ...documents.slice(1)]
+    : documents
 }
 
 export interface CheckSettings extends CheckOptions {
@@ -95,13 +99,13 @@ export interface CheckSettings extends CheckOptions {
 }
 
 /** The problems of one document. */
-export function* checkTask(uri: string, document: StreamDocument, settings: CheckSettings): Task<Problem[]> {
+export function* checkDocumentTask(uri: string, document: StreamDocument, settings: CheckSettings): Task<Problem[]> {
   const { snapshot, isIncomplete, onLookUp, ...options } = settings
-  if (snapshot?.project().isAssertion(pathOf(uri))) return []
+  if (snapshot?.project().isAssertion(resolvePath(uri))) return []
   const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
   const listPolicies = () => snapshot?.written().policies ?? []
   const supported = written.map(policy => withStrictMode(withServerVersion(policy, listPolicies), listPolicies))
-  const { kept, remarks } = suppressed(document, yield* findIn(uri, document, supported, settings))
+  const { kept, remarks } = applyDisableComments(document, yield* findIn(uri, document, supported, settings))
   const known = isIncomplete ? undefined : snapshot
   const expectations = yield* checkExpectations(uri, document, supported, { ...options, snapshot: known })
   // Severities are applied last: a comment for a disabled rule is still needed, and problems in comments also have a
@@ -111,23 +115,24 @@ export function* checkTask(uri: string, document: StreamDocument, settings: Chec
     ...expectations.flatMap(({ host, findings }) => foundIn(host, 'comment', findings)),
   ]
   const reports = [...kept, ...inComments].flatMap(report =>
-    withSeverity(report.finding, options).map(finding =>
+    applyConfiguredSeverity(report.finding, options).map(finding =>
       finding === report.finding ? report : { ...report, finding },
     ),
   )
   const findRisks = createRiskFinder(document, options, () => problems)
   const accepted: ChooseFixes = fixes =>
-    firstAccepted(fixes, ({ edits }) =>
-      checkDocument(uri, editedDocument(document, edits), { ...settings, isIncomplete: true }),
+    findFirstAcceptedFix(fixes, ({ edits }) =>
+      checkDocument(uri, applyEditsToDocument(document, edits), { ...settings, isIncomplete: true }),
     )
-  const problems = yield* flatMapTask(removeDuplicates(reports), report => [
+  const problems = yield* flatMapTask(removeDuplicateFindings(reports), report => [
     toProblem(report, findRisks, report.finding.rule === 'yaml/syntax' ? accepted : fixes => fixes),
   ])
   return problems
 }
 
 /** `checkTask` without pauses. */
-export const checkDocument = (...asked: Parameters<typeof checkTask>): Problem[] => runSync(checkTask(...asked))
+export const checkDocument = (...asked: Parameters<typeof checkDocumentTask>): Problem[] =>
+  runSync(checkDocumentTask(...asked))
 
 function* findIn(
   uri: string,
@@ -145,7 +150,7 @@ function* findIn(
   const held = supported.flatMap(({ object, analyzer }) =>
     object.outerPath.length > 0 ? foundIn(object, analyzer.id, syntaxFindings(object.document)) : [],
   )
-  const finderOf = memoize(rangeFinder)
+  const finderOf = memoize(createRangeFinder)
   const reports = (yield* objectFindings(uri, document, supported, settings)).map(
     ({ object, analyzer, finding, versions }) => {
       const toRange = finderOf(object)
@@ -194,7 +199,7 @@ function* objectFindings(
 ): Task<SourceFinding[]> {
   const { snapshot, isIncomplete, onLookUp, namespace, findOld = createBaseline(settings.baseline) } = settings
   const source = snapshot?.sourceDocument(uri, document.document)
-  const built = snapshot && source ? yield* builtFrom(snapshot, source, settings) : []
+  const built = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
   // Other values can make a template print something.
   const file = snapshot?.files.get(uri)
   const isOfChart = file && snapshot?.project().charts.isOfChart(file.path)
@@ -211,7 +216,7 @@ function* objectFindings(
   const writtenOf = ({ outer, path }: KubernetesObject) =>
     outer === document.document ? byPath().get(` ${path}`) : undefined
   const given = { ...settings, findOld, limit, writtenOf, lookUp: written && lookUp }
-  const ofBuilt = snapshot ? yield* builtFindings(document.document, built, { ...given, snapshot }) : []
+  const ofBuilt = snapshot ? yield* checkBuiltObjects(document.document, built, { ...given, snapshot }) : []
   const builds = new Map(
     built.flatMap(build =>
       build.object.outer === document.document && !build.object.rendered ? [[build.object.path.join(), build]] : [],
@@ -223,28 +228,31 @@ function* objectFindings(
     const isStored = analyzer.storage !== undefined && object.outerPath.length === 0
     const build = isStored ? builds.get(object.path.join()) : undefined
     const find = (given: FindOld | undefined) =>
-      policyFindings(policy, settings, { cluster: isStored && !build ? undefined : written, findOld: given })
+      checkPolicy(policy, settings, { cluster: isStored && !build ? undefined : written, findOld: given })
     if (!build) return limit.isReached() ? [] : limit.add(policy, find(findOld)).map(report => ({ ...report, object }))
     if (build.overlay === undefined || !findOld(object, analyzer)) return []
     // A baseline is not built, so what it adds and removes is found for the text.
     const [withOld, withoutOld] = [find(findOld), find(undefined)]
-    const [now, before] = [new Set(withOld.map(placeKeyOf)), new Set(withoutOld.map(placeKeyOf))]
+    const [now, before] = [new Set(withOld.map(identifyFindingPlace)), new Set(withoutOld.map(identifyFindingPlace))]
     for (const key of before) if (!now.has(key)) obsolete.add(key)
-    return withOld.filter(report => !before.has(placeKeyOf(report))).map(report => ({ ...report, object }))
+    return withOld.filter(report => !before.has(identifyFindingPlace(report))).map(report => ({ ...report, object }))
   })
   // A patch is also checked alone, and only then has fixes.
-  for (const report of asWritten) if (report.object.outerPath.length === 0) obsolete.add(placeKeyOf(report))
-  const workloads = builds.size === 0 && mayHoldWorkloads(document.document.text) ? objectsOf(uri, document) : []
+  for (const report of asWritten) if (report.object.outerPath.length === 0) obsolete.add(identifyFindingPlace(report))
+  const workloads =
+    builds.size === 0 && mayHaveWorkloads(document.document.text) ? objectsOfDocument(uri, document) : []
   const inText = [
     ...asWritten.filter(report => !(isOfChart && isForOtherVersions(report, file))),
-    ...ofBuilt.filter(report => !report.isRendered && (obsolete.size === 0 || !obsolete.has(placeKeyOf(report)))),
-    ...workloads.flatMap(object => workloadFindings(object, settings, {}).map(report => ({ ...report, object }))),
+    ...ofBuilt.filter(
+      report => !report.isRendered && (obsolete.size === 0 || !obsolete.has(identifyFindingPlace(report))),
+    ),
+    ...workloads.flatMap(object => checkWorkload(object, settings, {}).map(report => ({ ...report, object }))),
   ]
   const rendered = built.filter(({ object }) => object.rendered)
   if (!snapshot || rendered.length === 0) return inText
   const apart = { ...given, snapshot, lookUp: undefined, limit: createProblemLimit(settings) }
-  const alone = inText.length === 0 ? [] : yield* builtFindings(document.document, rendered, apart)
-  return mergeWithText(
+  const alone = inText.length === 0 ? [] : yield* checkBuiltObjects(document.document, rendered, apart)
+  return mergeRenderedFindings(
     inText,
     ofBuilt.filter(({ isRendered }) => isRendered),
     alone,
@@ -256,10 +264,10 @@ const isBefore = (a: Position, b: Position): boolean =>
 
 function foundIn(object: KubernetesObject, kind: string, findings: readonly Finding[]): LocatedFinding[] {
   if (findings.length === 0) return []
-  const toRange = rangeFinder(object)
+  const toRange = createRangeFinder(object)
   return findings.map(finding => ({ object, kind, finding, range: toRange(finding.at), toRange, versions: undefined }))
 }
 
 /** For findings that are not about an object. */
 const foundInText = (uri: string, document: StreamDocument, kind: string, findings: readonly Finding[]) =>
-  findings.length === 0 ? [] : foundIn(textObject(uri, document), kind, findings)
+  findings.length === 0 ? [] : foundIn(createTextObject(uri, document), kind, findings)

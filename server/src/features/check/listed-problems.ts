@@ -4,7 +4,7 @@ import type { Position } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { withSeverity } from '../../rules/severity.ts'
+import { applyConfiguredSeverity } from '../../rules/severity.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import { atValue } from '../../yaml/path.ts'
 import type { AnalyzerFinding } from './object-findings.ts'
@@ -14,7 +14,7 @@ import type { LocatedFinding } from './problems.ts'
  * The problems in the order of the text. Advice is listed once for each place: the content of an anchor is checked again at
  * each alias, with the same result. Problems from the API server are kept, because it reports each path separately.
  */
-export function removeDuplicates(findings: readonly LocatedFinding[]): LocatedFinding[] {
+export function removeDuplicateFindings(findings: readonly LocatedFinding[]): LocatedFinding[] {
   const known = new Set<string>()
   return findings
     .toSorted((a, b) => compare(a.range.start, b.range.start))
@@ -41,7 +41,7 @@ export function createProblemLimit(options: CheckOptions): ProblemLimit {
     isReached,
     add({ object, analyzer }, findings) {
       // A rule can be switched off.
-      count += findings.flatMap(({ finding }) => withSeverity(finding, options)).length
+      count += findings.flatMap(({ finding }) => applyConfiguredSeverity(finding, options)).length
       return isReached() ? [...findings, { analyzer, finding: tooManyProblems(object) }] : findings
     },
   }

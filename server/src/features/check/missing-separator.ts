@@ -3,7 +3,7 @@ import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { keyName } from '../../yaml/key.ts'
 import { lineAt } from '../../yaml/lines.ts'
-import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
 import type { Entry } from '../../yaml/tree.ts'
 
 /** A document with several objects is one mapping for YAML, in which the keys of the last object overwrite the others. */
@@ -13,7 +13,7 @@ export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   const objects = splitAtRepeatedKey(root.entries).filter(keys => keys.has('apiVersion') && keys.has('kind'))
   if (objects.length < 2) return []
   // The document can start within a condition, so that it only has the "else".
-  const branchAt = branchesIn(document.template ? document.text : '', ['if'])
+  const branchAt = createBranchFinder(document.template ? document.text : '', ['if'])
   const branchOf = (keys: ReadonlyMap<string, Entry> | undefined) => branchAt(keys?.get('kind')?.start ?? 0)
   // Objects under different conditions of a template can be alternatives.
   const areTogether = (a: Branch, b: Branch) => a.every((condition, i) => condition === (b[i] ?? condition))

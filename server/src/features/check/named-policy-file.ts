@@ -1,20 +1,20 @@
 /** The file that --audit-policy-file names has to be a policy, even if it would be a valid manifest of another kind. */
 
 import type { Finding } from '../../analyzers/finding.ts'
-import { isManifest } from '../../base/file-names.ts'
-import { isNothing, readerOf } from '../../objects/struct-reader.ts'
+import { isManifestFileName } from '../../base/file-names.ts'
+import { createReader, isUnsetNode } from '../../objects/struct-reader.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
-import { parseFile } from '../../yaml/open-file.ts'
+import { parseFirstDocument } from '../../yaml/open-file.ts'
 
 const isWholePolicy = ({ analyzer, object }: SupportedObject): boolean =>
   analyzer.id === 'audit-policy' && object.index + object.path.length + object.outerPath.length === 0
 
 const nameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
-const isEmpty = ({ document }: StreamDocument): boolean => isNothing(deref(document.root))
+const isEmpty = ({ document }: StreamDocument): boolean => isUnsetNode(deref(document.root))
 
 /** For the first document of a file. Other files are only read if it has no policy that kube-apiserver can find. */
 export function namedPolicyFindings(
@@ -53,13 +53,13 @@ export function namedPolicyFindings(
 
 /** It spares parsing all files because one is empty. */
 const mentionsPolicyFlag = ({ files }: Snapshot): boolean =>
-  [...files.values()].some(file => isManifest(file.path) && file.text().includes('audit-policy-file'))
+  [...files.values()].some(file => isManifestFileName(file.path) && file.text().includes('audit-policy-file'))
 
 /** Rules without a header and a ConfigMap without data are of no use as manifests, so they are meant as the policy. */
 function isUseless({ document }: StreamDocument): boolean {
   const root = deref(document.root)
   if (root?.type !== 'mapping') return false
-  const object = readerOf(root, [])
+  const object = createReader(root, [])
   if (!object.given('kind')) return root.entries.length === 1 && fieldOf(root, 'rules') !== undefined
   return object.text('kind') === 'ConfigMap' && !object.given('data') && !object.given('binaryData')
 }
@@ -70,7 +70,7 @@ function faultOf(documents: readonly StreamDocument[], isPolicy: boolean): strin
   if (!first || first.document.problems.length > 0 || first.document.template) return undefined
   const { text } = first.document
   if (isPolicy) {
-    const isBrokenJson = text.trimStart().startsWith('{') && parseFile(text).document.problems.length > 0
+    const isBrokenJson = text.trimStart().startsWith('{') && parseFirstDocument(text).document.problems.length > 0
     return isBrokenJson ? 'it is not valid JSON, although it starts with "{"' : undefined
   }
   if (documents.every(isEmpty)) return 'it is empty'

@@ -8,14 +8,14 @@ import { groupBy } from '../../base/group-by.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
-import { admittedPolicies, serverSettingsOf } from '../../workspace/choice/admitted.ts'
-import { type Cluster, partOf } from '../../workspace/cluster.ts'
-import { formatMinors, minorsOf, versionsOf } from '../../workspace/options.ts'
+import { admittedPolicies, resolveServerSettings } from '../../workspace/choice/admitted.ts'
+import { type Cluster, getClusterPart } from '../../workspace/cluster.ts'
+import { formatMinors, listMinors, resolveVersionRange } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import { createTogetherTest } from '../../workspace/together.ts'
 import { withAssumedVersion } from './assumed-version.ts'
-import { chartOf } from './chart-of.ts'
+import { findChartOfTemplate } from './chart-of.ts'
 import { withoutTemplateArtifacts } from './template-findings.ts'
 
 /** A finding with the analyzer that reported it. */
@@ -41,7 +41,7 @@ export interface Surroundings {
 }
 
 /** The problems in every version of the range. */
-export function policyFindings(
+export function checkPolicy(
   { object, analyzer }: SupportedObject,
   {
     kubernetesVersion,
@@ -51,7 +51,7 @@ export function policyFindings(
   }: CheckOptions & { snapshot?: Snapshot | undefined },
   { cluster, findOld }: Surroundings,
 ): AnalyzerFinding[] {
-  if (object.isStored && analyzer.storage?.isDefault?.(object, versionsOf(kubernetesVersion).to)) return []
+  if (object.isStored && analyzer.storage?.isDefault?.(object, resolveVersionRange(kubernetesVersion).to)) return []
   const context: Omit<CheckContext, 'version'> = {
     gates,
     isVersionAssumed: (kubernetesVersion ?? object.clusterVersion) === undefined,
@@ -61,14 +61,14 @@ export function policyFindings(
     deployed: cluster && (() => cluster().deployed(analyzer)),
     areTogether: snapshot?.memo(createTogetherTest),
     // Only the text of a template shows for which versions it prints a field.
-    chart: snapshot && !object.rendered ? () => chartOf(object, snapshot) : undefined,
+    chart: snapshot && !object.rendered ? () => findChartOfTemplate(object, snapshot) : undefined,
   }
   const check = (version: Minor) => analyzer.check(object, { ...context, version })
   const findingsIn = (version: Minor) =>
     withoutTemplateArtifacts(check(version), object, variant =>
       analyzer.check(variant, { ...context, version, deployed: undefined }),
     )
-  const minors = minorsOf(versionsOf(kubernetesVersion, object))
+  const minors = listMinors(resolveVersionRange(kubernetesVersion, object))
   if (minors.length === 1) {
     const findings = minors.flatMap(findingsIn)
     return (context.isVersionAssumed ? withAssumedVersion(findings, check) : findings).map(finding => ({
@@ -88,13 +88,13 @@ export function policyFindings(
 }
 
 /** The problems that are reported at a workload, such as a namespace without policies. */
-export function workloadFindings(
+export function checkWorkload(
   object: KubernetesObject,
   options: CheckOptions,
   { cluster }: Surroundings,
 ): AnalyzerFinding[] {
-  const { to: version } = versionsOf(options.kubernetesVersion)
-  return partOf(object).workloads.flatMap(workload =>
+  const { to: version } = resolveVersionRange(options.kubernetesVersion)
+  return getClusterPart(object).workloads.flatMap(workload =>
     analyzers.flatMap(analyzer => {
       // After a syntax error the content is partly guessed.
       const standaloneFindings =
@@ -107,10 +107,10 @@ export function workloadFindings(
 }
 
 function admittedIn(cluster: Cluster, analyzer: Analyzer, options: CheckOptions): DeployedObjects {
-  const { accepted, leftOut } = admittedPolicies(cluster, analyzer, serverSettingsOf(options))
+  const { accepted, leftOut } = admittedPolicies(cluster, analyzer, resolveServerSettings(options))
   return (leftOut.size === 0 ? cluster : accepted).deployed(analyzer)
 }
 
 /** The same for a finding about the same thing, even if its message has other names. */
-export const placeKeyOf = ({ finding: { rule, at } }: Pick<AnalyzerFinding, 'finding'>): string =>
+export const identifyFindingPlace = ({ finding: { rule, at } }: Pick<AnalyzerFinding, 'finding'>): string =>
   JSON.stringify([rule, at.path, at.part, at.inside, at.span?.start])

@@ -1,11 +1,11 @@
 import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import { RULE_SETTINGS } from '../../config/config.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import { describeNewerVersion, parseVersionRange, versionProblem } from '../../kubernetes/version.ts'
 import { ruleById, ruleIds } from '../../rules/index.ts'
 import { describeUnknownPreset, isPreset } from '../../rules/presets.ts'
-import { docsPage } from '../../rules/rule-page.ts'
+import { ruleDocsPath } from '../../rules/rule-page.ts'
 
 const SETTINGS: ReadonlySet<unknown> = new Set(RULE_SETTINGS)
 
@@ -24,7 +24,7 @@ export function keepValidOptions(options: CheckOptions): CheckOptions {
 const isKind = (as: string): boolean => analyzers.some(({ id }) => id === as)
 
 /** Reports invalid options at the start of the first file. */
-export function optionProblems(uri: string, options: CheckOptions, unknownFolders: readonly string[]): Problem[] {
+export function findOptionProblems(uri: string, options: CheckOptions, unknownFolders: readonly string[]): Problem[] {
   const { kubernetesVersion, as } = options
   const version = kubernetesVersion === undefined || parseVersionRange(String(kubernetesVersion))
   const note = version ? describeNewerVersion(String(kubernetesVersion)) : undefined
@@ -46,7 +46,7 @@ export function optionProblems(uri: string, options: CheckOptions, unknownFolder
 
 function ruleProblem(uri: string, id: string, setting: string): Problem[] {
   if (!ruleIds.has(id)) {
-    const guess = nearest(id, ruleIds)
+    const guess = findNearestWord(id, ruleIds)
     const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
     return [toProblem(uri, `This has no effect: there is no rule "${id}".${hint}`)]
   }
@@ -67,5 +67,5 @@ const toProblem = (uri: string, message: string, rule = 'config/invalid-value'):
   path: '',
   range: { start: START, end: START },
   fixes: [],
-  docs: docsPage(rule),
+  docs: ruleDocsPath(rule),
 })

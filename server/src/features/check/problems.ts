@@ -4,12 +4,12 @@ import type { Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type FindRange, rangeOfPlace } from '../../objects/ranges.ts'
-import { docsPage } from '../../rules/rule-page.ts'
+import { ruleDocsPath } from '../../rules/rule-page.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import { hostEdits } from '../../yaml/embedded.ts'
+import { toHostFileEdits } from '../../yaml/embedded.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import { displayText } from '../../yaml/placeholder.ts'
-import { type FindFixRisks, withSafety } from '../fix/fix-safety.ts'
+import { type FindFixRisks, withFixSafety } from '../fix/fix-safety.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { type Related, relatedInDocument } from './related.ts'
 
@@ -44,7 +44,7 @@ export function toProblem(
     kind,
     path,
     range: toRange(at, severity === 'hint' && tags?.includes('unnecessary') ? 'all' : 'line'),
-    docs: docsPage(rule),
+    docs: ruleDocsPath(rule),
   }
   if (versions !== undefined) problem.versions = versions
   if (apiServer) problem.apiServer = apiServer
@@ -52,7 +52,7 @@ export function toProblem(
   if (tags) problem.tags = [...tags]
   if (request !== undefined) problem.request = request
   return addLazyFixes(problem, () =>
-    choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withSafety(fix, findRisks)),
+    choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withFixSafety(fix, findRisks)),
   )
 }
 
@@ -75,7 +75,7 @@ function toRelated(
 
 /** [] if the change cannot be made safely. */
 export function toFix(object: KubernetesObject, plan: FixPlan): ProposedFix[] {
-  const edits = plan.edits ? hostEdits(object, plan.edits) : planEdits(object, plan)
+  const edits = plan.edits ? toHostFileEdits(object, plan.edits) : planEdits(object, plan)
   if (edits.length === 0) return []
   return [
     {

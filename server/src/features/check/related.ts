@@ -20,4 +20,4 @@ export const relatedInDocument = (document: YamlDocument, place: Related): Relat
  * For callers that keep problems while files are edited: the document that the range counts lines in; undefined for the
  * problem's own document.
  */
-export const documentOf = (place: Related & MaybeEmbedded): YamlDocument | undefined => place[OUTER]
+export const findRelatedDocument = (place: Related & MaybeEmbedded): YamlDocument | undefined => place[OUTER]

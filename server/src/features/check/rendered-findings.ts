@@ -1,27 +1,27 @@
 /** What a template prints is checked with the other objects of its chart, and its text is checked alone. */
 import type { Finding } from '../../analyzers/finding.ts'
-import { joined } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
-import { branchesBefore } from '../../workspace/scenarios/conditions.ts'
+import { findDocumentBranches } from '../../workspace/scenarios/conditions.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import { nodeAt, spanOf } from '../../yaml/locate.ts'
+import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { atValue } from '../../yaml/path.ts'
-import { branchesIn } from '../../yaml/template/branches.ts'
-import { findParts } from '../../yaml/template/find-parts.ts'
+import { createBranchFinder } from '../../yaml/template/branches.ts'
+import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 import type { SourceFinding } from './object-findings.ts'
 
 /** A finding about the output of a template, which says what it takes for granted. */
-export function inOutput(finding: Finding, { object, release }: BuiltObject): Finding {
+export function withRenderingNote(finding: Finding, { object, release }: BuiltObject): Finding {
   const { switches = [], hasDefaultValues } = release ?? {}
   const isUnset = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
   const notes = [
     ...(isUnset ? ['A value is empty here unless the user of the chart sets it.'] : []),
-    ...(switches.length > 0 ? [`Checked with ${joined(switches, 'and', argument => argument)}.`] : []),
+    ...(switches.length > 0 ? [`Checked with ${joinShortList(switches, 'and', argument => argument)}.`] : []),
   ]
   // Helm accepts repeated keys. kustomize does not, and Flux passes the output through it.
   const isRepeated = finding.rule === 'yaml/duplicate-key'
@@ -40,11 +40,14 @@ export function isAboutUnsetValue(finding: Finding, { object, release }: BuiltOb
 /** Whether a line of the value comes from one with actions that all print nothing. */
 function hasEmptyOutput({ document, rendered }: KubernetesObject, { at }: Finding): boolean {
   // A missing field is reported at the first line of its mapping.
-  const { start, end } = at.span ?? spanOf(document.root, atValue(at.path))
+  const { start, end } = at.span ?? spanOfPlace(document.root, atValue(at.path))
   return Array.from(document.text.slice(start, end).matchAll(/\S.*/g)).some(({ index }) => {
     const written = rendered?.sourceOf({ start: start + index, end: start + index + 1 })
     const line = written ? lineOf(written.object.document, written.span.start) : ''
-    const literal = findParts(line).reduceRight((rest, part) => rest.slice(0, part.start) + rest.slice(part.end), line)
+    const literal = findTemplateParts(line).reduceRight(
+      (rest, part) => rest.slice(0, part.start) + rest.slice(part.end),
+      line,
+    )
     return literal !== line && withoutBlanks(literal) === withoutBlanks(lineOf(document, start + index))
   })
 }
@@ -60,7 +63,7 @@ function lineOf(document: YamlDocument, offset: number): string {
 }
 
 const startOf = ({ object, finding: { at } }: SourceFinding): number =>
-  (at.span ?? spanOf(object.document.root, at)).start
+  (at.span ?? spanOfPlace(object.document.root, at)).start
 
 const ABOUT_VERSIONS = ['apiserver/no-kind-match', 'rbac/resource-not-served']
 
@@ -68,7 +71,9 @@ const ABOUT_VERSIONS = ['apiserver/no-kind-match', 'rbac/resource-not-served']
 export function isForOtherVersions(report: SourceFinding, file: SourceFile): boolean {
   const { document, outer } = report.object
   if (!ABOUT_VERSIONS.includes(report.finding.rule)) return false
-  return /capabilities/i.test(branchesIn(document.text, branchesBefore(file).get(outer) ?? [])(startOf(report)).join())
+  return /capabilities/i.test(
+    createBranchFinder(document.text, findDocumentBranches(file).get(outer) ?? [])(startOf(report)).join(),
+  )
 }
 
 /** An action and what it prints start at different columns. */
@@ -79,7 +84,7 @@ const lineKeyOf = (report: SourceFinding): string =>
  * One finding for what the text and the output have in common. `alone` are those of the output without other objects: if
  * the other objects resolve one of these or make it harmless, they also do that for the text.
  */
-export function mergeWithText(
+export function mergeRenderedFindings(
   written: readonly SourceFinding[],
   printed: readonly SourceFinding[],
   alone: readonly SourceFinding[],

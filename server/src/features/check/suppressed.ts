@@ -7,7 +7,7 @@ import type { SuppressionRemark } from './suppression/remarks.ts'
 import { applySuppressions } from './suppression/suppress.ts'
 
 /** Applies the document's "disable" comments to its problems, and finds problems in these comments. */
-export function suppressed(
+export function applyDisableComments(
   { document, line }: StreamDocument,
   findings: readonly LocatedFinding[],
 ): { kept: LocatedFinding[]; remarks: Finding[] } {

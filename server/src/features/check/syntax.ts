@@ -53,7 +53,7 @@ const unreadFinding = (span: Span): Finding => ({
 })
 
 /** An empty file, or one that contains a list or a single value. */
-export function notAMapping({ root }: YamlDocument): Finding {
+export function reportNotAMapping({ root }: YamlDocument): Finding {
   const empty = root === undefined || (root.type === 'scalar' && root.value === null)
   return {
     rule: empty ? 'apiserver/missing-type-meta' : 'apiserver/decode',

@@ -1,13 +1,13 @@
 import type { Finding } from '../../analyzers/finding.ts'
-import { mayBeForeign } from '../../analyzers/objects.ts'
+import { canBeForeignObject } from '../../analyzers/objects.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
-import { regionsIn, takenPart } from '../../objects/taken-part.ts'
-import { nodeAt, spanOf } from '../../yaml/locate.ts'
+import { findTemplateRegions, keepTakenBranches } from '../../objects/taken-part.ts'
+import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { formatPlace, type Path } from '../../yaml/path.ts'
-import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
 
 /** The findings of an object without the other objects. */
@@ -25,8 +25,8 @@ const relative = ({ at }: Finding, object: KubernetesObject): Path => at.path.sl
 
 /** A condition can make the object one of another project, and add the fields of that kind. */
 function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
-  if (finding.apiServer?.type !== 'UnknownField' || !object.memo(mayBeForeign)) return false
-  const regionAt = (path: Path) => object.memo(regionsIn).at(nodeAt(object.root, path)?.start ?? 0).id
+  if (finding.apiServer?.type !== 'UnknownField' || !object.memo(canBeForeignObject)) return false
+  const regionAt = (path: Path) => object.memo(findTemplateRegions).at(nodeAt(object.root, path)?.start ?? 0).id
   return regionAt(relative(finding, object)) !== regionAt(['metadata'])
 }
 
@@ -39,13 +39,15 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
   const branches = listBranches(object)
   if (branches.length > INPUT_LIMITS.alternatives || !branches.some(a => branches.some(b => excludes(a, b))))
     return () => true
-  const branchAt = branchesIn(object.document.text, [])
+  const branchAt = createBranchFinder(object.document.text, [])
   const findingKeys = (variant: KubernetesObject | undefined) =>
     new Set(variant && check(variant).map(finding => keyOf(finding, variant)))
   const withAll = once(() => findingKeys(object))
   const withBranches = memoize((json: string) => {
     const chosen: Branch[] = JSON.parse(json)
-    return findingKeys(takenPart(object, branch => !chosen.some(chosenBranch => excludes(chosenBranch, branch))))
+    return findingKeys(
+      keepTakenBranches(object, branch => !chosen.some(chosenBranch => excludes(chosenBranch, branch))),
+    )
   })
   function extend(firstBranch: Branch, others: readonly Branch[]): Branch[] {
     const compatible = [firstBranch]
@@ -63,12 +65,12 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
 
 function listBranches(object: KubernetesObject): Branch[] {
   const branches = new Map<string, Branch>()
-  takenPart(object, branch => Boolean(branches.set(branch.join(), branch)))
+  keepTakenBranches(object, branch => Boolean(branches.set(branch.join(), branch)))
   return [...branches.values()]
 }
 
 const startOf = (finding: Finding, object: KubernetesObject): number =>
-  finding.at.span?.start ?? spanOf(object.root, { ...finding.at, path: relative(finding, object) }).start
+  finding.at.span?.start ?? spanOfPlace(object.root, { ...finding.at, path: relative(finding, object) }).start
 
 /** Indexes change when items are left out, but the keys on the way to a place and its offset do not. */
 const keyOf = (finding: Finding, object: KubernetesObject): string =>

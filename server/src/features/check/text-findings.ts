@@ -7,7 +7,7 @@ import type { CheckOptions } from '../../api/problem.ts'
 import { isForcedAuditPolicy } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { missingSeparatorFindings } from './missing-separator.ts'
-import { notAMapping, syntaxFindings } from './syntax.ts'
+import { reportNotAMapping, syntaxFindings } from './syntax.ts'
 
 /** `analyzer` is that of the document's object. Documents that have nothing to do with supported objects have none. */
 export function textFindings(place: StreamDocument, options: CheckOptions, analyzer: Analyzer | undefined): Finding[] {
@@ -17,7 +17,7 @@ export function textFindings(place: StreamDocument, options: CheckOptions, analy
     const findings = syntaxFindings(place.document)
     if (findings.length > 0) return findings
   }
-  if (forced) return hasSupported ? [] : [notAMapping(place.document)]
+  if (forced) return hasSupported ? [] : [reportNotAMapping(place.document)]
   // kube-apiserver only reads the first document of an audit policy, so a separator would not help there.
   const mayHaveSeveral = hasSupported
     ? analyzer.id !== 'audit-policy'

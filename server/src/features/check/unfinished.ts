@@ -13,7 +13,7 @@ interface Lines {
  * document or item, so it is read like a template that can add to it. `all` are the problems of the current text with
  * the other files, and `check` finds those of a text alone.
  */
-export function* finishedProblems(
+export function* findFinishedProblems(
   text: string,
   line: number,
   problems: Problem[],
@@ -63,7 +63,7 @@ export function* finishedProblems(
  * The lines whose missing and empty parts mean nothing yet: all of a document while the last part is being written,
  * otherwise only the line itself.
  */
-export function isUnfinished(text: string, writing: number): (line: number) => boolean {
+export function createUnfinishedLineTest(text: string, writing: number): (line: number) => boolean {
   const lines = text.split(/\r\n|\r|\n/)
   const isLast = lineAfter(lines, blockAt(lines, writing)) === undefined
   return line => isLast || line === writing

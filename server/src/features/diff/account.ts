@@ -9,14 +9,14 @@ import type { NotCompared } from '../../api/diff.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { otherVersion, VERSIONS, type Version, type Versions } from '../../objects/changes.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { partOf } from '../../workspace/cluster.ts'
+import { getClusterPart } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { deployerKindOf } from '../../workspace/gitops/kinds.ts'
 import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { hasSameContent } from '../../yaml/same-content.ts'
-import { changedFiles } from './changed-files.ts'
+import { findChangedFiles } from './changed-files.ts'
 
 export interface UnreadChange {
   uri: string
@@ -30,15 +30,15 @@ export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
 })
 
 /** `compared` are the deployments of all clusters that were compared. With `isSelection`, the user has asked for no others. */
-export function unaccountedFiles(
+export function findUnaccountedFiles(
   snapshots: Versions<Snapshot>,
   compared: Versions<readonly Deployment[]>,
   isSelection: boolean,
 ): NotCompared[] {
   const { nameOf } = snapshots.after
-  const invalid = changedFiles(snapshots, 'after').filter(file => isInvalidManifest(file, snapshots))
+  const invalid = findChangedFiles(snapshots, 'after').filter(file => isInvalidManifest(file, snapshots))
   const unapplied = VERSIONS.flatMap(version =>
-    changedFiles(snapshots, version).filter(
+    findChangedFiles(snapshots, version).filter(
       file =>
         !isSelection &&
         !compared[version].some(({ files }) => files.has(file.path)) &&
@@ -86,6 +86,6 @@ export function isReadByAnswers(object: KubernetesObject, { reader }: Snapshot):
     object.kind === 'Service' ||
     object.kind === 'Namespace' ||
     isWorkload(object) ||
-    partOf(object).otherPolicies.length > 0
+    getClusterPart(object).otherPolicies.length > 0
   )
 }

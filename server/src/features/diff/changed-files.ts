@@ -1,9 +1,9 @@
-import { forVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
+import { mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
 import { createSnapshot, type Snapshot } from '../../workspace/snapshot.ts'
 import { isSameFile, type SourceFile } from '../../workspace/source-file.ts'
 
 /** The files of a version that the other one lacks or has with another content. */
-export function changedFiles(snapshots: Versions<Snapshot>, version: Version): SourceFile[] {
+export function findChangedFiles(snapshots: Versions<Snapshot>, version: Version): SourceFile[] {
   const counterparts = snapshots[otherVersion(version)].files
   return [...snapshots[version].files.values()].filter(file => !isSameFile(file, counterparts.get(file.uri)))
 }
@@ -13,7 +13,7 @@ export function withoutFiles(snapshots: Versions<Snapshot>, leftOut: readonly So
   if (leftOut.length === 0) return snapshots
   const uris = new Set(leftOut.map(({ uri }) => uri))
   const keptIn = ({ files }: Snapshot) => [...files.values()].filter(({ uri }) => !uris.has(uri))
-  return forVersions(version => {
+  return mapVersions(version => {
     const { settings, nameOf } = snapshots[version]
     return { ...createSnapshot(keptIn(snapshots[version]), settings), nameOf }
   })

@@ -1,12 +1,12 @@
 /** Changes that are not evaluated. Without them, a diff could say "No change" for a new version of a remote chart. */
 
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { DiffEntry } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import {
   type Cause,
-  forVersions,
+  mapVersions,
   type ObjectChanges,
   otherVersion,
   type Version,
@@ -14,12 +14,12 @@ import {
 } from '../../objects/changes.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
-import { changedKeys, VERSION } from '../../workspace/gap-inputs.ts'
-import { isKustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { findChangedInputKeys, VERSION } from '../../workspace/gap-inputs.ts'
+import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { allGapsOf } from '../query/deployments.ts'
-import { isUnchanged } from './cluster-pairs.ts'
+import { listAllGaps } from '../query/deployments.ts'
+import { isFileUnchanged } from './cluster-pairs.ts'
 
 export interface ChangedGap {
   deployment: string
@@ -45,12 +45,12 @@ interface SameGaps {
 }
 
 /** The gaps that only one version has, or whose source has changed. */
-export function changedGaps(
+export function findChangedGaps(
   snapshots: Versions<Snapshot>,
   pair: Versions<readonly Deployment[]>,
   changes: ObjectChanges,
 ): ChangedGap[] {
-  const gaps = forVersions(version => gapsByKey(pair[version], snapshots[version]))
+  const gaps = mapVersions(version => gapsByKey(pair[version], snapshots[version]))
   const keys = new Set([...gaps.after.keys(), ...gaps.before.keys()])
   const describe = (version: Version, { first: gap, deployment }: SameGaps, details = ''): ChangedGap => ({
     deployment: snapshots.after.nameOf(deployment.path),
@@ -103,7 +103,7 @@ const keyOfGap = ({ reason, dependency }: Gap): string =>
 
 function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
   const gaps = deployments.flatMap(deployment =>
-    [...new Set([...deployment.gaps, ...allGapsOf(deployment, snapshot)])].map(gap => ({ gap, deployment })),
+    [...new Set([...deployment.gaps, ...listAllGaps(deployment, snapshot)])].map(gap => ({ gap, deployment })),
   )
   const byKey = new Map<string, SameGaps>()
   for (const { gap, deployment } of gaps) {
@@ -124,20 +124,20 @@ function hasChangedSource(
 ): boolean {
   // A kustomization is not among the objects of the cluster.
   const isPaired = object !== undefined && changes.counterpart(version, object) !== undefined
-  const paths = [...sources, ...(object && !isPaired ? [pathOf(object.uri)] : [])]
-  return (isPaired && changes.isChanged(version, object)) || paths.some(path => !isUnchanged(path, snapshots))
+  const paths = [...sources, ...(object && !isPaired ? [resolvePath(object.uri)] : [])]
+  return (isPaired && changes.isChanged(version, object)) || paths.some(path => !isFileUnchanged(path, snapshots))
 }
 
 /** "version 1.0.0 → 2.0.0; rbac.create and replicas changed"; undefined if they are the same. */
 function describeInputs(before: readonly GapInput[], after: readonly GapInput[]): string | undefined {
-  const keys = changedKeys(before, after)
+  const keys = findChangedInputKeys(before, after)
   if (keys.length === 0) return undefined
   const [old, current] = [versionsIn(before), versionsIn(after)]
   const hasNewVersion = old !== current
   const others = keys.filter(key => key !== VERSION || !hasNewVersion).map(key => key || 'values')
   return [
     ...(hasNewVersion ? [`version ${old} → ${current}`] : []),
-    ...(others.length > 0 ? [`${formatShortList(others, identity)} changed`] : []),
+    ...(others.length > 0 ? [`${formatShortList(others, unquoted)} changed`] : []),
   ].join('; ')
 }
 
@@ -147,15 +147,15 @@ function versionsIn(inputs: readonly GapInput[]): string {
 }
 
 /** If there are entry points, changed policies that they do not reach. */
-export function* notDeployed(snapshots: Versions<Snapshot>): Task<string[]> {
+export function* describeUndeployedChanges(snapshots: Versions<Snapshot>): Task<string[]> {
   const { after } = snapshots
   const deployed = (yield* after.deployments()).built.filter(isSwitchedOn).filter(isEntryPoint)
   if (deployed.length === 0) return []
   const paths = [...after.files.values()]
-    .filter(({ path }) => !deployed.some(({ files }) => files.has(path)) && !isUnchanged(path, snapshots))
+    .filter(({ path }) => !deployed.some(({ files }) => files.has(path)) && !isFileUnchanged(path, snapshots))
     .filter(file => file.objects().some(object => after.reader.policyOf(object)?.analyzer.storage))
     .map(({ path }) => after.nameOf(path))
-  return paths.length > 0 ? [`Changed, but not reached by Flux or Argo CD: ${formatShortList(paths, identity)}.`] : []
+  return paths.length > 0 ? [`Changed, but not reached by Flux or Argo CD: ${formatShortList(paths, unquoted)}.`] : []
 }
 
 /**
@@ -168,7 +168,8 @@ export function isOfHalfDownloadedChart(
   changes: ObjectChanges,
   snapshot: Snapshot,
 ): boolean {
-  if (!snapshot.project().fileAt(pathOf(object.uri))?.download || changes.counterpart(version, object)) return false
+  if (!snapshot.project().fileAt(resolvePath(object.uri))?.download || changes.counterpart(version, object))
+    return false
   return gaps.some(
     ({ hidesIn, needsDownload, isOfKeptSource }) =>
       needsDownload && isOfKeptSource && hidesIn === otherVersion(version),
@@ -176,13 +177,13 @@ export function isOfHalfDownloadedChart(
 }
 
 /** An object that only one version has may be in the part of the other one that cannot be built. */
-export function withFailures<Entry extends DiffEntry>(
+export function withBuildFailures<Entry extends DiffEntry>(
   entry: Entry,
   cause: Cause,
   gaps: readonly ChangedGap[],
   changes: ObjectChanges,
 ): Entry {
-  const place = nameOf(cause.object).namespace
+  const place = readObjectName(cause.object).namespace
   const hiding = gaps.filter(
     ({ deployment, hidesIn, namespace = place }) =>
       deployment === entry.deployment && hidesIn === otherVersion(cause.version) && ['', namespace].includes(place),

@@ -3,16 +3,16 @@
  * plain files need not be loaded. A repository can publish a hundred charts.
  */
 
-import { isManifest } from '../../base/file-names.ts'
+import { isManifestFileName } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { VERSIONS, type Versions } from '../../objects/changes.ts'
 import { chartFoldersAround, isChartFile } from '../../workspace/charts/find-charts.ts'
-import { isKustomization, pathOf, withFolders } from '../../workspace/kustomize/kustomization.ts'
+import { isKustomization, listPathPrefixes, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { isEntryFile } from '../../workspace/kustomize/project.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
-import { changedFiles, withoutFiles } from './changed-files.ts'
+import { findChangedFiles, withoutFiles } from './changed-files.ts'
 
 /** The same snapshots if a change is outside of the charts, or if anything can install a chart next to other objects. */
 export function withoutOtherCharts(snapshots: Versions<Snapshot>): Versions<Snapshot> {
@@ -20,9 +20,9 @@ export function withoutOtherCharts(snapshots: Versions<Snapshot>): Versions<Snap
   const chartFiles = [...new Set(files.filter(({ path }) => isChartFile(path)))]
   if (chartFiles.length === 0 || VERSIONS.some(version => snapshots[version].settings.deployments)) return snapshots
 
-  const folders = new Set(chartFiles.map(({ path }) => pathOf(path, '..')))
-  const outermostChartOf = (path: string) => ['', ...withFolders(path)].find(folder => folders.has(folder))
-  const changed = VERSIONS.flatMap(version => changedFiles(snapshots, version))
+  const folders = new Set(chartFiles.map(({ path }) => resolvePath(path, '..')))
+  const outermostChartOf = (path: string) => ['', ...listPathPrefixes(path)].find(folder => folders.has(folder))
+  const changed = VERSIONS.flatMap(version => findChangedFiles(snapshots, version))
   const isOnlyForHelm = (file: SourceFile) =>
     chartFoldersAround(file.path).some(folder => folders.has(folder)) ||
     (outermostChartOf(file.path) !== undefined && file.objects().length === 0 && file.unreadReason === undefined)
@@ -50,7 +50,8 @@ export function withoutOtherCharts(snapshots: Versions<Snapshot>): Versions<Snap
 }
 
 const mayInstallChart = (file: SourceFile): boolean =>
-  isKustomization(file.path) || (isManifest(file.path) && !file.path.endsWith('/values.yaml') && isEntryFile(file))
+  isKustomization(file.path) ||
+  (isManifestFileName(file.path) && !file.path.endsWith('/values.yaml') && isEntryFile(file))
 
 /** Every word, and so also the name of each dependency. */
 const namesIn = (file: SourceFile): string[] => file.text().match(/[\w.-]+/g) ?? []

@@ -5,8 +5,8 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { forVersions, objectTitle, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
-import { choiceOf, type InstallableChart, isChart } from '../../workspace/charts/chart-deployment.ts'
+import { formatKindAndName, mapVersions, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
+import { type InstallableChart, isChart, toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { isSwitchedOn } from '../../workspace/deployment.ts'
@@ -24,7 +24,7 @@ export interface ClusterPair extends Versions<readonly Deployment[]>, Partial<Pi
 type Sets = readonly (readonly Deployment[])[]
 
 /** Each pair is one cluster before and after the change. Every deployment that is asked is in at least one pair. */
-export function* clusterPairs(
+export function* pairClusters(
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
 ): Task<Versions<readonly Deployment[]>[]> {
@@ -32,7 +32,7 @@ export function* clusterPairs(
     before: yield* setsIn('before', snapshots, options),
     after: yield* setsIn('after', snapshots, options),
   }
-  const byPath = forVersions(
+  const byPath = mapVersions(
     version => new Map(sets[version].flat().map(deployment => [keyOf(deployment), deployment])),
   )
   const counterparts = (version: Version, set: readonly Deployment[]) =>
@@ -71,7 +71,9 @@ function findMergedClusters(oldClusters: Sets, pairs: readonly ClusterPair[]): S
 
 const keyOf = ({ source, path }: Deployment): string => `${source === 'chart'} ${path}`
 
-const titlesIn = memoizeByObject(({ resources }: Deployment) => resources.map(({ object }) => object.memo(objectTitle)))
+const titlesIn = memoizeByObject(({ resources }: Deployment) =>
+  resources.map(({ object }) => object.memo(formatKindAndName)),
+)
 
 /** The set that has the most deployments and objects in common with this one; none if no set has any. */
 function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deployment[] {
@@ -95,14 +97,14 @@ function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: Expla
   }
   const others = (yield* snapshots[otherVersion(version)].deployments()).charts
   const changed = charts.filter(chart => !others.some(otherChart => hasSameFiles(chart, otherChart, snapshots)))
-  const releases = yield* mapTask(changed, chart => chart.deploy(choiceOf(options)))
+  const releases = yield* mapTask(changed, chart => chart.deploy(toReleaseChoice(options)))
   return [...(yield* cover()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]
 }
 
 function hasSameFiles(a: InstallableChart, b: InstallableChart, snapshots: Versions<Snapshot>): boolean {
   if (a.path !== b.path || a.chart.files.length !== b.chart.files.length) return false
-  return a.chart.files.every(({ path }) => isUnchanged(path, snapshots))
+  return a.chart.files.every(({ path }) => isFileUnchanged(path, snapshots))
 }
 
-export const isUnchanged = (path: string, { before, after }: Versions<Snapshot>): boolean =>
+export const isFileUnchanged = (path: string, { before, after }: Versions<Snapshot>): boolean =>
   isSameFile(before.project().fileAt(path), after.project().fileAt(path))

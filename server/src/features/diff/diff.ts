@@ -12,33 +12,38 @@ import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import {
   type Cause,
   createObjectChanges,
-  forVersions,
-  objectTitle,
+  formatKindAndName,
+  mapVersions,
   otherVersion,
   VERSIONS,
   type Versions,
 } from '../../objects/changes.ts'
-import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
-import { rangeFinder } from '../../objects/ranges.ts'
+import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
+import { createRangeFinder } from '../../objects/ranges.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
-import { admittedPolicies, serverSettingsOf, validatePolicies } from '../../workspace/choice/admitted.ts'
-import { type ClusterCandidate, clusterCandidate } from '../../workspace/choice/candidate.ts'
-import { policyKindsOf } from '../../workspace/choice/contents.ts'
-import { inNamespace, partOf, policyObjects } from '../../workspace/cluster.ts'
+import { admittedPolicies, resolveServerSettings, validatePolicies } from '../../workspace/choice/admitted.ts'
+import { type ClusterCandidate, createClusterCandidate } from '../../workspace/choice/candidate.ts'
+import { listPolicyKinds } from '../../workspace/choice/contents.ts'
+import { getClusterPart, placeInNamespace, policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
-import { versionsOf } from '../../workspace/options.ts'
-import { sourcesOf } from '../../workspace/scenarios/alternatives.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
+import { findSourcePaths } from '../../workspace/scenarios/alternatives.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotFor } from '../../workspace/snapshot.ts'
+import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
-import { describeUnread, type UnreadChange, unaccountedFiles } from './account.ts'
-import { changedGaps, isOfHalfDownloadedChart, notDeployed, withFailures } from './changed-gaps.ts'
+import { describeUnread, findUnaccountedFiles, type UnreadChange } from './account.ts'
+import {
+  describeUndeployedChanges,
+  findChangedGaps,
+  isOfHalfDownloadedChart,
+  withBuildFailures,
+} from './changed-gaps.ts'
 import { withoutOtherCharts } from './chart-scope.ts'
-import { type ClusterPair, clusterPairs } from './cluster-pairs.ts'
+import { type ClusterPair, pairClusters } from './cluster-pairs.ts'
 import { type ChangedLine, findHiddenChanges, type SwitchedPair } from './hidden-changes.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
-import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
-import { valuesFilePairs } from './values-files.ts'
+import { pairStandalonePolicies, type StandalonePair } from './standalone-pairs.ts'
+import { pairValuesFiles } from './values-files.ts'
 
 export type { UnreadChange } from './account.ts'
 
@@ -50,7 +55,7 @@ export interface DiffSettings extends DiffOptions {
 
 /** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
-  const snapshots = forVersions(version => snapshotFor(given[version], settings))
+  const snapshots = mapVersions(version => snapshotForDeployment(given[version], settings))
   const notCompared = (settings.unreadChanges ?? []).map(describeUnread)
   if (!hasChanges(snapshots)) return joinDiffs([{ notCompared }])
   const concerned =
@@ -63,15 +68,15 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
 /** Compares each cluster of these files that has a changed deployment. */
 export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const isSelection = settings.deployment !== undefined
-  const allPairs = yield* clusterPairs(snapshots, settings)
+  const allPairs = yield* pairClusters(snapshots, settings)
   const changed = allPairs.filter(pair => !isSame(pair))
-  const pairs = [...changed, ...(isSelection ? [] : yield* valuesFilePairs(snapshots, allPairs, settings))]
-  const compared = forVersions(version => [...new Set([...allPairs, ...pairs].flatMap(pair => pair[version]))])
+  const pairs = [...changed, ...(isSelection ? [] : yield* pairValuesFiles(snapshots, allPairs, settings))]
+  const compared = mapVersions(version => [...new Set([...allPairs, ...pairs].flatMap(pair => pair[version]))])
   return joinDiffs([
     ...(yield* mapTask(pairs, pair => diffWithHidden(snapshots, pair, settings))),
-    ...(yield* mapTask(standalonePairs(snapshots, pairs, settings), pair => diffStandalone(pair, settings))),
-    { notCompared: unaccountedFiles(snapshots, compared, isSelection) },
-    { notes: isSelection ? [] : yield* notDeployed(snapshots) },
+    ...(yield* mapTask(pairStandalonePolicies(snapshots, pairs, settings), pair => diffStandalone(pair, settings))),
+    { notCompared: findUnaccountedFiles(snapshots, compared, isSelection) },
+    { notes: isSelection ? [] : yield* describeUndeployedChanges(snapshots) },
   ])
 }
 
@@ -121,13 +126,13 @@ const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
 type ClusterDiff = Partial<Diff> & { rejectedCount: number }
 
 function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<ClusterDiff> {
-  const selections = forVersions(version => clusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
+  const selections = mapVersions(version => createClusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
   const given =
     pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespace = given ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
-  const objects = forVersions(version =>
-    Array.from(selections[version].sources.keys(), object => inNamespace(object, namespace)),
+  const objects = mapVersions(version =>
+    Array.from(selections[version].sources.keys(), object => placeInNamespace(object, namespace)),
   )
   const changes = createObjectChanges(objects)
   const compared = yield* mapTask(affectedAnalyzers(selections, snapshots.after), analyzer =>
@@ -135,11 +140,11 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
   )
   const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
   const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, selections, settings)
-  const gaps = changedGaps(snapshots, pair, changes)
+  const gaps = findChangedGaps(snapshots, pair, changes)
   const place = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
     entries
       .filter(({ causes }) => !isOfHalfDownloadedChart(causes[0], gaps, changes, snapshots[causes[0].version]))
-      .map(draft => withFailures(toEntry(draft), draft.causes[0], gaps, changes))
+      .map(draft => withBuildFailures(toEntry(draft), draft.causes[0], gaps, changes))
   return {
     permissions: place(drafts.flatMap(draft => draft.permissions ?? [])),
     connections: place(drafts.flatMap(draft => draft.connections ?? [])),
@@ -159,10 +164,12 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
     assumptions: assumptions(),
     rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
     notes: compared
-      .flatMap(({ rejected }) => rejected.filter(object => changes.isChanged('after', inNamespace(object, namespace))))
+      .flatMap(({ rejected }) =>
+        rejected.filter(object => changes.isChanged('after', placeInNamespace(object, namespace))),
+      )
       .map(
         object =>
-          `kube-apiserver rejects ${objectTitle(object)}, so it counts as missing. "whichrule check" shows why.`,
+          `kube-apiserver rejects ${formatKindAndName(object)}, so it counts as missing. "whichrule check" shows why.`,
       )
       .concat(drafts.flatMap(draft => draft.notes ?? [])),
   }
@@ -170,11 +177,11 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
 
 /** A changed binding cannot change a connection, and comparing all connections of a large cluster takes seconds. */
 function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Snapshot): readonly Analyzer[] {
-  const gaps = forVersions(version =>
+  const gaps = mapVersions(version =>
     clusters[version].deployments.flatMap(deployment => deployment.gaps.map(({ reason }) => reason)).join(),
   )
   if (gaps.before !== gaps.after) return analyzers
-  const objects = forVersions(version => {
+  const objects = mapVersions(version => {
     const { sources, deployments } = clusters[version]
     return new Set([...sources.keys(), ...deployments.flatMap(({ embedded = [] }) => embedded)])
   })
@@ -183,8 +190,8 @@ function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Sna
   )
   const canAffect = (analyzer: Analyzer, object: KubernetesObject) => {
     const owner = reader.policyOf(object)?.analyzer
-    if (owner === undefined) return partOf(object) !== EMPTY_PART
-    return owner === analyzer || policyKindsOf(analyzer.id).includes(object.kind ?? '')
+    if (owner === undefined) return getClusterPart(object) !== EMPTY_PART
+    return owner === analyzer || listPolicyKinds(analyzer.id).includes(object.kind ?? '')
   }
   return analyzers.filter(analyzer => changed.some(object => canAffect(analyzer, object)))
 }
@@ -197,11 +204,11 @@ function* compare(
 ) {
   if (!analyzer.questions.diff || !analyzer.storage) return { draft: {}, rejected: [] }
   const { namespace } = settings
-  const server = serverSettingsOf(settings)
+  const server = resolveServerSettings(settings)
   for (const version of VERSIONS) yield* validatePolicies(selections[version].cluster(), analyzer, server)
-  const stored = forVersions(version => admittedPolicies(selections[version].cluster(), analyzer, server))
+  const stored = mapVersions(version => admittedPolicies(selections[version].cluster(), analyzer, server))
   yield
-  const versions = forVersions(version => {
+  const versions = mapVersions(version => {
     const cluster = stored[version].accepted.appliedTo(namespace)
     return { objects: cluster.memo(policyObjects), context: { ...server, cluster: cluster.manifests } }
   })
@@ -265,10 +272,14 @@ export function* diffStandalone(
   settings: DiffSettings,
   except: Compared['except'] = [],
 ): Task<Partial<Diff>> {
-  const objects = forVersions(version => (pair[version] ? [pair[version]] : []))
-  const versions = forVersions(version => ({
+  const objects = mapVersions(version => (pair[version] ? [pair[version]] : []))
+  const versions = mapVersions(version => ({
     objects: objects[version],
-    context: { version: versionsOf(settings.kubernetesVersion, pair[version]).to, gates: {}, cluster: EMPTY_CLUSTER },
+    context: {
+      version: resolveVersionRange(settings.kubernetesVersion, pair[version]).to,
+      gates: {},
+      cluster: EMPTY_CLUSTER,
+    },
   }))
   const changes = createObjectChanges(objects, () => '')
   const { audit = [], notCompared = [] } = analyzer.questions.diff
@@ -286,7 +297,7 @@ function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Cluste
   const paths = new Set<string>()
   const deploymentOf = memoize((object: KubernetesObject) => {
     const [path = selections.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
-      sourcesOf([object], selections[version]),
+      findSourcePaths([object], selections[version]),
     )
     paths.add(path)
     return snapshots.after.nameOf(path)
@@ -298,10 +309,10 @@ function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Cluste
 
 function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
-    const { object, at } = sourceOf(cause.object, cause.at)
+    const { object, at } = findWrittenPlace(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
-    const range = rangeFinder(locate?.[cause.version](object) ?? object)(at)
-    return { uri: object.uri, range, object: objectTitle(cause.object), ...(isRemoved && { isRemoved }) }
+    const range = createRangeFinder(locate?.[cause.version](object) ?? object)(at)
+    return { uri: object.uri, range, object: formatKindAndName(cause.object), ...(isRemoved && { isRemoved }) }
   })
   const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
     ...entry,

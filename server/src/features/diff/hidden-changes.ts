@@ -1,5 +1,5 @@
 /** The default values of a chart can hide a change, and so can a kustomization that leaves a file out. */
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -8,12 +8,12 @@ import { otherVersion, type Versions } from '../../objects/changes.ts'
 import type { PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
 import { type ChartDeployment, isChart } from '../../workspace/charts/chart-deployment.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { isReadByAnswers } from './account.ts'
-import { type ClusterPair, isUnchanged } from './cluster-pairs.ts'
+import { type ClusterPair, isFileUnchanged } from './cluster-pairs.ts'
 
 /** A cluster in both versions, with something switched on. */
 export interface SwitchedPair extends ClusterPair {
@@ -118,13 +118,15 @@ function changedDependencies({
 function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): SwitchedPair[] {
   const resources = [...pair.before, ...pair.after].flatMap(deployment => deployment.resources)
   const changed = resources.flatMap(({ object, optional }) =>
-    optional !== undefined && isReadByAnswers(object, snapshots.after) && !isUnchanged(pathOf(object.uri), snapshots)
+    optional !== undefined &&
+    isReadByAnswers(object, snapshots.after) &&
+    !isFileUnchanged(resolvePath(object.uri), snapshots)
       ? optional
       : [],
   )
   const parts = [...new Set(changed)]
   if (parts.length === 0) return []
   const names = parts.map(snapshots.after.nameOf)
-  const condition = `whether ${formatShortList(names, identity)} ${names.length > 1 ? 'are' : 'is'} applied`
+  const condition = `whether ${formatShortList(names, unquoted)} ${names.length > 1 ? 'are' : 'is'} applied`
   return [{ ...pair, parts, condition }]
 }

@@ -6,21 +6,21 @@
 import type { DiffOptions } from '../../api/diff.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { otherVersion, VERSIONS, type Versions } from '../../objects/changes.ts'
-import { isFinal, type KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { mayHaveDeployer, structAt } from '../../workspace/gitops/kinds.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
-import { changedFiles, withoutFiles } from './changed-files.ts'
+import { findChangedFiles, withoutFiles } from './changed-files.ts'
 
 /** The same snapshots if the change can reach beyond some namespaces. */
 export function* withoutOtherNamespaces(
   snapshots: Versions<Snapshot>,
   { namespace }: DiffOptions,
 ): Task<Versions<Snapshot>> {
-  const changed = VERSIONS.flatMap(version => changedFiles(snapshots, version))
+  const changed = VERSIONS.flatMap(version => findChangedFiles(snapshots, version))
   for (const version of VERSIONS) {
     yield
     snapshots[version].project()
@@ -31,10 +31,10 @@ export function* withoutOtherNamespaces(
   if (!scope || VERSIONS.some(version => snapshots[version].project().entryFiles().length > 0)) return snapshots
 
   // The files of a folder are one deployment, which gives the entries their name.
-  const folders = new Set(changed.map(({ path }) => pathOf(path, '..')))
+  const folders = new Set(changed.map(({ path }) => resolvePath(path, '..')))
   const { after } = snapshots
   const isLeftOut = (file: SourceFile) =>
-    after.project().isPlain(file.path) && !folders.has(pathOf(file.path, '..')) && !canMatter(scope, file)
+    after.project().isPlain(file.path) && !folders.has(resolvePath(file.path, '..')) && !canMatter(scope, file)
   return withoutFiles(snapshots, yield* flatMapTask(after.files.values(), file => (isLeftOut(file) ? [file] : [])))
 }
 
@@ -48,7 +48,7 @@ interface Scope {
 function scopeOfChange(snapshots: Versions<Snapshot>): Scope | undefined {
   const objects: KubernetesObject[] = []
   for (const version of VERSIONS) {
-    for (const file of changedFiles(snapshots, version)) {
+    for (const file of findChangedFiles(snapshots, version)) {
       if (!snapshots[version].project().isPlain(file.path) || file.unreadReason !== undefined) return undefined
       const counterpart = snapshots[otherVersion(version)].files.get(file.uri)
       const unchanged = new Set(counterpart?.documents().map(({ document }) => document.document.text))
@@ -58,16 +58,20 @@ function scopeOfChange(snapshots: Versions<Snapshot>): Scope | undefined {
   // Without a changed object, documents were only moved, which can make another one win.
   if (objects.length === 0 || !objects.every(staysInNamespace)) return undefined
   return {
-    namespaces: [...new Set(objects.map(object => nameOf(object).namespace))],
+    namespaces: [...new Set(objects.map(object => readObjectName(object).namespace))],
     roleNames: [...new Set(objects.map(roleNameOf))],
   }
 }
 
 const staysInNamespace = (object: KubernetesObject): boolean =>
-  (object.kind === 'Role' || object.kind === 'RoleBinding') && isFinal(object) && nameOf(object).namespace !== ''
+  (object.kind === 'Role' || object.kind === 'RoleBinding') &&
+  isFinalObject(object) &&
+  readObjectName(object).namespace !== ''
 
 const roleNameOf = (object: KubernetesObject): string =>
-  object.kind === 'Role' ? nameOf(object).name : structAt(readerOf(object.root, object.path), 'roleRef').text('name')
+  object.kind === 'Role'
+    ? readObjectName(object).name
+    : structAt(createReader(object.root, object.path), 'roleRef').text('name')
 
 /** A search of the text that errs on the side of "yes". */
 function canMatter({ namespaces, roleNames }: Scope, file: SourceFile): boolean {

@@ -1,14 +1,14 @@
 /** An audit policy is not applied to a cluster, so each is compared on its own, wherever it is. */
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import { objectsOf } from '../../analyzers/objects.ts'
+import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { DiffOptions } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { forVersions, type Versions } from '../../objects/changes.ts'
-import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { mapVersions, type Versions } from '../../objects/changes.ts'
+import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { isUnchanged } from './cluster-pairs.ts'
+import { isFileUnchanged } from './cluster-pairs.ts'
 
 interface Standalone {
   object: KubernetesObject
@@ -25,12 +25,12 @@ const KEYS: readonly ((policy: Standalone) => string)[] = [
   () => '',
 ]
 
-export function standalonePairs(
+export function pairStandalonePolicies(
   snapshots: Versions<Snapshot>,
   clusters: readonly Versions<readonly Deployment[]>[],
   options: DiffOptions,
 ): StandalonePair[] {
-  const left = forVersions(version => {
+  const left = mapVersions(version => {
     const { files, reader } = snapshots[version]
     const deployments = [...new Set(clusters.flatMap(pair => pair[version]))]
     const policies = (objects: readonly KubernetesObject[], path: string): Standalone[] =>
@@ -46,7 +46,7 @@ export function standalonePairs(
       ),
     )
     const written = [...files.values()]
-      .filter(({ path, uri }) => !isUnchanged(path, snapshots) && !built.some(({ object }) => object.uri === uri))
+      .filter(({ path, uri }) => !isFileUnchanged(path, snapshots) && !built.some(({ object }) => object.uri === uri))
       .filter(
         ({ path }) => options.deployment === undefined || deployments.some(deployment => deployment.files.has(path)),
       )
@@ -69,9 +69,11 @@ export function standalonePairs(
 /** What a rendered object has in a string is placed at the start of that string. */
 function withEmbedded(host: KubernetesObject): KubernetesObject[] {
   const { uri, document, index, outer } = host
-  const embedded = objectsOf(uri, { document, index, offset: 0, line: 0 }).flatMap(object => {
+  const embedded = objectsOfDocument(uri, { document, index, offset: 0, line: 0 }).flatMap(object => {
     const start = object.outerPath.length > 0 && nodeAt(document.root, object.outerPath)?.start
-    return start ? createObject({ ...object, outer, toRange: () => host.toRange({ start, end: start + 1 }) }) : []
+    return start
+      ? createKubernetesObject({ ...object, outer, toRange: () => host.toRange({ start, end: start + 1 }) })
+      : []
   })
   return [host, ...embedded]
 }

@@ -6,16 +6,20 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Version, Versions } from '../../objects/changes.ts'
-import { choiceOf, type InstallableChart, installableChart } from '../../workspace/charts/chart-deployment.ts'
-import { foldersAround, isInside } from '../../workspace/gitops/repository.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import {
+  findInstallableChart,
+  type InstallableChart,
+  toReleaseChoice,
+} from '../../workspace/charts/chart-deployment.ts'
+import { foldersAround, isInsideFolder } from '../../workspace/gitops/repository.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
-import { changedFiles } from './changed-files.ts'
+import { findChangedFiles } from './changed-files.ts'
 import type { ClusterPair } from './cluster-pairs.ts'
 
 /** Each such file that has changed and that no deployment reads, as its chart with this file. */
-export function* valuesFilePairs(
+export function* pairValuesFiles(
   snapshots: Versions<Snapshot>,
   pairs: readonly ClusterPair[],
   options: ExplainOptions,
@@ -26,8 +30,8 @@ export function* valuesFilePairs(
       after.some(({ source, files }) => source !== 'files' && source !== 'chart' && files.has(path)),
     )
   const isNamed = (path: string) =>
-    charts.some(({ definition }) => definition.values?.some(file => pathOf(file) === path))
-  const files = changedFiles(snapshots, 'after').filter(
+    charts.some(({ definition }) => definition.values?.some(file => resolvePath(file) === path))
+  const files = findChangedFiles(snapshots, 'after').filter(
     file =>
       /\.ya?ml$/.test(file.path) &&
       !snapshots.after.project().charts.isOfChart(file.path) &&
@@ -43,8 +47,8 @@ export function* valuesFilePairs(
       const deploy = function* (version: Version) {
         const project = snapshots[version].project()
         const values = project.has(file.path) ? [file.uri] : []
-        const chart = installableChart({ name: file.path, helm: folder, values }, true, project, createReuse())
-        return chart ? [yield* chart.deploy(choiceOf(options))] : []
+        const chart = findInstallableChart({ name: file.path, helm: folder, values }, true, project, createReuse())
+        return chart ? [yield* chart.deploy(toReleaseChoice(options))] : []
       }
       return { before: yield* deploy('before'), after: yield* deploy('after') }
     },
@@ -61,7 +65,7 @@ function chartsReading(file: SourceFile, installable: readonly InstallableChart[
     if (around) return shareOf(around) > 0 ? [around] : []
     const near = installable
       .map(({ chart }) => chart)
-      .filter(chart => isInside(chart.folder, folder) && shareOf(chart) > 1 / 2)
+      .filter(chart => isInsideFolder(chart.folder, folder) && shareOf(chart) > 1 / 2)
     const best = Math.max(...near.map(shareOf))
     if (near.length > 0) return near.filter(chart => shareOf(chart) === best)
   }

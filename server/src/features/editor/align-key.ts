@@ -1,10 +1,10 @@
 import type { Position, TextEdit } from '../../api/text.ts'
 import type { FeatureOptions } from '../../workspace/feature-options.ts'
 import type { YamlStream } from '../../yaml/document.ts'
-import { parseEdited } from '../../yaml/parse-document.ts'
+import { parseEditedDocument } from '../../yaml/parse-document.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
-import { wordOf } from './completion/at-cursor.ts'
-import { completionsIn } from './completion.ts'
+import { labelWithoutDash } from './completion/at-cursor.ts'
+import { completeInDocument } from './completion.ts'
 
 /**
  * After the colon of a new key was typed: changes the indentation as if the key had been accepted as a suggestion. Editors
@@ -23,9 +23,11 @@ export function alignKey(
   const start = document.text.lastIndexOf('\n', end - 1) + 1
   const [, before, key] = /^( +(?:- +)?)(\w+):$/.exec(document.text.slice(start, end)) ?? []
   if (before === undefined || key === undefined) return undefined
-  const withoutColon = { ...place, document: parseEdited(document, { start: end - 1, end, newText: '' }) }
+  const withoutColon = { ...place, document: parseEditedDocument(document, { start: end - 1, end, newText: '' }) }
   const typed = { line: position.line, character: position.character - 1 }
-  const completion = completionsIn(uri, withoutColon, typed, options).find(({ label }) => wordOf(label) === key)
+  const completion = completeInDocument(uri, withoutColon, typed, options).find(
+    ({ label }) => labelWithoutDash(label) === key,
+  )
   if (!completion) return undefined
   const after =
     before.slice(0, completion.range.start.character) + completion.newText.slice(0, completion.newText.indexOf(key))

@@ -3,18 +3,18 @@ import type { CoverageOptions } from '../../api/coverage.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { Position, Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { counted } from '../../base/wording.ts'
+import { countInWords } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
-import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { displayText } from '../../yaml/placeholder.ts'
-import { coverageOf } from '../query/coverage.ts'
+import { computeCoverage } from '../query/coverage.ts'
 import { coverageInWords } from '../query/coverage-rows.ts'
-import { objectsAt, policiesAmong } from './deployed-objects.ts'
+import { filterPolicies, findDeployedObjectsAt } from './deployed-objects.ts'
 
 export interface LensPlace {
   range: Range
@@ -23,7 +23,7 @@ export interface LensPlace {
 }
 
 /** One for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
-export const lensPlacesOf = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
+export const findLensPlaces = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
   stream.documents.flatMap(document =>
     supportedObjects(uri, document, options).flatMap(({ object, analyzer }) =>
       hasKind(object, analyzer) && analyzer.editing.forms.length > 0
@@ -38,30 +38,30 @@ function findSummaryTarget({ kind }: KubernetesObject, analyzer: Analyzer): Lens
 }
 
 /** What an object does, in a few words; undefined if nothing is certain. */
-export function summaryOf(
+export function summarizePolicy(
   { object, analyzer }: SupportedObject,
   options: FeatureOptions & CoverageOptions,
 ): string | undefined {
   const hasCoverage =
     analyzer.id === 'audit-policy' && object.root.end - object.root.start <= DISPLAY_LIMITS.coverageLensLength
-  const coverage = hasCoverage ? coverageOf([object], options) : undefined
+  const coverage = hasCoverage ? computeCoverage([object], options) : undefined
   const summary = coverage
     ? coverageInWords(coverage)
-    : analyzer.editing.summary(object, contextOf(options, analyzer, object))
+    : analyzer.editing.summary(object, createCheckContext(options, analyzer, object))
   return summary && displayText(summary)
 }
 
 /** The same for what a template prints at a position. */
-export function renderedSummaryAt(
+export function summarizeRenderedPolicy(
   at: StreamDocument,
   position: Position,
   options: FeatureOptions & { deployed: OpenDeployment },
 ): string | undefined {
   const { deployed } = options
-  const [first, ...others] = policiesAmong(deployed, objectsAt(deployed, at, position))
-  const summary = first && summaryOf(first, options)
+  const [first, ...others] = filterPolicies(deployed, findDeployedObjectsAt(deployed, at, position))
+  const summary = first && summarizePolicy(first, options)
   if (!summary || others.length === 0) return summary
-  return `${nameOf(first.object).name}: ${summary} · ${counted(others.length, 'more object')}`
+  return `${readObjectName(first.object).name}: ${summary} · ${countInWords(others.length, 'more object')}`
 }
 
 /** Links move the text below them, so they do not come and go while a new object gets its kind. */

@@ -1,27 +1,27 @@
 import type { Position } from '../../api/text.ts'
 import type { FeatureOptions } from '../../workspace/feature-options.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
-import { parseEdited, staysReadable } from '../../yaml/parse-document.ts'
+import { parseEditedDocument, staysReadable } from '../../yaml/parse-document.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
-import { completionsFor, wordOf } from './completion/at-cursor.ts'
+import { completeAtCursor, labelWithoutDash } from './completion/at-cursor.ts'
 import { commentCompletions } from './completion/comments.ts'
 import type { Completion } from './completion/completion.ts'
-import { cursorsAt } from './completion/cursor.ts'
+import { findCursors } from './completion/cursor.ts'
 import { newObjectCompletions } from './completion/new-object.ts'
 import { indentFollowingLines } from './completion/snippet.ts'
 
 /** Suggestions at the cursor, in incomplete texts as well; the most likely first. */
-export function completionsAt(
+export function completeAtPosition(
   uri: string,
   stream: YamlStream,
   position: Position,
   options: FeatureOptions = {},
 ): Completion[] {
   const place = documentAt(stream, position)
-  return place ? completionsIn(uri, place, position, options) : []
+  return place ? completeInDocument(uri, place, position, options) : []
 }
 
-export function completionsIn(
+export function completeInDocument(
   uri: string,
   place: StreamDocument,
   position: Position,
@@ -33,10 +33,10 @@ export function completionsIn(
   const before = beforeTyping(place, position)
   const fitting = (completions: Completion[]) => fittingOf(place, before, completions)
   const completionsByLabel = new Map<string, Completion>()
-  for (const cursor of cursorsAt(uri, place, position)) {
-    for (const completion of fitting(completionsFor(cursor, options))) {
+  for (const cursor of findCursors(uri, place, position)) {
+    for (const completion of fitting(completeAtCursor(cursor, options))) {
       // What continues an item is not offered again for a new one.
-      const word = wordOf(completion.label)
+      const word = labelWithoutDash(completion.label)
       if (!completionsByLabel.has(word)) completionsByLabel.set(word, completion)
     }
   }
@@ -54,7 +54,7 @@ const isEnded = (place: StreamDocument, position: Position): boolean =>
 function beforeTyping({ document, line }: StreamDocument, position: Position): YamlDocument {
   if (document.problems.length === 0) return document
   const [start = 0, end = document.text.length] = document.lineStarts.slice(position.line - line)
-  const without = parseEdited(document, { start, end, newText: '' })
+  const without = parseEditedDocument(document, { start, end, newText: '' })
   const isOneWord = /^[ -]*[\w./]*\s*$/.test(document.text.slice(start, end))
   return isOneWord && without.problems.length < document.problems.length ? without : document
 }

@@ -8,14 +8,18 @@ import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { spotAt } from '../../yaml/spot.ts'
 
 /** Those that start in a document, or that have lines from it, as from values or a definition of a template. */
-export const objectsFrom = ({ objects }: OpenDeployment, document: YamlDocument): KubernetesObject[] =>
+export const findObjectsFromDocument = ({ objects }: OpenDeployment, document: YamlDocument): KubernetesObject[] =>
   objects().filter(({ outer, rendered }) => outer === document || rendered?.documents().has(document))
 
-export const policiesAmong = ({ snapshot }: OpenDeployment, objects: readonly KubernetesObject[]): SupportedObject[] =>
+export const filterPolicies = ({ snapshot }: OpenDeployment, objects: readonly KubernetesObject[]): SupportedObject[] =>
   objects.flatMap(object => snapshot.reader.policyOf(object) ?? [])
 
 /** Those that start last before a position. A loop in a template prints several from the same lines. */
-export function objectsAt(deployment: OpenDeployment, at: StreamDocument, { line }: Position): KubernetesObject[] {
+export function findDeployedObjectsAt(
+  deployment: OpenDeployment,
+  at: StreamDocument,
+  { line }: Position,
+): KubernetesObject[] {
   const fromDocument = deployment.objects().filter(({ outer }) => outer === at.document)
   const lineOf = (object: KubernetesObject) => object.toRange(object.root).start.line + at.line
   const lines = fromDocument.map(lineOf)
@@ -24,8 +28,8 @@ export function objectsAt(deployment: OpenDeployment, at: StreamDocument, { line
 }
 
 /** The first key, value or dash of a policy that is printed from an offset of a document, with the span that it comes from. */
-export function printedAt(deployment: OpenDeployment, document: YamlDocument, offset: number) {
-  for (const policy of policiesAmong(deployment, objectsFrom(deployment, document))) {
+export function findPrintedSpot(deployment: OpenDeployment, document: YamlDocument, offset: number) {
+  for (const policy of filterPolicies(deployment, findObjectsFromDocument(deployment, document))) {
     const { rendered, document: output } = policy.object
     for (const { index } of rendered ? output.text.matchAll(/[^\s,]+/g) : []) {
       const spot = spotAt(output.root, index)

@@ -16,13 +16,13 @@ export interface FoldingRangeData {
  * The foldable ranges: mappings, lists, long strings, and comments of several lines. A file without supported objects
  * has none. Otherwise all documents are included, because editors use only one source of ranges.
  */
-export function foldingRangesOf(stream: YamlStream): FoldingRangeData[] {
+export function findFoldingRanges(stream: YamlStream): FoldingRangeData[] {
   const isSupported = stream.documents.some(document => supportedObjects('', document).length > 0)
-  return isSupported ? stream.documents.flatMap(foldingRangesIn) : []
+  return isSupported ? stream.documents.flatMap(findDocumentFoldingRanges) : []
 }
 
 /** The foldable ranges of one document, supported or not. */
-export const foldingRangesIn = (document: StreamDocument): FoldingRangeData[] =>
+export const findDocumentFoldingRanges = (document: StreamDocument): FoldingRangeData[] =>
   [
     ...foldsIn(document),
     ...supportedObjects('', document).flatMap(({ object }) => (object.embedding ? embeddedFolds(object) : [])),

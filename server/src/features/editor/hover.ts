@@ -1,24 +1,24 @@
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
-import { fieldDocs, valueDocs } from '../../analyzers/schema-docs.ts'
-import { schemaOf } from '../../analyzers/schemas.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { formatFieldDocs, formatValueDocs } from '../../analyzers/schema-docs.ts'
+import { schemaOfKind } from '../../analyzers/schemas.ts'
 import type { Position, Range } from '../../api/text.ts'
 import { escapeMarkdown } from '../../base/markdown.ts'
 import { schemaAt } from '../../objects/schema-terms.ts'
-import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import { hostSpan, offsetInScalar } from '../../yaml/embedded/runs.ts'
-import { scalarText } from '../../yaml/embedded/scalar-text.ts'
+import { mapScalarText } from '../../yaml/embedded/scalar-text.ts'
 import { deref } from '../../yaml/fields.ts'
-import { rangeOf } from '../../yaml/lines.ts'
+import { rangeOfSpan } from '../../yaml/lines.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import { displayText, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { type Spot, spotAt } from '../../yaml/spot.ts'
 import { type MarkerLink, markerLinksAt } from '../markers/links.ts'
-import { printedAt } from './deployed-objects.ts'
-import { type ObjectAt, objectAt } from './object-at.ts'
+import { findPrintedSpot } from './deployed-objects.ts'
+import { findPolicyAt, type ObjectAt } from './object-at.ts'
 
 /** The meaning of the key, value or rule at a position; undefined if there is nothing to show. */
 export function hoverAt(
@@ -27,7 +27,7 @@ export function hoverAt(
   position: Position,
   options: FeatureOptions = {},
 ): Hover | undefined {
-  const atCursor = objectAt(uri, stream, position)
+  const atCursor = findPolicyAt(uri, stream, position)
   const spot = atCursor && spotAt(atCursor.object.document.root, atCursor.offset)
   const isInObject = atCursor && spot && startsWith(spot.path, atCursor.object.path)
   const inString = isInObject && spot.part === 'value' ? stringHover(atCursor, spot.path, options) : undefined
@@ -41,7 +41,7 @@ export function hoverAt(
   const links = markerLinksAt(atCursor.object, spot.path, options.snapshot)
   const parts = [
     markdown ?? [],
-    links.length > 0 ? `Generated from ${formatShortList(links.map(linkTo), identity)}.` : [],
+    links.length > 0 ? `Generated from ${formatShortList(links.map(linkTo), unquoted)}.` : [],
   ].flat()
   return parts.length === 0 ? undefined : { markdown: parts.join('\n\n'), range }
 }
@@ -51,7 +51,7 @@ const linkTo = ({ uri, range, place }: MarkerLink): string =>
 
 function markdownFor(policy: SupportedObject, spot: Spot, options: FeatureOptions): string | undefined {
   const { analyzer, object } = policy
-  const kindHover = analyzer.editing.hover(object, spot, contextOf(options, analyzer, object))
+  const kindHover = analyzer.editing.hover(object, spot, createCheckContext(options, analyzer, object))
   // In a chart, only the lines that the values switch off have no real names.
   const isVague =
     kindHover === undefined ||
@@ -63,9 +63,9 @@ function markdownFor(policy: SupportedObject, spot: Spot, options: FeatureOption
 /** For a line of a chart: the hover of what it prints. */
 function renderedHover(stream: YamlStream, position: Position, options: FeatureOptions): Hover | undefined {
   const at = documentAt(stream, position)
-  const printed = at && options.deployed && printedAt(options.deployed, at.document, offsetAt(at, position))
+  const printed = at && options.deployed && findPrintedSpot(options.deployed, at.document, offsetAt(at, position))
   const markdown = printed && markdownFor(printed, printed.spot, options)
-  return at && printed && markdown ? { markdown, range: rangeOf(at, printed.written) } : undefined
+  return at && printed && markdown ? { markdown, range: rangeOfSpan(at, printed.written) } : undefined
 }
 
 /** The rest of the containing object is not supported. */
@@ -77,9 +77,9 @@ function schemaHover(
   { path, part }: Spot,
   options: FeatureOptions,
 ): string | undefined {
-  const root = schemaOf(
+  const root = schemaOfKind(
     analyzer.id,
-    contextOf(options, analyzer, object).version,
+    createCheckContext(options, analyzer, object).version,
     analyzer.detection.schemaVariant?.(object),
   )
   const pathInObject = path.slice(object.path.length)
@@ -87,9 +87,9 @@ function schemaHover(
   if (schema === undefined || pathInObject.length === 0) return undefined
   const node = part === 'value' ? deref(nodeAt(object.document.root, path)) : undefined
   const meaning = node?.type === 'scalar' ? schema['x-values']?.[node.text] : undefined
-  if (node?.type === 'scalar' && meaning !== undefined) return valueDocs(node.text, meaning)
+  if (node?.type === 'scalar' && meaning !== undefined) return formatValueDocs(node.text, meaning)
   const name = pathInObject.findLast(step => typeof step === 'string')
-  return part === 'dash' && schema.properties === undefined ? undefined : fieldDocs(String(name), schema)
+  return part === 'dash' && schema.properties === undefined ? undefined : formatFieldDocs(String(name), schema)
 }
 
 /** Markdown about a place in the file, and its range. */
@@ -104,10 +104,10 @@ function stringHover(
   path: Path,
   options: FeatureOptions,
 ): { hover: Hover | undefined } | undefined {
-  const language = analyzer.editing.inString(object, path, contextOf(options, analyzer, object))
+  const language = analyzer.editing.inString(object, path, createCheckContext(options, analyzer, object))
   if (!language) return undefined
   const node = deref(nodeAt(object.document.root, path))
-  const scalar = node?.type === 'scalar' ? scalarText(object.document, node) : undefined
+  const scalar = node?.type === 'scalar' ? mapScalarText(object.document, node) : undefined
   const offsetInString = scalar && offsetInScalar(scalar, offset)
   const languageHover = scalar && offsetInString !== undefined ? language.hover(scalar.text, offsetInString) : undefined
   const range = scalar && languageHover && object.toRange(hostSpan(scalar, languageHover.span))

@@ -2,15 +2,15 @@ import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { Position, Range } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
-import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
-import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
+import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
-import { locatorOf } from '../../yaml/locate.ts'
-import { documentAt, documentsIn } from '../../yaml/position.ts'
-import { isUnfinished } from '../check/unfinished.ts'
-import { type AnsweredComment, answeredComments } from '../query/comments/hints.ts'
-import { objectsFrom, policiesAmong } from './deployed-objects.ts'
+import { createNodeLocator } from '../../yaml/locate.ts'
+import { documentAt, documentsInRange } from '../../yaml/position.ts'
+import { createUnfinishedLineTest } from '../check/unfinished.ts'
+import { type AnsweredComment, answerComments } from '../query/comments/hints.ts'
+import { filterPolicies, findObjectsFromDocument } from './deployed-objects.ts'
 
 /** Shown after the text at a position. */
 export type InlayHintData = AnsweredComment
@@ -19,7 +19,7 @@ export type InlayHintData = AnsweredComment
  * The answer after each comment with a request (`# explain: REQUEST`) in the range, and the meaning of an object's empty and missing
  * parts after them. `writing` is the line that the user is typing on.
  */
-export function* inlayHintsOf(
+export function* findInlayHints(
   uri: string,
   stream: YamlStream,
   range: Range,
@@ -31,13 +31,13 @@ export function* inlayHintsOf(
   const hints: InlayHintData[] = []
   // Some editors ask for the hints of the whole file after each change.
   let left: number = INPUT_LIMITS.requestComments
-  for (const document of documentsIn(stream, range)) {
+  for (const document of documentsInRange(stream, range)) {
     const { text } = document.document
     const isOpen =
       writing !== undefined && written?.document === document.document
-        ? isUnfinished(text, writing - document.line)
+        ? createUnfinishedLineTest(text, writing - document.line)
         : () => false
-    const answered = left < 0 ? [] : yield* answeredComments(uri, document, options, isAsked, left)
+    const answered = left < 0 ? [] : yield* answerComments(uri, document, options, isAsked, left)
     left -= answered.length
     const ofObjects = objectHints(uri, document, options).filter(
       ({ position }) => isAsked(position) && !isOpen(position.line - document.line),
@@ -50,15 +50,15 @@ export function* inlayHintsOf(
 
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
   const { deployed } = options
-  const context = contextOf(options)
+  const context = createCheckContext(options)
   const hintsOf = ({ analyzer, object }: SupportedObject, lines: number): InlayHintData[] =>
     analyzer.editing.hints(object, context).flatMap(({ at, label, tooltip }) => {
-      const source = object.rendered ? sourceOf(object, at) : { object, at }
+      const source = object.rendered ? findWrittenPlace(object, at) : { object, at }
       if (source.object.outer !== document.document) return []
       const { line, character } = endOf(source)
       return { position: { line: line + lines, character }, label, ...(tooltip !== undefined && { tooltip }) }
     })
-  const rendered = deployed ? policiesAmong(deployed, objectsFrom(deployed, document.document)) : []
+  const rendered = deployed ? filterPolicies(deployed, findObjectsFromDocument(deployed, document.document)) : []
   const printed = rendered.filter(({ object }) => object.rendered).flatMap(policy => hintsOf(policy, document.line))
   const isPrinted = ({ object }: SupportedObject) =>
     !object.embedding && rendered.some(policy => policy.object.rendered && policy.object.outer === object.outer)
@@ -77,4 +77,4 @@ function endOf({ object, at }: ObjectPlace): Position {
   return object.toRange({ start, end: at.part === 'key' && text[colon] === ':' ? colon + 1 : end }).end
 }
 
-const locatorIn = ({ document }: KubernetesObject) => locatorOf(document.root)
+const locatorIn = ({ document }: KubernetesObject) => createNodeLocator(document.root)

@@ -1,6 +1,6 @@
 import type { ObjectPlace, Reference } from '../../analyzers/reference.ts'
 import type { Position, Range } from '../../api/text.ts'
-import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
+import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -9,7 +9,7 @@ import type { YamlDocument } from '../../yaml/document.ts'
 import { fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atValue } from '../../yaml/path.ts'
-import { objectsFrom } from './deployed-objects.ts'
+import { findObjectsFromDocument } from './deployed-objects.ts'
 
 /** The objects that the cursor is about, and the places that refer to them. */
 export interface Navigation {
@@ -39,13 +39,15 @@ export function navigationAt(
       ({ analyzer, own: policies }) => analyzer.relations?.references(object, policies, cluster) ?? [],
     )
   const isAtCursor = ({ object, at }: ObjectPlace) => {
-    const source = nodeAt(object.document.root, at.path) && sourceOf(object, at)
+    const source = nodeAt(object.document.root, at.path) && findWrittenPlace(object, at)
     return source?.object.outer === outer && contains(rangeOfPlace(source.object, source.at), position)
   }
   const enclosing = allObjects.filter(
     object => object.outer === outer && contains(object.toRange(object.root), position),
   )
-  const origin = (deployed ? objectsFrom(deployed, outer) : enclosing).flatMap(referencesOf).find(isAtCursor)
+  const origin = (deployed ? findObjectsFromDocument(deployed, outer) : enclosing)
+    .flatMap(referencesOf)
+    .find(isAtCursor)
   const targets = origin ? allObjects.filter(origin.leadsTo) : enclosing.slice(-1)
   const definitions = targets.map(object => ({
     object,

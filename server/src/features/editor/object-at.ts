@@ -12,7 +12,7 @@ export interface ObjectAt extends SupportedObject {
 }
 
 /** undefined outside of supported objects. */
-export function objectAt(
+export function findPolicyAt(
   uri: string,
   stream: YamlStream,
   position: Position,

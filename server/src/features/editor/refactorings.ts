@@ -1,11 +1,11 @@
 import type { Position, TextEdit } from '../../api/text.ts'
-import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import { pathAt } from '../../yaml/locate.ts'
 import { documentAt } from '../../yaml/position.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { toExpectation } from '../query/comments/to-expectation.ts'
-import { objectAt } from './object-at.ts'
+import { findPolicyAt } from './object-at.ts'
 
 /** A change of notation that the user can choose. */
 export interface RefactoringData {
@@ -23,12 +23,12 @@ export function refactoringsAt(
 ): RefactoringData[] {
   const document = documentAt(stream, position)
   const inComment = document ? toExpectation(uri, document, position, options) : []
-  const atCursor = objectAt(uri, stream, position)
+  const atCursor = findPolicyAt(uri, stream, position)
   if (!atCursor || atCursor.object.document.problems.length > 0) return inComment
   const { object, analyzer, offset } = atCursor
   const path = pathAt(object.document.root, offset)
   const inObject = analyzer.editing
-    .refactorings(object, path, contextOf(options, analyzer, object))
+    .refactorings(object, path, createCheckContext(options, analyzer, object))
     .map(refactoring => ({
       title: refactoring.title,
       edits: planEdits(object, refactoring),

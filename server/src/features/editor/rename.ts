@@ -2,8 +2,8 @@ import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { ProposedFix } from '../../api/problem.ts'
 import { isDns1123Subdomain } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isKustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
@@ -29,13 +29,13 @@ export function prepareRenaming(
   if (!word || !object || !KINDS.includes(object.kind ?? ''))
     return { problem: 'Only roles and service accounts that are in these files can be renamed.' }
   if (object.rendered) return { problem: 'A template prints this name, so it cannot be renamed safely.' }
-  const { name } = nameOf(object)
+  const { name } = readObjectName(object)
   if (object.kind === 'ServiceAccount' && name === 'default')
     return { problem: 'Pods use "default" without naming it.' }
   const usages = references()
   const twins = objects.filter(
     otherObject =>
-      otherObject !== object && KINDS.includes(otherObject.kind ?? '') && nameOf(otherObject).name === name,
+      otherObject !== object && KINDS.includes(otherObject.kind ?? '') && readObjectName(otherObject).name === name,
   )
   const twin = twins.find(namesake => usages.some(({ leadsTo }) => leadsTo(namesake)))
   if (twin) return { problem: `${fileName(twin.uri)} has another ${twin.kind} "${name}" that may be meant.` }
@@ -49,7 +49,7 @@ export function prepareRenaming(
       .find(({ uri, document: { document } }) => {
         const isUnread =
           document.template ||
-          snapshot.project().charts.isOfChart(pathOf(uri)) ||
+          snapshot.project().charts.isOfChart(resolvePath(uri)) ||
           document.problems.length > 0 ||
           isKustomization(uri) ||
           snapshot.findKustomizeUse(uri)?.isPatch
@@ -71,7 +71,7 @@ function namesOfOtherKinds(node: Node | undefined, object: KubernetesObject): nu
     return child?.type === 'scalar' && child.anchor === undefined ? child.text : ''
   }
   const isOther = /^\w+$/.test(textAt('kind')) && textAt('kind') !== object.kind
-  const namesObject = isOther && [textAt('name'), textAt('metadata', 'name')].includes(nameOf(object).name)
+  const namesObject = isOther && [textAt('name'), textAt('metadata', 'name')].includes(readObjectName(object).name)
   return children.reduce((sum, { value }) => sum + namesOfOtherKinds(value, object), Number(namesObject))
 }
 
@@ -103,8 +103,8 @@ export function renameEdits(
   const isRival = (otherObject: KubernetesObject) =>
     otherObject !== object &&
     otherObject.kind === object.kind &&
-    nameOf(otherObject).namespace === nameOf(object).namespace
-  if (objects.some(otherObject => isRival(otherObject) && nameOf(otherObject).name === name))
+    readObjectName(otherObject).namespace === readObjectName(object).namespace
+  if (objects.some(otherObject => isRival(otherObject) && readObjectName(otherObject).name === name))
     return { problem: `There already is a ${object.kind} "${name}".` }
   const fixes = places.flatMap(({ object, at }) =>
     toFix(placed(object), { title: '', changes: [{ op: 'set', path: at.path, value: name }] }),

@@ -1,13 +1,13 @@
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
-import { requestTitle } from '../../request/format-request.ts'
-import { requestLine } from '../../request/request-line.ts'
-import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { formatRequestTitle } from '../../request/format-request.ts'
+import { formatRequestLine } from '../../request/request-line.ts'
+import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 
 /** Example requests that these objects decide about. */
-export const requestExamplesOf = (objects: readonly SupportedObject[], options?: FeatureOptions): string[] =>
+export const listRequestExamples = (objects: readonly SupportedObject[], options?: FeatureOptions): string[] =>
   runSync(requestExamplesTask(objects, options))
 
 export function* requestExamplesTask(
@@ -15,13 +15,13 @@ export function* requestExamplesTask(
   options: FeatureOptions = {},
 ): Task<string[]> {
   const decidedRequests = yield* flatMapTask(objects.slice(0, DISPLAY_LIMITS.names), ({ object, analyzer }) =>
-    analyzer.editing.examples(object, contextOf(options, analyzer, object)),
+    analyzer.editing.examples(object, createCheckContext(options, analyzer, object)),
   )
   return [...new Set(decidedRequests.map(lineOf))]
 }
 
 const lineOf = (request: Request): string =>
-  'verb' in request ? requestLine(withoutVersion(request)) : requestTitle(request)
+  'verb' in request ? formatRequestLine(withoutVersion(request)) : formatRequestTitle(request)
 
 /** Short lines name no API version, and audit rules do not check it. */
 const withoutVersion = ({ apiVersion: _, ...request }: ApiRequest): ApiRequest => request

@@ -3,12 +3,12 @@ import type { Outline } from '../../analyzers/editing.ts'
 import type { Range } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
-import { rangeOf } from '../../yaml/lines.ts'
-import { nodeAt, spanOf } from '../../yaml/locate.ts'
+import { rangeOfSpan } from '../../yaml/lines.ts'
+import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { atEntry, atKey, formatPath, type Path } from '../../yaml/path.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
@@ -25,8 +25,12 @@ export interface DocumentSymbolData {
 }
 
 /** The supported objects as an outline. Embedded ones are listed under the object that contains them. */
-export function symbolsOf(uri: string, stream: YamlStream, options: FeatureOptions = {}): DocumentSymbolData[] {
-  const context = contextOf(options)
+export function listDocumentSymbols(
+  uri: string,
+  stream: YamlStream,
+  options: FeatureOptions = {},
+): DocumentSymbolData[] {
+  const context = createCheckContext(options)
   return stream.documents.flatMap(document => symbolsIn(document, supportedObjects(uri, document), context))
 }
 
@@ -45,7 +49,7 @@ function symbolsIn(
   const host = deref(document.document.root)
   const name = host?.type === 'mapping' ? nameOf(host) : ''
   if (!host || name === '') return held
-  const range = rangeOf(document, host)
+  const range = rangeOfSpan(document, host)
   return [{ name, kind: 'object', range, selectionRange: { start: range.start, end: range.start }, children: held }]
 }
 
@@ -70,12 +74,12 @@ function heldSymbol(document: StreamDocument, policy: SupportedObject, context: 
   const symbol = objectSymbol(policy, context)
   const path = object.embedding ? object.outerPath : object.path
   const { root } = document.document
-  const range = rangeOf(document, spanOf(root, atEntry(path)))
+  const range = rangeOfSpan(document, spanOfPlace(root, atEntry(path)))
   return {
     ...symbol,
     name: `${formatPath(path)} · ${symbol.name}`,
     range,
-    selectionRange: rangeOf(document, spanOf(root, atKey(path))),
+    selectionRange: rangeOfSpan(document, spanOfPlace(root, atKey(path))),
   }
 }
 

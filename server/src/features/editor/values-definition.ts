@@ -2,15 +2,15 @@
 
 import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { Position } from '../../api/text.ts'
-import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
 import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
-import { writtenSpanOf } from '../../workspace/charts/rendered-objects.ts'
+import { findWrittenSpan } from '../../workspace/charts/rendered-objects.ts'
 import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Project } from '../../workspace/kustomize/project.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
-import { nodeAt, spanOf } from '../../yaml/locate.ts'
+import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'
 import { atKey } from '../../yaml/path.ts'
 
 export interface ValuesReference {
@@ -31,14 +31,18 @@ export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, ch
 }
 
 /** The place that sets a value. Mappings are merged, so each of them counts. If no file has the value, the keys above it. */
-export function valuesDefinitions({ snapshot, objects }: OpenDeployment, uri: string, keys: string[]): ObjectPlace[] {
+export function findValuesDefinitions(
+  { snapshot, objects }: OpenDeployment,
+  uri: string,
+  keys: string[],
+): ObjectPlace[] {
   const project = snapshot.project()
-  const path = pathOf(uri)
-  const around = [...project.charts.folders].filter(chartFolder => path.startsWith(prefixOf(chartFolder)))
+  const path = resolvePath(uri)
+  const around = [...project.charts.folders].filter(chartFolder => path.startsWith(toFolderPrefix(chartFolder)))
   const [folder = ''] = around.sort((a, b) => b.length - a.length)
   const releases = [...new Set(objects().flatMap(object => installedChartOf(object) ?? []))]
   const stacks = releases.map(release => layersOf(release, folder, keys)).filter(layers => layers.length > 0)
-  const alone = [{ values: { file: { path: `${prefixOf(folder)}values.yaml` } }, keys }]
+  const alone = [{ values: { file: { path: `${toFolderPrefix(folder)}values.yaml` } }, keys }]
   return (stacks.length > 0 ? stacks : [alone]).flatMap(layers => {
     const entries = layers.flatMap(layer => entryIn(layer, project) ?? [])
     const fewest = Math.min(...entries.map(({ missing }) => missing))
@@ -59,7 +63,7 @@ interface Layer {
  */
 function layersOf({ chart, release }: InstalledChart, folder: string, keys: string[]): Layer[] {
   const descend = (loaded: typeof chart.loaded): Layer[] => {
-    const values = { file: { path: `${prefixOf(loaded.folder)}values.yaml` } }
+    const values = { file: { path: `${toFolderPrefix(loaded.folder)}values.yaml` } }
     if (loaded.folder === folder) return [{ values, keys }]
     for (const subchart of loaded.subcharts) {
       const inner = descend(subchart)
@@ -82,10 +86,10 @@ function entryIn({ values, keys }: Layer, { fileAt }: Project) {
   const root = 'root' in values ? values.root : at?.document.root
   const path = keys.slice(0, keys.findLastIndex((_, i) => nodeAt(root, keys.slice(0, i + 1))) + 1)
   if (path.length === 0) return undefined
-  const { start, end } = spanOf(root, atKey(path))
+  const { start, end } = spanOfPlace(root, atKey(path))
   const inFile = file && at && { file, start: start + at.offset, end: end + at.offset }
   const origin = 'root' in values ? values.originOf(path) : inFile
-  const written = origin && writtenSpanOf(origin, fileAt)
+  const written = origin && findWrittenSpan(origin, fileAt)
   if (!written) return undefined
   const place: ObjectPlace = { object: written.object, at: { ...atKey([]), span: written.span } }
   return { place, missing: keys.length - path.length, isMapping: deref(nodeAt(root, path))?.type === 'mapping' }

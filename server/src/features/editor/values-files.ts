@@ -1,5 +1,5 @@
-import { prefixOf } from '../../workspace/charts/find-charts.ts'
-import { isKustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
+import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 
@@ -7,16 +7,16 @@ import type { SourceFile } from '../../workspace/source-file.ts'
  * The files that may have values for a chart: the YAML files without an object in its folder, and those outside of all charts
  * that share most of their keys with its values.yaml.
  */
-export function valuesFilesFor(snapshot: Snapshot, folder: string): SourceFile[] {
+export function findValuesFiles(snapshot: Snapshot, folder: string): SourceFile[] {
   const { charts, fileAt } = snapshot.project()
-  const defaults = fileAt(`${prefixOf(folder)}values.yaml`)
+  const defaults = fileAt(`${toFolderPrefix(folder)}values.yaml`)
   const known = new Set([
     ...(defaults ? topKeysOf(defaults) : []),
     ...(charts.at(folder)?.dependencies ?? []),
     'global',
   ])
   const homeOf = (path: string): string | undefined => {
-    const above = pathOf(path, '..')
+    const above = resolvePath(path, '..')
     return charts.folders.has(above) ? above : above.includes('/') ? homeOf(above) : undefined
   }
   return [...snapshot.files.values()].filter(file => {

@@ -21,7 +21,7 @@ export interface EditedText {
 /** The new position of an old offset: before and after text that was inserted exactly there. */
 export type MapOffset = (offset: number) => number[]
 
-export function editText(text: string): EditedText {
+export function createEditedText(text: string): EditedText {
   const lineStarts = lineStartsOf(text)
   const taken: OffsetEdit[] = []
   const toOffsets = ({ range, newText }: TextEdit): OffsetEdit => {
@@ -39,7 +39,7 @@ export function editText(text: string): EditedText {
 }
 
 /** Edits of a file as edits of a document's own text. */
-export const inDocument = ({ line }: Pick<StreamDocument, 'line'>, edits: readonly TextEdit[]): TextEdit[] =>
+export const toDocumentEdits = ({ line }: Pick<StreamDocument, 'line'>, edits: readonly TextEdit[]): TextEdit[] =>
   edits.map(({ range: { start, end }, newText }) => ({
     range: { start: { ...start, line: start.line - line }, end: { ...end, line: end.line - line } },
     newText,
@@ -47,7 +47,7 @@ export const inDocument = ({ line }: Pick<StreamDocument, 'line'>, edits: readon
 
 /** Applies each fix completely or not at all, and returns the applied ones. */
 export function applyFixes(texts: ReadonlyMap<string, string>, fixes: readonly Fix[]) {
-  const edited = new Map(Array.from(texts, ([uri, text]) => [uri, editText(text)]))
+  const edited = new Map(Array.from(texts, ([uri, text]) => [uri, createEditedText(text)]))
   const applied = fixes.filter(fix => {
     const uris = [...new Set(fix.edits.map(({ uri }) => uri))]
     const parts = uris.map(uri => ({ text: edited.get(uri), edits: fix.edits.filter(edit => edit.uri === uri) }))

@@ -1,14 +1,14 @@
-import { beyondCorrection } from '../../analyzers/corrections.ts'
+import { findRisksBeyondCorrection } from '../../analyzers/corrections.ts'
 import type { Risk } from '../../analyzers/risk.ts'
 import type { CheckOptions, FixRisk } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import { minorsOf, versionsOf } from '../../workspace/options.ts'
+import { listMinors, resolveVersionRange } from '../../workspace/options.ts'
 import { isForcedAuditPolicy, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { parseFile } from '../../yaml/open-file.ts'
+import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import { findParts } from '../../yaml/template/find-parts.ts'
+import { findTemplateParts } from '../../yaml/template/find-parts.ts'
 
 /** An effect of a change that the author has to decide about, and the affected lines of the file. */
 export interface LocatedRisk {
@@ -17,12 +17,17 @@ export interface LocatedRisk {
 }
 
 /** Compares a document with its changed version. */
-export function createComparison(before: StreamDocument, options: CheckOptions): (text: string) => LocatedRisk[] {
+export function createDocumentComparison(
+  before: StreamDocument,
+  options: CheckOptions,
+): (text: string) => LocatedRisk[] {
   const everywhere = { first: before.line, last: before.line + before.document.lineStarts.length }
   const objects = supportedObjects('', before, options)
   const parts = templateOf(before)
   return text => {
-    const [after, ...more] = isForcedAuditPolicy(before, options) ? [parseFile(text)] : parseStream(text).documents
+    const [after, ...more] = isForcedAuditPolicy(before, options)
+      ? [parseFirstDocument(text)]
+      : parseStream(text).documents
     if (!after || more.length > 0) return [{ would: 'add or remove objects', lines: everywhere }]
     if (templateOf(after) !== parts) return [{ would: 'depend on a template', lines: everywhere }]
     const changed = supportedObjects('', { ...after, index: before.index }, options)
@@ -40,7 +45,7 @@ export function createComparison(before: StreamDocument, options: CheckOptions):
 }
 
 const templateOf = ({ document: { template, text } }: StreamDocument): string =>
-  template ? JSON.stringify(findParts(text).map(({ start, end }) => text.slice(start, end))) : ''
+  template ? JSON.stringify(findTemplateParts(text).map(({ start, end }) => text.slice(start, end))) : ''
 
 /** Without aliases, an object only depends on its own text. */
 const isUntouched = (a: KubernetesObject, b: KubernetesObject): boolean =>
@@ -48,7 +53,7 @@ const isUntouched = (a: KubernetesObject, b: KubernetesObject): boolean =>
   a.document.text.slice(a.root.start, a.root.end) === b.document.text.slice(b.root.start, b.root.end)
 
 const correctionRisks = (old: KubernetesObject, now: KubernetesObject): LocatedRisk[] =>
-  beyondCorrection(old.root, now.root, old.path).map(risk => placed(old, risk))
+  findRisksBeyondCorrection(old.root, now.root, old.path).map(risk => placed(old, risk))
 
 function placed(object: KubernetesObject, { would, at }: Risk): LocatedRisk {
   const { start, end } = rangeOfPlace(object, { path: at, part: 'value' })
@@ -57,7 +62,7 @@ function placed(object: KubernetesObject, { would, at }: Risk): LocatedRisk {
 
 function risksOf({ object, analyzer }: SupportedObject, now: SupportedObject, options: CheckOptions): LocatedRisk[] {
   const { featureGates: gates = {}, bucketPermission } = options
-  return minorsOf(versionsOf(options.kubernetesVersion, object)).flatMap(version =>
+  return listMinors(resolveVersionRange(options.kubernetesVersion, object)).flatMap(version =>
     analyzer.risks(object, now.object, { version, gates, bucketPermission }).map(risk => placed(object, risk)),
   )
 }

@@ -2,7 +2,7 @@ import type { Fix, Problem } from '../../api/problem.ts'
 import type { TextEdit } from '../../api/text.ts'
 import type { Task } from '../../base/task.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { rangeOf } from '../../yaml/lines.ts'
+import { rangeOfSpan } from '../../yaml/lines.ts'
 import { applyFixes } from './apply-fixes.ts'
 import { fixTask } from './fix-texts.ts'
 
@@ -40,6 +40,6 @@ function differenceOf(document: YamlDocument, after: string): TextEdit[] {
   let tail = 0
   while (tail < shorter - start && text[text.length - 1 - tail] === after[after.length - 1 - tail]) tail++
   while (tail > 0 && text[text.length - 1 - tail] !== '\n') tail--
-  const range = rangeOf({ document, index: 0, offset: 0, line: 0 }, { start, end: text.length - tail })
+  const range = rangeOfSpan({ document, index: 0, offset: 0, line: 0 }, { start, end: text.length - tail })
   return [{ range, newText: after.slice(start, after.length - tail) }]
 }

@@ -8,14 +8,14 @@ export const isServerProblem = ({ rule, apiServer }: Problem): boolean =>
   apiServer !== undefined || rule.startsWith('yaml/')
 
 /** The problems that people see, without those that only follow from another problem. */
-export const isCause = ({ tags }: Problem): boolean => !tags?.includes('consequence')
+export const isRootCause = ({ tags }: Problem): boolean => !tags?.includes('consequence')
 
 /**
  * The fixes to apply before the files are checked again. Fields and objects that the server ignores or rejects come
  * first, because advice is computed without them. Then the advice of one rule at a time, because one fix can change the
  * basis of another.
  */
-export function nextFixes(problems: readonly Problem[], wantedFixes: (problem: Problem) => Fix[]): Fix[] {
+export function chooseNextFixes(problems: readonly Problem[], wantedFixes: (problem: Problem) => Fix[]): Fix[] {
   const rounds = new Map<string, string>()
   const fixes = problems.filter(isServerProblem).flatMap(problem => {
     const wanted = wantedFixes(problem)

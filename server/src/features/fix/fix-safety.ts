@@ -2,8 +2,8 @@ import type { CheckOptions, Fix, FixRisk, Problem, ProposedFix } from '../../api
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { editText, inDocument } from './apply-fixes.ts'
-import { createComparison, type LocatedRisk } from './compare-documents.ts'
+import { createEditedText, toDocumentEdits } from './apply-fixes.ts'
+import { createDocumentComparison, type LocatedRisk } from './compare-documents.ts'
 
 /** The risk of a document's preferred fixes; undefined if a fix is safe. */
 type FixRisks = ReadonlyMap<Fix, FixRisk | undefined>
@@ -22,7 +22,7 @@ export function createRiskFinder(
   })
 }
 
-export function withSafety({ title, preferred, edits }: ProposedFix, findRisks: FindFixRisks): Fix {
+export function withFixSafety({ title, preferred, edits }: ProposedFix, findRisks: FindFixRisks): Fix {
   return {
     title,
     preferred,
@@ -61,7 +61,7 @@ function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options:
 function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const verdicts = new Map<Fix, FixRisk | undefined>()
   if (fixes.length === 0) return verdicts
-  const risksOf = createComparison(document, options)
+  const risksOf = createDocumentComparison(document, options)
   let safe: Fix[] = []
   let rounds = 0
   for (let open = [...fixes]; open.length > 0; open = open.filter(fix => !verdicts.has(fix))) {
@@ -93,9 +93,9 @@ function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: 
 
 /** The text with the safe fixes, and with those of the others that do not overlap them or each other. */
 function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly Fix[]) {
-  const edited = editText(place.document.text)
+  const edited = createEditedText(place.document.text)
   const applied = [...safe, ...others].filter(({ edits }) => {
-    const documentEdits = inDocument(place, edits)
+    const documentEdits = toDocumentEdits(place, edits)
     const fits = edited.fits(documentEdits)
     if (fits) edited.add(documentEdits)
     return fits

@@ -3,7 +3,7 @@ import type { SourceText } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { applyFixes, type MapOffset } from './apply-fixes.ts'
-import { isCause, nextFixes } from './fix-rounds.ts'
+import { chooseNextFixes, isRootCause } from './fix-rounds.ts'
 import { createPendingFixes } from './pending-fixes.ts'
 import { findWorsenedFiles } from './worsened-files.ts'
 
@@ -48,8 +48,9 @@ export function* fixTask(
     fix.edits.every(({ uri }) => isWritable(uri) && !state.rejected.includes(uri))
   for (let pass = 0; pass < INPUT_LIMITS.fixRounds; pass++) {
     const known = pending.find(state.problems, textsByUri(state.texts))
-    const fixes = nextFixes(state.problems, problem => {
-      const wanted = known.has(problem) && isCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
+    const fixes = chooseNextFixes(state.problems, problem => {
+      const wanted =
+        known.has(problem) && isRootCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
       for (const fix of wanted) owners.set(fix, problem)
       return wanted
     })

@@ -1,6 +1,6 @@
 /** Most operators keep a copy of their generated role in a chart, by hand. It falls behind, and their users get a 403. */
 
-import { createGrantTest, splitRules, withoutNames } from '../../analyzers/rbac/markers/permissions.ts'
+import { createGrantTest, splitGrantedRules, withoutResourceNames } from '../../analyzers/rbac/markers/permissions.ts'
 import type { IndexedRole } from '../../analyzers/rbac/model.ts'
 import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
@@ -8,7 +8,7 @@ import type { GrantedRule } from '../../api/request.ts'
 import { isSkippedByGo } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { type ChartDeployment, choiceOf, compareChartVersions } from '../../workspace/charts/chart-deployment.ts'
+import { type ChartDeployment, compareChartVersions, toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
 import { RBAC_KINDS } from '../../workspace/choice/alternatives.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -44,11 +44,12 @@ function* renderChartsWithRoles(snapshot: Snapshot, options: CheckOptions): Task
     chart.files.some(file => file.path.includes('templates/') && file.text().includes('Role')),
   )
   const shipped = withRoles.filter(({ path }) => !isSkippedByGo(`${snapshot.nameOf(path)}/`))
-  return yield* mapTask(shipped, chart => chart.deploy(choiceOf(options)))
+  return yield* mapTask(shipped, chart => chart.deploy(toReleaseChoice(options)))
 }
 
 /** A chart puts the name of its release into the names of objects, so names are not compared. */
-const permissionsOfRole = ({ role }: GeneratedRole): GrantedRule[] => splitRules(role.model.rules.map(withoutNames))
+const permissionsOfRole = ({ role }: GeneratedRole): GrantedRule[] =>
+  splitGrantedRules(role.model.rules.map(withoutResourceNames))
 
 /** The roles that a chart offers to people, such as those for "view" and "edit", do not help the operator. */
 const boundRoles = memoizeByObject((release: ChartDeployment): IndexedRole[] => {
@@ -63,7 +64,7 @@ const boundRoles = memoizeByObject((release: ChartDeployment): IndexedRole[] => 
 })
 
 export const createChartTest = memoizeByObject((release: ChartDeployment) =>
-  createGrantTest(boundRoles(release).flatMap(({ model }) => model.rules.map(withoutNames))),
+  createGrantTest(boundRoles(release).flatMap(({ model }) => model.rules.map(withoutResourceNames))),
 )
 
 /** The permissions of the generated role that no chart of the repository grants, with any switch. */

@@ -1,17 +1,17 @@
 /** The markers in the Go files of a snapshot, and the roles that controller-gen has generated from them. */
 
-import { matchRoles } from '../../analyzers/rbac/markers/match-roles.ts'
-import { isEffective, type Marker, parseMarkers } from '../../analyzers/rbac/markers/parse.ts'
-import { createGrantTest, splitRule } from '../../analyzers/rbac/markers/permissions.ts'
+import { matchRolesToMarkerFiles } from '../../analyzers/rbac/markers/match-roles.ts'
+import { isEffectiveMarker, type Marker, parseMarkers } from '../../analyzers/rbac/markers/parse.ts'
+import { createGrantTest, splitGrantedRule } from '../../analyzers/rbac/markers/permissions.ts'
 import type { IndexedRole } from '../../analyzers/rbac/model.ts'
 import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
-import { isGoFile, isGoSource, mayHaveMarkers } from '../../base/file-names.ts'
+import { isGoFile, isGoSource, mayHaveGoMarkers } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
@@ -29,7 +29,7 @@ export interface GeneratedRole {
 }
 
 const markersOfFile = memoizeByObject((file: SourceFile): LocatedMarker[] =>
-  mayHaveMarkers(file.text()) ? parseMarkers(file.text()).map(marker => ({ file, marker })) : [],
+  mayHaveGoMarkers(file.text()) ? parseMarkers(file.text()).map(marker => ({ file, marker })) : [],
 )
 
 /** For `snapshot.memo`. Also the markers that controller-gen ignores or rejects. */
@@ -38,15 +38,18 @@ export const listMarkers = ({ files, nameOf }: Snapshot): LocatedMarker[] =>
 
 /** For `snapshot.memo`. */
 export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
-  const effective = snapshot.memo(listMarkers).filter(({ marker }) => isEffective(marker))
+  const effective = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
   if (effective.length === 0) return []
   const byFile = groupBy(effective, ({ file, marker }) => JSON.stringify([file.path, marker.target]))
   const markerFiles = Array.from(byFile.values(), markers => ({ markers, rules: rulesOfMarkers(markers) }))
   const files = [...snapshot.files.values()].toSorted((a, b) => a.path.length - b.path.length)
-  const generated = Array.from(matchRoles(files.flatMap(rolesOfFile), markerFiles), ([{ role }, related]) => ({
-    role,
-    markers: related.flatMap(({ markers }) => markers),
-  }))
+  const generated = Array.from(
+    matchRolesToMarkerFiles(files.flatMap(rolesOfFile), markerFiles),
+    ([{ role }, related]) => ({
+      role,
+      markers: related.flatMap(({ markers }) => markers),
+    }),
+  )
   return generated.map(role => withWholePackages(role, generated, effective))
 }
 
@@ -56,7 +59,7 @@ function withWholePackages(
   roles: readonly GeneratedRole[],
   effective: readonly LocatedMarker[],
 ): GeneratedRole {
-  const packageOf = ({ file, marker }: LocatedMarker) => JSON.stringify([pathOf(file.uri, '..'), marker.target])
+  const packageOf = ({ file, marker }: LocatedMarker) => JSON.stringify([resolvePath(file.uri, '..'), marker.target])
   const shared = new Set(roles.flatMap(rival => (rival === generated ? [] : rival.markers.map(packageOf))))
   const packages = new Set(generated.markers.map(packageOf).filter(name => !shared.has(name)))
   const markers = effective.filter(located => generated.markers.includes(located) || packages.has(packageOf(located)))
@@ -91,9 +94,9 @@ export function findGeneratedRole(object: KubernetesObject, snapshot: Snapshot):
 }
 
 /** The markers that give a part of a rule. */
-export function markersFor(rule: GrantedRule, { markers }: GeneratedRole): LocatedMarker[] {
+export function findMarkersForRule(rule: GrantedRule, { markers }: GeneratedRole): LocatedMarker[] {
   const isInRule = createGrantTest([rule])
-  return markers.filter(({ marker }) => splitRule(marker.rule).some(isInRule))
+  return markers.filter(({ marker }) => splitGrantedRule(marker.rule).some(isInRule))
 }
 
 const lineStartsOfFile = memoizeByObject((file: SourceFile) => lineStartsOf(file.text()))
@@ -108,7 +111,7 @@ export function rangeInFile(file: SourceFile, { start, end }: Span): Range {
 }
 
 /** "internal/controller/oven.go:31" */
-export const placeOfMarker = ({ file, marker }: LocatedMarker, { nameOf }: Snapshot): string =>
+export const formatMarkerPlace = ({ file, marker }: LocatedMarker, { nameOf }: Snapshot): string =>
   `${nameOf(file.path)}:${rangeInFile(file, marker).start.line + 1}`
 
 export const RUN_GENERATOR = 'Run controller-gen, usually with "make manifests"'

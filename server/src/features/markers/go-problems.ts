@@ -3,31 +3,31 @@
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import {
+  explainIgnoredMarker,
   findArgumentMistake,
   findWrongCustomGroup,
   type MarkerMistake,
-  whyIgnored,
 } from '../../analyzers/rbac/markers/mistakes.ts'
 import {
-  argumentOf,
-  isEffective,
+  findMarkerArgument,
+  isEffectiveMarker,
   isReadByGenerator,
   LIST_ARGUMENTS,
   type Marker,
 } from '../../analyzers/rbac/markers/parse.ts'
-import { createGrantTest, describePermissions, splitRule } from '../../analyzers/rbac/markers/permissions.ts'
-import { formatItem } from '../../analyzers/rbac/markers/write.ts'
+import { createGrantTest, splitGrantedRule, summarizePermissions } from '../../analyzers/rbac/markers/permissions.ts'
+import { formatMarkerItem } from '../../analyzers/rbac/markers/write.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import type { Definition } from '../../cluster/read-definition.ts'
-import { docsPage } from '../../rules/rule-page.ts'
-import { withSeverity } from '../../rules/severity.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { ruleDocsPath } from '../../rules/rule-page.ts'
+import { applyConfiguredSeverity } from '../../rules/severity.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import type { Change } from '../../yaml/change.ts'
 import type { SpanEdit } from '../../yaml/edit/span-edit.ts'
-import { policyFindings } from '../check/object-findings.ts'
+import { checkPolicy } from '../check/object-findings.ts'
 import {
   type GeneratedRole,
   type LocatedMarker,
@@ -57,7 +57,7 @@ export function goFileProblems(snapshot: Snapshot, options: CheckOptions): Probl
     ...outdated,
   ]
     .filter(problem => !isDisabled(problem, snapshot))
-    .flatMap(problem => withSeverity(problem, options))
+    .flatMap(problem => applyConfiguredSeverity(problem, options))
     .sort((a, b) => a.range.start.line - b.range.start.line)
 }
 
@@ -81,7 +81,7 @@ interface LocatedMistake {
 
 function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake[] {
   const markers = snapshot.memo(listMarkers)
-  const effective = markers.filter(({ marker }) => isEffective(marker))
+  const effective = markers.filter(({ marker }) => isEffectiveMarker(marker))
   const isGranted = createGrantTest(rulesOfMarkers(effective))
   const { definitions } = snapshot.written().manifests
   const isNamed = ({ group, resource }: Definition) =>
@@ -90,8 +90,10 @@ function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake
     if (isReadByGenerator(marker))
       return findArgumentMistake(marker) ?? findWrongCustomGroup(marker, definitions, isNamed)
     // Nothing is lost if other markers give the same.
-    const permissions = splitRule(marker.rule)
-    return permissions.length > 0 && permissions.every(isGranted) ? undefined : whyIgnored(marker, file.text())
+    const permissions = splitGrantedRule(marker.rule)
+    return permissions.length > 0 && permissions.every(isGranted)
+      ? undefined
+      : explainIgnoredMarker(marker, file.text())
   }
   const inSyntax = markers.flatMap(located => {
     const mistake = mistakeOf(located)
@@ -113,12 +115,13 @@ function findDeadEntries(
     text: JSON.stringify({ ...header, rules: rulesOfMarkers(markers) }),
   }).objects()
   if (!object) return []
-  const findings = policyFindings({ object, analyzer: analyzerById('rbac') }, options, { cluster: snapshot.written })
+  const findings = checkPolicy({ object, analyzer: analyzerById('rbac') }, options, { cluster: snapshot.written })
   return findings.flatMap(({ finding }) => {
     const [, ruleIndex, list, itemIndex] = finding.at.path
     const located = markers[Number(ruleIndex)]
     const argument = Object.entries(LIST_ARGUMENTS).find(([, name]) => name === list)?.[0]
-    const item = located && argument ? argumentOf(located.marker, argument)?.items[Number(itemIndex)] : undefined
+    const item =
+      located && argument ? findMarkerArgument(located.marker, argument)?.items[Number(itemIndex)] : undefined
     if (!located || !item || !DEAD_ENTRY_RULES.includes(finding.rule) || finding.severity !== 'warning') return []
     return {
       located,
@@ -137,9 +140,9 @@ function asFixOfMarker({ fixes = [] }: Finding, marker: Marker): MarkerMistake['
   const toEdit = (change: Change): SpanEdit[] => {
     const [, , list, index] = change.path
     const argument = Object.entries(LIST_ARGUMENTS).find(([, name]) => name === list)?.[0]
-    const item = argumentOf(marker, argument ?? '')?.items[Number(index)]
+    const item = findMarkerArgument(marker, argument ?? '')?.items[Number(index)]
     return item && change.op === 'set' && typeof change.value === 'string'
-      ? [{ span: item, newText: formatItem(change.value) }]
+      ? [{ span: item, newText: formatMarkerItem(change.value) }]
       : []
   }
   const plan = fixes.find(({ changes }) => changes.length > 0 && changes.every(change => toEdit(change).length > 0))
@@ -155,12 +158,12 @@ function findOutdated(
   const reported: GrantedRule[] = []
   return markers.filter(isCorrect).flatMap(located => {
     const isReported = createGrantTest(reported)
-    const missing = splitRule(located.marker.rule).filter(
+    const missing = splitGrantedRule(located.marker.rule).filter(
       permission => !isInRole(permission) && !isReported(permission),
     )
     if (missing.length === 0) return []
     reported.push(...missing)
-    const message = `The generated ${role.title} in ${nameOf(pathOf(role.object.uri))} lacks ${describePermissions(missing)}. ${RUN_GENERATOR}.`
+    const message = `The generated ${role.title} in ${nameOf(resolvePath(role.object.uri))} lacks ${summarizePermissions(missing)}. ${RUN_GENERATOR}.`
     return toProblem('rbac/generated-role-outdated', located, { span: located.marker, severity: 'warning', message })
   })
 }
@@ -171,15 +174,17 @@ function toProblem(rule: string, { file }: LocatedMarker, { span, severity, mess
   return {
     ...{ rule, severity, message, uri, document: 0, kind: 'rbac', path: '' },
     range: rangeInFile(file, span),
-    docs: docsPage(rule),
+    docs: ruleDocsPath(rule),
     fixes: fix ? [{ title: fix.title, preferred: true, edits, safe: false, risk: 'grant more' }] : [],
   }
 }
 
 /** Returns whether a permission comes from a marker that has a problem of its own. */
-export function createFaultTest(snapshot: Snapshot, options: CheckOptions): (permission: GrantedRule) => boolean {
+export function createMarkerFaultTest(snapshot: Snapshot, options: CheckOptions): (permission: GrantedRule) => boolean {
   const deadItems = findMistakes(snapshot, options).flatMap(({ located: { marker }, mistake }) =>
-    isEffective(marker) ? marker.arguments.flatMap(({ items }) => items.filter(item => item === mistake.span)) : [],
+    isEffectiveMarker(marker)
+      ? marker.arguments.flatMap(({ items }) => items.filter(item => item === mistake.span))
+      : [],
   )
   return permission => deadItems.some(({ text }) => Object.values(permission).some(items => items.includes(text)))
 }

@@ -7,13 +7,13 @@ import type { TraceStep } from '../../api/explanation.ts'
 import type { GrantedRule, Request } from '../../api/request.ts'
 import type { Position, Range } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import type { Path } from '../../yaml/path.ts'
 import { spotAt } from '../../yaml/spot.ts'
-import { objectAt } from '../editor/object-at.ts'
-import { findGeneratedRole, markersFor, placeOfMarker, rangeInFile } from './generated-roles.ts'
+import { findPolicyAt } from '../editor/object-at.ts'
+import { findGeneratedRole, findMarkersForRule, formatMarkerPlace, rangeInFile } from './generated-roles.ts'
 
 export interface MarkerLink {
   uri: string
@@ -31,10 +31,10 @@ export function markerLinksAt(object: KubernetesObject, path: Path, snapshot: Sn
   const listName = Object.values(LIST_ARGUMENTS).find(name => name === list)
   const item = listName && rule[listName][Number(itemIndex)]
   const wanted: GrantedRule = listName && item !== undefined ? { ...rule, [listName]: [item] } : rule
-  return markersFor(wanted, generated).map(located => ({
+  return findMarkersForRule(wanted, generated).map(located => ({
     uri: located.file.uri,
     range: rangeInFile(located.file, located.marker),
-    place: placeOfMarker(located, snapshot),
+    place: formatMarkerPlace(located, snapshot),
   }))
 }
 
@@ -47,7 +47,7 @@ export function markerSteps(
 ): TraceStep[] {
   if (step.role !== 'rule' || !('verb' in request) || (step.result === 'no-match' && !step.near)) return []
   const rulePath = step.at.path.slice(0, object.path.length + 2)
-  const resources = readerOf(object.root, []).structs('rules')[Number(rulePath.at(-1))]?.texts('resources') ?? []
+  const resources = createReader(object.root, []).structs('rules')[Number(rulePath.at(-1))]?.texts('resources') ?? []
   const index = resources.indexOf([request.resource, request.subresource].filter(Boolean).join('/'))
   if (index < 0 && step.result === 'no-match') return []
   return markerLinksAt(object, [...rulePath, 'resources', index], snapshot).map(({ uri, range, place }) => ({
@@ -65,7 +65,7 @@ export function markerLinksAtPosition(
   position: Position,
   snapshot: Snapshot,
 ): MarkerLink[] {
-  const atCursor = objectAt(uri, stream, position)
+  const atCursor = findPolicyAt(uri, stream, position)
   const spot = atCursor && spotAt(atCursor.object.document.root, atCursor.offset)
   return spot ? markerLinksAt(atCursor.object, spot.path, snapshot) : []
 }

@@ -1,9 +1,9 @@
 /** An edit of a generated role only lasts if its markers change with it. */
 
-import { joinRules } from '../../analyzers/rbac/diff/join-rules.ts'
-import { isEffective } from '../../analyzers/rbac/markers/parse.ts'
-import { createGrantTest, splitRules } from '../../analyzers/rbac/markers/permissions.ts'
-import { addToMarkers, closenessTo, formatMarker } from '../../analyzers/rbac/markers/write.ts'
+import { joinGrantedRules } from '../../analyzers/rbac/diff/join-rules.ts'
+import { isEffectiveMarker } from '../../analyzers/rbac/markers/parse.ts'
+import { createGrantTest, splitGrantedRules } from '../../analyzers/rbac/markers/permissions.ts'
+import { addToMarkers, formatMarker, scoreMarkerCloseness } from '../../analyzers/rbac/markers/write.ts'
 import type { ObjectEdit } from '../../analyzers/remedy.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
@@ -16,10 +16,10 @@ import type { FileEdit } from '../allow/file-edit.ts'
 import { type ChartCopy, createChartTest, findChartCopies } from './chart-copy.ts'
 import {
   findGeneratedRole,
+  formatMarkerPlace,
   type GeneratedRole,
   type LocatedMarker,
   listMarkers,
-  placeOfMarker,
   RUN_GENERATOR,
   rulesOfMarkers,
 } from './generated-roles.ts'
@@ -29,10 +29,13 @@ function planMarkers(rules: readonly GrantedRule[], { markers }: GeneratedRole) 
   const isMarked = createGrantTest(rulesOfMarkers(markers))
   const perFile = groupBy(markers, ({ file }) => file)
   const countIn = ({ file }: LocatedMarker) => perFile.get(file)?.length ?? 0
-  return joinRules(splitRules(rules).filter(permission => !isMarked(permission))).flatMap(rule => {
+  return joinGrantedRules(splitGrantedRules(rules).filter(permission => !isMarked(permission))).flatMap(rule => {
     const [neighbor] = markers
       .toReversed()
-      .sort((a, b) => closenessTo(rule, b.marker) - closenessTo(rule, a.marker) || countIn(b) - countIn(a))
+      .sort(
+        (a, b) =>
+          scoreMarkerCloseness(rule, b.marker) - scoreMarkerCloseness(rule, a.marker) || countIn(b) - countIn(a),
+      )
     return neighbor ? { rule, neighbor } : []
   })
 }
@@ -61,7 +64,7 @@ export function* adviseOnMarkers(
         .filter(copy => isInChartOf(copy, object))
         .flatMap(copy => printMarkers(rules, copy.generated, snapshot))
     const lacking = copies.filter(
-      copy => copy.generated === generated && !splitRules(rules).every(createChartTest(copy.release)),
+      copy => copy.generated === generated && !splitGrantedRules(rules).every(createChartTest(copy.release)),
     )
     return [
       `${generated.role.title} is generated from markers. ${RUN_GENERATOR}.`,
@@ -82,10 +85,12 @@ export function* adviseOnMarkers(
 }
 
 function nameIgnoredMarkers(rules: readonly GrantedRule[], snapshot: Snapshot): string[] {
-  const ignored = snapshot.memo(listMarkers).filter(({ marker }) => !isEffective(marker))
-  const cause = ignored.find(({ marker }) => splitRules(rules).some(createGrantTest([marker.rule])))
+  const ignored = snapshot.memo(listMarkers).filter(({ marker }) => !isEffectiveMarker(marker))
+  const cause = ignored.find(({ marker }) => splitGrantedRules(rules).some(createGrantTest([marker.rule])))
   return cause
-    ? [`The marker at ${placeOfMarker(cause, snapshot)} asks for this, but has no effect. "whichrule check" shows why.`]
+    ? [
+        `The marker at ${formatMarkerPlace(cause, snapshot)} asks for this, but has no effect. "whichrule check" shows why.`,
+      ]
     : []
 }
 
@@ -95,5 +100,5 @@ const isInChartOf = ({ release }: ChartCopy, object: KubernetesObject): boolean 
 const printMarkers = (rules: readonly GrantedRule[], generated: GeneratedRole, snapshot: Snapshot): string[] =>
   planMarkers(rules, generated).map(
     ({ rule, neighbor }) =>
-      `The operator also needs this marker, after ${placeOfMarker(neighbor, snapshot)}: ${formatMarker(rule, { marker: neighbor.marker, text: neighbor.file.text() })}`,
+      `The operator also needs this marker, after ${formatMarkerPlace(neighbor, snapshot)}: ${formatMarker(rule, { marker: neighbor.marker, text: neighbor.file.text() })}`,
   )

@@ -1,24 +1,24 @@
 /** The problems that markers cause in YAML: a generated role with more than its markers, and a chart with less. */
 
 import type { Finding } from '../../analyzers/finding.ts'
-import { waysToExtend } from '../../analyzers/rbac/allow/extend-role.ts'
-import { joinRules } from '../../analyzers/rbac/diff/join-rules.ts'
-import { isEffective } from '../../analyzers/rbac/markers/parse.ts'
+import { listRoleExtensions } from '../../analyzers/rbac/allow/extend-role.ts'
+import { joinGrantedRules } from '../../analyzers/rbac/diff/join-rules.ts'
+import { isEffectiveMarker } from '../../analyzers/rbac/markers/parse.ts'
 import {
   createGrantTest,
-  describePermissions,
-  splitRule,
-  splitRules,
-  withoutNames,
+  splitGrantedRule,
+  splitGrantedRules,
+  summarizePermissions,
+  withoutResourceNames,
 } from '../../analyzers/rbac/markers/permissions.ts'
 import type { IndexedRole } from '../../analyzers/rbac/model.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
-import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
-import { textObject } from '../../objects/text-object.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
+import { createTextObject } from '../../objects/text-object.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { lineStart } from '../../yaml/edit/lines.ts'
@@ -27,7 +27,7 @@ import { writeChanges } from '../allow/changes.ts'
 import type { FileEdit } from '../allow/file-edit.ts'
 import { type ChartCopy, findChartCopies, findMissingInCharts } from './chart-copy.ts'
 import { listGeneratedRoles, listMarkers, rulesOfMarkers } from './generated-roles.ts'
-import { createFaultTest } from './go-problems.ts'
+import { createMarkerFaultTest } from './go-problems.ts'
 
 export interface RoleFinding {
   object: KubernetesObject
@@ -45,8 +45,8 @@ export function* findingsFromMarkers(
   const inRole = generated
     .filter(({ role }) => role.object.outer === document.document)
     .flatMap(({ role }) => findUnmarkedRules(role, snapshot))
-  if (generated.length === 0 || !snapshot.project().charts.isOfChart(pathOf(uri))) return inRole
-  const host = textObject(uri, document)
+  if (generated.length === 0 || !snapshot.project().charts.isOfChart(resolvePath(uri))) return inRole
+  const host = createTextObject(uri, document)
   const drifts = (yield* snapshot.memo(createDriftFinder)(options)).filter(
     drift => drift.document === document.document,
   )
@@ -55,12 +55,12 @@ export function* findingsFromMarkers(
 
 /** Any marker counts here, because it is not certain which files controller-gen reads for a role. */
 function findUnmarkedRules(role: IndexedRole, snapshot: Snapshot): RoleFinding[] {
-  const markers = snapshot.memo(listMarkers).filter(({ marker }) => isEffective(marker))
+  const markers = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
   const isMarked = createGrantTest(rulesOfMarkers(markers))
   return role.model.rules.flatMap(rule => {
-    const unmarked = splitRule(rule).filter(permission => !isMarked(permission))
+    const unmarked = splitGrantedRule(rule).filter(permission => !isMarked(permission))
     if (unmarked.length === 0) return []
-    const message = `No marker gives ${describePermissions(unmarked)}, so controller-gen removes it at its next run. To keep it, add a marker.`
+    const message = `No marker gives ${summarizePermissions(unmarked)}, so controller-gen removes it at its next run. To keep it, add a marker.`
     return {
       object: role.object,
       finding: { rule: 'rbac/generated-role-outdated', severity: 'warning', message, at: atEntry(rule.path) },
@@ -79,7 +79,7 @@ function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<
   const search = memoize((kubernetesVersion: string | undefined) =>
     onceTask(function* () {
       const options = kubernetesVersion === undefined ? {} : { kubernetesVersion }
-      const isFromFaultyMarker = createFaultTest(snapshot, options)
+      const isFromFaultyMarker = createMarkerFaultTest(snapshot, options)
       const drifts = yield* mapTask(yield* findChartCopies(snapshot, options), function* (copy) {
         const missing = yield* findMissingInCharts(copy, snapshot, options)
         return describeDrift(
@@ -100,16 +100,19 @@ function describeDrift(
   missing: readonly GrantedRule[],
   snapshot: Snapshot,
 ): Drift[] {
-  const isInGenerated = createGrantTest(generated.role.model.rules.map(withoutNames))
-  const sharedBy = ({ model }: IndexedRole) => splitRules(model.rules.map(withoutNames)).filter(isInGenerated).length
+  const isInGenerated = createGrantTest(generated.role.model.rules.map(withoutResourceNames))
+  const sharedBy = ({ model }: IndexedRole) =>
+    splitGrantedRules(model.rules.map(withoutResourceNames)).filter(isInGenerated).length
   const [role] = roles.toSorted((a, b) => sharedBy(b) - sharedBy(a))
   if (!role || missing.length === 0) return []
-  const ways = waysToExtend(role, joinRules(missing)).map(changes => writeChanges(role.object, changes, snapshot))
+  const ways = listRoleExtensions(role, joinGrantedRules(missing)).map(changes =>
+    writeChanges(role.object, changes, snapshot),
+  )
   const edits = ways.find(({ length }) => length > 0) ?? []
-  const { object, at } = sourceOf(role.object, atKey([...role.model.path, 'rules']))
+  const { object, at } = findWrittenPlace(role.object, atKey([...role.model.path, 'rules']))
   const place = placeInDocument(edits, snapshot) ?? { document: object.outer, span: at.span, edits: [] }
-  const what = describePermissions(missing)
-  const origin = snapshot.nameOf(pathOf(generated.role.object.uri))
+  const what = summarizePermissions(missing)
+  const origin = snapshot.nameOf(resolvePath(generated.role.object.uri))
   const finding: Finding = {
     rule: 'rbac/chart-lacks-permission',
     severity: 'warning',

@@ -4,36 +4,36 @@ import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import { asWritten } from '../../api/answer-notes.ts'
+import { withoutDeployments } from '../../api/answer-notes.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
-import { mapTask, type Task, taskOf } from '../../base/task.ts'
+import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isToLoopback } from '../../request/connection.ts'
-import { targetsOf } from '../../workspace/choice/targets.ts'
+import { isLoopbackConnection } from '../../request/connection.ts'
+import { listQueryTargets } from '../../workspace/choice/targets.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
-import { versionsOf } from '../../workspace/options.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
 import { askSnapshot, type SnapshotAnswer, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
-import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenarios/target-namespaces.ts'
+import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { readWritten } from '../../workspace/snapshot.ts'
-import { storedClusterOf } from '../../workspace/source-file.ts'
+import { preloadWritten } from '../../workspace/snapshot.ts'
+import { findStoredCluster } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import {
-  allowedBy,
-  portsOf,
-  reasonByName,
-  underAssumptions,
+  describeAlternatives,
+  readAllowedOutcome,
+  serializeAllowedPorts,
+  withAssumptions,
   withoutPolicies,
   withRejection,
 } from './conditional-answers.ts'
 import { withEvidence, withoutVerdict } from './unfounded-answers.ts'
-import { answerInWords, verdictOf } from './verdict.ts'
+import { answerInWords, formatVerdict } from './verdict.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
   /** The analyzers that answer. Default: all. */
@@ -46,12 +46,12 @@ export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isB
 export type DeployedAnswer = ExplanationDraft & { about(): Task<AboutDeployments> }
 
 /** The analyzers that answer a request, in the order of their answers. */
-export const analyzersFor = (request: Request): AnalyzerId[] =>
+export const findAnsweringAnalyzers = (request: Request): AnalyzerId[] =>
   'volume' in request ? ['csi-driver'] : 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
 
-export function* answersTo(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
+export function* answerRequest(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(
-    ({ id }) => analyzersFor(request).includes(id) && !snapshot.memo(storedClusterOf)?.lacks.includes(id),
+    ({ id }) => findAnsweringAnalyzers(request).includes(id) && !snapshot.memo(findStoredCluster)?.lacks.includes(id),
   )
   const answersByAnalyzer = yield* mapTask(asked, analyzer =>
     (analyzer.relations ? askDeployments : askAlone)(request, analyzer, snapshot, options),
@@ -80,11 +80,11 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   if (answer.hasNoDeployment && !question.isFinal?.(value))
     return withAbout(value.map(draft => withoutVerdict(draft, question.targets, answer, snapshot)))
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
-  const drafts = shown.flatMap(({ value, assumptions }) => value.map(draft => underAssumptions(draft, assumptions)))
+  const drafts = shown.flatMap(({ value, assumptions }) => value.map(draft => withAssumptions(draft, assumptions)))
   const { wordFor } = question
   const named = drafts.map(draft => ({
     ...draft,
-    reason: () => (wordFor && reasonByName(answer.byName(), wordFor)) ?? draft.reason(),
+    reason: () => (wordFor && describeAlternatives(answer.byName(), wordFor)) ?? draft.reason(),
   }))
   return withAbout(rejected ? withRejection(named, rejected) : named)
 }
@@ -110,14 +110,14 @@ function createQuestion(
   const common = {
     analyzer,
     request,
-    targets: targetsOf(request),
+    targets: listQueryTargets(request),
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
-    namespaces: namespacesIn(request),
+    namespaces: listRequestNamespaces(request),
     decidingObjects: (answers: ExplanationDraft[]) =>
       answers.flatMap(answer => (isByDefault(answer) ? [] : [answer.object, ...matchingObjects(answer.trace())])),
   }
   if ('volume' in request) {
-    const verdictsOf = (answers: ExplanationDraft[]) => answers.map(answer => verdictOf(answer).verdict).join('\n')
+    const verdictsOf = (answers: ExplanationDraft[]) => answers.map(answer => formatVerdict(answer).verdict).join('\n')
     return {
       ...common,
       isSame: (a, b) => verdictsOf(a) === verdictsOf(b),
@@ -126,15 +126,16 @@ function createQuestion(
   }
   // Without roles nothing is allowed, and without policies everything is.
   const byDefault = analyzer.id === 'network-policy'
-  const resultOf = ([first]: ExplanationDraft[]) => allowedBy(first) ?? byDefault
+  const resultOf = ([first]: ExplanationDraft[]) => readAllowedOutcome(first) ?? byDefault
   return {
     ...common,
     wordFor: ([first]) => (first ? answerInWords(first) : byDefault ? 'allowed' : 'denied'),
-    isSame: (a, b) => resultOf(a) === resultOf(b) && portsOf(a[0]) === portsOf(b[0]),
+    isSame: (a, b) => resultOf(a) === resultOf(b) && serializeAllowedPorts(a[0]) === serializeAllowedPorts(b[0]),
     weightOf: answers => (answers.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(answers))),
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Further roles and bindings take no permission away, and no policy blocks loopback.
-    isFinal: drafts => resultOf(drafts) === true && (!byDefault || ('from' in request && isToLoopback(request))),
+    isFinal: drafts =>
+      resultOf(drafts) === true && (!byDefault || ('from' in request && isLoopbackConnection(request))),
     isObserved: 'wasDenied' in request && request.wasDenied ? answers => resultOf(answers) !== true : undefined,
   }
 }
@@ -153,7 +154,7 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
   const { auditPolicies } = options
   if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []
   yield
-  yield* readWritten(snapshot)
+  yield* preloadWritten(snapshot)
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
@@ -161,7 +162,7 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
     return {
       ...answer,
       trace: () => [...answer.trace(), ...added()],
-      about: () => taskOf(asWritten()),
+      about: () => completedTask(withoutDeployments()),
     }
   })
 }
@@ -196,7 +197,7 @@ const clusterWith = memoizeByObject((policies: readonly SupportedObject[]) =>
 )
 
 function askWritten(request: Request, analyzer: Analyzer, cluster: Cluster, options: AnswerOptions) {
-  const [likely = FILES_NAMESPACE] = hasObjectWithoutNamespace(cluster) ? namespacesIn(request) : []
+  const [likely = FILES_NAMESPACE] = hasObjectWithoutNamespace(cluster) ? listRequestNamespaces(request) : []
   return explainIn(cluster.appliedTo(options.namespace ?? likely), analyzer, options)(request)
 }
 
@@ -215,7 +216,7 @@ const createExplainers = (cluster: Cluster) =>
     memoize((settings: string): Explainer => {
       const { kubernetesVersion, ...context } = JSON.parse(settings)
       // Policies for different clusters can be in one folder, and each answers by the version of its own.
-      const versionOf = (object?: KubernetesObject) => versionsOf(kubernetesVersion, object).to
+      const versionOf = (object?: KubernetesObject) => resolveVersionRange(kubernetesVersion, object).to
       const groups = groupBy(policyObjects(cluster), versionOf)
       const explainers = Array.from(groups.size > 0 ? groups : [[versionOf(), []] as const], ([version, objects]) =>
         analyzer.questions.explain(objects, {

@@ -2,7 +2,7 @@ import type { CheckContext } from '../../analyzers/context.ts'
 import { findAnalyzer, mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import { schemaOf } from '../../analyzers/schemas.ts'
+import { schemaOfKind } from '../../analyzers/schemas.ts'
 import { toDecodedJson } from '../../analyzers/validation/to-decoded-json.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { ServedDifference, ServedObject } from '../../api/served-object.ts'
@@ -12,15 +12,15 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { schemaAt } from '../../objects/schema-terms.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
-import { versionsOf } from '../../workspace/options.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
-import { rangeOf } from '../../yaml/lines.ts'
+import { rangeOfSpan } from '../../yaml/lines.ts'
 import { parseWholeDocument } from '../../yaml/parse-document.ts'
 import { atEntry, formatPath, type Path, type Place } from '../../yaml/path.ts'
-import { findSchemas } from '../../yaml/schemas.ts'
+import { findLargeSchemas } from '../../yaml/schemas.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { syntaxFindings } from '../check/syntax.ts'
 
 /** Why an object has no stored form. */
@@ -63,14 +63,14 @@ export function serveBuilt(objects: readonly KubernetesObject[], options: CheckO
         return syntaxFindings(document).map(({ at, message }) => rejectionOf(object, at, message))
       const analyzer = findAnalyzer(object, STORED, options)
       if (analyzer && hasKnownFields({ object, analyzer })) return serve({ object, analyzer })
-      return withoutSecretData(toValue(object.root) as ServedObject['object'])
+      return withoutSecretData(nodeToValue(object.root) as ServedObject['object'])
     }),
   )
 }
 
 /** The errors in a large schema are only known after it is parsed. */
 const withSchemaErrors = ({ kind, document }: KubernetesObject): YamlDocument =>
-  kind === 'CustomResourceDefinition' && document.problems.length === 0 && findSchemas(document.text).length > 0
+  kind === 'CustomResourceDefinition' && document.problems.length === 0 && findLargeSchemas(document.text).length > 0
     ? parseWholeDocument(document.text, { templates: document.template })
     : document
 
@@ -95,7 +95,7 @@ const split = (results: readonly (ServedObject | Rejection)[]): Served => ({
 })
 
 function createServer(options: CheckOptions): (policy: SupportedObject) => (ServedObject | Rejection)[] {
-  const { to: version } = versionsOf(options.kubernetesVersion)
+  const { to: version } = resolveVersionRange(options.kubernetesVersion)
   const { featureGates: gates = {}, bucketPermission } = options
   const findOld = createBaseline(options.baseline)
   return policy =>
@@ -112,13 +112,13 @@ const STORED = analyzers.filter(analyzer => analyzer.storage)
 
 /** Without them, it is unknown what the server stores. */
 const hasKnownFields = ({ object, analyzer }: SupportedObject): boolean =>
-  schemaOf(analyzer.id, NEWEST, analyzer.detection.schemaVariant?.(object)).properties !== undefined
+  schemaOfKind(analyzer.id, NEWEST, analyzer.detection.schemaVariant?.(object)).properties !== undefined
 
 const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
   mayContainSupportedObject(at.document.text, STORED)
     ? syntaxFindings(at.document).map(({ message, at: { span } }) => ({
         uri,
-        range: rangeOf(at, span ?? { start: 0, end: 0 }),
+        range: rangeOfSpan(at, span ?? { start: 0, end: 0 }),
         message,
       }))
     : []
@@ -146,7 +146,7 @@ function serveLeniently(
   context: CheckContext,
 ): Record<string, unknown> | Finding[] {
   const fatal = analyzer.check(object, context).filter(({ apiServer }) => apiServer?.fatal)
-  const schema = schemaOf(analyzer.id, context.version, analyzer.detection.schemaVariant?.(object))
+  const schema = schemaOfKind(analyzer.id, context.version, analyzer.detection.schemaVariant?.(object))
   if (!schema || fatal.length === 0 || fatal.some(({ apiServer }) => apiServer?.stage !== 'strict')) return fatal
   const text = JSON.stringify(toDecodedJson(object.root, schema))
   const known = parseStream(text).documents.flatMap(document => supportedObjects(object.uri, document))
@@ -156,7 +156,7 @@ function serveLeniently(
 /** What the API server adds to an object, changes and removes. */
 function differencesOf({ object, analyzer }: SupportedObject, stored: unknown, version: Minor): ServedDifference[] {
   const variant = analyzer.detection.schemaVariant?.(object)
-  const fieldIn = (minor: Minor, path: Path) => schemaAt(schemaOf(analyzer.id, minor, variant), path)
+  const fieldIn = (minor: Minor, path: Path) => schemaAt(schemaOfKind(analyzer.id, minor, variant), path)
   const whyRemoved = (path: Path, value: unknown): string => {
     const key = String(path.at(-1))
     const parent = formatPath(path.slice(0, -1)) || (object.kind ?? 'the object')
@@ -171,7 +171,7 @@ function differencesOf({ object, analyzer }: SupportedObject, stored: unknown, v
     if (parent === 'metadata') return `a ${object.kind} has no ${key}`
     return `the feature gate ${field['x-gate']} is off`
   }
-  return compare(toValue(object.root), stored, [], whyRemoved)
+  return compare(nodeToValue(object.root), stored, [], whyRemoved)
 }
 
 function compare(

@@ -1,9 +1,9 @@
-import { load } from '../../analyzers/audit-policy/loading/load.ts'
-import { wholeObject } from '../../analyzers/whole-object.ts'
+import { loadAuditPolicyDocument } from '../../analyzers/audit-policy/loading/load.ts'
+import { documentAsObject } from '../../analyzers/whole-object.ts'
 import type { AuditPolicyFile } from '../../api/audit-policy-file.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
-import { versionsOf } from '../../workspace/options.ts'
-import { parseFile } from '../../yaml/open-file.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
+import { parseFirstDocument } from '../../yaml/open-file.ts'
 import { checkDocument } from '../check/diagnostics.ts'
 
 /**
@@ -19,8 +19,12 @@ import { checkDocument } from '../check/diagnostics.ts'
  */
 export function loadAuditPolicy(text: string, options: CheckOptions = {}): AuditPolicyFile {
   const uri = 'file:///audit-policy.yaml'
-  const document = parseFile(text)
-  const loaded = load(document.document, wholeObject(uri, document), versionsOf(options.kubernetesVersion).to)
+  const document = parseFirstDocument(text)
+  const loaded = loadAuditPolicyDocument(
+    document.document,
+    documentAsObject(uri, document),
+    resolveVersionRange(options.kubernetesVersion).to,
+  )
   let problems: Problem[] | undefined
   return {
     ...loaded,

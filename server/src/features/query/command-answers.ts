@@ -1,6 +1,6 @@
 import type { AnalyzerId, ExplanationDraft } from '../../analyzers/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import { requestTitle } from '../../request/format-request.ts'
+import { formatRequestTitle } from '../../request/format-request.ts'
 
 export interface RequestAnswers<E = ExplanationDraft> {
   request: Request
@@ -17,7 +17,7 @@ export interface CommandAnswers<E> {
  * Moves the audit answers of a request that is only authorized to the request that is sent. If no other answer is left,
  * the request that is not sent is left out.
  */
-export function underSentRequests<E extends { kind: AnalyzerId }>(
+export function moveAuditToSentRequests<E extends { kind: AnalyzerId }>(
   answered: readonly RequestAnswers<E>[],
   main = 0,
 ): CommandAnswers<E> {
@@ -26,7 +26,7 @@ export function underSentRequests<E extends { kind: AnalyzerId }>(
     const sent = 'verb' in request ? request.sentAs : undefined
     const audited = explanations.filter(({ kind }) => kind === 'audit-policy')
     if (!sent || audited.length === 0) return [answer]
-    const isListed = answered.some(listed => requestTitle(listed.request) === requestTitle(sent))
+    const isListed = answered.some(listed => formatRequestTitle(listed.request) === formatRequestTitle(sent))
     return [
       { request, explanations: explanations.filter(explanation => !audited.includes(explanation)) },
       { request: sent, explanations: isListed ? [] : audited },

@@ -4,9 +4,9 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
 import { hasTarget } from '../../workspace/choice/question.ts'
-import { targetsOf } from '../../workspace/choice/targets.ts'
+import { listQueryTargets } from '../../workspace/choice/targets.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { analyzersFor } from './answers.ts'
+import { findAnsweringAnalyzers } from './answers.ts'
 
 /** The folders of the charts that requests are about. If the files have only one chart, it is that one. */
 export function* findConcernedCharts(
@@ -17,10 +17,10 @@ export function* findConcernedCharts(
   const { charts } = yield* snapshot.deployments()
   if (requests.length === 0 || charts.length === 1) return [...new Set(charts.map(({ chart }) => chart.folder))]
   const byRequest = yield* mapTask(requests, function* (request) {
-    const targets = targetsOf(request)
+    const targets = listQueryTargets(request)
     const { clusters } = yield* chooseClusters(
       snapshot,
-      { analyzer: analyzersFor(request).at(-1), targets, request },
+      { analyzer: findAnsweringAnalyzers(request).at(-1), targets, request },
       options,
     )
     const releases = clusters.flatMap(({ deployments }) => deployments.filter(isChart))

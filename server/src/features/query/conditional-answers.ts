@@ -1,37 +1,37 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
 
 import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
-import { joined } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { capital } from '../../base/wording.ts'
+import { capitalize } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { type NamedValue, titleOfDeployment } from '../../workspace/scenarios/alternatives.ts'
 import type { Assumption } from '../../workspace/scenarios/scenario.ts'
 import { atValue } from '../../yaml/path.ts'
-import { answerInWords, wordOf } from './verdict.ts'
+import { answerInWords, chooseVerdictWord } from './verdict.ts'
 
-export const allowedBy = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
+export const readAllowedOutcome = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
 
 /** Such answers only agree if they allow the same ports. */
-export const portsOf = (answer: ExplanationDraft | undefined): string | undefined =>
+export const serializeAllowedPorts = (answer: ExplanationDraft | undefined): string | undefined =>
   answer?.kind === 'network-policy' ? JSON.stringify(answer.outcome.ports) : undefined
 
 /** The reasons of the assumptions, and then those that an evaluator has given. */
-export const listReasons = (assumptions: readonly Assumption[], ofEvaluator: readonly string[] = []): string[] => [
+export const listDependsOn = (assumptions: readonly Assumption[], ofEvaluator: readonly string[] = []): string[] => [
   ...new Set([...assumptions.map(({ reason }) => reason), ...ofEvaluator]),
 ]
 
-export function underAssumptions(answer: ExplanationDraft, assumptions: readonly Assumption[]): ExplanationDraft {
+export function withAssumptions(answer: ExplanationDraft, assumptions: readonly Assumption[]): ExplanationDraft {
   if (assumptions.length === 0 || answer.kind === 'audit-policy') return answer
-  const dependsOn = listReasons(assumptions, answer.outcome.dependsOn)
+  const dependsOn = listDependsOn(assumptions, answer.outcome.dependsOn)
   const reason = () => {
     const definite = answer.reason()
     return {
       ...definite,
-      ...(wordOf(answer).word !== 'Depends' && { likely: answerInWords(answer) }),
+      ...(chooseVerdictWord(answer).word !== 'Depends' && { likely: answerInWords(answer) }),
       conditions: [...assumptions.flatMap(({ condition }) => condition ?? []), ...(definite.conditions ?? [])],
       gaps: assumptions.flatMap(assumption => (assumption.condition === undefined ? assumption.reason : [])),
     }
@@ -45,13 +45,16 @@ export function underAssumptions(answer: ExplanationDraft, assumptions: readonly
 }
 
 /** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. Long lists become a remark. */
-export function reasonByName<T>(values: readonly NamedValue<T>[], wordFor: (value: T) => string): Reason | undefined {
+export function describeAlternatives<T>(
+  values: readonly NamedValue<T>[],
+  wordFor: (value: T) => string,
+): Reason | undefined {
   const byWord = groupBy(values, ({ value, isDefinite }) => (isDefinite ? wordFor(value) : 'depends'))
   const sentences = (most: number) =>
     Array.from(byWord, ([word, same]) => {
       const names = same.flatMap(namedValue => namedValue.names)
-      const place = names.length > most ? `${names.length} deployments` : joined(names, 'and', titleOfDeployment)
-      return `${capital(word)} in ${place || 'the others'}`
+      const place = names.length > most ? `${names.length} deployments` : joinShortList(names, 'and', titleOfDeployment)
+      return `${capitalize(word)} in ${place || 'the others'}`
     }).join('. ')
   if (byWord.size < 2) return undefined
   const [complete, short] = [sentences(Infinity), sentences(1)]
@@ -61,7 +64,7 @@ export function reasonByName<T>(values: readonly NamedValue<T>[], wordFor: (valu
 }
 
 /** "NetworkPolicy db" */
-const titleOf = (object: KubernetesObject): string => `${object.kind} ${nameOf(object).name}`.trim()
+const titleOf = (object: KubernetesObject): string => `${object.kind} ${readObjectName(object).name}`.trim()
 
 export const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
 

@@ -18,7 +18,7 @@ export interface CoverageTableRow extends Recording {
 }
 
 /** The rows of the table, by their heading. */
-export const coverageGroups = ({ operations, exceptions }: Coverage): [string, CoverageTableRow[]][] =>
+export const groupCoverageRows = ({ operations, exceptions }: Coverage): [string, CoverageTableRow[]][] =>
   Array.from(
     groupBy([...operations, ...exceptions].map(asLogged), ({ group }) => group),
     ([group, requests]) => [group, coverageRows(requests)],
@@ -52,7 +52,7 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
   })
 
 /** What the answers leave out, if anything. */
-export function limitsInWords(coverage: Coverage): string | undefined {
+export function coverageLimitsInWords(coverage: Coverage): string | undefined {
   const template = templateGapOf(coverage)
   const notes = [
     coverage.dependsOn.includes(GAPS.otherPolicies) &&

@@ -1,26 +1,26 @@
 import {
+  listAuditOperations,
+  listOperationVariations,
   type Operation,
-  operations,
   type TypicalRequest,
-  variationsOf,
 } from '../../analyzers/audit-policy/coverage/operations.ts'
-import { droppedInScopes } from '../../analyzers/audit-policy/coverage/recorded.ts'
-import { compileRules, outcomeFor } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
-import { acceptedPolicy, isOpen } from '../../analyzers/audit-policy/loading/accepted.ts'
-import { validateFile } from '../../analyzers/audit-policy/loading/validate-file.ts'
+import { findDroppedInScopes } from '../../analyzers/audit-policy/coverage/recorded.ts'
+import { buildAuditOutcome, compileAuditRules } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
+import { isTemplatedAuditRule, readAcceptedAuditPolicy } from '../../analyzers/audit-policy/loading/accepted.ts'
+import { validateAuditPolicyFile } from '../../analyzers/audit-policy/loading/validate-file.ts'
 import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
-import { recordingOf } from '../../analyzers/recordings.ts'
+import { toRecording } from '../../analyzers/recordings.ts'
 import type { Coverage, CoverageOptions, RecordedRequest } from '../../api/coverage.ts'
 import type { AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { SourceText } from '../../api/text.ts'
-import { numbersOf } from '../../base/wording.ts'
+import { formatIndexRanges } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { sourceDocuments } from '../../objects/source-documents.ts'
+import { listSourceDocuments } from '../../objects/source-documents.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
-import { versionsOf } from '../../workspace/options.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
 import { supportedObjects } from '../../workspace/supported-objects.ts'
 import { GAPS } from './coverage-rows.ts'
 
@@ -37,25 +37,25 @@ import { GAPS } from './coverage-rows.ts'
  * found?.dependsOn // []
  */
 export function coverage(file: SourceText, options: CoverageOptions = {}): Coverage | undefined {
-  return coverageOf(policiesIn(file), options)
+  return computeCoverage(policiesIn(file), options)
 }
 
 /** The first audit policy in a file. */
-export const policyIn = (file: SourceText): KubernetesObject | undefined => policiesIn(file)[0]
+export const findAuditPolicy = (file: SourceText): KubernetesObject | undefined => policiesIn(file)[0]
 
 const policiesIn = (file: SourceText): KubernetesObject[] =>
-  sourceDocuments([file])
+  listSourceDocuments([file])
     .flatMap(({ uri, document }) => supportedObjects(uri, document))
     .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
 /** The same for the policies of a file that is already parsed. */
-export function coverageOf(
+export function computeCoverage(
   [object, ...others]: readonly KubernetesObject[],
   { kubernetesVersion, operations: customOperations = {} }: CoverageOptions,
 ): Coverage | undefined {
   if (!object) return undefined
-  const version = versionsOf(kubernetesVersion, object).to
-  const policy = acceptedPolicy(object, version)
+  const version = resolveVersionRange(kubernetesVersion, object).to
+  const policy = readAcceptedAuditPolicy(object, version)
   if (!policy) return undefined
   const dependsOn = [...templateGap(object, version), ...(others.length > 0 ? [GAPS.otherPolicies] : [])]
   return { ...recordedBy(policy, version, customOperations), dependsOn, deployments: [] }
@@ -66,20 +66,22 @@ function recordedBy(
   version: Minor,
   customOperations: OwnOperations,
 ): Pick<Coverage, 'operations' | 'exceptions'> {
-  const evaluate = compileRules(policy, version)
+  const evaluate = compileAuditRules(policy, version)
   const record = (
     { id, title, group }: Pick<Operation, 'id' | 'title' | 'group'>,
     { text, request }: Pick<TypicalRequest, 'text' | 'request'>,
   ): RecordedRequest => {
-    const outcome = outcomeFor(evaluate(request), request)
-    return { id, title, group, request: text, ...recordingOf(outcome), contains: contentOf(outcome) }
+    const outcome = buildAuditOutcome(evaluate(request), request)
+    return { id, title, group, request: text, ...toRecording(outcome), contains: contentOf(outcome) }
   }
-  const typical = operations().flatMap(operation => operation.requests.map(request => record(operation, request)))
-  const varied = operations()
-    .flatMap(operation => variationsOf(operation).map(request => record(operation, request)))
+  const typical = listAuditOperations().flatMap(operation =>
+    operation.requests.map(request => record(operation, request)),
+  )
+  const varied = listAuditOperations()
+    .flatMap(operation => listOperationVariations(operation).map(request => record(operation, request)))
     .filter(({ id, level }) => !typical.some(request => request.id === id && request.level === level))
   const shown = new Set([...typical, ...varied].map(({ id, rule }) => `${id} ${rule}`))
-  const named = droppedInScopes(policy, version)
+  const named = findDroppedInScopes(policy, version)
     .flatMap(({ dropped }) => dropped.map(({ operation, request }) => record(operation, request)))
     .filter(({ id, rule }) => !shown.has(`${id} ${rule}`))
   const further = requestsOf(customOperations).map(({ title, text, request }) =>
@@ -116,19 +118,19 @@ export interface AcceptedPolicy {
 }
 
 /** An audit policy, unless kube-apiserver of this version rejects it. */
-export function acceptedPolicyOf(
+export function acceptAuditPolicy(
   object: KubernetesObject | undefined,
   { kubernetesVersion, operations = {} }: CoverageOptions = {},
 ): AcceptedPolicy | undefined {
-  const version = versionsOf(kubernetesVersion, object).to
-  const policy = object && acceptedPolicy(object, version)
+  const version = resolveVersionRange(kubernetesVersion, object).to
+  const policy = object && readAcceptedAuditPolicy(object, version)
   return policy && { policy, version, ownRequests: requestsOf(operations).map(({ request }) => request) }
 }
 
 function templateGap(object: KubernetesObject, version: Minor): string[] {
-  const { policy } = validateFile(object, version)
-  const open = policy.rules.filter(isOpen).map(({ index }) => index)
+  const { policy } = validateAuditPolicyFile(object, version)
+  const open = policy.rules.filter(isTemplatedAuditRule).map(({ index }) => index)
   if (!object.document.template) return []
-  if (open.length > 0) return [`${GAPS.template} in ${open.length === 1 ? 'rule' : 'rules'} ${numbersOf(open)}`]
+  if (open.length > 0) return [`${GAPS.template} in ${open.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(open)}`]
   return policy.incomplete ? [GAPS.template] : []
 }

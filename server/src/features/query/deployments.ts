@@ -2,30 +2,30 @@ import type { DeploymentSummary } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
-import { choiceOf } from '../../workspace/charts/chart-deployment.ts'
+import { toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
-import { pathOf, titleOf } from '../../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { formatFolderTitle, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** All deployments, the entry points first. Charts have their default release, and are left out if `options` name another. */
-export function* allDeployments(snapshot: Snapshot, options: ExplainOptions): Task<Deployment[]> {
+export function* loadAllDeployments(snapshot: Snapshot, options: ExplainOptions): Task<Deployment[]> {
   const { built, charts } = yield* snapshot.deployments()
   const { deployment: name } = options
   const wanted = charts.filter(({ path }) => typeof name !== 'string' || snapshot.nameOf(path) === name)
-  const rendered = yield* mapTask(wanted, chart => chart.deploy(choiceOf(options)))
+  const rendered = yield* mapTask(wanted, chart => chart.deploy(toReleaseChoice(options)))
   return [...built, ...rendered]
 }
 
 /** Each gap once, and the changes to policies that only kustomize itself can make. */
-export function allGapsOf({ gaps, resources }: Deployment, { reader, project }: Snapshot): Gap[] {
+export function listAllGaps({ gaps, resources }: Deployment, { reader, project }: Snapshot): Gap[] {
   const sourcesIn = (folder: string) =>
-    [project().kustomizationAt(folder)?.object.uri ?? []].flat().map(uri => pathOf(uri))
+    [project().kustomizationAt(folder)?.object.uri ?? []].flat().map(uri => resolvePath(uri))
   const values = new Set(gaps.map(gap => gap.values))
   const changes = resources.flatMap(({ object, optional }) =>
     object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && reader.policyOf(object)
       ? {
-          reason: `the changes that ${titleOf(object.changedBy)} makes to ${object.kind} ${nameOf(object).name}`,
+          reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
           sources: sourcesIn(object.changedBy),
         }
       : [],
@@ -34,9 +34,9 @@ export function allGapsOf({ gaps, resources }: Deployment, { reader, project }: 
 }
 
 export function* listDeployments(snapshot: Snapshot, options: ExplainOptions): Task<DeploymentSummary[]> {
-  return (yield* allDeployments(snapshot, options)).flatMap(deployment => {
+  return (yield* loadAllDeployments(snapshot, options)).flatMap(deployment => {
     const { source, path, resources, assumptions } = deployment
-    const gaps = allGapsOf(deployment, snapshot)
+    const gaps = listAllGaps(deployment, snapshot)
     const objects = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
     if (source === 'files' && objects.length + gaps.length === 0) return []
     return {

@@ -4,23 +4,23 @@ import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
-import { shorten, type TreeShape } from '../../base/shorten.ts'
+import { shortenTree, type TreeShape } from '../../base/shorten.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
-import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
-import { rangeFinder } from '../../objects/ranges.ts'
-import { isEnd } from '../../request/connection.ts'
-import { isFields } from '../../request/document/value.ts'
+import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
+import { createRangeFinder } from '../../objects/ranges.ts'
+import { isConnectionEnd } from '../../request/connection.ts'
+import { isRequestMapping } from '../../request/document/value.ts'
 import { isMount } from '../../request/mount.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
-import { requestFilesOf } from '../../workspace/request-files.ts'
+import { getRequestFiles } from '../../workspace/request-files.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { renewBudget, snapshotFor } from '../../workspace/snapshot.ts'
+import { renewBudget, snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { markerSteps } from '../markers/links.ts'
-import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
-import { underSentRequests } from './command-answers.ts'
-import { verdictOf } from './verdict.ts'
+import { type AnswerOptions, answerRequest, type DeployedAnswer } from './answers.ts'
+import { moveAuditToSentRequests } from './command-answers.ts'
+import { formatVerdict } from './verdict.ts'
 
 /** The title of the answers of an analyzer: "Audit". */
 export const titleOfAnalyzer = (id: Explanation['kind']): string =>
@@ -39,8 +39,8 @@ export function* explainRequest(
   settings: ExplainSettings = {},
 ): Task<Explanation[]> {
   const { locate = object => object, mostSteps } = settings
-  renewBudget(snapshotFor(snapshot, settings))
-  const answers = yield* answersTo(request, snapshot, settings)
+  renewBudget(snapshotForDeployment(snapshot, settings))
+  const answers = yield* answerRequest(request, snapshot, settings)
   const furtherSteps: FurtherSteps = (object, step) => markerSteps(object, step, request, snapshot)
   return yield* mapTask(answers, function* (answer) {
     return toExplanation(shortAnswer(answer, mostSteps), yield* answer.about(), locate, furtherSteps)
@@ -48,9 +48,18 @@ export function* explainRequest(
 }
 
 /** A text, or an object from a caller who may have no types. */
-export const readInput = (input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest =>
+export const readRequestInput = (
+  input: Request | string,
+  snapshot: Snapshot,
+  options: ExplainOptions,
+): ParsedRequest =>
   typeof input === 'string'
-    ? parseRequest(input, requestFilesOf(snapshotFor(snapshot, options)), options.namespace, options.kubernetesVersion)
+    ? parseRequest(
+        input,
+        getRequestFiles(snapshotForDeployment(snapshot, options)),
+        options.namespace,
+        options.kubernetesVersion,
+      )
     : isRequest(input)
       ? { requests: [input] }
       : requestProblem(
@@ -60,23 +69,23 @@ export const readInput = (input: Request | string, snapshot: Snapshot, options: 
 
 /** The answers to a request of the library, which can be a text with several requests, or any value of a caller without types. */
 export function explainInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): Explanations {
-  const parsed = readInput(input, snapshot, options)
+  const parsed = readRequestInput(input, snapshot, options)
   if ('problem' in parsed) return Object.assign([], { problem: parsed.problem })
   const answered = parsed.requests.map(request => ({
     request,
     explanations: runSync(explainRequest(request, snapshot, options)),
   }))
-  return underSentRequests(answered).answers.flatMap(({ explanations }) => explanations)
+  return moveAuditToSentRequests(answered).answers.flatMap(({ explanations }) => explanations)
 }
 
 function isRequest(request: unknown): boolean {
-  if (!isFields(request)) return false
+  if (!isRequestMapping(request)) return false
   if ('volume' in request) return isMount(request)
-  return 'from' in request ? isEnd(request.from) && isEnd(request.to) : 'verb' in request
+  return 'from' in request ? isConnectionEnd(request.from) && isConnectionEnd(request.to) : 'verb' in request
 }
 
 const shortAnswer = (answer: DeployedAnswer, most: number | undefined): DeployedAnswer =>
-  most === undefined ? answer : { ...answer, trace: () => [...shorten(answer.trace(), most, STEPS)] }
+  most === undefined ? answer : { ...answer, trace: () => [...shortenTree(answer.trace(), most, STEPS)] }
 
 const STEPS: TreeShape<StepDraft> = {
   below: ({ steps }) => steps,
@@ -106,7 +115,7 @@ function toExplanation(
     const before = known.get(built)
     if (before) return before
     const object = locate(built)
-    const located = { object, rangeOf: rangeFinder(object) }
+    const located = { object, rangeOf: createRangeFinder(object) }
     known.set(built, located)
     return located
   }
@@ -115,7 +124,7 @@ function toExplanation(
   return {
     ...result,
     ...about,
-    ...verdictOf(answer),
+    ...formatVerdict(answer),
     uri: object.uri,
     document: locatedOf(object).object.index,
     trace: steps,
@@ -134,7 +143,7 @@ function toStep(
   furtherSteps: FurtherSteps,
 ): TraceStep {
   const { role = 'condition', label, result, reason, at, steps, object = around, ...details } = step
-  const written = sourceOf(object, at)
+  const written = findWrittenPlace(object, at)
   const below = [
     ...(steps ?? []).map(inner => toStep(object, inner, locatedOf, furtherSteps)),
     ...furtherSteps(object, step),

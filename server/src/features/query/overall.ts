@@ -1,9 +1,9 @@
 import type { ExplanationDraft } from '../../analyzers/explanation.ts'
 import type { Explanation, RbacOutcome, VerdictWord } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
-import { requestTitle } from '../../request/format-request.ts'
+import { formatRequestTitle } from '../../request/format-request.ts'
 import { EXISTS, IS_NEW } from '../../request/kubectl/commands.ts'
-import { wordOf } from './verdict.ts'
+import { chooseVerdictWord } from './verdict.ts'
 
 /** The answer for a command that sends several requests. */
 export interface Overall {
@@ -18,7 +18,7 @@ export interface Overall {
 type CommandAnswers = readonly { request: Request; explanations: readonly (Explanation | ExplanationDraft)[] }[]
 
 /** `main` is the index of the request that the command is for. */
-export function overall(answers: CommandAnswers, main = 0): Overall {
+export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
   const verdicts = answers.map(verdictsOf)
   if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
   const { deciding, failure, condition } = decideCommand(answers, main)
@@ -26,7 +26,7 @@ export function overall(answers: CommandAnswers, main = 0): Overall {
   const dispensable = verdicts.findIndex(words => words.some(word => word !== 'Allowed'))
   const request = answers[dispensable]?.request
   return request
-    ? { deciding: main, text: `Allowed: the command also works without ${requestTitle(request)}` }
+    ? { deciding: main, text: `Allowed: the command also works without ${formatRequestTitle(request)}` }
     : { deciding: main, text: `Allowed: all ${answers.length} requests` }
 }
 
@@ -34,7 +34,7 @@ export function overall(answers: CommandAnswers, main = 0): Overall {
 function failureInWords({ verdict, check, request }: Failure, condition: string | undefined): string {
   const cause = check ? `${verdict} ${verdict === 'Denied' ? 'by' : 'on'} ${check}` : verdict
   const start = condition ? `Depends on whether ${condition}. If so, ${cause.toLowerCase()}` : cause
-  const title = requestTitle(check ? { ...request, verb: 'write', name: request.body?.name ?? '' } : request)
+  const title = formatRequestTitle(check ? { ...request, verb: 'write', name: request.body?.name ?? '' } : request)
   return `${start}: ${title}`
 }
 
@@ -85,4 +85,4 @@ const isOtherState = (change: ApiRequest, create: ApiRequest): boolean =>
   (['apiGroup', 'resource', 'namespace'] as const).every(key => change[key] === create[key])
 
 const verdictsOf = ({ explanations }: CommandAnswers[number]): VerdictWord[] =>
-  explanations.flatMap(explanation => (explanation.kind === 'rbac' ? wordOf(explanation).word : []))
+  explanations.flatMap(explanation => (explanation.kind === 'rbac' ? chooseVerdictWord(explanation).word : []))

@@ -1,7 +1,7 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import { analyzerById } from '../../analyzers/index.ts'
-import { asWritten } from '../../api/answer-notes.ts'
+import { withoutDeployments } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Holders, HoldersResult, Permissions, Who } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -9,29 +9,29 @@ import { memoize, once } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { groupsOfUser } from '../../kubernetes/identities.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
-import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
-import { rangeFinder } from '../../objects/ranges.ts'
+import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
+import { createRangeFinder } from '../../objects/ranges.ts'
 import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
-import { meantUser } from '../../workspace/account-names.ts'
-import { type QueryTarget, targetsOf } from '../../workspace/choice/targets.ts'
+import { findMeantUser } from '../../workspace/account-names.ts'
+import { listQueryTargets, type QueryTarget } from '../../workspace/choice/targets.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
-import { versionsOf } from '../../workspace/options.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
 import type { NamedValue } from '../../workspace/scenarios/alternatives.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotFor } from '../../workspace/snapshot.ts'
+import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
-import { listReasons } from './conditional-answers.ts'
-import { readInput } from './explain.ts'
+import { listDependsOn } from './conditional-answers.ts'
+import { readRequestInput } from './explain.ts'
 import { NOT_IN_FILES } from './unfounded-answers.ts'
 
 type Settings = ExplainOptions & { locate?: Locate }
 
 /** What a user can do, with the lines that allow it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
-  const { user, doubt } = meantUser(who.user, snapshotFor(snapshot, settings), settings.namespace)
+  const { user, doubt } = findMeantUser(who.user, snapshotForDeployment(snapshot, settings), settings.namespace)
   const groups = groupsOfUser(user, who.groups)
   if (doubt)
     return {
@@ -40,13 +40,18 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       permissions: [],
       byDefault: [],
       dependsOn: [`which account ${user} is`],
-      ...asWritten(),
+      ...withoutDeployments(),
       notes: [doubt],
     }
-  const { rows, ...rest } = yield* widestList(snapshot, settings, targetsOf({ verb: '', user }), (rbac, ...given) => {
-    const draft = rbac.questions.permissions?.(...given, { user, groups })
-    return draft && { ...draft, rows: draft.permissions }
-  })
+  const { rows, ...rest } = yield* widestList(
+    snapshot,
+    settings,
+    listQueryTargets({ verb: '', user }),
+    (rbac, ...given) => {
+      const draft = rbac.questions.permissions?.(...given, { user, groups })
+      return draft && { ...draft, rows: draft.permissions }
+    },
+  )
   return { user, groups, permissions: rows, ...rest }
 }
 
@@ -67,14 +72,14 @@ export function listHoldersOfInput(
   snapshot: Snapshot,
   options: ExplainOptions,
 ): HoldersResult {
-  const parsed = readInput(input, snapshot, {
+  const parsed = readRequestInput(input, snapshot, {
     namespace: options.namespace ?? ANY_NAMESPACE,
     kubernetesVersion: options.kubernetesVersion,
   })
   const request = mainRequest(parsed)
   if (request) return runSync(listHolders(request, snapshot, options))
   const { problem } = 'problem' in parsed ? parsed : requestProblem(0, 'This is not a request to the API server.')
-  return { problem, holders: [], byDefault: [], dependsOn: [], ...asWritten() }
+  return { problem, holders: [], byDefault: [], dependsOn: [], ...withoutDeployments() }
 }
 
 interface Row {
@@ -104,7 +109,7 @@ function* widestList<R extends Row, Default>(
 ) {
   const analyzer = analyzerById('rbac')
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission, locate = object => object } = settings
-  const context = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
+  const context = { version: resolveVersionRange(kubernetesVersion).to, gates, bucketPermission }
   const answer = yield* askSnapshot<Compared<R, Default>>(
     snapshot,
     {
@@ -131,7 +136,7 @@ function* widestList<R extends Row, Default>(
   return {
     rows: withDeployments(rows, answer.byName()).map(createRangeAdder(locate)),
     byDefault,
-    dependsOn: listReasons(answer.assumptions, [
+    dependsOn: listDependsOn(answer.assumptions, [
       ...(answer.hasNoDeployment && snapshot.files.size > 0 ? [NOT_IN_FILES] : []),
       ...dependsOn,
     ]),
@@ -182,9 +187,9 @@ function toCompared<R extends Row, Default>(list: List<R, Default>, namespace: s
 
 /** Converts paths to ranges, with one walk through each object's tree. */
 function createRangeAdder(locate: Locate) {
-  const finderOf = memoize((object: KubernetesObject) => rangeFinder(locate(object)))
+  const finderOf = memoize((object: KubernetesObject) => createRangeFinder(locate(object)))
   return <R extends Row>({ object: built, at: place, ...fields }: R) => {
-    const { object, at } = sourceOf(built, place)
+    const { object, at } = findWrittenPlace(built, place)
     const path = formatPlace(built.outerPath, place)
     return { ...fields, uri: object.uri, document: locate(object).index, range: finderOf(object)(at), path }
   }

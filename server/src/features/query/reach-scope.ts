@@ -11,7 +11,10 @@ export function parseScope(text: string): { namespace?: string; kind?: string; n
 }
 
 /** Without a namespace, a name is in that of the files, or else in all that have it. */
-export function scopeOf(text: string | undefined, cluster: ManifestCluster): Omit<ReachScope, 'mostConnections'> {
+export function resolveReachScope(
+  text: string | undefined,
+  cluster: ManifestCluster,
+): Omit<ReachScope, 'mostConnections'> {
   if (text === undefined) return { title: '', isIn: () => true }
   const { namespace, kind, name } = parseScope(text)
   const isNamed = (workload: Pick<Workload, 'kind' | 'name'>) =>

@@ -1,6 +1,6 @@
 import { analyzerById } from '../../analyzers/index.ts'
 import type { ReachDraft } from '../../analyzers/reach.ts'
-import { asWritten } from '../../api/answer-notes.ts'
+import { withoutDeployments } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
@@ -8,24 +8,24 @@ import { runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
-import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
-import { rangeFinder } from '../../objects/ranges.ts'
+import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
+import { createRangeFinder } from '../../objects/ranges.ts'
 import { mergeCandidates } from '../../workspace/choice/candidate.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
 import type { QueryTarget } from '../../workspace/choice/targets.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
-import { versionsOf } from '../../workspace/options.ts'
+import { resolveVersionRange } from '../../workspace/options.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { snapshotFor } from '../../workspace/snapshot.ts'
+import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
-import { listReasons } from './conditional-answers.ts'
-import { parseScope, scopeOf } from './reach-scope.ts'
+import { listDependsOn } from './conditional-answers.ts'
+import { parseScope, resolveReachScope } from './reach-scope.ts'
 
 /** The workloads of the deployments that are asked, which can be the scope. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
-  const snapshot = snapshotFor(given, options)
+  const snapshot = snapshotForDeployment(given, options)
   const merged = mergeCandidates(
     snapshot,
     runSync(chooseClusters(snapshot, { analyzer: 'network-policy', targets: [] }, options)).clusters,
@@ -74,9 +74,9 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     },
     settings,
   )
-  const context = { version: versionsOf(kubernetesVersion).to, gates, cluster: answer.value.manifests }
+  const context = { version: resolveVersionRange(kubernetesVersion).to, gates, cluster: answer.value.manifests }
   const connections = analyzer.questions.reach?.(policyObjects(answer.value), context, {
-    ...scopeOf(settings.workload, context.cluster),
+    ...resolveReachScope(settings.workload, context.cluster),
     mostConnections,
   })
   if (!connections) return NOTHING
@@ -85,7 +85,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
   const note = `This list is for ${names.length > 0 ? `${listAnd(names)} only` : 'the deployments together'}. To see one of them, select it.`
   return {
     ...withRanges(yield* connections, locate),
-    dependsOn: listReasons(answer.assumptions),
+    dependsOn: listDependsOn(answer.assumptions),
     ...about,
     notes: [...(answer.alternatives.length > 0 ? [note] : []), ...about.notes],
   }
@@ -105,7 +105,7 @@ const NOTHING: Reach = {
   rules: [],
   assumes: [],
   dependsOn: [],
-  ...asWritten(),
+  ...withoutDeployments(),
   leftOut: 0,
 }
 
@@ -113,17 +113,17 @@ const NOTHING: Reach = {
 function withRanges(reach: ReachDraft, locate: Locate): Reach {
   const locatedOf = memoize((built: KubernetesObject) => {
     const object = locate(built)
-    return { uri: object.uri, document: object.index, rangeOf: rangeFinder(object) }
+    return { uri: object.uri, document: object.index, rangeOf: createRangeFinder(object) }
   })
   const locationOf = (built: Pick<ReachDraft['policies'][number], 'object' | 'at'>) => {
-    const { object, at } = sourceOf(built.object, built.at)
+    const { object, at } = findWrittenPlace(built.object, built.at)
     const { rangeOf, ...place } = locatedOf(object)
     return { ...place, range: rangeOf(at) }
   }
   return {
     ...reach,
     dependsOn: [],
-    ...asWritten(),
+    ...withoutDeployments(),
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
       // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.

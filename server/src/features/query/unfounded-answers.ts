@@ -1,7 +1,7 @@
 /** Answers for which the files are not enough: no deployment is about the question, or an error shows what the cluster does. */
 
 import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
@@ -56,7 +56,7 @@ const reasonsOf = (gaps: readonly Gap[]): string[] => [...new Set(gaps.map(({ re
 
 const unreadRemarks = (gaps: readonly Gap[], snapshot: Snapshot): string[] => [
   ...notesOnUnread(snapshot),
-  ...(gaps.length > 0 ? [`They lack ${formatShortList(reasonsOf(gaps), identity)}`] : []),
+  ...(gaps.length > 0 ? [`They lack ${formatShortList(reasonsOf(gaps), unquoted)}`] : []),
 ]
 
 /** How an answer speaks of the evidence. */
@@ -84,7 +84,7 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
   if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoDeployment)) {
     const causes =
       gaps.length > 0
-        ? [`The cause can be in ${formatShortList(reasonsOf(gaps), identity)}`]
+        ? [`The cause can be in ${formatShortList(reasonsOf(gaps), unquoted)}`]
         : ['They may not be applied yet']
     const remarks = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
     return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks) }

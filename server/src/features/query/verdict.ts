@@ -1,14 +1,17 @@
-import { isLevelOpen } from '../../analyzers/audit-caveats.ts'
+import { isAuditLevelUncertain } from '../../analyzers/audit-caveats.ts'
 import type { ExplanationDraft, Reason } from '../../analyzers/explanation.ts'
-import { portsInWords } from '../../analyzers/port-ranges.ts'
-import { headlineOf, withPeriod } from '../../api/answer-notes.ts'
+import { portRangesInWords } from '../../analyzers/port-ranges.ts'
+import { formatHeadline, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
-import { capital, listAnd } from '../../base/wording.ts'
+import { capitalize, listAnd } from '../../base/wording.ts'
 
 /** The word follows from the outcome, so the two cannot disagree. */
-export function wordOf({ kind, outcome }: ExplanationDraft | Explanation): Pick<Explanation, 'word' | 'extent'> {
+export function chooseVerdictWord({
+  kind,
+  outcome,
+}: ExplanationDraft | Explanation): Pick<Explanation, 'word' | 'extent'> {
   if (kind === 'audit-policy') {
-    if (isLevelOpen(outcome)) return { word: 'Depends' }
+    if (isAuditLevelUncertain(outcome)) return { word: 'Depends' }
     const isLogged = outcome.level !== 'None' && outcome.events?.length !== 0
     return isLogged ? { word: 'Logged', extent: `at level ${outcome.level}` } : { word: 'Not logged' }
   }
@@ -17,20 +20,20 @@ export function wordOf({ kind, outcome }: ExplanationDraft | Explanation): Pick<
   if (outcome.allowed !== true) return { word: outcome.allowed === false ? 'Denied' : 'Depends' }
   return {
     word: 'Allowed',
-    ...(kind === 'network-policy' && outcome.ports && { extent: `on ${portsInWords(outcome.ports)}` }),
+    ...(kind === 'network-policy' && outcome.ports && { extent: `on ${portRangesInWords(outcome.ports)}` }),
   }
 }
 
 /** The answer inside a sentence: "allowed on TCP 80", "not mounted". */
 export function answerInWords(answer: ExplanationDraft): string {
-  const { word, extent } = wordOf(answer)
+  const { word, extent } = chooseVerdictWord(answer)
   return [word.toLowerCase(), extent ?? []].flat().join(' ')
 }
 
-export function verdictOf(
+export function formatVerdict(
   answer: ExplanationDraft,
 ): Pick<Explanation, 'word' | 'extent' | 'reason' | 'remarks' | 'verdict' | 'suggestion'> {
-  const headline = wordOf(answer)
+  const headline = chooseVerdictWord(answer)
   const { suggestion, ...texts } = answer.reason()
   const [reason, ...remarks] = sentencesOf(texts)
   const line = [reason, ...remarks].reduce((before, next) => `${withPeriod(before)} ${next}`)
@@ -38,7 +41,7 @@ export function verdictOf(
     ...headline,
     reason,
     remarks,
-    verdict: `${headlineOf(headline)}: ${line}`,
+    verdict: `${formatHeadline(headline)}: ${line}`,
     ...(suggestion && { suggestion }),
   }
 }
@@ -46,7 +49,7 @@ export function verdictOf(
 /** If an answer is only likely, what it depends on comes first. */
 function sentencesOf({ text, remarks = [], likely, conditions = [], gaps = [] }: Reason): [string, ...string[]] {
   const [when, unknown] = [listAnd(conditions), listAnd(gaps)]
-  const caveats = unknown ? [`${capital(unknown)} can also change the answer`] : []
+  const caveats = unknown ? [`${capitalize(unknown)} can also change the answer`] : []
   if (likely === undefined) return [text, ...(when ? [`This assumes that ${when}`] : []), ...caveats, ...remarks]
   if (when) return [`It is ${likely} if ${when}`, text, ...caveats, ...remarks]
   return [`It would be ${likely}, but ${unknown} can change that`, text, ...remarks]

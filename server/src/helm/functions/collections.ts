@@ -1,48 +1,48 @@
 /** The functions of Go and Sprig 3.3 for lists and maps. */
-import { fail } from '../failure.ts'
-import { toText } from '../format.ts'
+import { failRendering } from '../failure.ts'
+import { toSprigString } from '../format.ts'
 import {
   copyItem,
+  createList,
+  createStringList,
   type Dict,
-  integerOf,
+  goTypeOf,
+  integerOfValue,
   isBytes,
+  isDeepEqual,
   isDict,
-  isEqual,
   isList,
-  isTrue,
+  isTruthy,
   type List,
-  listOf,
   NIL_LIST,
   sortedEntries,
   spendEntries,
   spendKey,
-  stringsOf,
-  typeOf,
   type Value,
 } from '../value.ts'
-import { define, type Functions } from './signature.ts'
+import { defineFunction, type Functions } from './signature.ts'
 import { byteLength, sliceBytes } from './strings.ts'
 
 function lengthOf(value: Value): number {
-  if (typeof value === 'string' || isBytes(value)) return byteLength(toText(value))
-  return isList(value) ? value.length : isDict(value) ? value.size : fail(`${typeOf(value)} has no length`)
+  if (typeof value === 'string' || isBytes(value)) return byteLength(toSprigString(value))
+  return isList(value) ? value.length : isDict(value) ? value.size : failRendering(`${goTypeOf(value)} has no length`)
 }
 
 function index(container: Value, key: Value): Value {
   if (isDict(container) && typeof key === 'string')
     return container.get(key)?.value ?? (container.type === 'map[string]string' ? '' : null)
-  const position = integerOf(key)
+  const position = integerOfValue(key)
   if (position === undefined || !(isList(container) || typeof container === 'string'))
-    fail(`cannot index ${typeOf(container)} with ${typeOf(key)}`)
+    failRendering(`cannot index ${goTypeOf(container)} with ${goTypeOf(key)}`)
   const at = Number(position)
-  if (at < 0 || at >= lengthOf(container)) fail(`index out of range: ${at}`)
+  if (at < 0 || at >= lengthOf(container)) failRendering(`index out of range: ${at}`)
   return isList(container) ? (container[at]?.value ?? null) : BigInt(sliceBytes(container, at, at + 1).charCodeAt(0))
 }
 
 function slice(list: List, [start = 0n, end = BigInt(list.length)]: readonly bigint[]): Value {
   if (list.length === 0) return null
   return start < 0 || start > end || end > list.length
-    ? fail('slice is out of range')
+    ? failRendering('slice is out of range')
     : list.slice(Number(start), Number(end))
 }
 
@@ -52,7 +52,7 @@ function merge(target: Dict, source: Dict, overwrite: boolean): Dict {
   for (const [key, item] of source) {
     const targetValue = target.get(key)?.value ?? null
     if (isDict(targetValue) && isDict(item.value) && merge(targetValue, item.value, overwrite).size > 0) continue
-    if (overwrite || (item.value !== null && !isTrue(targetValue))) target.set(key, item)
+    if (overwrite || (item.value !== null && !isTruthy(targetValue))) target.set(key, item)
   }
   return target
 }
@@ -60,15 +60,16 @@ function merge(target: Dict, source: Dict, overwrite: boolean): Dict {
 function dict(values: readonly Value[]): Dict {
   const made: Dict = new Map()
   for (let i = 0; i < values.length; i += 2)
-    made.set(toText(values[i] ?? null), { value: i + 1 < values.length ? (values[i + 1] ?? null) : '' })
+    made.set(toSprigString(values[i] ?? null), { value: i + 1 < values.length ? (values[i + 1] ?? null) : '' })
   return made
 }
 
 function dig(args: readonly Value[]): Value {
   let value = args.at(-1) ?? null
-  if (args.length < 3) fail('dig needs at least three arguments')
+  if (args.length < 3) failRendering('dig needs at least three arguments')
   for (const key of args.slice(0, -2)) {
-    if (!isDict(value) || typeof key !== 'string') fail(`dig cannot look up ${typeOf(key)} in ${typeOf(value)}`)
+    if (!isDict(value) || typeof key !== 'string')
+      failRendering(`dig cannot look up ${goTypeOf(key)} in ${goTypeOf(value)}`)
     const item = value.get(key)
     if (!item) return args.at(-2) ?? null
     value = item.value
@@ -88,51 +89,60 @@ function pluck(key: string, dicts: readonly Dict[]): List {
   })
 }
 
-const has = (list: List, wanted: Value): boolean => list.some(({ value }) => isEqual(value, wanted))
-const append = define('la', (list, value) => [...list, { value }])
-const list = define('a*', values => listOf(values))
+const has = (list: List, wanted: Value): boolean => list.some(({ value }) => isDeepEqual(value, wanted))
+const append = defineFunction('la', (list, value) => [...list, { value }])
+const list = defineFunction('a*', values => createList(values))
 
 export const COLLECTION_FUNCTIONS: Functions = {
-  len: define('a', value => BigInt(lengthOf(value))),
-  index: define('aa*', (container, keys) => keys.reduce(index, container)),
+  len: defineFunction('a', value => BigInt(lengthOf(value))),
+  index: defineFunction('aa*', (container, keys) => keys.reduce(index, container)),
   list,
   tuple: list,
   append,
   push: append,
-  prepend: define('la', (list, value) => [{ value }, ...list]),
-  concat: define('l*', lists => (lists.some(isTrue) ? lists.flat() : NIL_LIST)),
-  first: define('l', list => list[0]?.value),
-  last: define('l', list => list.at(-1)?.value),
-  rest: define('l', list => (list.length > 0 ? list.slice(1) : NIL_LIST)),
-  initial: define('l', list => (list.length > 0 ? list.slice(0, -1) : NIL_LIST)),
-  reverse: define('l', list => list.toReversed()),
-  slice: define('ln*', slice),
-  compact: define('l', list => list.filter(({ value }) => isTrue(value))),
-  uniq: define('l', list => list.filter((item, i) => list.findIndex(({ value }) => isEqual(value, item.value)) === i)),
-  without: define('la*', (list, values) => list.filter(item => !values.some(value => isEqual(value, item.value)))),
-  has: define(
-    'aa',
-    (value, list) => list !== null && has(isList(list) ? list : fail(`has cannot search ${typeOf(list)}`), value),
+  prepend: defineFunction('la', (list, value) => [{ value }, ...list]),
+  concat: defineFunction('l*', lists => (lists.some(isTruthy) ? lists.flat() : NIL_LIST)),
+  first: defineFunction('l', list => list[0]?.value),
+  last: defineFunction('l', list => list.at(-1)?.value),
+  rest: defineFunction('l', list => (list.length > 0 ? list.slice(1) : NIL_LIST)),
+  initial: defineFunction('l', list => (list.length > 0 ? list.slice(0, -1) : NIL_LIST)),
+  reverse: defineFunction('l', list => list.toReversed()),
+  slice: defineFunction('ln*', slice),
+  compact: defineFunction('l', list => list.filter(({ value }) => isTruthy(value))),
+  uniq: defineFunction('l', list =>
+    list.filter((item, i) => list.findIndex(({ value }) => isDeepEqual(value, item.value)) === i),
   ),
-  dict: define('a*', dict),
-  get: define('ds', (dict, key) => (dict.get(key) ?? { value: '' }).value),
-  set: define('dsa', (dict, key, value) => dict.set(key, { value })),
-  unset: define('ds', (dict, key) => {
+  without: defineFunction('la*', (list, values) =>
+    list.filter(item => !values.some(value => isDeepEqual(value, item.value))),
+  ),
+  has: defineFunction(
+    'aa',
+    (value, list) =>
+      list !== null && has(isList(list) ? list : failRendering(`has cannot search ${goTypeOf(list)}`), value),
+  ),
+  dict: defineFunction('a*', dict),
+  get: defineFunction('ds', (dict, key) => (dict.get(key) ?? { value: '' }).value),
+  set: defineFunction('dsa', (dict, key, value) => dict.set(key, { value })),
+  unset: defineFunction('ds', (dict, key) => {
     dict.delete(key)
     return dict
   }),
-  hasKey: define('ds', (dict, key) => dict.has(key)),
+  hasKey: defineFunction('ds', (dict, key) => dict.has(key)),
   // Go's order is random.
-  keys: define('d*', dicts => stringsOf(dicts.flatMap(dict => sortedEntries(dict).map(([key]) => key)))),
-  values: define('d', dict => sortedEntries(dict).map(([, item]) => item)),
-  pluck: define('sd*', pluck),
-  pick: define('ds*', (dict, keys) => filterKeys(dict, keys, true)),
-  omit: define('ds*', (dict, keys) => filterKeys(dict, keys, false)),
-  dig: define('a*', dig),
-  merge: define('dd*', (target, sources) => sources.reduce((merged, source) => merge(merged, source, false), target)),
-  mergeOverwrite: define('dd*', (target, sources) =>
+  keys: defineFunction('d*', dicts => createStringList(dicts.flatMap(dict => sortedEntries(dict).map(([key]) => key)))),
+  values: defineFunction('d', dict => sortedEntries(dict).map(([, item]) => item)),
+  pluck: defineFunction('sd*', pluck),
+  pick: defineFunction('ds*', (dict, keys) => filterKeys(dict, keys, true)),
+  omit: defineFunction('ds*', (dict, keys) => filterKeys(dict, keys, false)),
+  dig: defineFunction('a*', dig),
+  merge: defineFunction('dd*', (target, sources) =>
+    sources.reduce((merged, source) => merge(merged, source, false), target),
+  ),
+  mergeOverwrite: defineFunction('dd*', (target, sources) =>
     sources.reduce((merged, source) => merge(merged, source, true), target),
   ),
-  deepCopy: define('a', value => (value === null ? fail('deepCopy cannot copy nil') : copyItem({ value }).value)),
-  deepEqual: define('aa', isEqual),
+  deepCopy: defineFunction('a', value =>
+    value === null ? failRendering('deepCopy cannot copy nil') : copyItem({ value }).value,
+  ),
+  deepEqual: defineFunction('aa', isDeepEqual),
 }

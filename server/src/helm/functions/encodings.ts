@@ -3,18 +3,18 @@ import { sha1 } from '@noble/hashes/legacy.js'
 import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { RenderError, spend } from '../failure.ts'
-import { hex, toJson } from '../format.ts'
-import { readYaml } from '../read-values.ts'
+import { RenderError, spendSteps } from '../failure.ts'
+import { formatHex, toJson } from '../format.ts'
+import { readYamlValues } from '../read-values.ts'
 import { toYaml } from '../to-yaml.ts'
 import { isTraced, NOWHERE } from '../trace.ts'
-import { dictOf, isDict, isList, listOf, NIL_LIST, structOf, type Value } from '../value.ts'
-import { define, type Functions, plain, type Result } from './signature.ts'
+import { createDict, createList, createStruct, isDict, isList, NIL_LIST, type Value } from '../value.ts'
+import { defineFunction, type Functions, type Result, toPlainValue } from './signature.ts'
 import { byteLength } from './strings.ts'
 
 /** A placeholder for each character, so that lengths stay correct. */
 function unknown(length: number): string {
-  spend(length)
+  spendSteps(length)
   return PLACEHOLDER.repeat(Math.max(length, 0))
 }
 
@@ -23,7 +23,7 @@ const isUnreadable = (text: string): boolean => /[\ue000\ufffd]/.test(text)
 
 export function encodeBase64(text: string): string {
   if (isUnreadable(text)) return unknown(4 * Math.ceil(byteLength(text) / 3))
-  spend(text.length / 4)
+  spendSteps(text.length / 4)
   return btoa(Array.from(utf8ToBytes(text), byte => String.fromCharCode(byte)).join(''))
 }
 
@@ -35,7 +35,7 @@ function decodeBase64(text: string): string {
 }
 
 const checksum = (hash: (bytes: Uint8Array) => Uint8Array, length: number) =>
-  define('s', text => (isUnreadable(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
+  defineFunction('s', text => (isUnreadable(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
 
 function adler32(text: string): string {
   let [a, b] = [1, 0]
@@ -57,15 +57,15 @@ function isJson(text: string): boolean {
 
 /** undefined if the text is invalid. JSON is read as YAML, for the places of its values. */
 function parse(input: Result, format: 'yaml' | 'json'): Value | undefined {
-  const text = plain(input)
+  const text = toPlainValue(input)
   if (typeof text !== 'string') throw new RenderError('wrong type for an argument: expected string')
-  spend(text.length / 2)
+  spendSteps(text.length / 2)
   if (format === 'json' && !isJson(text)) return undefined
   // YAML lacks some of JSON's escapes.
   const hasEscapes = format === 'json' && /\\[/u]|\t/.test(text)
   try {
     const source = isTraced(input) && !hasEscapes ? input : NOWHERE
-    return readYaml(hasEscapes ? JSON.stringify(JSON.parse(text)) : text, source).next().value ?? null
+    return readYamlValues(hasEscapes ? JSON.stringify(JSON.parse(text)) : text, source).next().value ?? null
   } catch (error) {
     if (error instanceof RenderError && error.kind === 'failure') return undefined
     throw error
@@ -74,65 +74,65 @@ function parse(input: Result, format: 'yaml' | 'json'): Value | undefined {
 
 /** Helm returns the message of an error as a value. */
 const parseMap = (format: 'yaml' | 'json') =>
-  define('r', text => {
+  defineFunction('r', text => {
     const value = parse(text, format)
-    return isDict(value) ? value : dictOf(value === null ? {} : { Error: PLACEHOLDER })
+    return isDict(value) ? value : createDict(value === null ? {} : { Error: PLACEHOLDER })
   })
 
 const parseList = (format: 'yaml' | 'json') =>
-  define('r', text => {
+  defineFunction('r', text => {
     const value = parse(text, format)
-    return isList(value) ? value : value === null ? NIL_LIST : listOf([PLACEHOLDER])
+    return isList(value) ? value : value === null ? NIL_LIST : createList([PLACEHOLDER])
   })
 
 const escapeHtml = (json: string): string =>
-  json.replace(/[<>&\u2028\u2029]/g, char => `\\u${hex(char.charCodeAt(0), 4)}`)
+  json.replace(/[<>&\u2028\u2029]/g, char => `\\u${formatHex(char.charCodeAt(0), 4)}`)
 
 const each = (names: string, value: Functions[string]): Functions =>
   Object.fromEntries(names.split(' ').map(name => [name, value]))
 
 export const ENCODING_FUNCTIONS: Functions = {
-  toYaml: define('a', value => toYaml(value)),
-  toYamlPretty: define('a', value => toYaml(value, true)),
-  toJson: define('a', value => escapeHtml(toJson(value))),
-  toPrettyJson: define('a', value => escapeHtml(toJson(value, '\n'))),
-  toRawJson: define('a', value => toJson(value)),
+  toYaml: defineFunction('a', value => toYaml(value)),
+  toYamlPretty: defineFunction('a', value => toYaml(value, true)),
+  toJson: defineFunction('a', value => escapeHtml(toJson(value))),
+  toPrettyJson: defineFunction('a', value => escapeHtml(toJson(value, '\n'))),
+  toRawJson: defineFunction('a', value => toJson(value)),
   fromYaml: parseMap('yaml'),
   fromJson: parseMap('json'),
   fromYamlArray: parseList('yaml'),
   fromJsonArray: parseList('json'),
   // This one is Sprig's, which accepts any JSON.
-  mustFromJson: define('r', text => {
+  mustFromJson: defineFunction('r', text => {
     const value = parse(text, 'json')
     if (value === undefined) throw new RenderError('mustFromJson cannot parse its text')
     return value
   }),
-  b64enc: define('s', encodeBase64),
-  b64dec: define('s', decodeBase64),
+  b64enc: defineFunction('s', encodeBase64),
+  b64dec: defineFunction('s', decodeBase64),
   sha1sum: checksum(sha1, 40),
   sha256sum: checksum(sha256, 64),
   sha512sum: checksum(sha512, 128),
-  adler32sum: define('s', adler32),
+  adler32sum: defineFunction('s', adler32),
   // Like `helm template`, which has no cluster and no DNS.
-  lookup: define('ssss', () => new Map()),
-  getHostByName: define('s', () => ''),
-  shuffle: define('s', text => unknown(text.length)),
-  htpasswd: define('ss', user => `${user}:${PLACEHOLDER}`),
-  uuidv4: define('', () => unknown(36)),
-  ...each('randAlphaNum randAlpha randNumeric randAscii', define('i', unknown)),
+  lookup: defineFunction('ssss', () => new Map()),
+  getHostByName: defineFunction('s', () => ''),
+  shuffle: defineFunction('s', text => unknown(text.length)),
+  htpasswd: defineFunction('ss', user => `${user}:${PLACEHOLDER}`),
+  uuidv4: defineFunction('', () => unknown(36)),
+  ...each('randAlphaNum randAlpha randNumeric randAscii', defineFunction('i', unknown)),
   ...each(
     'now date dateInZone htmlDate toDate unixEpoch ago randBytes randInt genPrivateKey bcrypt derivePassword encryptAES',
-    define('a*', () => PLACEHOLDER),
+    defineFunction('a*', () => PLACEHOLDER),
   ),
   // Cilium's chart tests whether a text is a duration by adding it to the time.
   ...each(
     'dateModify date_modify',
-    define('sa', duration =>
+    defineFunction('sa', duration =>
       /^[-+]?(?=.*[1-9])(?:[\d.]+(?:ns|us|µs|ms|s|m|h))+$/.test(duration) ? unknown(2) : PLACEHOLDER,
     ),
   ),
   ...each(
     'genCA genCAWithKey genSelfSignedCert genSelfSignedCertWithKey genSignedCert genSignedCertWithKey buildCustomCert',
-    define('a*', () => structOf('sprig.certificate', { Cert: PLACEHOLDER, Key: PLACEHOLDER })),
+    defineFunction('a*', () => createStruct('sprig.certificate', { Cert: PLACEHOLDER, Key: PLACEHOLDER })),
   ),
 }

@@ -1,34 +1,34 @@
 /** All functions of templates, and the methods of Helm's objects. */
-import { compareVersions, parseVersion, satisfies } from '../../kubernetes/helm-constraint.ts'
-import { fail, spendCharacters } from '../failure.ts'
-import { toText } from '../format.ts'
+import { compareSemanticVersions, parseSemanticVersion, satisfiesConstraint } from '../../kubernetes/helm-constraint.ts'
+import { failRendering, spendCharacters } from '../failure.ts'
+import { toSprigString } from '../format.ts'
 import { matchesGlob } from '../pattern.ts'
 import { toYaml } from '../to-yaml.ts'
-import { traced } from '../trace.ts'
-import { type Dict, int64, isBytes, spendEntries, stringsOf, structOf, valueAt } from '../value.ts'
+import { createTraced } from '../trace.ts'
+import { createStringList, createStruct, type Dict, helmValueAt, int64, isBytes, spendEntries } from '../value.ts'
 import { COLLECTION_FUNCTIONS } from './collections.ts'
 import { ENCODING_FUNCTIONS, encodeBase64 } from './encodings.ts'
 import { NUMBER_FUNCTIONS } from './numbers.ts'
 import { PATTERN_FUNCTIONS } from './patterns.ts'
-import { define, type Functions, type TemplateFunction } from './signature.ts'
+import { defineFunction, type Functions, type TemplateFunction } from './signature.ts'
 import { baseName, STRING_FUNCTIONS } from './strings.ts'
 import { URL_FUNCTIONS } from './urls.ts'
 
-const versionOf = (text: string) => parseVersion(text) ?? fail(`"${text}" is not a semantic version`)
+const versionOf = (text: string) => parseSemanticVersion(text) ?? failRendering(`"${text}" is not a semantic version`)
 
 function semver(text: string): Dict {
   const { numbers, prerelease, metadata } = versionOf(text)
   const [Major = null, Minor = null, Patch = null] = numbers.map(number => int64(BigInt(number)))
   const normalized = numbers.join('.') + (prerelease && `-${prerelease}`) + (metadata && `+${metadata}`)
   const texts = { Prerelease: prerelease, Metadata: metadata, Original: text, String: normalized }
-  return structOf('*semver.Version', { Major, Minor, Patch, ...texts })
+  return createStruct('*semver.Version', { Major, Minor, Patch, ...texts })
 }
 
 function semverCompare(constraint: string, text: string): boolean {
   const version = versionOf(text)
   // Each comparison in the constraint reads the whole pre-release.
   spendCharacters(constraint.length * version.prerelease.length)
-  return satisfies(version, constraint) ?? fail(`"${constraint}" is not a version constraint`)
+  return satisfiesConstraint(version, constraint) ?? failRendering(`"${constraint}" is not a version constraint`)
 }
 
 const ALL: Functions = {
@@ -38,8 +38,8 @@ const ALL: Functions = {
   ...NUMBER_FUNCTIONS,
   ...ENCODING_FUNCTIONS,
   ...URL_FUNCTIONS,
-  semver: define('s', semver),
-  semverCompare: define('ss', semverCompare),
+  semver: defineFunction('s', semver),
+  semverCompare: defineFunction('ss', semverCompare),
 }
 
 /** These also have a form such as mustAppend. In a template, an error and a panic have the same effect. */
@@ -53,7 +53,7 @@ export const FUNCTIONS: ReadonlyMap<string, TemplateFunction | undefined> = new 
 
 /** A call is only charged for the strings among its arguments, not for those in a map. */
 function textAt(dict: Dict, key: string): string {
-  const text = toText(valueAt(dict, [key]) ?? '')
+  const text = toSprigString(helmValueAt(dict, [key]) ?? '')
   spendCharacters(16 + key.length + text.length)
   return text
 }
@@ -69,50 +69,50 @@ function copyEntries(dict: Dict): Dict {
 }
 
 const printFiles = (encode: (text: string) => string) =>
-  define('d', files =>
+  defineFunction('d', files =>
     toYaml(new Map([...files.keys()].map(path => [baseName(path), { value: encode(textAt(files, path)) }]))),
   )
 
 const VALUES_METHODS: Functions = {
-  AsMap: define('d', copyEntries),
-  YAML: define('d', values => `${toYaml(values).text}\n`),
+  AsMap: defineFunction('d', copyEntries),
+  YAML: defineFunction('d', values => `${toYaml(values).text}\n`),
 }
 
 /** By Go's type. The first argument is the receiver. */
 const METHODS: Readonly<Record<string, Functions>> = {
   'engine.files': {
-    Get: define('ds', (files, path) => {
-      const content = valueAt(files, [path])
-      return isBytes(content) ? traced(content.read(), content.source) : ''
+    Get: defineFunction('ds', (files, path) => {
+      const content = helmValueAt(files, [path])
+      return isBytes(content) ? createTraced(content.read(), content.source) : ''
     }),
-    GetBytes: define('ds', (files, path) => valueAt(files, [path]) ?? ''),
-    Glob: define('ds', (files, glob) =>
+    GetBytes: defineFunction('ds', (files, path) => helmValueAt(files, [path]) ?? ''),
+    Glob: defineFunction('ds', (files, glob) =>
       Object.assign(new Map([...files].filter(([path]) => matchesGlob(glob, path))), { type: files.type }),
     ),
-    Lines: define('ds', (files, path) => stringsOf(linesOf(files, path))),
+    Lines: defineFunction('ds', (files, path) => createStringList(linesOf(files, path))),
     AsConfig: printFiles(text => text),
     AsSecrets: printFiles(encodeBase64),
   },
   'common.Values': VALUES_METHODS,
   'map[string]interface {}': VALUES_METHODS,
   'common.VersionSet': {
-    Has: define('ls', (versions, wanted) => {
+    Has: defineFunction('ls', (versions, wanted) => {
       versions.asked?.push(wanted)
       return versions.some(({ value }) => value === wanted)
     }),
   },
   'common.KubeVersion': {
-    GitVersion: define('d', version => textAt(version, 'Version')),
-    String: define('d', version => textAt(version, 'Version')),
+    GitVersion: defineFunction('d', version => textAt(version, 'Version')),
+    String: defineFunction('d', version => textAt(version, 'Version')),
   },
   '*semver.Version': {
-    Compare: define('dd', (a, b) =>
-      BigInt(compareVersions(versionOf(textAt(a, 'String')), versionOf(textAt(b, 'String')))),
+    Compare: defineFunction('dd', (a, b) =>
+      BigInt(compareSemanticVersions(versionOf(textAt(a, 'String')), versionOf(textAt(b, 'String')))),
     ),
   },
 }
 
-export function methodOf(type: string, name: string): TemplateFunction | undefined {
+export function findTemplateMethod(type: string, name: string): TemplateFunction | undefined {
   const methods = METHODS[type]
   return methods && Object.hasOwn(methods, name) ? methods[name] : undefined
 }

@@ -1,14 +1,14 @@
 /** The functions of Sprig 3.3 for regular expressions. */
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { spendCharacters } from '../failure.ts'
-import { isValidPattern, type Match, matchesOf, quotePattern } from '../pattern.ts'
-import { NIL_LIST, stringsOf } from '../value.ts'
-import { define, type Functions, known } from './signature.ts'
+import { findPatternMatches, isValidGoPattern, type Match, quotePattern } from '../pattern.ts'
+import { createStringList, NIL_LIST } from '../value.ts'
+import { defineFunction, type Functions, requireKnown } from './signature.ts'
 
 function replaceMatches(pattern: string, text: string, replacement: (match: Match) => string): string {
   if (hasPlaceholder(text)) return PLACEHOLDER.repeat(text.length)
   let [result, at] = ['', 0]
-  for (const match of matchesOf(pattern, text)) {
+  for (const match of findPatternMatches(pattern, text)) {
     const part = replacement(match)
     spendCharacters(part.length)
     result += text.slice(at, match.start) + part
@@ -28,7 +28,7 @@ function expand(template: string, { group }: Match): string {
 
 function findAll(pattern: string, text: string, count: number): string[] {
   const matches: string[] = []
-  for (const { start, end } of matchesOf(pattern, known(text)))
+  for (const { start, end } of findPatternMatches(pattern, requireKnown(text)))
     if (matches.push(text.slice(start, end)) === count) break
   return count === 0 ? [] : matches
 }
@@ -37,7 +37,7 @@ function splitAtMatches(pattern: string, text: string, count: number): string[] 
   if (count === 0) return []
   const parts: string[] = []
   let [at, last] = [0, 0]
-  for (const { start, end } of matchesOf(pattern, known(text))) {
+  for (const { start, end } of findPatternMatches(pattern, requireKnown(text))) {
     if (parts.length === count - 1) break
     if (end > 0) parts.push(text.slice(at, start))
     ;[at, last] = [end, start]
@@ -46,14 +46,19 @@ function splitAtMatches(pattern: string, text: string, count: number): string[] 
 }
 
 export const PATTERN_FUNCTIONS: Functions = {
-  regexMatch: define('ss', (pattern, text) => isValidPattern(pattern) && findAll(pattern, text, 1).length > 0),
-  regexFind: define('ss', (pattern, text) => findAll(pattern, text, 1)[0] ?? ''),
-  regexFindAll: define('ssi', (pattern, text, count) => {
+  regexMatch: defineFunction(
+    'ss',
+    (pattern, text) => isValidGoPattern(pattern) && findAll(pattern, text, 1).length > 0,
+  ),
+  regexFind: defineFunction('ss', (pattern, text) => findAll(pattern, text, 1)[0] ?? ''),
+  regexFindAll: defineFunction('ssi', (pattern, text, count) => {
     const matches = findAll(pattern, text, count)
-    return matches.length > 0 ? stringsOf(matches) : NIL_LIST
+    return matches.length > 0 ? createStringList(matches) : NIL_LIST
   }),
-  regexSplit: define('ssi', (pattern, text, count) => stringsOf(splitAtMatches(pattern, text, count))),
-  regexReplaceAll: define('sss', (pattern, text, by) => replaceMatches(pattern, text, match => expand(by, match))),
-  regexReplaceAllLiteral: define('sss', (pattern, text, by) => replaceMatches(pattern, text, () => by)),
-  regexQuoteMeta: define('s', quotePattern),
+  regexSplit: defineFunction('ssi', (pattern, text, count) => createStringList(splitAtMatches(pattern, text, count))),
+  regexReplaceAll: defineFunction('sss', (pattern, text, by) =>
+    replaceMatches(pattern, text, match => expand(by, match)),
+  ),
+  regexReplaceAllLiteral: defineFunction('sss', (pattern, text, by) => replaceMatches(pattern, text, () => by)),
+  regexQuoteMeta: defineFunction('s', quotePattern),
 }

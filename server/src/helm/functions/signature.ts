@@ -1,36 +1,36 @@
 /** Checks and converts the arguments of functions, as Go's reflection and Sprig's casts do. */
-import { parseFloat64, parseInteger } from '../../yaml/number.ts'
+import { parseFloat64, parseYamlInteger } from '../../yaml/number.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { fail, spend, spendCharacters, unsupported } from '../failure.ts'
-import { derive, isTraced, type Traced } from '../trace.ts'
-import { type Dict, integerOf, isDict, isList, type List, typeOf, type Value } from '../value.ts'
+import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from '../failure.ts'
+import { deriveTraced, isTraced, type Traced } from '../trace.ts'
+import { type Dict, goTypeOf, integerOfValue, isDict, isList, type List, type Value } from '../value.ts'
 
 /** undefined is Go's "no value": unlike nil, it has every field, and is accepted as an empty map. */
 export type Result = Value | Traced | undefined
 
-export const plain = (result: Result): Value => (isTraced(result) ? result.text : (result ?? null))
+export const toPlainValue = (result: Result): Value => (isTraced(result) ? result.text : (result ?? null))
 
 /** A random number is also a string with a placeholder. */
-export const isUnknown = (value: Value): boolean => typeof value === 'string' && hasPlaceholder(value)
+export const isUnknownValue = (value: Value): boolean => typeof value === 'string' && hasPlaceholder(value)
 
 /** For functions whose result cannot be a placeholder. */
-export const known = <T extends Value>(value: T): T =>
-  isUnknown(value) ? unsupported('computing with a random value or the time') : value
+export const requireKnown = <T extends Value>(value: T): T =>
+  isUnknownValue(value) ? failAsUnsupported('computing with a random value or the time') : value
 
 function toFloat(value: Value): number {
   if (typeof value === 'string') return parseFloat64(value) ?? 0
-  return typeof value === 'number' || typeof value === 'boolean' ? Number(value) : Number(integerOf(value) ?? 0)
+  return typeof value === 'number' || typeof value === 'boolean' ? Number(value) : Number(integerOfValue(value) ?? 0)
 }
 
 function toInteger(value: Value): bigint {
-  if (typeof value === 'string') return parseInteger(value.replace(/\.0+$/, '')) ?? 0n
+  if (typeof value === 'string') return parseYamlInteger(value.replace(/\.0+$/, '')) ?? 0n
   const float = toFloat(value)
-  return integerOf(value) ?? (Number.isFinite(float) ? BigInt(Math.trunc(float)) : 0n)
+  return integerOfValue(value) ?? (Number.isFinite(float) ? BigInt(Math.trunc(float)) : 0n)
 }
 
 const wrongType = (expected: string, value: Value, name: string): never =>
-  fail(
-    `wrong type for an argument of ${name}: expected ${expected}, got ${value === null ? 'nil' : typeOf(known(value))}`,
+  failRendering(
+    `wrong type for an argument of ${name}: expected ${expected}, got ${value === null ? 'nil' : goTypeOf(requireKnown(value))}`,
   )
 
 /** The letters of a signature. */
@@ -67,26 +67,29 @@ export interface TemplateFunction {
 
 export type Functions = Readonly<Record<string, TemplateFunction>>
 
-export const define = <S extends string>(signature: S, run: (...args: Arguments<S>) => Result): TemplateFunction => ({
+export const defineFunction = <S extends string>(
+  signature: S,
+  run: (...args: Arguments<S>) => Result,
+): TemplateFunction => ({
   signature,
   run: run as TemplateFunction['run'],
 })
 
 function spendSize(value: Result): void {
   if (typeof value === 'string') spendCharacters(value.length)
-  else if (isList(value)) spend(value.length / 4)
+  else if (isList(value)) spendSteps(value.length / 4)
 }
 
-export function call(name: string, { signature, run }: TemplateFunction, given: readonly Result[]): Result {
+export function invokeFunction(name: string, { signature, run }: TemplateFunction, given: readonly Result[]): Result {
   const isVariadic = signature.endsWith('*')
   const fixed = isVariadic ? signature.length - 2 : signature.length
   if (isVariadic ? given.length < fixed : given.length !== fixed)
-    fail(
+    failRendering(
       `wrong number of arguments for ${name}: expected ${isVariadic ? 'at least ' : ''}${fixed}, got ${given.length}`,
     )
-  if (/[nf]/.test(signature) && given.map(plain).some(isUnknown)) return PLACEHOLDER
+  if (/[nf]/.test(signature) && given.map(toPlainValue).some(isUnknownValue)) return PLACEHOLDER
   const args = given.map((arg, i) => {
-    const value = plain(arg)
+    const value = toPlainValue(arg)
     spendSize(value)
     return PARAMETERS[signature[Math.min(i, fixed)] as Letter](value, name, arg)
   })
@@ -94,5 +97,5 @@ export function call(name: string, { signature, run }: TemplateFunction, given: 
   spendSize(result)
   if (typeof result !== 'string' || !given.some(isTraced)) return result
   const inputs = given.filter(isTraced)
-  return inputs.find(({ text }) => text === result) ?? derive(result, inputs)
+  return inputs.find(({ text }) => text === result) ?? deriveTraced(result, inputs)
 }

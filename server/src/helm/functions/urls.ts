@@ -1,17 +1,17 @@
 /** Sprig's functions for URLs, which use Go's net/url. */
 import { utf8ToBytes } from '@noble/hashes/utils.js'
-import { fail, spendCharacters, unsupported } from '../failure.ts'
-import { hex } from '../format.ts'
-import { type Dict, dictOf, type Value } from '../value.ts'
-import { define, type Functions } from './signature.ts'
+import { failAsUnsupported, failRendering, spendCharacters } from '../failure.ts'
+import { formatHex } from '../format.ts'
+import { createDict, type Dict, type Value } from '../value.ts'
+import { defineFunction, type Functions } from './signature.ts'
 
 function parseUrl(url: string): Value {
   const parts =
     /^(?:([a-z][a-z\d+.-]*):(?=\/\/))?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s.exec(url)
   const [, scheme = '', userinfo = '', host = '', path = '', query = '', fragment = ''] = parts ?? []
-  if (/[%\s]/.test(url) || /^[^/]*:/.test(path)) unsupported(`urlParse of "${url}"`)
+  if (/[%\s]/.test(url) || /^[^/]*:/.test(path)) failAsUnsupported(`urlParse of "${url}"`)
   const hostname = host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1')
-  return dictOf({ scheme, host, hostname, path, query, opaque: '', fragment, userinfo })
+  return createDict({ scheme, host, hostname, path, query, opaque: '', fragment, userinfo })
 }
 
 /** The characters that shouldEscape of net/url escapes in each part. A placeholder stays, so that it remains unknown. */
@@ -25,19 +25,19 @@ const ESCAPED = {
 function escapePart(text: string, part: keyof typeof ESCAPED): string {
   spendCharacters(text.length)
   return text.replace(ESCAPED[part], character =>
-    Array.from(utf8ToBytes(character), byte => `%${hex(byte, 2).toUpperCase()}`).join(''),
+    Array.from(utf8ToBytes(character), byte => `%${formatHex(byte, 2).toUpperCase()}`).join(''),
   )
 }
 
 function partOf(parts: Dict, key: string): string {
   const value = parts.has(key) ? parts.get(key)?.value : ''
-  return typeof value === 'string' ? value : fail(`urlJoin needs a string for "${key}"`)
+  return typeof value === 'string' ? value : failRendering(`urlJoin needs a string for "${key}"`)
 }
 
 /** Sprig parses it as a part of a URL, where other characters are decoded, end it or are rejected. */
 function formatUserinfo(userinfo: string): string {
   if (userinfo === '') return ''
-  if (/[^\w.:~!$&'()*+,;=@\ue000-]/.test(userinfo)) unsupported(`urlJoin with the userinfo "${userinfo}"`)
+  if (/[^\w.:~!$&'()*+,;=@\ue000-]/.test(userinfo)) failAsUnsupported(`urlJoin with the userinfo "${userinfo}"`)
   const colon = userinfo.indexOf(':')
   const nameAndPassword = colon < 0 ? [userinfo] : [userinfo.slice(0, colon), userinfo.slice(colon + 1)]
   return `${nameAndPassword.map(text => escapePart(text, 'user')).join(':')}@`
@@ -70,6 +70,6 @@ function joinUrl(parts: Dict): string {
 }
 
 export const URL_FUNCTIONS: Functions = {
-  urlParse: define('s', parseUrl),
-  urlJoin: define('d', joinUrl),
+  urlParse: defineFunction('s', parseUrl),
+  urlJoin: defineFunction('d', joinUrl),
 }

@@ -1,11 +1,28 @@
 /** Runs templates like text/template/exec.go with missingkey=zero, and with Helm's include and tpl. */
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { fail, RenderError, spend, spendCharacters, toRenderError, unsupported } from '../failure.ts'
-import { formatValue } from '../format.ts'
-import { FUNCTIONS, methodOf } from '../functions/index.ts'
-import { call, define, plain, type Result } from '../functions/signature.ts'
-import { isTraced, joinPieces, NOWHERE, type Piece, rewrite, type Source, type Traced } from '../trace.ts'
-import { type Dict, integerOf, isDict, isList, isTrue, sortedEntries, spendKey, typeOf, type Value } from '../value.ts'
+import {
+  failAsUnsupported,
+  failRendering,
+  RenderError,
+  spendCharacters,
+  spendSteps,
+  toRenderError,
+} from '../failure.ts'
+import { formatGoValue } from '../format.ts'
+import { FUNCTIONS, findTemplateMethod } from '../functions/index.ts'
+import { defineFunction, invokeFunction, type Result, toPlainValue } from '../functions/signature.ts'
+import { isTraced, joinTracedPieces, NOWHERE, type Piece, replaceInTraced, type Source, type Traced } from '../trace.ts'
+import {
+  type Dict,
+  goTypeOf,
+  integerOfValue,
+  isDict,
+  isList,
+  isTruthy,
+  sortedEntries,
+  spendKey,
+  type Value,
+} from '../value.ts'
 import { type Command, type Control, type Operand, type Pipeline, parseTemplate, type Statement } from './parse.ts'
 
 export interface Template {
@@ -41,10 +58,10 @@ interface Frame extends Environment {
   hasText?: boolean
 }
 
-export function execute({ body, source }: Template, dot: Result, environment: Environment): Traced {
+export function executeTemplate({ body, source }: Template, dot: Result, environment: Environment): Traced {
   const { find, onRead, tracer, depth, isCondition } = environment
   if (depth > INPUT_LIMITS.chart.depth)
-    unsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
+    failAsUnsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
   const frame: Frame = {
     find,
     onRead,
@@ -57,33 +74,33 @@ export function execute({ body, source }: Template, dot: Result, environment: En
     pieces: [],
   }
   runAll(frame, body, dot)
-  return joinPieces(frame.text, frame.pieces, depth > 0 && !frame.hasText)
+  return joinTracedPieces(frame.text, frame.pieces, depth > 0 && !frame.hasText)
 }
 
-export const withoutNoValue = (output: Traced): Traced => rewrite(output, /<no value>/g, '')
+export const withoutNoValue = (output: Traced): Traced => replaceInTraced(output, /<no value>/g, '')
 
 function include(frame: Frame, name: string, dot: Result): Traced {
   spendKey(name)
   const template = frame.find(name)
   if (!template) throw new RenderError(`no template "${name}" is defined`, 'dependency')
-  return execute(template, dot ?? undefined, frame)
+  return executeTemplate(template, dot ?? undefined, frame)
 }
 
 function tpl(frame: Frame, text: string, source: Source, dot: Result): Traced {
-  spend(text.includes('{{') ? text.length / 4 : 0)
+  spendSteps(text.includes('{{') ? text.length / 4 : 0)
   const { body, definitions, error } = parseTemplate(text)
-  if (error) fail(`tpl cannot parse its text: ${error.message}`)
+  if (error) failRendering(`tpl cannot parse its text: ${error.message}`)
   const find = (name: string) => {
     const localBody = definitions.get(name)
     return localBody ? { body: localBody, source } : frame.find(name)
   }
-  return withoutNoValue(execute({ body, source }, dot ?? undefined, { ...frame, find }))
+  return withoutNoValue(executeTemplate({ body, source }, dot ?? undefined, { ...frame, find }))
 }
 
 type Jump = 'break' | 'continue' | undefined
 
 function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Jump {
-  spend(1 + statements.length)
+  spendSteps(1 + statements.length)
   for (const statement of statements) {
     frame.tracer?.onStatement(statement)
     try {
@@ -100,7 +117,7 @@ function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Ju
 
 function print(frame: Frame, span: Statement, result: Result): undefined {
   const inner = isTraced(result) ? result : undefined
-  const text = result === undefined ? '<no value>' : formatValue(plain(result))
+  const text = result === undefined ? '<no value>' : formatGoValue(toPlainValue(result))
   if (text === '') return
   spendCharacters(text.length)
   frame.pieces.push({ start: frame.text.length, source: frame.source, span, isLiteral: span.type === 'text', inner })
@@ -126,7 +143,7 @@ function run(frame: Frame, statement: Statement, dot: Result): Jump {
       frame.isCondition ||= statement.type === 'if'
       const result = evaluatePipeline(frame, statement.pipeline, dot)
       frame.isCondition = outer
-      const branch = isTrue(plain(result)) ? 'body' : 'otherwise'
+      const branch = isTruthy(toPlainValue(result)) ? 'body' : 'otherwise'
       frame.tracer?.onBranch(statement, branch)
       if (branch === 'otherwise') return runAll(frame, statement.otherwise, dot)
       return runAll(frame, statement.body, statement.type === 'with' ? result : dot)
@@ -141,16 +158,18 @@ function run(frame: Frame, statement: Statement, dot: Result): Jump {
 function entriesOf(value: Value): [key: Value, value: Value][] {
   if (isList(value)) return value.map((item, i) => [BigInt(i), item.value])
   if (isDict(value) && !value.isStruct) return sortedEntries(value).map(([key, item]) => [key, item.value])
-  const length = Number(value === null ? 0 : (integerOf(value) ?? fail(`range cannot iterate over ${typeOf(value)}`)))
-  spend(length)
+  const length = Number(
+    value === null ? 0 : (integerOfValue(value) ?? failRendering(`range cannot iterate over ${goTypeOf(value)}`)),
+  )
+  spendSteps(length)
   return Array.from({ length }, (_, i) => [BigInt(i), BigInt(i)])
 }
 
 function runRange(frame: Frame, control: Control, dot: Result): Jump {
   const { pipeline, body, otherwise } = control
-  const entries = entriesOf(plain(evaluatePipeline(frame, pipeline, dot)))
+  const entries = entriesOf(toPlainValue(evaluatePipeline(frame, pipeline, dot)))
   frame.tracer?.onBranch(control, entries.length > 0 ? 'body' : 'otherwise')
-  spend(entries.length * (1 + pipeline.slots.length / 16))
+  spendSteps(entries.length * (1 + pipeline.slots.length / 16))
   for (const entry of entries) {
     for (const [i, slot] of pipeline.slots.entries()) frame.variables[slot] = entry[i + 2 - pipeline.slots.length]
     if (runAll(frame, body, entry[1]) === 'break') break
@@ -162,7 +181,7 @@ function runRange(frame: Frame, control: Control, dot: Result): Jump {
 function evaluatePipeline(frame: Frame, { slots, commands }: Pipeline, dot: Result): Result {
   let piped: Result[] = []
   for (const command of commands) piped = [evaluateCommand(frame, command, dot, piped) ?? undefined]
-  spend(slots.length / 16)
+  spendSteps(slots.length / 16)
   for (const slot of slots) frame.variables[slot] = piped[0]
   return piped[0]
 }
@@ -175,28 +194,30 @@ function evaluateOperand(frame: Frame, head: Operand, dot: Result): Result {
 
 function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, piped: readonly Result[]): Result {
   const { fields } = head
-  spend(1 + args.length + fields.length)
+  spendSteps(1 + args.length + fields.length)
   if (head.type === 'function' && fields.length === 0) return callFunction(frame, head.name, args, dot, piped)
   let result = dot
   if (head.type === 'constant') result = head.value
-  else if (head.type === 'variable') result = head.slot < 0 ? fail('undefined variable') : frame.variables[head.slot]
+  else if (head.type === 'variable')
+    result = head.slot < 0 ? failRendering('undefined variable') : frame.variables[head.slot]
   else if (head.type === 'pipeline') result = evaluatePipeline(frame, head.pipeline, dot)
   else if (head.type === 'function') result = callFunction(frame, head.name, [], dot, [])
   const given = args.length + piped.length > 0 ? [...args.map(arg => evaluateOperand(frame, arg, dot)), ...piped] : []
-  if (fields.length === 0 && given.length > 0) fail('cannot give an argument to something that is not a function')
+  if (fields.length === 0 && given.length > 0)
+    failRendering('cannot give an argument to something that is not a function')
   for (let i = 0; i < fields.length && result !== undefined; i++)
-    result = readField(frame, plain(result), fields[i] as string, i === fields.length - 1 ? given : [])
+    result = readField(frame, toPlainValue(result), fields[i] as string, i === fields.length - 1 ? given : [])
   return result
 }
 
 function readField(frame: Frame, receiver: Value, name: string, args: readonly Result[]): Result {
   spendKey(name)
-  const method = (isDict(receiver) || isList(receiver)) && receiver.type && methodOf(receiver.type, name)
-  if (method) return call(name, method, [receiver, ...args])
-  if (receiver === null) fail(`nil pointer evaluating interface {}.${name}`)
-  if (!isDict(receiver)) fail(`cannot evaluate field ${name} in type ${typeOf(receiver)}`)
-  if (receiver.isStruct && !receiver.has(name)) unsupported(`the field ${name} of ${typeOf(receiver)}`)
-  if (args.length > 0) fail(`${name} is not a method but has arguments`)
+  const method = (isDict(receiver) || isList(receiver)) && receiver.type && findTemplateMethod(receiver.type, name)
+  if (method) return invokeFunction(name, method, [receiver, ...args])
+  if (receiver === null) failRendering(`nil pointer evaluating interface {}.${name}`)
+  if (!isDict(receiver)) failRendering(`cannot evaluate field ${name} in type ${goTypeOf(receiver)}`)
+  if (receiver.isStruct && !receiver.has(name)) failAsUnsupported(`the field ${name} of ${goTypeOf(receiver)}`)
+  if (args.length > 0) failRendering(`${name} is not a method but has arguments`)
   frame.onRead?.(receiver, name, frame.isCondition === true)
   return receiver.get(name)?.value ?? (receiver.type === 'map[string]string' ? '' : null)
 }
@@ -212,27 +233,27 @@ function callFunction(
     let result: Result
     for (const arg of args) {
       result = evaluateOperand(frame, arg, dot)
-      if (isTrue(plain(result)) === (name === 'or')) return result
+      if (isTruthy(toPlainValue(result)) === (name === 'or')) return result
     }
     return piped.length > 0 ? piped[0] : result
   }
   const given = args.map(arg => evaluateOperand(frame, arg, dot))
   given.push(...piped)
   if (name === 'include')
-    return call(
+    return invokeFunction(
       name,
-      define('sr', (template, data) => include(frame, template, data)),
+      defineFunction('sr', (template, data) => include(frame, template, data)),
       given,
     )
   const source = isTraced(given[0]) ? given[0] : NOWHERE
   if (name === 'tpl')
-    return call(
+    return invokeFunction(
       name,
-      define('sr', (text, data) => tpl(frame, text, source, data)),
+      defineFunction('sr', (text, data) => tpl(frame, text, source, data)),
       given,
     )
-  if (frame.onRead) reportKeys(frame, name, given.map(plain))
-  return call(name, FUNCTIONS.get(name) ?? unsupported(`the function "${name}"`), given)
+  if (frame.onRead) reportKeys(frame, name, given.map(toPlainValue))
+  return invokeFunction(name, FUNCTIONS.get(name) ?? failAsUnsupported(`the function "${name}"`), given)
 }
 
 /** Functions can also look up keys. */

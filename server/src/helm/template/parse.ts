@@ -1,9 +1,9 @@
 /** The grammar of Go's text/template. Variables become numbered slots of their template. */
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { fail, toRenderError } from '../failure.ts'
+import { failRendering, toRenderError } from '../failure.ts'
 import type { Value } from '../value.ts'
-import { constantOf, type Part, scan, type Token } from './scan.ts'
+import { type Part, parseTemplateConstant, scanTemplate, type Token } from './scan.ts'
 
 export type Operand = { fields: string[] } & (
   | { type: 'constant'; value: Value }
@@ -60,16 +60,16 @@ interface Parser {
 const createScope = () => ({ variables: ['$'], declared: new Map([['$', [0]]]), loops: 0 })
 
 const peek = ({ tokens }: Parser, ahead = 0): string | undefined => tokens[tokens.length - 1 - ahead]?.text
-const next = ({ tokens }: Parser): string => tokens.pop()?.text ?? fail('missing value for command')
+const next = ({ tokens }: Parser): string => tokens.pop()?.text ?? failRendering('missing value for command')
 const accept = (parser: Parser, text: string): boolean => peek(parser) === text && next(parser) === text
 const isField = (token: string): boolean => token.length > 1 && token[0] === '.' && !/\d/.test(token.charAt(1))
 
 function expectEnd(parser: Parser): void {
-  if (parser.tokens.length > 0) fail(`unexpected "${peek(parser)}"`)
+  if (parser.tokens.length > 0) failRendering(`unexpected "${peek(parser)}"`)
 }
 
 function slotOf({ variables, declared }: Parser, name: string): number {
-  const slots = declared.get(name) ?? fail(`undefined variable "${name}"`)
+  const slots = declared.get(name) ?? failRendering(`undefined variable "${name}"`)
   while (slots.length > 0 && variables[slots.at(-1) ?? 0] !== name) slots.pop()
   return slots.at(-1) ?? -1
 }
@@ -86,11 +86,11 @@ function parseTerm(parser: Parser): Operand {
   if (token[0] === '$') return { type: 'variable', slot: slotOf(parser, token), fields: [] }
   if (token === '(') {
     const pipeline = parsePipeline(parser)
-    return accept(parser, ')') ? { type: 'pipeline', pipeline, fields: [] } : fail('unclosed left paren')
+    return accept(parser, ')') ? { type: 'pipeline', pipeline, fields: [] } : failRendering('unclosed left paren')
   }
-  const value = constantOf(token)
+  const value = parseTemplateConstant(token)
   if (value !== undefined) return { type: 'constant', value, fields: [] }
-  return /^[:=|),]/.test(token) ? fail(`unexpected "${token}"`) : { type: 'function', name: token, fields: [] }
+  return /^[:=|),]/.test(token) ? failRendering(`unexpected "${token}"`) : { type: 'function', name: token, fields: [] }
 }
 
 function parseOperand(parser: Parser): Operand {
@@ -137,20 +137,20 @@ function parseControl(parser: Parser, type: Control['type'], { start, end }: Spa
 }
 
 /** The result is kept, because each further definition of a name asks about the same body. */
-export const isBlank = memoizeByObject((body: readonly Statement[]): boolean =>
+export const isBlankTemplate = memoizeByObject((body: readonly Statement[]): boolean =>
   body.every(statement => statement.type === 'text' && statement.text.trim() === ''),
 )
 
 function parseName(parser: Parser): string {
-  const name = constantOf(next(parser))
-  return typeof name === 'string' ? name : fail('the name of a template must be a quoted string')
+  const name = parseTemplateConstant(next(parser))
+  return typeof name === 'string' ? name : failRendering('the name of a template must be a quoted string')
 }
 
 function parseDefinition(parser: Parser, name: string): void {
   const { body } = parseList({ ...parser, ...createScope() }, ['end'])
   const known = parser.definitions.get(name)
-  if (!known || isBlank(known)) parser.definitions.set(name, body)
-  else if (!isBlank(body)) fail(`multiple definition of template "${name}"`)
+  if (!known || isBlankTemplate(known)) parser.definitions.set(name, body)
+  else if (!isBlankTemplate(body)) failRendering(`multiple definition of template "${name}"`)
 }
 
 function parseAction(parser: Parser, { start, end }: Span): Statement | undefined {
@@ -160,7 +160,7 @@ function parseAction(parser: Parser, { start, end }: Span): Statement | undefine
     return parseControl(parser, type, { start, end })
   }
   if (type === 'break' || type === 'continue')
-    return parser.loops > 0 ? { type, start, end } : fail(`{{${type}}} outside {{range}}`)
+    return parser.loops > 0 ? { type, start, end } : failRendering(`{{${type}}} outside {{range}}`)
   if (type !== 'define' && type !== 'block' && type !== 'template')
     return { type: 'action', start, end, pipeline: parseLastPipeline(parser) }
   next(parser)
@@ -183,7 +183,7 @@ function parseList(
     parser.tokens = tokens?.reverse() ?? []
     const word = peek(parser)
     if (word === 'end' || word === 'else') {
-      if (!closers.includes(next(parser))) fail(`unexpected {{${word}}}`)
+      if (!closers.includes(next(parser))) failRendering(`unexpected {{${word}}}`)
       if (word === 'end') expectEnd(parser)
       parser.variables.length = scope
       return { body, closer: { start, end, word } }
@@ -193,7 +193,7 @@ function parseList(
       : { type: 'text' as const, start, end, text: parser.text.slice(start, end) }
     if (statement) body.push(statement)
   }
-  return closers.length > 0 ? fail('an {{end}} is missing') : { body }
+  return closers.length > 0 ? failRendering('an {{end}} is missing') : { body }
 }
 
 /** After an error, the definitions before it can still be used. */
@@ -201,7 +201,7 @@ export function parseTemplate(text: string): ParsedTemplate {
   const span = { start: 0, end: 0 }
   const definitions = new Map<string, Statement[]>()
   try {
-    const parser = { text, parts: scan(text, span), tokens: [], definitions, ...createScope() }
+    const parser = { text, parts: scanTemplate(text, span), tokens: [], definitions, ...createScope() }
     return { body: parseList(parser, []).body, definitions }
   } catch (error) {
     return { body: [], definitions, error: { message: toRenderError(error).message, span } }

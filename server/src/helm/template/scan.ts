@@ -1,7 +1,7 @@
 /** Splits a template into text and actions, like text/template/parse/lex.go in Go 1.26. */
-import { parseFloat64, parseInteger } from '../../yaml/number.ts'
+import { parseFloat64, parseYamlInteger } from '../../yaml/number.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { fail } from '../failure.ts'
+import { failRendering } from '../failure.ts'
 
 export interface Token {
   text: string
@@ -29,24 +29,25 @@ function closerAt(text: string, at: number): number {
 function scanAction(text: string, start: number, tokens: Token[]): number {
   if (text.startsWith('/*', start)) {
     const end = text.indexOf('*/', start + 2)
-    if (end < 0) fail('unclosed comment')
-    return closerAt(text, end + 2) ? end + 2 : fail('comment ends before closing delimiter')
+    if (end < 0) failRendering('unclosed comment')
+    return closerAt(text, end + 2) ? end + 2 : failRendering('comment ends before closing delimiter')
   }
   let at = start
   while (!closerAt(text, at)) {
     if (isSpace(text[at])) at++
     else {
       TOKEN.lastIndex = at
-      const token = TOKEN.exec(text)?.[0] ?? fail(at < text.length ? `unexpected "${text[at]}"` : 'unclosed action')
+      const token =
+        TOKEN.exec(text)?.[0] ?? failRendering(at < text.length ? `unexpected "${text[at]}"` : 'unclosed action')
       tokens.push({ text: token, isAttached: !isSpace(text[at - 1]) })
       at += token.length
     }
   }
-  return tokens.length > 0 ? at : fail('missing value for command')
+  return tokens.length > 0 ? at : failRendering('missing value for command')
 }
 
 /** Comments and trimmed spaces are left out. `position` is kept at the current action, for errors. */
-export function* scan(text: string, position: Span): Generator<Part, undefined> {
+export function* scanTemplate(text: string, position: Span): Generator<Part, undefined> {
   for (let at = text.startsWith('\ufeff') ? 1 : 0; at < text.length; ) {
     const actionStart = text.indexOf('{{', at)
     const start = actionStart < 0 ? text.length : actionStart
@@ -75,13 +76,13 @@ function unquote(token: string): string {
     .slice(1, -1)
     .replace(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|[0-7]{3}|.)/g, (_, code: string) => {
       if (code.length === 1)
-        return ESCAPES.characters[ESCAPES.letters.indexOf(code)] ?? fail(`invalid syntax: ${token}`)
+        return ESCAPES.characters[ESCAPES.letters.indexOf(code)] ?? failRendering(`invalid syntax: ${token}`)
       return String.fromCodePoint(/^\d/.test(code) ? Number.parseInt(code, 8) : Number.parseInt(code.slice(1), 16))
     })
 }
 
 /** The value of a constant; undefined for other tokens. */
-export function constantOf(token: string): string | boolean | bigint | number | null | undefined {
+export function parseTemplateConstant(token: string): string | boolean | bigint | number | null | undefined {
   if (token[0] === '"' || token[0] === '`') return unquote(token)
   if (token[0] === "'") return BigInt(unquote(token).codePointAt(0) ?? 0)
   if (token === 'true' || token === 'false') return token === 'true'
@@ -89,5 +90,5 @@ export function constantOf(token: string): string | boolean | bigint | number | 
   if (!/^[-+]?\.?\d/.test(token)) return undefined
   const [, digits, exponent] = /^(0x[\da-f]+)p([-+]?\d+)$/i.exec(token) ?? []
   if (digits) return Number(digits) * 2 ** Number(exponent)
-  return parseInteger(token) ?? parseFloat64(token) ?? fail(`bad number syntax: "${token}"`)
+  return parseYamlInteger(token) ?? parseFloat64(token) ?? failRendering(`bad number syntax: "${token}"`)
 }

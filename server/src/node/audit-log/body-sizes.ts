@@ -1,7 +1,7 @@
 /** The bytes of events that a lower level or omitManagedFields removes. */
 export type BodySizes = Record<'request' | 'response', { all: number; managedFields: number }>
 
-export const noBodies = (): BodySizes => ({
+export const emptyBodySizes = (): BodySizes => ({
   request: { all: 0, managedFields: 0 },
   response: { all: 0, managedFields: 0 },
 })
@@ -10,7 +10,7 @@ export const noBodies = (): BodySizes => ({
  * Adds the bodies of one event. Parsing them would take most of the time, so they are found by the order of the fields of
  * Event in k8s.io/apiserver pkg/apis/audit/v1/types.go. A body that contains the same keys makes the sizes inexact.
  */
-export function addBodies(sizes: BodySizes, line: string): void {
+export function addBodySizes(sizes: BodySizes, line: string): void {
   const next = line.lastIndexOf(',"requestReceivedTimestamp":')
   const end = next < 0 ? line.length - 1 : next
   const startOf = (key: string, otherwise: number) => {

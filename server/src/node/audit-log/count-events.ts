@@ -1,8 +1,8 @@
 import type { LogVolume } from '../../api/coverage.ts'
 import type { AuditLevel, AuditStage } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
-import { auditedRequest } from '../../request/document/audit-event.ts'
-import { addBodies, type BodySizes, noBodies } from './body-sizes.ts'
+import { readAuditEventRequest } from '../../request/document/audit-event.ts'
+import { addBodySizes, type BodySizes, emptyBodySizes } from './body-sizes.ts'
 
 /** The parts of an audit event that an audit policy can distinguish. */
 export interface LoggedEvent {
@@ -34,8 +34,8 @@ export function countEvents(lines: Uint8Array, names: ReadonlySet<string>): Even
     if (count.events++ === 0) counts.set(event, count)
     count.bytes += end + 1 - start
     if (!event.startsWith('{"level":"Request')) continue
-    count.bodies ??= noBodies()
-    addBodies(count.bodies, text.slice(start, end))
+    count.bodies ??= emptyBodySizes()
+    addBodySizes(count.bodies, text.slice(start, end))
   }
   return new Map(Array.from(counts, ([event, count]) => [fromBytes(event), count]))
 }
@@ -97,7 +97,7 @@ function readSlowly(line: string, names: ReadonlySet<string>): string | undefine
   if (!line.includes('"Event"')) return ''
   try {
     const event = JSON.parse(fromBytes(line))
-    const request = auditedRequest(event)
+    const request = readAuditEventRequest(event)
     if (event.kind !== 'Event' || !event.apiVersion.startsWith('audit.k8s.io/') || 'misread' in request) return ''
     const { labels, actingAs, path, ...rest } = request
     const target = request.resource === undefined ? { path } : { name: nameIn(names, request.name) }

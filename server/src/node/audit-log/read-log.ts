@@ -9,9 +9,9 @@ import { createGunzip } from 'node:zlib'
 import type { LogCoverage } from '../../api/coverage.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
-import { systemReason } from '../files/read-file.ts'
+import { describeSystemError } from '../files/read-file.ts'
 import type { EventCounts } from './count-events.ts'
-import { createTally } from './tally.ts'
+import { createLogTally } from './tally.ts'
 
 /** Bytes that a worker gets at once. */
 const PART = 4_000_000
@@ -29,12 +29,12 @@ export interface LogReader {
 }
 
 /** Sums up logs by the rules of a policy. */
-export async function logCoverage(
+export async function computeLogCoverage(
   policy: AcceptedPolicy,
   files: readonly string[],
   reader: LogReader,
 ): Promise<LogCoverage> {
-  const tally = createTally(policy)
+  const tally = createLogTally(policy)
   await countOnAllCores(partsOf(new Set(files), reader), tally.names, reader.worker, tally.add)
   return tally.result()
 }
@@ -42,12 +42,12 @@ export async function logCoverage(
 async function* partsOf(files: ReadonlySet<string>, { open, fail, isCanceled }: LogReader): AsyncGenerator<Uint8Array> {
   for (const file of files) {
     try {
-      for await (const part of linesOf(open(file))) {
+      for await (const part of readCompleteLines(open(file))) {
         if (isCanceled?.()) return
         yield part
       }
     } catch (error) {
-      fail(`${file} cannot be read completely: ${systemReason(error)}.`)
+      fail(`${file} cannot be read completely: ${describeSystemError(error)}.`)
     }
   }
 }
@@ -72,7 +72,7 @@ async function countOnAllCores(
 }
 
 /** Complete lines of a stream, which can be compressed with gzip. */
-export async function* linesOf(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* readCompleteLines(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let begun: Uint8Array[] = []
   let size = 0
   let failure: unknown

@@ -12,15 +12,15 @@ export type Source = Origin & LogVolume
 /** All nodes are one source, because they do the same. */
 export const NODES = 'system:nodes'
 
-export function originOf(request: ApiRequest): Origin {
+export function originOfRequest(request: ApiRequest): Origin {
   const { user, groups, verb, apiGroup, resource, subresource, path } = normalizeRequest(request)
   const target = { apiGroup, resource, subresource, path: resource === '' ? path : '' }
   return { user: groups.includes(NODES) ? NODES : user, verb, ...target }
 }
 
-export const describeSource = ({ user, verb, events, bytes, ...target }: Source): LogSource => ({
+export const describeLogSource = ({ user, verb, events, bytes, ...target }: Source): LogSource => ({
   ...(user !== undefined && { user }),
   ...{ verb, target: target.resource === '' ? target.path : formatResource(target), events, bytes },
 })
 
-export const bySize = (a: LogVolume, b: LogVolume): number => b.bytes - a.bytes
+export const byBytesDescending = (a: LogVolume, b: LogVolume): number => b.bytes - a.bytes

@@ -1,6 +1,6 @@
-import { urlPrefix } from '../../analyzers/access-lists/url-patterns.ts'
+import { urlPatternPrefix } from '../../analyzers/access-lists/url-patterns.ts'
 import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../../analyzers/audit-policy/evaluate/conditions.ts'
-import { ruleOutcome } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
+import { outcomeOfAuditRule } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../analyzers/audit-policy/model.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import type { Minor } from '../../kubernetes/version.ts'
@@ -44,7 +44,7 @@ const DIALECTS: Readonly<Record<Engine, Dialect>> = {
 }
 
 /** A query that gives each event of an audit log its rule, and adds them up like `openTally`. */
-export function auditLogQuery(engine: Engine, { policy, version }: AcceptedPolicy): string {
+export function buildAuditLogQuery(engine: Engine, { policy, version }: AcceptedPolicy): string {
   const dialect = DIALECTS[engine]
   const rules = policy.rules.map(rule => `WHEN ${conditionOf(rule, version, dialect)} THEN ${rule.index + 1}`)
   const levels = policy.rules.map(rule => `WHEN ${rule.index + 1} THEN ${levelOf(policy, rule, dialect)}`)
@@ -78,7 +78,7 @@ FROM decided GROUP BY rule, level ORDER BY bytes DESC;
 
 /** In the words of the table that --log prints. */
 function levelOf(policy: AuditPolicy, rule: AuditRule, { text }: Dialect): string {
-  const { level, omitStages } = ruleOutcome(policy, rule)
+  const { level, omitStages } = outcomeOfAuditRule(policy, rule)
   if (level === 'None') return text('not logged')
   if (omitStages.length === 0) return text(level)
   return `CASE WHEN ${sqlIn('stage', omitStages, text)} THEN 'stage omitted' ELSE ${text(level)} END`
@@ -124,6 +124,6 @@ function resourcesCondition(patterns: readonly string[], text: Dialect['text']):
 }
 
 function urlCondition(url: string, { text, startsWith }: Dialect): string {
-  const prefix = urlPrefix(url)
+  const prefix = urlPatternPrefix(url)
   return prefix === undefined ? `path = ${text(url)}` : `${startsWith}(path, ${text(prefix)})`
 }

@@ -1,11 +1,11 @@
-import { operations, withEquivalents } from '../../analyzers/audit-policy/coverage/operations.ts'
-import { combinedResource } from '../../analyzers/audit-policy/evaluate/conditions.ts'
+import { listAuditOperations, listEquivalentRequests } from '../../analyzers/audit-policy/coverage/operations.ts'
+import { formatAuditResource } from '../../analyzers/audit-policy/evaluate/conditions.ts'
 import type { LogSuggestion } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { ANONYMOUS } from '../../kubernetes/identities.ts'
 import { toApiRequest } from '../../request/normalize.ts'
-import { bySize, NODES, type Origin, originOf, type Source } from './source.ts'
+import { byBytesDescending, NODES, type Origin, originOfRequest, type Source } from './source.ts'
 
 /** Smaller sources are not worth a rule. */
 const SMALLEST_SHARE = 0.01
@@ -14,18 +14,18 @@ const SMALLEST_SHARE = 0.01
  * Rules for the largest routine sources of a log. None of them can drop an operation of the coverage table, or one of the
  * user's own, whoever sends it.
  */
-export function suggestionsFor(
+export function suggestAuditRules(
   logged: readonly Source[],
   bytes: number,
   ownRequests: readonly ApiRequest[],
 ): LogSuggestion[] {
   const kept = [
-    ...operations()
-      .flatMap(withEquivalents)
+    ...listAuditOperations()
+      .flatMap(listEquivalentRequests)
       .map(({ request }) => toApiRequest(request)),
     ...ownRequests,
   ]
-  const targets = new Set(kept.map(request => targetOf(originOf(request))))
+  const targets = new Set(kept.map(request => targetOf(originOfRequest(request))))
   const routine = logged.filter(source => isRoutine(source) && !targets.has(targetOf(source)))
   const groups = groupBy(routine, ({ user, apiGroup, resource, subresource, path }) =>
     JSON.stringify([user, apiGroup, resource, subresource, path]),
@@ -37,7 +37,7 @@ export function suggestionsFor(
       bytes: sum(sources.map(source => source.bytes)),
     }))
     .filter(suggestion => suggestion.bytes >= bytes * SMALLEST_SHARE)
-    .sort(bySize)
+    .sort(byBytesDescending)
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
@@ -72,6 +72,6 @@ function ruleFor(sources: readonly Source[]): LogSuggestion['rule'] {
     verbs: [...new Set(sources.map(({ verb }) => verb))],
     ...(resource === ''
       ? { nonResourceURLs: [path] }
-      : { resources: [{ group: apiGroup, resources: [combinedResource(resource, subresource)] }] }),
+      : { resources: [{ group: apiGroup, resources: [formatAuditResource(resource, subresource)] }] }),
   }
 }

@@ -1,4 +1,4 @@
-import { compile, type Evaluate, type RuleOutcome } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
+import { compileAuditPolicy, type Evaluate, type RuleOutcome } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import { LEVELS } from '../../analyzers/audit-policy/levels.ts'
 import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
 import type { LogCoverage, LogRule, LogVolume } from '../../api/coverage.ts'
@@ -8,8 +8,8 @@ import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import type { BodySizes } from './body-sizes.ts'
 import type { EventCounts, LoggedEvent } from './count-events.ts'
-import { bySize, describeSource, originOf, type Source } from './source.ts'
-import { suggestionsFor } from './suggestions.ts'
+import { byBytesDescending, describeLogSource, originOfRequest, type Source } from './source.ts'
+import { suggestAuditRules } from './suggestions.ts'
 
 /** If a log has too many different events to keep, sources with a smaller share are forgotten. */
 const SMALLEST_SHARE = 1 / 20_000
@@ -31,8 +31,8 @@ interface Counters {
 }
 
 /** Adds up the events of a log by the rules of a policy. The memory that it needs does not depend on the length of the log. */
-export function createTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
-  const evaluate = compile(policy, version)
+export function createLogTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
+  const evaluate = compileAuditPolicy(policy, version)
   const totals: Totals = { ...nothing(), unread: 0, predictedBytes: 0, higherLevel: nothing(), rows: new Map() }
   const known = new Map<string, Counters>()
   return {
@@ -82,7 +82,7 @@ function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Eva
     ...{ rule, level, ...nothing(), ...(isStageOmitted && { isStageOmitted }) },
     sources: new Map(),
   }))
-  const origin = originOf(request)
+  const origin = originOfRequest(request)
   const source = entryOf(row.sources, JSON.stringify(origin), () => ({ ...origin, ...nothing() }))
   const volumes: LogVolume[] = [totals, row, source]
   if (!isLoggedSource(row)) return { volumes }
@@ -109,19 +109,19 @@ function forgetSmallSources({ bytes: totalBytes, rows }: Totals): void {
 }
 
 function resultOf({ rows, ...totals }: Totals, policy: AuditPolicy, ownRequests: readonly ApiRequest[]): LogCoverage {
-  const sorted = [...rows.values()].sort(bySize)
+  const sorted = [...rows.values()].sort(byBytesDescending)
   const matched = new Set(sorted.map(({ rule }) => rule))
   const logged = sorted.filter(isLoggedSource).flatMap(({ sources }) => [...sources.values()])
   return {
     ...totals,
     rules: sorted.map(({ sources, ...row }) => ({
       ...row,
-      sources: [...sources.values()].sort(bySize).slice(0, DISPLAY_LIMITS.items).map(describeSource),
+      sources: [...sources.values()].sort(byBytesDescending).slice(0, DISPLAY_LIMITS.items).map(describeLogSource),
     })),
     unused: policy.rules
       .filter(({ index, level }) => level !== 'None' && !matched.has(index))
       .map(({ index }) => index),
-    suggestions: suggestionsFor(logged, totals.bytes, ownRequests),
+    suggestions: suggestAuditRules(logged, totals.bytes, ownRequests),
   }
 }
 

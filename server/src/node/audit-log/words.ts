@@ -1,6 +1,6 @@
-import { decidingRuleInWords, levelInWords } from '../../analyzers/recordings.ts'
+import { decidingRuleInWords, recordedLevelInWords } from '../../analyzers/recordings.ts'
 import type { LogCoverage, LogSuggestion, LogVolume } from '../../api/coverage.ts'
-import { numbersOf } from '../../base/wording.ts'
+import { formatIndexRanges } from '../../base/wording.ts'
 import { isLoggedSource } from './tally.ts'
 
 /** Smaller sources are left out. */
@@ -28,7 +28,7 @@ export interface LogWords {
   suggestions?: { title: string; yaml: string }
 }
 
-export function logInWords(log: LogCoverage): LogWords {
+export function logCoverageInWords(log: LogCoverage): LogWords {
   const amounts = ({ events, bytes }: LogVolume) => ({
     share: percent(bytes, log.bytes),
     size: sizeOf(bytes),
@@ -40,7 +40,7 @@ export function logInWords(log: LogCoverage): LogWords {
       {
         ...amounts(row),
         what: decidingRuleInWords(row),
-        level: row.isStageOmitted ? 'stage omitted' : levelInWords(row),
+        level: row.isStageOmitted ? 'stage omitted' : recordedLevelInWords(row),
       },
       ...row.sources
         .filter(({ bytes }) => bytes >= log.bytes * SMALLEST_SHARE)
@@ -80,7 +80,7 @@ function notesOnEvents({ rules, unused, predictedBytes, higherLevel, ...totals }
       : 'This policy would drop nothing of the log.',
     dropped.events > 0 && `It would drop ${volume(dropped)}.`,
     isLowerBound && `It would log ${volume(higherLevel)} at a higher level, which can need more space.`,
-    unused.length > 0 && `No event matches ${unused.length === 1 ? 'rule' : 'rules'} ${numbersOf(unused)}.`,
+    unused.length > 0 && `No event matches ${unused.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(unused)}.`,
     totals.areSourcesEstimated === true &&
       'The log has so many different events that the sizes of sources are lower bounds.',
     'Requests and stages that were not logged at that time are unknown.',

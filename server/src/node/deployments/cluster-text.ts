@@ -21,7 +21,7 @@ export interface StoredObject {
 }
 
 /** The table of "kubectl api-resources", which has no JSON before 1.33. The column of short names can be empty. */
-export const parseResources = (table: string): ServedResource[] =>
+export const parseApiResourcesTable = (table: string): ServedResource[] =>
   table.split('\n').flatMap(line => {
     const [plural = '', ...columns] = line.trim().split(/\s+/)
     const [kind, namespaced, apiVersion, short] = columns.reverse()
@@ -33,7 +33,7 @@ export const parseResources = (table: string): ServedResource[] =>
   })
 
 /** Every user can read discovery, and it is much smaller than the definitions with their schemas. */
-export const definitionsOf = (served: readonly ServedResource[]): StoredObject[] =>
+export const definitionsFromDiscovery = (served: readonly ServedResource[]): StoredObject[] =>
   served
     .filter(({ isBuiltIn }) => !isBuiltIn)
     .map(({ name, group, plural, kind, shortNames, namespaced }) => ({
@@ -47,7 +47,10 @@ export const definitionsOf = (served: readonly ServedResource[]): StoredObject[]
 const UNUSED: ReadonlySet<string> = new Set(['containerStatuses', 'kubectl.kubernetes.io/last-applied-configuration'])
 
 /** One List as JSON, and the line on which each object starts. */
-export function printObjects(objects: readonly StoredObject[]): { text: string; places: StoredCluster['places'] } {
+export function printObjectsAsList(objects: readonly StoredObject[]): {
+  text: string
+  places: StoredCluster['places']
+} {
   const texts = objects.map(object => JSON.stringify(object, (key, value) => (UNUSED.has(key) ? undefined : value), 1))
   let next = 1
   const places = objects.map(({ kind, metadata: { namespace, name } = {} }, i) => {

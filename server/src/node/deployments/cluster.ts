@@ -4,7 +4,13 @@ import { listAnd, listOr } from '../../base/wording.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
 import type { StoredCluster } from '../../workspace/source-file.ts'
 import { describeUnlisted } from '../../workspace/unlisted.ts'
-import { definitionsOf, parseResources, printObjects, type ServedResource, type StoredObject } from './cluster-text.ts'
+import {
+  definitionsFromDiscovery,
+  parseApiResourcesTable,
+  printObjectsAsList,
+  type ServedResource,
+  type StoredObject,
+} from './cluster-text.ts'
 import { RenderError, runTool } from './run-tool.ts'
 
 /** The resources that answers need, after the analyzers that need them. */
@@ -62,7 +68,7 @@ export async function readCluster(
 ): Promise<ClusterObjects> {
   const kubectl: Kubectl = (...args) => runTool('kubectl', [...args, `--context=${context}`], signal)
   // This call is alone, because it can make the user log in.
-  const apiResources = parseResources(await kubectl('api-resources', '--no-headers').catch(incompleteNames))
+  const apiResources = parseApiResourcesTable(await kubectl('api-resources', '--no-headers').catch(incompleteNames))
   const served = apiResources.filter(
     ({ isBuiltIn, kind }) => !question.onlyPolicies || (isBuiltIn && POLICY_KINDS.test(kind)),
   )
@@ -88,7 +94,10 @@ export async function readCluster(
   const unread = failed[0] ? [`Its user cannot list ${listAnd(failed.map(pluralKind))} in namespace ${where}.`] : []
   if (failed[0] && needed.every(({ analyzers }) => analyzers.every(analyzer => lacks.includes(analyzer))))
     throw new RenderError('the objects for this question cannot be read.', unread[0])
-  const { text, places } = printObjects([...lists.flatMap(({ objects = [] }) => objects), ...definitionsOf(served)])
+  const { text, places } = printObjectsAsList([
+    ...lists.flatMap(({ objects = [] }) => objects),
+    ...definitionsFromDiscovery(served),
+  ])
   const gaps = gapsOf(lists, context)
   return { text, unread, cluster: { context, namespace: current || undefined, version, lacks, places, gaps } }
 }
@@ -189,5 +198,5 @@ function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] 
 }
 
 /** The names of the contexts that kubectl knows; none without kubectl. */
-export const clusterContexts = async (): Promise<string[]> =>
+export const listKubectlContexts = async (): Promise<string[]> =>
   (await runTool('kubectl', ['config', 'get-contexts', '--output=name']).catch(() => '')).split('\n').filter(Boolean)

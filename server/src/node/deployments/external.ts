@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Release } from '../../helm/types.ts'
-import { systemReason } from '../files/read-file.ts'
+import { describeSystemError } from '../files/read-file.ts'
 import { RenderError, runTool } from './run-tool.ts'
 
 /** Absolute, so that no program takes it for an option, or for a name on a server. */
@@ -10,7 +10,7 @@ function realPath(path: string, cwd: string): string {
   try {
     return realpathSync(resolve(cwd, path))
   } catch (error) {
-    throw new RenderError(`${path} cannot be read: ${systemReason(error)}.`)
+    throw new RenderError(`${path} cannot be read: ${describeSystemError(error)}.`)
   }
 }
 

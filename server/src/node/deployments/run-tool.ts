@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 import { promisify } from 'node:util'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { findProgram, programFolders } from '../files/program.ts'
-import { readStream, systemReason } from '../files/read-file.ts'
+import { describeSystemError, readStream } from '../files/read-file.ts'
 
 const INSTALL = { kubectl: 'https://kubernetes.io/docs/tasks/tools/', helm: 'https://helm.sh/docs/intro/install/' }
 
@@ -53,7 +53,7 @@ export async function runTool(program: Tool, args: readonly string[], signal?: A
   } catch (error) {
     const { killed, stderr = '', stdout } = error as { killed?: boolean; stderr?: string; stdout?: string }
     if (killed) throw new RenderError(`${program} did not finish within ${SECONDS} seconds.`, stderr)
-    throw new RenderError(`${program} failed.`, stderr.replace(LOG, '').trim() || systemReason(error), stdout)
+    throw new RenderError(`${program} failed.`, stderr.replace(LOG, '').trim() || describeSystemError(error), stdout)
   }
 }
 
@@ -70,7 +70,7 @@ export interface Isolation {
  * The same for a program that contacts servers, and starts others such as Git. They form a process group without a terminal, so
  * all can be stopped together. Ctrl-C does not reach that group, so the caller has to abort the signal.
  */
-export async function runIsolated(program: Tool, args: readonly string[], isolation: Isolation): Promise<string> {
+export async function runToolIsolated(program: Tool, args: readonly string[], isolation: Isolation): Promise<string> {
   const { cwd, env, timeoutSeconds, signal } = isolation
   const { file, PATH } = locateTool(program)
   signal?.throwIfAborted()
@@ -101,7 +101,7 @@ export async function runIsolated(program: Tool, args: readonly string[], isolat
     if (isTimedOut) throw new RenderError(`${program} did not finish within ${timeoutSeconds} seconds.`)
     if (error instanceof RenderError) throw error
     stop()
-    throw new RenderError(`${program} failed:`, systemReason(error))
+    throw new RenderError(`${program} failed:`, describeSystemError(error))
   } finally {
     clearTimeout(timer)
     signal?.removeEventListener('abort', stop)

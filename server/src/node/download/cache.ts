@@ -13,7 +13,7 @@ import { isAbsolute, join, resolve, sep } from 'node:path'
 import type { DownloadedFile, FindDownload, RemoteSource } from '../../api/download.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
-import { readFile } from '../files/read-file.ts'
+import { readRegularFile } from '../files/read-file.ts'
 
 export const CHART_FILE = 'Chart.yaml'
 export const RESOURCES_FILE = 'resources.yaml'
@@ -21,7 +21,7 @@ export const RESOURCES_FILE = 'resources.yaml'
 type Environment = Readonly<Record<string, string | undefined>>
 
 /** WHICHRULE_CACHE, otherwise "whichrule" in the system's folder for caches. */
-export const cacheFolder = (env: Environment = process.env): string =>
+export const downloadCacheFolder = (env: Environment = process.env): string =>
   resolve(env.WHICHRULE_CACHE || join(systemCacheFolder(env), 'whichrule'))
 
 function systemCacheFolder({ LOCALAPPDATA, XDG_CACHE_HOME = '', HOME }: Environment): string {
@@ -40,14 +40,14 @@ function homeFolder(): string {
 }
 
 /** Its time of modification changes whenever an entry is added or replaced. It does not exist before the first one. */
-export const entriesFolder = (folder: string): string => resolve(folder, 'downloads')
+export const cacheEntriesFolder = (folder: string): string => resolve(folder, 'downloads')
 
-export function entryPath(folder: string, source: RemoteSource): string {
+export function cacheEntryPath(folder: string, source: RemoteSource): string {
   const words = titleOf(source).match(/[A-Za-z0-9]+(?:\.[A-Za-z0-9]+)*/g) ?? []
   const title = words.join('-').slice(0, 48)
   // A repository must not be able to choose a source with the same hash as the source of another repository.
   const hash = createHash('sha256').update(keyOfSource(source)).digest('hex').slice(0, 20)
-  return join(entriesFolder(folder), `${title || source.type}-${hash}`)
+  return join(cacheEntriesFolder(folder), `${title || source.type}-${hash}`)
 }
 
 /** The user and the parameters of a URL are left out, because they can have a token. */
@@ -62,9 +62,9 @@ export type ToUri = (path: string) => string
 const withSlashes: ToUri = path => path.replaceAll(sep, '/')
 
 /** Each call of the result looks at the disk again. `toUri` gets the absolute path of an entry. */
-export function openCache(folder: string = cacheFolder(), toUri: ToUri = withSlashes): FindDownload {
+export function openDownloadCache(folder: string = downloadCacheFolder(), toUri: ToUri = withSlashes): FindDownload {
   return source => {
-    const entry = entryPath(folder, source)
+    const entry = cacheEntryPath(folder, source)
     const paths = listEntry(entry)
     if (!paths.includes(source.type === 'chart' ? CHART_FILE : RESOURCES_FILE)) return undefined
     return { uri: toUri(entry), files: paths.map(path => fileOf(entry, path)) }
@@ -92,7 +92,7 @@ function fileOf(entry: string, path: string): DownloadedFile {
     path,
     read() {
       try {
-        return readFile(join(entry, path), INPUT_LIMITS.download.bytes)
+        return readRegularFile(join(entry, path), INPUT_LIMITS.download.bytes)
       } catch {
         // The entry was deleted or replaced after it was listed.
         return new Uint8Array()

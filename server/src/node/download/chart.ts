@@ -3,15 +3,15 @@ import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RemoteChart } from '../../api/download.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { type Isolation, RenderError, runIsolated } from '../deployments/run-tool.ts'
-import { readFile, TooLargeError } from '../files/read-file.ts'
+import { type Isolation, RenderError, runToolIsolated } from '../deployments/run-tool.ts'
+import { readRegularFile, TooLargeError } from '../files/read-file.ts'
 import { isDigest } from './source.ts'
 import type { EntryFiles } from './store.ts'
 import { unpackChart } from './unpack.ts'
-import { validateChart } from './validate.ts'
+import { validateRemoteChart } from './validate.ts'
 
-export async function getChart(chart: RemoteChart, isolation: Isolation): Promise<EntryFiles> {
-  validateChart(chart)
+export async function downloadChart(chart: RemoteChart, isolation: Isolation): Promise<EntryFiles> {
+  validateRemoteChart(chart)
   const destination = join(isolation.cwd, 'archive')
   mkdirSync(destination)
   const helm = createHelm(isolation)
@@ -33,7 +33,7 @@ function createHelm(isolation: Isolation): Helm {
     HELM_CONTENT_CACHE: join(cwd, 'cache', 'content'),
     HELM_DEBUG: undefined,
   }
-  return args => runIsolated('helm', args, { ...isolation, env })
+  return args => runToolIsolated('helm', args, { ...isolation, env })
 }
 
 /** Helm only uses the login and the certificates of "helm repo add" if the repository is named as it was there. */
@@ -65,7 +65,11 @@ async function pullFromRegistry(chart: RemoteChart, helm: Helm, pull: readonly s
     await helm([...pull, ...referenceArguments(chart)])
   } catch (error) {
     const details = error instanceof RenderError ? error.details : ''
-    if (details.includes('HTTP response to HTTPS client') && isOnLoopback(repository) && !pull.includes(PLAIN_HTTP))
+    if (
+      details.includes('HTTP response to HTTPS client') &&
+      isLoopbackRegistry(repository) &&
+      !pull.includes(PLAIN_HTTP)
+    )
       return pullFromRegistry(chart, helm, [...pull, PLAIN_HTTP])
     // Helm takes "1.2" for a tag. In Flux, it can also be a range.
     if (details.includes('not found') && /^v?\d+(?:\.\d+)?$/.test(version))
@@ -78,7 +82,7 @@ async function pullFromRegistry(chart: RemoteChart, helm: Helm, pull: readonly s
 
 const PLAIN_HTTP = '--plain-http'
 
-export const isOnLoopback = (repository: string): boolean =>
+export const isLoopbackRegistry = (repository: string): boolean =>
   /^oci:\/\/(?:localhost|127(?:\.(?:25[0-5]|2[0-4]\d|1?\d?\d)){3}|\[::1\])(?::\d+)?(?:\/|$)/.test(repository)
 
 /** Helm expects the "+" of a version, for which a tag has "_". */
@@ -93,7 +97,7 @@ function readArchive(destination: string): Uint8Array {
   const [name] = readdirSync(destination)
   if (name === undefined) throw new Error('Helm wrote no archive.')
   try {
-    return readFile(join(destination, name), INPUT_LIMITS.charts.archiveBytes)
+    return readRegularFile(join(destination, name), INPUT_LIMITS.charts.archiveBytes)
   } catch (error) {
     throw error instanceof TooLargeError ? new Error(`The archive is not read, because ${error.message}.`) : error
   }

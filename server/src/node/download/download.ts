@@ -7,17 +7,17 @@ import type { FindDownload, RemoteSource } from '../../api/download.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { hideCredentials } from '../../base/hide-credentials.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
-import { formatCount, shorten } from '../../base/wording.ts'
+import { formatCount, truncate } from '../../base/wording.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
 import { MissingToolError, RenderError } from '../deployments/run-tool.ts'
-import { uninterrupted } from '../files/uninterrupted.ts'
-import { openCache, type ToUri } from './cache.ts'
-import { getChart } from './chart.ts'
-import { getResources } from './resources.ts'
-import { canMove } from './source.ts'
-import { removeFolder, storeEntry } from './store.ts'
+import { runUninterrupted } from '../files/uninterrupted.ts'
+import { openDownloadCache, type ToUri } from './cache.ts'
+import { downloadChart } from './chart.ts'
+import { downloadResources } from './resources.ts'
+import { isMutableSource } from './source.ts'
+import { removeFolder, storeCacheEntry } from './store.ts'
 
-export { addressOf } from './source.ts'
+export { formatRemoteSource as addressOf } from './source.ts'
 
 export interface DownloadOptions {
   /** The cache. */
@@ -58,16 +58,16 @@ const LIMITS = INPUT_LIMITS.download
 const OVER_LIMIT = `One run downloads at most ${formatCount(LIMITS.sources)} sources, in ${LIMITS.rounds} rounds. To continue, run it again.`
 
 /** Repeats until nothing new appears, because a download can name further sources. Each source is tried once. */
-export async function downloadAll(options: DownloadOptions): Promise<DownloadResult> {
+export async function downloadRemoteSources(options: DownloadOptions): Promise<DownloadResult> {
   const result: DownloadResult = { downloaded: [], failed: [] }
   const triedKeys = new Set<string>()
   for (let round = 0; !options.signal?.aborted; round++) {
-    const untried = await listMissing(options, triedKeys)
+    const untried = await listMissingSources(options, triedKeys)
     if (untried.length === 0) break
     const room = round < LIMITS.rounds ? LIMITS.sources - triedKeys.size : 0
     const batch = untried.slice(0, room)
     for (const source of batch) triedKeys.add(keyOfSource(source))
-    await uninterrupted(interruption => {
+    await runUninterrupted(interruption => {
       const signal = AbortSignal.any([interruption, options.signal ?? interruption])
       return downloadBatch(batch, result, { ...options, signal })
     })
@@ -79,13 +79,13 @@ export async function downloadAll(options: DownloadOptions): Promise<DownloadRes
 }
 
 /** What the next round gets. This contacts nothing. For an update, what can move looks missing until it has been tried. */
-export async function listMissing(
+export async function listMissingSources(
   { folder, toUri, update, findMissing }: DownloadOptions,
   triedKeys: ReadonlySet<string> = new Set(),
 ): Promise<RemoteSource[]> {
-  const findDownload = openCache(folder, toUri)
+  const findDownload = openDownloadCache(folder, toUri)
   const isUntried = (source: RemoteSource) => !triedKeys.has(keyOfSource(source))
-  const isHidden = (source: RemoteSource) => update && canMove(source) && isUntried(source)
+  const isHidden = (source: RemoteSource) => update && isMutableSource(source) && isUntried(source)
   const missing = await findMissing(source => (isHidden(source) ? undefined : findDownload(source)))
   return distinctBy(missing, keyOfSource).filter(isUntried)
 }
@@ -117,8 +117,9 @@ async function downloadSource(source: RemoteSource, options: DownloadOptions): P
   const cwd = mkdtempSync(join(resolve(tmpdir()), 'whichrule-'))
   try {
     const isolation = { cwd, signal, timeoutSeconds }
-    const files = source.type === 'chart' ? await getChart(source, isolation) : await getResources(source, isolation)
-    storeEntry(folder, source, files)
+    const files =
+      source.type === 'chart' ? await downloadChart(source, isolation) : await downloadResources(source, isolation)
+    storeCacheEntry(folder, source, files)
   } finally {
     removeFolder(cwd)
   }
@@ -129,5 +130,5 @@ function describeFailure(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error)
   const details = error instanceof RenderError ? error.details.replace(/^error: /im, '') : ''
   const line = hideCredentials(`${message} ${details}`).replace(/\s+/g, ' ').trim()
-  return shorten(line, DISPLAY_LIMITS.messageLength)
+  return truncate(line, DISPLAY_LIMITS.messageLength)
 }

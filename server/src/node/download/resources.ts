@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { RemoteResources } from '../../api/download.ts'
-import { type Isolation, runIsolated } from '../deployments/run-tool.ts'
+import { type Isolation, runToolIsolated } from '../deployments/run-tool.ts'
 import { RESOURCES_FILE } from './cache.ts'
 import type { EntryFiles } from './store.ts'
 import { toSafeUrl } from './validate.ts'
@@ -23,11 +23,11 @@ const GIT_ENVIRONMENT = {
   GIT_OBJECT_DIRECTORY: undefined,
 }
 
-export async function getResources({ url }: RemoteResources, isolation: Isolation): Promise<EntryFiles> {
+export async function downloadResources({ url }: RemoteResources, isolation: Isolation): Promise<EntryFiles> {
   const kustomization = JSON.stringify({ resources: [toSafeUrl(url)] })
   const folder = join(isolation.cwd, 'kustomization')
   mkdirSync(folder)
   writeFileSync(join(folder, 'kustomization.yaml'), kustomization)
-  const built = await runIsolated('kubectl', ['kustomize', folder], { ...isolation, env: GIT_ENVIRONMENT })
+  const built = await runToolIsolated('kubectl', ['kustomize', folder], { ...isolation, env: GIT_ENVIRONMENT })
   return new Map([[RESOURCES_FILE, built]])
 }

@@ -4,7 +4,7 @@ import type { RemoteSource } from '../../api/download.ts'
 import { hideCredentials } from '../../base/hide-credentials.ts'
 
 /** The source in one line, without passwords and tokens. */
-export function addressOf(source: RemoteSource): string {
+export function formatRemoteSource(source: RemoteSource): string {
   if (source.type === 'resources') return hideCredentials(source.url)
   return `${hideCredentials(source.repository)}/${source.name} ${source.version}`.trimEnd()
 }
@@ -20,7 +20,7 @@ const COMMIT = /[/=][0-9a-f]{40}(?:[/&]|$)/
  * Whether the server may have something newer for it: a range, or resources without a commit.
  * A URL does not tell a branch from a tag.
  */
-export function canMove(source: RemoteSource): boolean {
+export function isMutableSource(source: RemoteSource): boolean {
   if (source.type === 'resources') return !COMMIT.test(source.url)
   return !isExactVersion(source.version) && !isDigest(source.version)
 }

@@ -2,21 +2,21 @@
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { RemoteSource } from '../../api/download.ts'
-import { systemReason } from '../files/read-file.ts'
-import { entriesFolder, entryPath } from './cache.ts'
+import { describeSystemError } from '../files/read-file.ts'
+import { cacheEntriesFolder, cacheEntryPath } from './cache.ts'
 
 /** The content of each file, by its path below the entry. */
 export type EntryFiles = ReadonlyMap<string, Uint8Array | string>
 
 /** This is synchronous, so no handler of a signal runs in the middle of it. */
-export function storeEntry(folder: string, source: RemoteSource, files: EntryFiles): void {
+export function storeCacheEntry(folder: string, source: RemoteSource, files: EntryFiles): void {
   let staging: string | undefined
   try {
     staging = createStagingFolder(folder)
     writeFiles(join(staging, 'new'), files)
-    replaceFolder(entryPath(folder, source), join(staging, 'new'), join(staging, 'old'))
+    replaceFolder(cacheEntryPath(folder, source), join(staging, 'new'), join(staging, 'old'))
   } catch (error) {
-    throw new Error(`It cannot be written to ${folder}: ${systemReason(error)}.`)
+    throw new Error(`It cannot be written to ${folder}: ${describeSystemError(error)}.`)
   } finally {
     if (staging !== undefined) removeFolder(staging)
   }
@@ -33,7 +33,7 @@ export function removeFolder(path: string): void {
 function createStagingFolder(folder: string): string {
   const incomplete = join(folder, 'incomplete')
   // Downloads can come from private servers, so other users cannot read them.
-  for (const path of [entriesFolder(folder), incomplete]) mkdirSync(path, { recursive: true, mode: 0o700 })
+  for (const path of [cacheEntriesFolder(folder), incomplete]) mkdirSync(path, { recursive: true, mode: 0o700 })
   return mkdtempSync(join(incomplete, 'entry-'))
 }
 

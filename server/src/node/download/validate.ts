@@ -24,7 +24,7 @@ const CHART_NAME = /^\w[\w.+-]*(?:\/\w[\w.+-]*)*$/
 
 const VERSION_OR_RANGE = /^(?!-)[\w.+*^~<>=!|, -]*$/
 
-export function validateChart({ repository, name, version }: RemoteChart): void {
+export function validateRemoteChart({ repository, name, version }: RemoteChart): void {
   validateUrl(repository, ['https://', 'http://', 'oci://'])
   if (!CHART_NAME.test(name)) throw new Error('The name of the chart is not valid.')
   const isValidVersion = VERSION_OR_RANGE.test(version) || (repository.startsWith('oci://') && isDigest(version))

@@ -40,8 +40,8 @@ export function createPathCheck(tree: FileTree, { cwd, named }: UserPaths): Chec
   const outermostFirst = named.toSorted((a, b) => a.length - b.length)
 
   function boundaryWithoutGit(origin: string): string {
-    const place = realFolder(outermostFirst.find(path => isWithin(path, origin)) ?? origin)
-    return cwd !== undefined && isWithin(realFolder(cwd), place) ? realFolder(cwd) : place
+    const place = realFolder(outermostFirst.find(path => isPathWithin(path, origin)) ?? origin)
+    return cwd !== undefined && isPathWithin(realFolder(cwd), place) ? realFolder(cwd) : place
   }
 
   return (path, given) => {
@@ -51,7 +51,7 @@ export function createPathCheck(tree: FileTree, { cwd, named }: UserPaths): Chec
     const real = realPathOf(tree, path)
     // In CI, .git/config can contain the token of the job.
     const isOfGit = relative(boundary, real).toLowerCase().split(sep).includes('.git')
-    if (isWithin(boundary, real) && !isOfGit) return undefined
+    if (isPathWithin(boundary, real) && !isOfGit) return undefined
     return new OutsideError(real !== path, workTree !== undefined)
   }
 }
@@ -84,7 +84,7 @@ export function realPathOf(tree: FileTree, path: string): string {
   }
 }
 
-export function isWithin(folder: string, path: string): boolean {
+export function isPathWithin(folder: string, path: string): boolean {
   const way = relative(folder, path)
   return way.split(sep)[0] !== '..' && !isAbsolute(way)
 }

@@ -3,17 +3,17 @@
 import { posix, resolve } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
-import { type Chart, loadChart } from '../../helm/chart.ts'
+import { type Chart, loadHelmChart } from '../../helm/chart.ts'
 import { createRepositoryBudget } from '../../helm/repository-budget.ts'
 import { CHART_FILE, isChartFile } from '../../workspace/charts/find-charts.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile, unreadFile } from '../../workspace/source-file.ts'
 import type { CheckPath } from './boundary.ts'
-import { withSlashes } from './configuration.ts'
+import { withForwardSlashes } from './configuration.ts'
 import { decodeText } from './decode.ts'
-import { systemReason } from './read-file.ts'
+import { describeSystemError } from './read-file.ts'
 import type { FileTree } from './tree.ts'
-import { filesBelow, isFileAt, pathBelow } from './walk.ts'
+import { isFileAt, listFilesBelow, relativePathBelow } from './walk.ts'
 
 /** Paths are relative to one folder, or absolute, with "/". */
 export interface ChartReader {
@@ -49,12 +49,12 @@ export function createChartReader(
   )
   const skip = (uri: string, problem: unknown): SourceFile => {
     onUnread(uri, problem)
-    return unreadFile(uri, systemReason(problem))
+    return unreadFile(uri, describeSystemError(problem))
   }
   const filesIn = memoize((folder: string): SourceFile[] => {
     const top = resolve(cwd, folder)
-    return filesBelow(tree, top, checkPath).map(({ path, problem }) => {
-      const uri = posix.join(folder, withSlashes(pathBelow(top, path)))
+    return listFilesBelow(tree, top, checkPath).map(({ path, problem }) => {
+      const uri = posix.join(folder, withForwardSlashes(relativePathBelow(top, path)))
       return problem === undefined ? fileAt(uri) : skip(uri, problem)
     })
   })
@@ -73,7 +73,7 @@ export function createChartReader(
         .flatMap(neighbor => at(posix.join(neighbor, CHART_FILE)) ?? []),
     )
     const charts = once(() => [...filesIn(folder).filter(({ path }) => isChartFile(path)), ...neighbors()])
-    const chart = loadChart(folder, { at, below: filesIn, charts, budget })
+    const chart = loadHelmChart(folder, { at, below: filesIn, charts, budget })
     // The loader returns the objects that it was given.
     return chart && { chart, files: chart.files as SourceFile[] }
   }
@@ -100,7 +100,7 @@ function lazyFile(uri: string, read: () => Buffer): SourceFile {
   const file = once(() => fileOfText({ uri, text: isArchive ? '' : decodeText(content()).text }))
   return {
     uri,
-    path: pathOf(uri),
+    path: resolvePath(uri),
     text: () => file().text(),
     get bytes() {
       return content()

@@ -2,12 +2,12 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import type { Problem } from '../../api/problem.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { CONFIG_FILE, type Config } from '../../config/config.ts'
-import { compileIgnore } from '../../config/ignore.ts'
+import { compileIgnoreList } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { ruleIds } from '../../rules/index.ts'
 import type { CheckPath, OutsideError } from './boundary.ts'
 import { decodeText } from './decode.ts'
-import { systemReason } from './read-file.ts'
+import { describeSystemError } from './read-file.ts'
 import { DISK, type FileTree } from './tree.ts'
 
 /** The subject of a configuration: a file by its absolute path, or standard input. */
@@ -32,7 +32,7 @@ export interface ConfigFile {
  * Finds the configuration of a file: the one in its folder, or the nearest above it. Each is read once. One that cannot
  * be read is reported, and has no settings.
  */
-export function configurationFinder(
+export function createConfigFinder(
   cwd: string,
   report: (problem: string) => void,
   checkPath: CheckPath,
@@ -40,7 +40,7 @@ export function configurationFinder(
 ): (file: Configured) => ConfigFile | undefined {
   const known = new Map<string, ConfigFile | undefined>()
   const read = (path: string): ConfigFile | undefined => {
-    const uri = withSlashes(relative(cwd, path))
+    const uri = withForwardSlashes(relative(cwd, path))
     const checkOwn = (named: string) => checkPath(resolve(dirname(path), named), dirname(path))
     try {
       if (!tree.typeAt(path)) return undefined
@@ -48,7 +48,7 @@ export function configurationFinder(
       if (outside) throw outside
       return { ...readConfigFile(tree, path, uri), checkPath: checkOwn }
     } catch (error) {
-      report(`${uri} cannot be read: ${systemReason(error)}.`)
+      report(`${uri} cannot be read: ${describeSystemError(error)}.`)
       return { uri, text: '', config: {}, problems: [], isComplete: false, ignores: () => false, checkPath: checkOwn }
     }
   }
@@ -65,7 +65,7 @@ export function configurationFinder(
 function readConfigFile(tree: FileTree, path: string, uri: string): Omit<ConfigFile, 'checkPath'> {
   const { text } = decodeText(tree.read(path, INPUT_LIMITS.smallFileBytes))
   const { config, problems } = readConfig({ uri, text }, ruleIds)
-  const isIgnored = compileIgnore(config.ignore ?? [])
+  const isIgnored = compileIgnoreList(config.ignore ?? [])
   const folder = dirname(path)
   return {
     uri,
@@ -73,8 +73,8 @@ function readConfigFile(tree: FileTree, path: string, uri: string): Omit<ConfigF
     config,
     problems,
     isComplete: problems.every(({ rule }) => rule === 'config/newer-version'),
-    ignores: file => file.path !== undefined && isIgnored(withSlashes(relative(folder, file.path))),
+    ignores: file => file.path !== undefined && isIgnored(withForwardSlashes(relative(folder, file.path))),
   }
 }
 
-export const withSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))
+export const withForwardSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'))

@@ -32,7 +32,7 @@ function requireRegular(stats: Stats): void {
 }
 
 /** Reads a regular file. It may grow meanwhile, and files of /proc have size 0: the limit applies to what is read. */
-export function readFile(path: string, limit: number): Buffer {
+export function readRegularFile(path: string, limit: number): Buffer {
   const { descriptor, size } = openWithSize(path)
   try {
     if (size > limit) throw new TooLargeError(limit)
@@ -64,11 +64,11 @@ export async function readStream(stream: AsyncIterable<Buffer | string>, limit: 
 }
 
 /** Whether Node replaced bytes of a path that are not UTF-8. It cannot open such a path. */
-export const isDamaged = (path: string): boolean => path.includes('\ufffd')
+export const isDamagedPath = (path: string): boolean => path.includes('\ufffd')
 
 /** "permission denied", out of "EACCES: permission denied, open '/x'". */
-export function systemReason(error: unknown): string {
+export function describeSystemError(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error)
-  if (message.startsWith('ENOENT') && isDamaged(message)) return 'its path is not valid UTF-8'
+  if (message.startsWith('ENOENT') && isDamagedPath(message)) return 'its path is not valid UTF-8'
   return /^[A-Z0-9]+: ([^,]*)/.exec(message)?.[1] ?? message
 }

@@ -17,7 +17,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { readFile, systemReason } from './read-file.ts'
+import { describeSystemError, readRegularFile } from './read-file.ts'
 
 /**
  * Gives a file that contains `before` the content `after`, or throws and leaves it as it is. A new file takes its place by
@@ -34,7 +34,7 @@ export function replaceFile(path: string, before: Buffer, after: Buffer): void {
   const temporary = join(dirname(target), `.whichrule-${randomBytes(8).toString('hex')}.tmp`)
   try {
     writeNew(temporary, after, stats)
-    const now = readFile(target, INPUT_LIMITS.namedFileBytes)
+    const now = readRegularFile(target, INPUT_LIMITS.namedFileBytes)
     // Two links in a folder can lead to one file.
     if (now.equals(after)) return
     if (!now.equals(before)) throw new Error('it has changed since it was read')
@@ -77,6 +77,6 @@ function attempt<T>(failure: string, action: () => T): T {
   try {
     return action()
   } catch (error) {
-    throw new Error(`${failure} (${systemReason(error)})`)
+    throw new Error(`${failure} (${describeSystemError(error)})`)
   }
 }

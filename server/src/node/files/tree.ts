@@ -1,7 +1,7 @@
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
-import { readFile, TooLargeError } from './read-file.ts'
+import { readRegularFile, TooLargeError } from './read-file.ts'
 
 export type FileType = 'file' | 'folder' | 'other'
 
@@ -23,7 +23,7 @@ export const DISK: FileTree = {
   typeAt,
   realPath: path => realpathSync(path),
   entries: folder => readdirSync(folder, { withFileTypes: true }),
-  read: readFile,
+  read: readRegularFile,
 }
 
 const NOTHING_THERE: ReadonlySet<string | undefined> = new Set(['ENOENT', 'ENOTDIR', 'ELOOP'])
@@ -42,7 +42,7 @@ function typeAt(path: string): FileType | undefined {
 }
 
 /** For a command that reads the files twice, because the baseline takes the unchanged ones from the disk. */
-export function readingOnce(tree: FileTree): FileTree {
+export function cacheTreeReads(tree: FileTree): FileTree {
   const contents = new Map<string, Buffer>()
   // Ignored files are also read, and no other limit counts them.
   let room: number = INPUT_LIMITS.foundFilesLength

@@ -6,7 +6,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
  * Runs an action that leaves something behind when it is interrupted, such as a temporary file. A signal that ends the
  * process, such as that of Ctrl-C, does so after the action. It also aborts the action's signal, so that a long one can stop early.
  */
-export async function uninterrupted<T>(action: (signal: AbortSignal) => T | Promise<T>): Promise<T> {
+export async function runUninterrupted<T>(action: (signal: AbortSignal) => T | Promise<T>): Promise<T> {
   const interruption = new AbortController()
   const interrupt = (signal: NodeJS.Signals) => interruption.abort(signal)
   for (const signal of SIGNALS) process.on(signal, interrupt)

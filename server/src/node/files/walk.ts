@@ -16,7 +16,7 @@ export interface FoundFile {
  * All files in a folder and its subfolders, sorted by name, except in .git and node_modules. Follows the links that
  * `checkPath` accepts, and enters each folder once.
  */
-export function filesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
+export function listFilesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
   const entered = new Set<string>()
   const skip = (folder: string): FoundFile[] => {
     tree.onSkipped?.(folder)
@@ -29,7 +29,7 @@ export function filesBelow(tree: FileTree, top: string, checkPath: CheckPath): F
       if (entered.has(real)) return skip(folder)
       entered.add(real)
       const entries = tree.entries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
-      return entries.flatMap(entry => at(entry, childOf(folder, entry.name), real))
+      return entries.flatMap(entry => at(entry, joinChildPath(folder, entry.name), real))
     } catch (problem) {
       return [{ path: folder, isFile: false, problem }]
     }
@@ -43,17 +43,18 @@ export function filesBelow(tree: FileTree, top: string, checkPath: CheckPath): F
     const problem = entry.isFile() || entry.isDirectory() ? undefined : checkPath(path)
     if (problem) return [{ path, isFile, problem }]
     if (isFile) return [{ path, isFile }]
-    return below(path, entry.isDirectory() ? childOf(realFolder, entry.name) : undefined)
+    return below(path, entry.isDirectory() ? joinChildPath(realFolder, entry.name) : undefined)
   }
   const problem = checkPath(top)
   return problem ? [{ path: top, isFile: false, problem }] : below(top)
 }
 
 /** `join` without normalizing, which takes longer than listing a folder. */
-export const childOf = (folder: string, name: string): string => (folder.endsWith(sep) ? folder : folder + sep) + name
+export const joinChildPath = (folder: string, name: string): string =>
+  (folder.endsWith(sep) ? folder : folder + sep) + name
 
 /** The path of what `filesBelow` has found, from its top. */
-export const pathBelow = (top: string, path: string): string => path.slice(childOf(top, '').length)
+export const relativePathBelow = (top: string, path: string): string => path.slice(joinChildPath(top, '').length)
 
 /** False also if its type cannot be determined. */
 export function isFileAt(tree: FileTree, path: string): boolean {

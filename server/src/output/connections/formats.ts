@@ -1,13 +1,13 @@
-import { asWritten, deploymentLines } from '../../api/answer-notes.ts'
+import { formatDeploymentLines, withoutDeployments } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
-import { markdownOf } from './markdown.ts'
-import { listNotesOf } from './picture/notes.ts'
-import { type PictureNode, pictureOf } from './picture/picture.ts'
-import { withDeniedJoined } from './short-lists.ts'
-import { svgOf } from './svg/svg.ts'
-import { allowedPortsInWords, reasonInWords } from './words.ts'
+import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
+import { formatReachMarkdown } from './markdown.ts'
+import { reachListNotes } from './picture/notes.ts'
+import { buildReachPicture, type PictureNode } from './picture/picture.ts'
+import { mergeDeniedRows } from './short-lists.ts'
+import { renderReachSvg } from './svg/svg.ts'
+import { allowedPortsInWords, verdictReasonInWords } from './words.ts'
 
 /** Makes a line less prominent in a terminal. */
 type Dim = (line: string) => string
@@ -17,9 +17,9 @@ type NameObject = (uri: string) => string | undefined
 
 const FORMATS = {
   text: reachText,
-  markdown: markdownOf,
+  markdown: formatReachMarkdown,
   mermaid: mermaidOf,
-  svg: (reach: Reach) => svgOf(reach),
+  svg: (reach: Reach) => renderReachSvg(reach),
   json: (reach: Reach) => `${JSON.stringify(reach)}\n`,
 } satisfies Record<string, (reach: Reach, dim: Dim, nameObject?: NameObject) => string>
 
@@ -37,9 +37,9 @@ export const formatReach = (
 
 /** The connections of each workload in the scope in both directions, for a terminal. */
 function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
-  const { groups, listsFor } = reachingOf(reach)
+  const { groups, listsFor } = createConnectionLists(reach)
   const parts = groups.map(group => partOf(listsFor(group), nameObject))
-  const notes = [...listNotesOf({ ...reach, ...asWritten() }), ...deploymentLines(reach).map(dim)]
+  const notes = [...reachListNotes({ ...reach, ...withoutDeployments() }), ...formatDeploymentLines(reach).map(dim)]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 
@@ -47,10 +47,7 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObje
   const width = [...reaches, ...isReachedBy].reduce((most, { ports }) => Math.max(most, ports.length), 0)
   const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
     `    ${SIGN[allowed]} ${ports.padEnd(width)}  ${titlesInWords(titles)}  (${reason})`
-  const section = (title: string, lists: readonly EndpointGroup[]) => [
-    `  ${title}`,
-    ...withDeniedJoined(lists).map(row),
-  ]
+  const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...mergeDeniedRows(lists).map(row)]
   const head = members.map(
     ({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? `${uri}:${range.start.line + 1}`}`,
   )
@@ -67,14 +64,14 @@ function titlesInWords(titles: readonly string[]): string {
 
 /** A Mermaid flowchart of allowed connections, with ports and rules on the arrows. */
 function mermaidOf(reach: Reach): string {
-  const { title, nodes, edges, notes } = pictureOf(reach)
+  const { title, nodes, edges, notes } = buildReachPicture(reach)
   return [
     `%% ${oneLine(title)}`,
     ...notes.map(note => `%% ${oneLine(note)}`),
     'flowchart LR',
     ...nodes.map((node, i) => `  n${i}${nodeText(node)}`),
     ...edges.map(({ from, to, verdict }) => {
-      const label = [allowedPortsInWords(verdict), reasonInWords(reach, verdict)].map(escaped).join('<br/>')
+      const label = [allowedPortsInWords(verdict), verdictReasonInWords(reach, verdict)].map(escaped).join('<br/>')
       return `  n${from} -->|"${label}"| n${to}`
     }),
     '',

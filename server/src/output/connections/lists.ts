@@ -1,6 +1,6 @@
 import type { Reach, ReachVerdict, ReachWorkload } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
-import { allowedPortsInWords, type ReasonPart, reasonParts } from './words.ts'
+import { allowedPortsInWords, type ReasonPart, verdictReasonParts } from './words.ts'
 
 /** Ends with the same result for the same reason. */
 export interface EndpointGroup {
@@ -23,7 +23,10 @@ export interface WorkloadConnections {
 }
 
 /** The connections of each workload in the scope; equivalent workloads share a list. Lists are built on first use. */
-export function reachingOf(reach: Reach): { groups: number[][]; listsFor(group: number[]): WorkloadConnections } {
+export function createConnectionLists(reach: Reach): {
+  groups: number[][]
+  listsFor(group: number[]): WorkloadConnections
+} {
   const spaces = sizesOf(reach)
   const wordsFor = memoize((direction: 'from' | 'to') =>
     memoize((verdict: number) => endpointGroup(reach, verdict, direction)),
@@ -92,7 +95,7 @@ function listed(
 function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): VerdictWords {
   const verdict = reach.verdicts[number]
   if (!verdict) return { allowed: 'none', ports: '', reason: '', parts: [] }
-  const parts = reasonParts(reach, verdict, direction === 'to' ? 'egress' : 'ingress')
+  const parts = verdictReasonParts(reach, verdict, direction === 'to' ? 'egress' : 'ingress')
   const reason = parts.map(({ text }) => text).join('')
   return { allowed: verdict.allowed, ports: allowedPortsInWords(verdict), reason, parts }
 }

@@ -2,22 +2,26 @@ import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { escapeMarkdown } from '../../base/markdown.ts'
 import type { EndpointGroup, WorkloadConnections } from './lists.ts'
-import { actorsOf, type DiagramNode, verdictAmong, verdictBetween } from './picture/actors.ts'
-import { listNotesOf, reachTitle } from './picture/notes.ts'
+import { buildDiagramNodes, type DiagramNode, verdictBetweenNodes, verdictWithinNode } from './picture/actors.ts'
+import { formatReachTitle, reachListNotes } from './picture/notes.ts'
 import { type ShortLists, shortenLists } from './short-lists.ts'
-import { allowedPortsInWords, reasonInWords } from './words.ts'
+import { allowedPortsInWords, verdictReasonInWords } from './words.ts'
 
 const NO_LISTS: ShortLists = { lists: [], notes: [] }
 
 /** A table of allowed connections, or lists if it would be too wide or the scope is one workload. */
-export function markdownOf(reach: Reach): string {
+export function formatReachMarkdown(reach: Reach): string {
   const lines = tableHeadings(reach)
   const isTable = reach.inScope > 1 && lines.length <= DISPLAY_LIMITS.columns
   const { lists, notes: missing } = isTable ? NO_LISTS : shortenLists(reach)
-  const facts = listNotesOf(reach)
+  const facts = reachListNotes(reach)
   const notes = [...missing, ...facts].map(note => `- ${escapeMarkdown(note)}`)
   const body = isTable ? [matrixTable(reach, lines)] : lists.map(listTables)
-  const parts = [`## ${escapeMarkdown(reachTitle(reach))}`, ...body, ...(notes.length > 0 ? [notes.join('\n')] : [])]
+  const parts = [
+    `## ${escapeMarkdown(formatReachTitle(reach))}`,
+    ...body,
+    ...(notes.length > 0 ? [notes.join('\n')] : []),
+  ]
   return `${parts.join('\n\n')}\n`
 }
 
@@ -36,7 +40,7 @@ function matrixTable(reach: Reach, lines: readonly HeadingCell[]): string {
 
 function fieldText(reach: Reach, { title, verdict }: CellLine): string {
   const ports = title === undefined ? allowedPortsInWords(verdict) : `${title}: ${allowedPortsInWords(verdict)}`
-  return `${escapeMarkdown(ports)}<br>*${escapeMarkdown(reasonInWords(reach, verdict))}*`
+  return `${escapeMarkdown(ports)}<br>*${escapeMarkdown(verdictReasonInWords(reach, verdict))}*`
 }
 
 /** "Reaches" and "Is reached by" for one workload, or for several equivalent ones. */
@@ -74,7 +78,7 @@ interface CellLine {
 
 /** Workloads in the scope, then those outside it that policies treat differently from other pods, then all others. */
 function tableHeadings(reach: Reach): HeadingCell[] {
-  const actors = actorsOf(reach)
+  const actors = buildDiagramNodes(reach)
   const rest = actors.at(-1)
   const scopedActors = actors.filter(({ inScope }) => inScope)
   const around = actors.filter(
@@ -94,7 +98,8 @@ function isLike({ matrix }: Reach, scopedActors: readonly DiagramNode[], a: Diag
 /** Empty if there is no verdict for the pair. */
 function fieldsAt(reach: Reach, from: HeadingCell, to: HeadingCell): CellLine[] {
   if (from.actor && to.actor) {
-    const verdict = from === to ? verdictAmong(reach, from.actor) : verdictBetween(reach, from.actor, to.actor)
+    const verdict =
+      from === to ? verdictWithinNode(reach, from.actor) : verdictBetweenNodes(reach, from.actor, to.actor)
     return verdict ? [{ title: undefined, verdict }] : []
   }
   if (from.actor) return addresses(reach, from.actor, 'to')

@@ -1,6 +1,6 @@
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
+import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 
 /** Lists that are short enough to read, and notes about what is left out. */
 export interface ShortLists {
@@ -9,7 +9,7 @@ export interface ShortLists {
 }
 
 export function shortenLists(reach: Reach): ShortLists {
-  const { groups, listsFor } = reachingOf(reach)
+  const { groups, listsFor } = createConnectionLists(reach)
   let missing = 0
   const lists = groups.map(group => {
     const { members, reaches, isReachedBy } = listsFor(group)
@@ -30,7 +30,7 @@ const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>
   }))
 
 /** Long lists keep all allowed rows, and have one for what is denied. */
-export const withDeniedJoined = (rows: readonly EndpointGroup[]): readonly EndpointGroup[] =>
+export const mergeDeniedRows = (rows: readonly EndpointGroup[]): readonly EndpointGroup[] =>
   rows.length <= DISPLAY_LIMITS.rows ? rows : [...rows.filter(hasConnections), ...denied(rows)]
 
 const hasConnections = ({ allowed }: EndpointGroup): boolean => allowed !== 'none'

@@ -1,4 +1,4 @@
-import { portsInWords } from '../../analyzers/port-ranges.ts'
+import { portRangesInWords } from '../../analyzers/port-ranges.ts'
 import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
@@ -15,14 +15,14 @@ export function allowedPortsInWords({
     case 'none':
       return 'no ports'
     case 'depends':
-      return certain ? `at least ${portsInWords(certain)}` : 'depends'
+      return certain ? `at least ${portRangesInWords(certain)}` : 'depends'
     case 'some':
-      return portsInWords(ports)
+      return portRangesInWords(ports)
   }
 }
 
 /** "ingress rule 1 of db/from-shop" */
-export function ruleTitle({ rules, policies }: Reach, number: number): string {
+export function formatReachRuleTitle({ rules, policies }: Reach, number: number): string {
   const rule = rules[number]
   return rule ? `${rule.direction} rule ${rule.index + 1} of ${policies[rule.policy]?.title ?? ''}` : ''
 }
@@ -45,15 +45,19 @@ export interface ReasonPart {
 }
 
 /** The reason for the verdict: "ingress rule 1 of db/from-shop", "no policy", "denied at ingress by db/deny". */
-export const reasonInWords = (reach: Reach, verdict: ReachVerdict): string =>
-  reasonParts(reach, verdict)
+export const verdictReasonInWords = (reach: Reach, verdict: ReachVerdict): string =>
+  verdictReasonParts(reach, verdict)
     .map(({ text }) => text)
     .join('')
 
 /** The reason in parts. If the policies of the `own` side deny the connection, the other side is left out. */
-export function reasonParts(reach: Reach, verdict: ReachVerdict, preferredSide?: 'egress' | 'ingress'): ReasonPart[] {
+export function verdictReasonParts(
+  reach: Reach,
+  verdict: ReachVerdict,
+  preferredSide?: 'egress' | 'ingress',
+): ReasonPart[] {
   const { allowed, ports, egress, ingress } = verdict
-  const open = allowed === 'depends' ? dependsOn(verdict) : []
+  const open = allowed === 'depends' ? listVerdictDependencies(verdict) : []
   if (open.length === 0) return ruleReasonParts(reach, verdict, preferredSide)
   const unread = [egress, ingress].find(side => side.allowed === 'depends' && side.dependsOn)
   if (unread) return [{ text: `${unread.dependsOn}, which is not evaluated` }]
@@ -69,7 +73,7 @@ export function reasonParts(reach: Reach, verdict: ReachVerdict, preferredSide?:
 const hasOtherKinds = memoizeByObject(({ policies }: Reach) => policies.some(({ kind }) => kind))
 
 /** What can change the verdict, except hostNetwork. */
-export const dependsOn = ({ egress, ingress }: ReachVerdict): string[] => [
+export const listVerdictDependencies = ({ egress, ingress }: ReachVerdict): string[] => [
   ...new Set([egress, ingress].flatMap(side => side.dependsOn ?? [])),
 ]
 
@@ -82,7 +86,7 @@ function ruleReasonParts(
   if (allowed === 'depends') return [{ text: 'hostNetwork' }]
   if (allowed === 'none') return denial(reach, verdict, preferredSide)
   if (egress.why === 'loopback' || ingress.why === 'loopback') return [{ text: 'a pod can always reach itself' }]
-  const rules = numbersOfAllowingRules(reach, verdict).map(rule => ({ text: ruleTitle(reach, rule), rule }))
+  const rules = numbersOfAllowingRules(reach, verdict).map(rule => ({ text: formatReachRuleTitle(reach, rule), rule }))
   if (rules.length > 0) return fewParts(rules)
   const denying = namesOf(reach, [
     ...new Set([egress, ingress].flatMap(side => (side.allowed === 'some' ? side.policies : []))),

@@ -18,7 +18,7 @@ export interface DraftBlock extends Omit<Block, 'lines'> {
 }
 
 /** One block for each title at each cause in each deployment. */
-export function draftBlocks<Item extends { entry: DiffEntry; title: string }>(
+export function draftDiffBlocks<Item extends { entry: DiffEntry; title: string }>(
   items: readonly Item[],
   linesOf: (items: readonly Item[]) => DraftLine[],
 ): DraftBlock[] {
@@ -29,7 +29,7 @@ export function draftBlocks<Item extends { entry: DiffEntry; title: string }>(
   })
 }
 
-export const joinBlocks = (blocks: readonly DraftBlock[], lines: DraftLine[]): DraftBlock => ({
+export const joinDiffBlocks = (blocks: readonly DraftBlock[], lines: DraftLine[]): DraftBlock => ({
   titles: distinct(blocks.flatMap(({ titles }) => titles)),
   location: blocks[0]?.location,
   deployments: distinct(blocks.flatMap(({ deployments }) => deployments)),
@@ -37,6 +37,7 @@ export const joinBlocks = (blocks: readonly DraftBlock[], lines: DraftLine[]): D
 })
 
 /** Equal for all objects that are built from the same text. */
-export const placeKey = ({ uri, range, isRemoved }: DiffLocation): string => JSON.stringify([uri, range, isRemoved])
+export const diffLocationKey = ({ uri, range, isRemoved }: DiffLocation): string =>
+  JSON.stringify([uri, range, isRemoved])
 
 export const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)]

@@ -1,22 +1,22 @@
 /** Changed connections in words. Pods that are new or newly isolated get a list of what is allowed. */
-import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
+import { invertPortRanges, portRangesInWords } from '../../analyzers/port-ranges.ts'
 import type { AllowedPeers, ConnectionChange, WorkloadChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd } from '../../base/wording.ts'
-import { type DraftBlock, distinct, draftBlocks } from './blocks.ts'
-import { joinCopies } from './copies.ts'
-import { type DraftLine, lineOf, sortLines } from './lines.ts'
+import { type DraftBlock, distinct, draftDiffBlocks } from './blocks.ts'
+import { joinCopiedBlocks } from './copies.ts'
+import { type DraftLine, draftDiffLine, sortDiffLines } from './lines.ts'
 
 type Side = ConnectionChange['side']
 
 const SIDES: readonly Side[] = ['ingress', 'egress']
 
-export function connectionBlocks(connections: readonly ConnectionChange[]): DraftBlock[] {
+export function draftConnectionBlocks(connections: readonly ConnectionChange[]): DraftBlock[] {
   const titled = connections.flatMap(entry => (entry.isIncidental ? [] : { entry, title: titleOf(entry) }))
-  const blocks = draftBlocks(titled, items => linesOf(items.map(({ entry }) => entry)))
-  return joinCopies(blocks).map(block => ({ ...block, isAboutConnections: true }))
+  const blocks = draftDiffBlocks(titled, items => linesOf(items.map(({ entry }) => entry)))
+  return joinCopiedBlocks(blocks).map(block => ({ ...block, isAboutConnections: true }))
 }
 
 const titleOf = ({ isolation, side, from, to }: ConnectionChange): string =>
@@ -27,7 +27,7 @@ function linesOf(entries: readonly ConnectionChange[]): DraftLine[] {
   const plain = entries.filter(({ isolation, isDeselected, workload }) => !isolation && !isDeselected && !workload)
   return [
     ...entries.flatMap(entry => (entry.workload ? workloadLines(entry, entry.workload) : [])),
-    ...sortLines(plain.flatMap(portLines)),
+    ...sortDiffLines(plain.flatMap(portLines)),
     ...deselectionLines(entries.filter(({ isDeselected }) => isDeselected)),
     ...isolationLines(entries.filter(({ isolation }) => isolation)),
   ]
@@ -36,28 +36,31 @@ function linesOf(entries: readonly ConnectionChange[]): DraftLine[] {
 function portLines(entry: ConnectionChange): DraftLine[] {
   const { from, to, side, before, after, dependsOn } = entry
   const peer = side === 'egress' ? `to ${to.name}` : `from ${from.name}`
-  const closed = otherPorts(before).length > 0 ? `${peer} on ${portsInShort(before)}` : peer
+  const closed = invertPortRanges(before).length > 0 ? `${peer} on ${portsInShort(before)}` : peer
   const lines: DraftLine[] = []
-  if (after.length > 0) lines.push({ ...lineOf('+', `${peer} on ${portsInShort(after)}`, entry), counts: 'opened' })
+  if (after.length > 0)
+    lines.push({ ...draftDiffLine('+', `${peer} on ${portsInShort(after)}`, entry), counts: 'opened' })
   // With a gap, the line starts with "may lose".
   if (before.length > 0)
-    lines.push({ ...lineOf('-', dependsOn ? closed : `no longer ${closed}`, entry), counts: 'closed' })
+    lines.push({ ...draftDiffLine('-', dependsOn ? closed : `no longer ${closed}`, entry), counts: 'closed' })
   return lines
 }
 
 /** "TCP 80", "every port but TCP 5432" */
 function portsInShort(ports: readonly PortRange[]): string {
-  const rest = otherPorts(ports)
-  return rest.length > 0 && rest.length < ports.length ? `every port but ${portsInWords(rest)}` : portsInWords(ports)
+  const rest = invertPortRanges(ports)
+  return rest.length > 0 && rest.length < ports.length
+    ? `every port but ${portRangesInWords(rest)}`
+    : portRangesInWords(ports)
 }
 
 function workloadLines(entry: ConnectionChange, workload: WorkloadChange): DraftLine[] {
   const { change, isAllowedByRule, isolatedSides, isReachedBy, reaches } = workload
-  if (change === 'removed') return [{ ...lineOf('-', 'the workload', entry), counts: 'removed' }]
+  if (change === 'removed') return [{ ...draftDiffLine('-', 'the workload', entry), counts: 'removed' }]
   if (!isAllowedByRule && isolatedSides.length === 0)
-    return [{ ...lineOf('~', 'new workload, which no policy isolates', entry), counts: 'added' }]
+    return [{ ...draftDiffLine('~', 'new workload, which no policy isolates', entry), counts: 'added' }]
   return [
-    { ...lineOf(isAllowedByRule ? '+' : '~', 'new workload, with these connections:', entry), counts: 'added' },
+    { ...draftDiffLine(isAllowedByRule ? '+' : '~', 'new workload, with these connections:', entry), counts: 'added' },
     ...allowedLines('ingress', isReachedBy),
     ...allowedLines('egress', reaches),
   ]
@@ -89,7 +92,7 @@ function isolationLines(entries: readonly ConnectionChange[]): DraftLine[] {
   return [
     { ...heading, counts: 'isolated' },
     ...sides.flatMap(side => allowedLines(side, allowedOn(side))),
-    ...(allowingGaps.length > 0 ? [lineOf('?', 'more may be allowed', { dependsOn: allowingGaps })] : []),
+    ...(allowingGaps.length > 0 ? [draftDiffLine('?', 'more may be allowed', { dependsOn: allowingGaps })] : []),
   ]
 }
 
@@ -100,7 +103,7 @@ function allowedLines(side: Side, peers: readonly AllowedPeers[]): DraftLine[] {
   return [...groupBy(peers, ({ ports, dependsOn }) => JSON.stringify([ports, dependsOn])).values()].flatMap(alike => {
     const [first] = alike as [AllowedPeers]
     return packNames(distinct(alike.map(({ name }) => name))).map(names =>
-      lineOf('=', `${label}: ${listAnd(names)} on ${portsInShort(first.ports)}`, first),
+      draftDiffLine('=', `${label}: ${listAnd(names)} on ${portsInShort(first.ports)}`, first),
     )
   })
 }

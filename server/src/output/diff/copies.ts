@@ -1,6 +1,6 @@
 /** Joins the blocks for the copies of one object, which overlays, components and releases give other names. */
 import { groupBy } from '../../base/group-by.ts'
-import { type DraftBlock, distinct, joinBlocks, placeKey } from './blocks.ts'
+import { type DraftBlock, diffLocationKey, distinct, joinDiffBlocks } from './blocks.ts'
 import type { DraftLine } from './lines.ts'
 
 /** A word of a block, as it is and with placeholders for what is special about its copy. */
@@ -16,10 +16,10 @@ interface Copy {
 }
 
 /** Blocks are only joined if nothing is lost: their lines are equal, except for the namespace and name of each copy. */
-export function joinCopies(blocks: readonly DraftBlock[]): DraftBlock[] {
+export function joinCopiedBlocks(blocks: readonly DraftBlock[]): DraftBlock[] {
   const keyOf = ({ location, lines }: DraftBlock) =>
     JSON.stringify([
-      location && placeKey(location),
+      location && diffLocationKey(location),
       lines.map(({ sign, danger, text, counts }) => [sign, danger, counts, text.split(' ').length]),
     ])
   return [...groupBy(blocks, keyOf).values()].flatMap(similar => groupAlike(copiesOf(similar)).map(joinAlike))
@@ -80,7 +80,7 @@ function joinAlike(copies: readonly Copy[]): DraftBlock {
     const dependsOn = distinct(copies.flatMap(({ block }) => block.lines[i]?.dependsOn ?? []))
     return { ...line, text: shown?.join(' ') ?? line.text, ...(dependsOn.length > 0 && { dependsOn }) }
   })
-  return joinBlocks(
+  return joinDiffBlocks(
     copies.map(({ block }) => block),
     lines,
   )

@@ -4,7 +4,7 @@ import type { Block, DraftBlock } from './blocks.ts'
 import type { DraftLine } from './lines.ts'
 
 /** `blocks` are in the order in which they are shown. */
-export function stateGaps(blocks: readonly DraftBlock[]): Block[] {
+export function addGapNotesToBlocks(blocks: readonly DraftBlock[]): Block[] {
   const referTo = createReferences(blocks.filter(({ isAboutConnections }) => isAboutConnections))
   return blocks.map(({ isAboutConnections, lines, ...block }) => ({
     ...block,

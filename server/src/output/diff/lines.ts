@@ -1,7 +1,7 @@
 /** The entries of a diff in words. */
-import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
+import { formatSubjectName, permissionsInWords } from '../../analyzers/granted-rule.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
-import { changeInWords } from '../../analyzers/recordings.ts'
+import { auditChangeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import { listAnd } from '../../base/wording.ts'
 
@@ -32,13 +32,13 @@ export interface Described {
 }
 
 /** All entries but connections, of which several can be one line. */
-export const describeEntries = ({ permissions, audit, drivers }: Diff): Described[] => [
+export const describeDiffEntries = ({ permissions, audit, drivers }: Diff): Described[] => [
   ...permissions.map(describePermission),
   ...audit.map(describeAudit),
   ...drivers.map(describeDriver),
 ]
 
-export function lineOf(
+export function draftDiffLine(
   sign: Sign,
   text: string,
   { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>,
@@ -51,15 +51,16 @@ export function lineOf(
 const MAYBE: Readonly<Partial<Record<Sign, string>>> = { '+': 'may gain: ', '-': 'may lose: ' }
 
 /** Dangerous lines come first, then those that open something. */
-export const rankOf = ({ sign, danger }: DraftLine): number => (danger ? -1 : '+?~-='.indexOf(sign))
+export const rankDiffLine = ({ sign, danger }: DraftLine): number => (danger ? -1 : '+?~-='.indexOf(sign))
 
-export const sortLines = (lines: readonly DraftLine[]): DraftLine[] => lines.toSorted((a, b) => rankOf(a) - rankOf(b))
+export const sortDiffLines = (lines: readonly DraftLine[]): DraftLine[] =>
+  lines.toSorted((a, b) => rankDiffLine(a) - rankDiffLine(b))
 
 function describePermission(entry: PermissionChange): Described {
   const { change, rule, buckets, keptFor } = entry
   const kept = keptFor ? `, except those named ${listAnd(keptFor.map(quoteIfNeeded))}` : ''
   const text = `${permissionsInWords(rule)}${kept}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
-  return { entry, title: permissionTitle(entry), lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
+  return { entry, title: permissionTitle(entry), lines: [draftDiffLine(change === 'gained' ? '+' : '-', text, entry)] }
 }
 
 function permissionTitle({ subject, accounts, namespace }: PermissionChange): string {
@@ -67,7 +68,7 @@ function permissionTitle({ subject, accounts, namespace }: PermissionChange): st
   const account = accounts
     ? ` as ServiceAccount ${quoteIfNeeded(accounts.after)} instead of ${quoteIfNeeded(accounts.before)}`
     : ''
-  return `${subject.kind} ${subjectName(subject)}${account}, in ${namespace || 'all namespaces'}`
+  return `${subject.kind} ${formatSubjectName(subject)}${account}, in ${namespace || 'all namespaces'}`
 }
 
 const bucketsInWords = (buckets: readonly string[]): string =>
@@ -77,11 +78,11 @@ const bucketsInWords = (buckets: readonly string[]): string =>
 
 function describeAudit(entry: AuditChange): Described {
   const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
-  return { entry, title: 'Audit log', lines: [lineOf(sign, changeInWords(entry), entry)] }
+  return { entry, title: 'Audit log', lines: [draftDiffLine(sign, auditChangeInWords(entry), entry)] }
 }
 
 function describeDriver(entry: DriverChange): Described {
   const { driver, field, effect, mustRecreate } = entry
   const text = `${field && `${field}: `}${effect}${mustRecreate ? ' The CSIDriver has to be deleted and created again.' : ''}`
-  return { entry, title: `CSIDriver ${driver}`, lines: [lineOf('~', text, entry)] }
+  return { entry, title: `CSIDriver ${driver}`, lines: [draftDiffLine('~', text, entry)] }
 }

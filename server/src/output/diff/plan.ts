@@ -1,30 +1,30 @@
 /** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
-import { countPermissions, subjectName } from '../../analyzers/granted-rule.ts'
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import { countPermissions, formatSubjectName } from '../../analyzers/granted-rule.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, NotCompared, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { counted } from '../../base/wording.ts'
-import { type Block, type DraftBlock, distinct, draftBlocks, joinBlocks, placeKey } from './blocks.ts'
-import { connectionBlocks } from './connections.ts'
-import { stateGaps } from './gaps.ts'
-import { type DraftLine, describeEntries, rankOf, sortLines } from './lines.ts'
+import { countInWords } from '../../base/wording.ts'
+import { type Block, type DraftBlock, diffLocationKey, distinct, draftDiffBlocks, joinDiffBlocks } from './blocks.ts'
+import { draftConnectionBlocks } from './connections.ts'
+import { addGapNotesToBlocks } from './gaps.ts'
+import { type DraftLine, describeDiffEntries, rankDiffLine, sortDiffLines } from './lines.ts'
 
 export type { Block }
 
 /** Blocks with a dangerous line come first, then those that open something. Those that are not compared are last. */
-export function blocksOf(diff: Diff): Block[] {
-  const changes = [...entryBlocks(diff), ...connectionBlocks(diff.connections)]
-  const sorted = changes.sort((a, b) => Math.min(...a.lines.map(rankOf)) - Math.min(...b.lines.map(rankOf)))
+export function buildDiffBlocks(diff: Diff): Block[] {
+  const changes = [...entryBlocks(diff), ...draftConnectionBlocks(diff.connections)]
+  const sorted = changes.sort((a, b) => Math.min(...a.lines.map(rankDiffLine)) - Math.min(...b.lines.map(rankDiffLine)))
   // Blocks with the same titles are shown together, and a gap has to be stated where a reader first meets it.
   const shown = [...groupBy(sorted, ({ titles }) => titles.join('\n')).values()].flat()
-  return stateGaps([...shown, ...notComparedBlocks(diff.notCompared)])
+  return addGapNotesToBlocks([...shown, ...notComparedBlocks(diff.notCompared)])
 }
 
 function entryBlocks(diff: Diff): DraftBlock[] {
-  const blocks = draftBlocks(describeEntries(diff), alike => sortLines(alike.flatMap(({ lines }) => lines)))
+  const blocks = draftDiffBlocks(describeDiffEntries(diff), alike => sortDiffLines(alike.flatMap(({ lines }) => lines)))
   const keyOf = ({ location, lines }: DraftBlock) =>
     JSON.stringify([location?.uri, causeOf(location), lines.map(line => ({ ...line, dependsOn: line.dependsOn?.[0] }))])
-  return Array.from(groupBy(blocks, keyOf).values(), alike => joinBlocks(alike, alike[0]?.lines ?? []))
+  return Array.from(groupBy(blocks, keyOf).values(), alike => joinDiffBlocks(alike, alike[0]?.lines ?? []))
 }
 
 /** New subjects of one binding are one cause. Otherwise it is the line, because overlays can rename the object. */
@@ -33,7 +33,7 @@ const causeOf = (location: DiffLocation | undefined) =>
 
 /** One block for each changed line, and for each reason without a line. */
 function notComparedBlocks(items: readonly NotCompared[]): DraftBlock[] {
-  const byPlace = groupBy(items, ({ location, reason }) => (location ? placeKey(location) : reason))
+  const byPlace = groupBy(items, ({ location, reason }) => (location ? diffLocationKey(location) : reason))
   return Array.from(byPlace.values(), alike => ({
     titles: ['Changed, but not compared'],
     location: alike[0]?.location,
@@ -43,7 +43,7 @@ function notComparedBlocks(items: readonly NotCompared[]): DraftBlock[] {
 }
 
 /** What follows the blocks. `baseline` is as in the option. */
-export function notesOf({ notes, assumptions, notCompared }: Diff, baseline = 'git:HEAD'): string[] {
+export function listDiffNotes({ notes, assumptions, notCompared }: Diff, baseline = 'git:HEAD'): string[] {
   const canDownload = notCompared.some(({ needsDownload }) => needsDownload)
   return [
     // It comes first, because "them" is the last block.
@@ -53,7 +53,7 @@ export function notesOf({ notes, assumptions, notCompared }: Diff, baseline = 'g
   ]
 }
 
-export const entriesOf = ({ permissions, connections, audit, drivers }: Diff): DiffEntry[] => [
+export const listDiffEntries = ({ permissions, connections, audit, drivers }: Diff): DiffEntry[] => [
   ...permissions,
   ...connections,
   ...audit,
@@ -74,21 +74,21 @@ export const filterDiff = (diff: Diff, passes: (entry: DiffEntry) => boolean): D
  * "+2 permissions for shop/web, 1 dangerous". A permission is one verb on one resource, and a connection is one line. Equal
  * changes of several deployments count once.
  */
-export function totalsOf(given: Diff): string {
+export function formatDiffTotals(given: Diff): string {
   const seen = new Set<string>()
   const diff = filterDiff(given, ({ deployment, location, relatedLocations, ...rest }) => {
     const key = JSON.stringify([rest, location.uri])
     return !seen.has(key) && seen.add(key).size > 0
   })
   const { permissions, audit, drivers } = diff
-  const connections = connectionBlocks(given.connections).flatMap(({ lines }) => lines)
+  const connections = draftConnectionBlocks(given.connections).flatMap(({ lines }) => lines)
   const sum = (changes: readonly PermissionChange[]) =>
     changes.reduce((total, { rule }) => total + (countPermissions(rule) || 1), 0)
   const [gained, lost] = (['gained', 'lost'] as const).map(change =>
     sum(permissions.filter(permission => permission.change === change)),
   )
-  const subjects = distinct(permissions.map(({ subject }) => subjectName(subject)))
-  const whose = subjects.length > 2 ? counted(subjects.length, 'subject') : formatShortList(subjects, identity)
+  const subjects = distinct(permissions.map(({ subject }) => formatSubjectName(subject)))
+  const whose = subjects.length > 2 ? countInWords(subjects.length, 'subject') : formatShortList(subjects, unquoted)
   const count = <T>(items: readonly T[], passes: (item: T) => unknown) => items.filter(passes).length
   const linesThatCount = (total: DraftLine['counts']) => count(connections, ({ counts }) => counts === total)
   const [isolated, deselected] = [linesThatCount('isolated'), linesThatCount('deselected')]
@@ -101,12 +101,12 @@ export function totalsOf(given: Diff): string {
     signed('workload', linesThatCount('added'), linesThatCount('removed')),
     isolated > 0 && `${isolated} newly isolated`,
     deselected > 0 && `${deselected} no longer isolated`,
-    audit.length > 0 && `${counted(audit.length, 'change')} of the audit log`,
-    drivers.length > 0 && `${counted(drivers.length, 'change')} of mounts`,
+    audit.length > 0 && `${countInWords(audit.length, 'change')} of the audit log`,
+    drivers.length > 0 && `${countInWords(drivers.length, 'change')} of mounts`,
     dangerous > 0 && `${dangerous} dangerous`,
     [...permissions, ...connections, ...audit, ...drivers].some(({ dependsOn }) => dependsOn) && 'partly uncertain',
     given.notCompared.length > 0 &&
-      `${counted(distinct(given.notCompared.map(skippedChange => skippedChange.reason)).length, 'change')} not compared`,
+      `${countInWords(distinct(given.notCompared.map(skippedChange => skippedChange.reason)).length, 'change')} not compared`,
   ]
   return parts.filter(Boolean).join(', ') || 'No change'
 }

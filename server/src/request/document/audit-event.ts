@@ -1,53 +1,55 @@
 import type { ApiRequest } from '../../api/request.ts'
-import { requestInfo } from '../../kubernetes/request-info.ts'
+import { parseRequestInfo } from '../../kubernetes/request-info.ts'
 import { parseRequestUrl } from '../../kubernetes/url.ts'
 import { NO_USER, type User } from '../user.ts'
 import {
-  fieldsIn,
-  isFields,
+  isRequestMapping,
   type JsonObject,
-  labelsOfObject,
+  labelsOfJsonObject,
   type Misread,
   misreadKey,
-  textIn,
-  textMapIn,
-  textsIn,
+  readObjectField,
+  readTextField,
+  readTextListField,
+  readTextMapField,
 } from './value.ts'
 
 /** The request that an audit.k8s.io Event records. */
-export function auditedRequest(event: JsonObject): ApiRequest | Misread {
-  const verb = textIn(event, 'verb')
-  const uri = textIn(event, 'requestURI')
+export function readAuditEventRequest(event: JsonObject): ApiRequest | Misread {
+  const verb = readTextField(event, 'verb')
+  const uri = readTextField(event, 'requestURI')
   if (verb === '' && uri === '') return misreadKey(['verb'], 'The event has neither a verb nor a requestURI.')
-  const user = userOf(fieldsIn(event, 'user'))
+  const user = userOf(readObjectField(event, 'user'))
   const url = parseRequestUrl(uri)
   const path = 'error' in url ? uri : url.path
   const labels = labelsSent(event, verb)
-  const target = isFields(event.objectRef) ? readEventObject(event.objectRef, verb, uri) : { isResourceRequest: false }
-  const acting = fieldsIn(event, 'impersonatedUser')
-  const name = textIn(acting, 'username')
-  const actingAs = name === '' ? {} : { actingAs: { name, groups: textsIn(acting, 'groups') } }
-  const wasDenied = textIn(fieldsIn(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
+  const target = isRequestMapping(event.objectRef)
+    ? readEventObject(event.objectRef, verb, uri)
+    : { isResourceRequest: false }
+  const acting = readObjectField(event, 'impersonatedUser')
+  const name = readTextField(acting, 'username')
+  const actingAs = name === '' ? {} : { actingAs: { name, groups: readTextListField(acting, 'groups') } }
+  const wasDenied = readTextField(readObjectField(event, 'annotations'), 'authorization.k8s.io/decision') === 'forbid'
   const outcome = { ...(wasDenied && { wasDenied }), ...(!wasDenied && hasPassed(event) && { wasAllowed: true }) }
   return { ...user, ...actingAs, verb, path, ...target, ...(labels && { labels }), ...outcome }
 }
 
 /** An event of the stage RequestReceived has no status yet. */
 function hasPassed(event: JsonObject): boolean {
-  const { code } = fieldsIn(event, 'responseStatus')
+  const { code } = readObjectField(event, 'responseStatus')
   return typeof code === 'number' && code !== 401 && code !== 403
 }
 
 /** A patch contains only the labels that it changes, a create or update all of them. */
 const labelsSent = ({ requestObject }: JsonObject, verb: string): Record<string, string> | undefined =>
   verb === 'create' || verb === 'update'
-    ? labelsOfObject(requestObject)
-    : textMapIn(fieldsIn(requestObject, 'metadata'), 'labels')
+    ? labelsOfJsonObject(requestObject)
+    : readTextMapField(readObjectField(requestObject, 'metadata'), 'labels')
 
 /** A failed authentication is recorded with an empty user. */
 function userOf(user: JsonObject): User {
-  const name = textIn(user, 'username')
-  const groups = textsIn(user, 'groups')
+  const name = readTextField(user, 'username')
+  const groups = readTextListField(user, 'groups')
   return name === '' && groups.length === 0 ? NO_USER : { user: name, groups }
 }
 
@@ -62,19 +64,21 @@ type EventObject = Pick<
  */
 function readEventObject(ref: JsonObject, verb: string, uri: string): EventObject {
   const written = {
-    apiGroup: textIn(ref, 'apiGroup'),
-    apiVersion: textIn(ref, 'apiVersion'),
-    resource: textIn(ref, 'resource'),
-    subresource: textIn(ref, 'subresource'),
+    apiGroup: readTextField(ref, 'apiGroup'),
+    apiVersion: readTextField(ref, 'apiVersion'),
+    resource: readTextField(ref, 'resource'),
+    subresource: readTextField(ref, 'subresource'),
   }
-  const info = requestInfo(METHODS.get(verb) ?? 'GET', uri)
+  const info = parseRequestInfo(METHODS.get(verb) ?? 'GET', uri)
   const agrees =
     !('error' in info) &&
     info.verb === verb &&
     info.resource === written.resource &&
     info.subresource === written.subresource &&
     info.apiGroup === written.apiGroup
-  const { namespace, name } = agrees ? info : { namespace: textIn(ref, 'namespace'), name: textIn(ref, 'name') }
+  const { namespace, name } = agrees
+    ? info
+    : { namespace: readTextField(ref, 'namespace'), name: readTextField(ref, 'name') }
   return { isResourceRequest: true, ...written, namespace, name }
 }
 

@@ -1,12 +1,12 @@
 import type { ApiRequest, Connection, Mount, Request } from '../../api/request.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
-import { isBody } from '../body.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { isRequestBody } from '../body.ts'
 import { CONNECTION_FIELDS } from '../connection.ts'
 import { MOUNT_FIELDS } from '../mount.ts'
 import { defaultUser } from '../user.ts'
 import {
   type FieldType,
-  isFields,
+  isRequestMapping,
   isText,
   isTextMap,
   type JsonObject,
@@ -19,7 +19,7 @@ const isTextList = (value: unknown): boolean => Array.isArray(value) && value.ev
 const isUser = (value: unknown): boolean =>
   isText(value) ||
   value === null ||
-  (isFields(value) && isText(value.name) && (value.groups === undefined || isTextList(value.groups)))
+  (isRequestMapping(value) && isText(value.name) && (value.groups === undefined || isTextList(value.groups)))
 
 const TEXT: FieldType = { what: 'a string', holds: isText }
 const TEXT_MAP: FieldType = { what: 'a mapping of strings', holds: isTextMap }
@@ -27,7 +27,7 @@ const TEXT_MAP: FieldType = { what: 'a mapping of strings', holds: isTextMap }
 const API_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ['user', { what: 'a name, {name, groups}, or null', holds: isUser }],
   ['groups', { what: 'a list of strings', holds: isTextList }],
-  ['actingAs', { what: '{name, groups}', holds: (value: unknown) => isFields(value) && isUser(value) }],
+  ['actingAs', { what: '{name, groups}', holds: (value: unknown) => isRequestMapping(value) && isUser(value) }],
   ['isResourceRequest', { what: 'true or false', holds: (value: unknown) => typeof value === 'boolean' }],
   ...['verb', 'apiGroup', 'apiVersion', 'resource', 'subresource', 'namespace', 'name', 'path', 'kind'].map(
     (name): [string, FieldType] => [name, TEXT],
@@ -35,7 +35,7 @@ const API_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ['isNameAuthorized', { what: 'true or false', holds: (value: unknown) => typeof value === 'boolean' }],
   ['labels', TEXT_MAP],
   ['oldLabels', TEXT_MAP],
-  ['body', { what: '{name, rules} or {name, roleRef}', holds: isBody }],
+  ['body', { what: '{name, rules} or {name, roleRef}', holds: isRequestBody }],
 ])
 
 /** A request given by its fields. They are not changed, but a missing user is the default one. */
@@ -74,7 +74,7 @@ function oddField(fields: JsonObject, types: ReadonlyMap<string, FieldType>, nee
 }
 
 function unknownField(name: string, types: ReadonlyMap<string, FieldType>): string {
-  const suggestion = nearest(name, types.keys())
+  const suggestion = findNearestWord(name, types.keys())
   const rest = suggestion === undefined ? `Fields: ${[...types.keys()].join(', ')}.` : `Did you mean "${suggestion}"?`
   return `A request has no field "${name}". ${rest}`
 }

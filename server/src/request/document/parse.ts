@@ -1,26 +1,26 @@
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import { cutDocuments } from '../../yaml/cut.ts'
-import { spanOf } from '../../yaml/locate.ts'
+import { spanOfPlace } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
 import { requestOfFields } from './fields.ts'
-import { requestOfEvent } from './forbidden-event.ts'
-import { admittedRequest, reviewedRequest } from './reviews.ts'
-import { isFields, type JsonObject, type Misread, misreadKey, misreadValue, textIn } from './value.ts'
+import { requestToAnswerForEvent } from './forbidden-event.ts'
+import { readAccessReviewRequest, readAdmissionReviewRequest } from './reviews.ts'
+import { isRequestMapping, type JsonObject, type Misread, misreadKey, misreadValue, readTextField } from './value.ts'
 
 type DocumentReader = (document: JsonObject) => Request | Misread
 
 const READERS: ReadonlyMap<string, DocumentReader> = new Map<string, DocumentReader>([
-  ['authorization.k8s.io SubjectAccessReview', reviewedRequest],
-  ['authorization.k8s.io LocalSubjectAccessReview', reviewedRequest],
-  ['authorization.k8s.io SelfSubjectAccessReview', reviewedRequest],
-  ['audit.k8s.io Event', requestOfEvent],
-  ['admission.k8s.io AdmissionReview', admittedRequest],
+  ['authorization.k8s.io SubjectAccessReview', readAccessReviewRequest],
+  ['authorization.k8s.io LocalSubjectAccessReview', readAccessReviewRequest],
+  ['authorization.k8s.io SelfSubjectAccessReview', readAccessReviewRequest],
+  ['audit.k8s.io Event', requestToAnswerForEvent],
+  ['admission.k8s.io AdmissionReview', readAdmissionReviewRequest],
 ])
 
 /** YAML or JSON instead of a line of words: "{", several lines, or a key at the start. */
-export const isDocument = (text: string): boolean => /^\s*(?:\{|---|[\w'"-]+:(?:\s|$)|#)/.test(text)
+export const isRequestDocument = (text: string): boolean => /^\s*(?:\{|---|[\w'"-]+:(?:\s|$)|#)/.test(text)
 
 /** Reads reviews, audit events, lists of them and plain fields; each document of a stream is a request. */
 export function parseRequestDocuments(text: string): ParsedRequest {
@@ -39,21 +39,22 @@ function readDocument(text: string, offset: number): { requests: Request[] } | R
   const [broken] = problems
   if (broken) return requestProblem(offset + broken.start, `Invalid YAML or JSON: ${broken.message}.`)
   if (root === undefined) return { requests: [] }
-  const read = readValue(toValue(root))
+  const read = readValue(nodeToValue(root))
   if (!('misread' in read)) return read
   const { at, message } = read.misread
-  return requestProblem(offset + spanOf(root, at).start, message)
+  return requestProblem(offset + spanOfPlace(root, at).start, message)
 }
 
 function readValue(value: unknown): { requests: Request[] } | Misread {
-  if (!isFields(value)) return misreadKey([], `A request must be a mapping, or a line such as ${EXAMPLES.verb}.`)
+  if (!isRequestMapping(value))
+    return misreadKey([], `A request must be a mapping, or a line such as ${EXAMPLES.verb}.`)
   if (!isList(value)) {
     const request = readOne(value)
     return 'misread' in request ? request : { requests: [request] }
   }
   const requests: Request[] = []
   for (const [i, item] of (value.items as unknown[]).entries()) {
-    const request = isFields(item)
+    const request = isRequestMapping(item)
       ? readOne({ ...defaultsOfItems(value), ...item })
       : misreadValue(['items', i], 'This item is not a mapping.')
     if ('misread' in request) {
@@ -65,17 +66,18 @@ function readValue(value: unknown): { requests: Request[] } | Misread {
   return { requests }
 }
 
-const isList = (value: JsonObject): boolean => textIn(value, 'kind').endsWith('List') && Array.isArray(value.items)
+const isList = (value: JsonObject): boolean =>
+  readTextField(value, 'kind').endsWith('List') && Array.isArray(value.items)
 
 /** Items of an EventList can omit apiVersion and kind. */
 const defaultsOfItems = (list: JsonObject): JsonObject =>
-  textIn(list, 'kind') === 'EventList' ? { apiVersion: list.apiVersion, kind: 'Event' } : {}
+  readTextField(list, 'kind') === 'EventList' ? { apiVersion: list.apiVersion, kind: 'Event' } : {}
 
 const asPasted = (read: Request | Misread): Request | Misread => ('verb' in read ? { ...read, isPasted: true } : read)
 
 function readOne(value: JsonObject): Request | Misread {
-  const kind = textIn(value, 'kind')
-  const apiVersion = textIn(value, 'apiVersion')
+  const kind = readTextField(value, 'kind')
+  const apiVersion = readTextField(value, 'apiVersion')
   const reader = READERS.get(`${apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))} ${kind}`)
   if (reader) return asPasted(reader(value))
   if (kind === '' || apiVersion === '' || 'verb' in value) return requestOfFields(value)

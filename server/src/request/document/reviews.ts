@@ -1,47 +1,48 @@
 import type { ApiRequest } from '../../api/request.ts'
-import { asReviewed } from '../normalize.ts'
+import { toAccessReviewRequest } from '../normalize.ts'
 import { defaultUser, type User } from '../user.ts'
 import {
-  fieldsIn,
-  isFields,
+  isRequestMapping,
   type JsonObject,
-  labelsOfObject,
+  labelsOfJsonObject,
   type Misread,
   misreadKey,
   misreadValue,
-  textIn,
-  textsIn,
+  readObjectField,
+  readTextField,
+  readTextListField,
 } from './value.ts'
 
 /**
  * The request that a (Local)SubjectAccessReview of authorization.k8s.io asks about; for a SelfSubjectAccessReview, the
  * default user's.
  */
-export function reviewedRequest(review: JsonObject): ApiRequest | Misread {
-  const spec = fieldsIn(review, 'spec')
+export function readAccessReviewRequest(review: JsonObject): ApiRequest | Misread {
+  const spec = readObjectField(review, 'spec')
   const user: User =
-    textIn(review, 'kind') === 'SelfSubjectAccessReview'
+    readTextField(review, 'kind') === 'SelfSubjectAccessReview'
       ? defaultUser()
-      : { user: textIn(spec, 'user'), groups: textsIn(spec, 'groups') }
-  if (isFields(spec.resourceAttributes)) return asReviewed(attributesOf(user, spec.resourceAttributes))
-  if (!isFields(spec.nonResourceAttributes)) {
+      : { user: readTextField(spec, 'user'), groups: readTextListField(spec, 'groups') }
+  if (isRequestMapping(spec.resourceAttributes))
+    return toAccessReviewRequest(attributesOf(user, spec.resourceAttributes))
+  if (!isRequestMapping(spec.nonResourceAttributes)) {
     return misreadKey(['spec'], 'The review has no request: set spec.resourceAttributes or spec.nonResourceAttributes.')
   }
   const { nonResourceAttributes: url } = spec
-  return { ...user, isResourceRequest: false, verb: textIn(url, 'verb'), path: textIn(url, 'path') }
+  return { ...user, isResourceRequest: false, verb: readTextField(url, 'verb'), path: readTextField(url, 'path') }
 }
 
 function attributesOf(user: User, attributes: JsonObject): ApiRequest {
   return {
     ...user,
     isResourceRequest: true,
-    verb: textIn(attributes, 'verb'),
-    apiGroup: textIn(attributes, 'group'),
-    apiVersion: textIn(attributes, 'version'),
-    resource: textIn(attributes, 'resource'),
-    subresource: textIn(attributes, 'subresource'),
-    namespace: textIn(attributes, 'namespace'),
-    name: textIn(attributes, 'name'),
+    verb: readTextField(attributes, 'verb'),
+    apiGroup: readTextField(attributes, 'group'),
+    apiVersion: readTextField(attributes, 'version'),
+    resource: readTextField(attributes, 'resource'),
+    subresource: readTextField(attributes, 'subresource'),
+    namespace: readTextField(attributes, 'namespace'),
+    name: readTextField(attributes, 'name'),
   }
 }
 
@@ -54,47 +55,50 @@ const VERBS: ReadonlyMap<string, string> = new Map([
 ])
 
 /** The request of an admission.k8s.io AdmissionReview as it was sent, with the resource before conversion. */
-export function admittedRequest(review: JsonObject): ApiRequest | Misread {
+export function readAdmissionReviewRequest(review: JsonObject): ApiRequest | Misread {
   const { request } = review
-  if (!isFields(request)) return misreadKey(['request'], 'The review has no request.')
-  const operation = textIn(request, 'operation')
-  const verb = textIn(fieldsIn(request, 'options'), 'kind') === 'PatchOptions' ? 'patch' : VERBS.get(operation)
+  if (!isRequestMapping(request)) return misreadKey(['request'], 'The review has no request.')
+  const operation = readTextField(request, 'operation')
+  const verb =
+    readTextField(readObjectField(request, 'options'), 'kind') === 'PatchOptions' ? 'patch' : VERBS.get(operation)
   if (verb === undefined) {
     return misreadValue(
       ['request', 'operation'],
       `"${operation}" is not an operation. Use CREATE, UPDATE, DELETE or CONNECT.`,
     )
   }
-  const user = fieldsIn(request, 'userInfo')
-  const resource = isFields(request.requestResource) ? request.requestResource : fieldsIn(request, 'resource')
-  const subresource = textIn(request, 'requestSubResource') || textIn(request, 'subResource')
+  const user = readObjectField(request, 'userInfo')
+  const resource = isRequestMapping(request.requestResource)
+    ? request.requestResource
+    : readObjectField(request, 'resource')
+  const subresource = readTextField(request, 'requestSubResource') || readTextField(request, 'subResource')
   const nameless = verb === 'create' && subresource === ''
   return {
-    user: textIn(user, 'username'),
-    groups: textsIn(user, 'groups'),
+    user: readTextField(user, 'username'),
+    groups: readTextListField(user, 'groups'),
     isResourceRequest: true,
     verb,
-    apiGroup: textIn(resource, 'group'),
-    apiVersion: textIn(resource, 'version'),
-    resource: textIn(resource, 'resource'),
+    apiGroup: readTextField(resource, 'group'),
+    apiVersion: readTextField(resource, 'version'),
+    resource: readTextField(resource, 'resource'),
     subresource,
     namespace: reviewedNamespace(request, resource, nameless),
-    name: nameless ? '' : textIn(request, 'name'),
-    kind: textIn(fieldsIn(request, 'kind'), 'kind'),
+    name: nameless ? '' : readTextField(request, 'name'),
+    kind: readTextField(readObjectField(request, 'kind'), 'kind'),
     ...labelsOf(request, verb),
   }
 }
 
 /** Creating a Namespace is a request without a namespace; the review has the one from the body. */
 function reviewedNamespace(request: JsonObject, resource: JsonObject, nameless: boolean): string {
-  const ofNamespaces = textIn(resource, 'resource') === 'namespaces' && textIn(resource, 'group') === ''
-  return ofNamespaces && nameless ? '' : textIn(request, 'namespace')
+  const ofNamespaces = readTextField(resource, 'resource') === 'namespaces' && readTextField(resource, 'group') === ''
+  return ofNamespaces && nameless ? '' : readTextField(request, 'namespace')
 }
 
 /** The stored labels for a deleted object. */
 function labelsOf(request: JsonObject, verb: string): Pick<ApiRequest, 'labels' | 'oldLabels'> {
-  const sent = labelsOfObject(request.object)
-  const stored = labelsOfObject(request.oldObject)
+  const sent = labelsOfJsonObject(request.object)
+  const stored = labelsOfJsonObject(request.oldObject)
   const labels = verb === 'delete' ? stored : sent
   return { ...(labels && { labels }), ...(stored && verb !== 'delete' && { oldLabels: stored }) }
 }

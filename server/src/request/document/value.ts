@@ -10,11 +10,11 @@ export const misreadValue = (path: Path, message: string): Misread => ({ misread
 
 export type JsonObject = Readonly<Record<string, unknown>>
 
-export const isFields = (value: unknown): value is JsonObject =>
+export const isRequestMapping = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 export const isText = (value: unknown): boolean => typeof value === 'string'
-export const isTextMap = (value: unknown): boolean => isFields(value) && Object.values(value).every(isText)
+export const isTextMap = (value: unknown): boolean => isRequestMapping(value) && Object.values(value).every(isText)
 
 /** The type of a request field, for validation and messages. */
 export interface FieldType {
@@ -23,31 +23,31 @@ export interface FieldType {
 }
 
 /** The mapping below a key; an empty one if there is none. */
-export const fieldsIn = (value: unknown, key: string): JsonObject => {
-  const inner = isFields(value) ? value[key] : undefined
-  return isFields(inner) ? inner : {}
+export const readObjectField = (value: unknown, key: string): JsonObject => {
+  const inner = isRequestMapping(value) ? value[key] : undefined
+  return isRequestMapping(inner) ? inner : {}
 }
 
 /** "" if it is not a string. */
-export const textIn = (fields: JsonObject, key: string): string => {
+export const readTextField = (fields: JsonObject, key: string): string => {
   const value = fields[key]
   return typeof value === 'string' ? value : ''
 }
 
-export const textsIn = (fields: JsonObject, key: string): string[] => {
+export const readTextListField = (fields: JsonObject, key: string): string[] => {
   const value = fields[key]
   return Array.isArray(value) ? value.filter(item => typeof item === 'string') : []
 }
 
 /** The string values of a mapping, such as labels; undefined if it is not a mapping. */
-export function textMapIn(fields: JsonObject, key: string): Record<string, string> | undefined {
+export function readTextMapField(fields: JsonObject, key: string): Record<string, string> | undefined {
   const value = fields[key]
-  if (!isFields(value)) return undefined
+  if (!isRequestMapping(value)) return undefined
   return Object.fromEntries(
     Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
   )
 }
 
 /** All labels of an object: {} if it has none; undefined if there is no object. */
-export const labelsOfObject = (object: unknown): Record<string, string> | undefined =>
-  isFields(object) ? (textMapIn(fieldsIn(object, 'metadata'), 'labels') ?? {}) : undefined
+export const labelsOfJsonObject = (object: unknown): Record<string, string> | undefined =>
+  isRequestMapping(object) ? (readTextMapField(readObjectField(object, 'metadata'), 'labels') ?? {}) : undefined

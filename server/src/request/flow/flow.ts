@@ -1,6 +1,6 @@
 /** What the text and the JSON of Hubble have in common. */
 import type { Connection, ConnectionRequest, End, Entity } from '../../api/request.ts'
-import { formatConnection, readEnd, readService } from '../connection.ts'
+import { formatConnection, parseConnectionEnd, parseProtocolAndPort } from '../connection.ts'
 import type { Rejected } from '../problem.ts'
 import type { Word } from '../words.ts'
 
@@ -25,18 +25,18 @@ export interface FlowEnd {
 }
 
 /** Policies are not asked about replies. A reply is dropped if its connection was forgotten, and not because it is denied. */
-export const isDenial = ({ isDroppedByPolicy, isReply }: Flow): boolean => isDroppedByPolicy && !isReply
+export const isDeniedFlow = ({ isDroppedByPolicy, isReply }: Flow): boolean => isDroppedByPolicy && !isReply
 
 /** The connection that a packet belongs to. */
 export function connectionOfFlow(flow: Flow): ConnectionRequest | Rejected {
   const [client, server] = flow.isReply ? [flow.destination, flow.source] : [flow.source, flow.destination]
-  const service = readService([flow.protocol, server.port].filter(text => text !== '').map(toWord))
+  const service = parseProtocolAndPort([flow.protocol, server.port].filter(text => text !== '').map(toWord))
   if ('problem' in service) return service
   const from = endOf(client)
   if ('problem' in from) return from
   const to = endOf(server)
   if ('problem' in to) return to
-  return { from, to, ...service, isPasted: true, ...(isDenial(flow) && { wasDenied: true }) }
+  return { from, to, ...service, isPasted: true, ...(isDeniedFlow(flow) && { wasDenied: true }) }
 }
 
 const toWord = (text: string): Word => ({ text, offset: 0, quoted: false })
@@ -45,7 +45,7 @@ const ENTITIES: readonly Entity[] = ['host', 'remote-node', 'ingress']
 
 function endOf({ name, identities, podLabels }: FlowEnd): End | Rejected {
   if (identities.includes('kube-apiserver')) return { podName: 'kube-apiserver' }
-  const end = readEnd(toWord(name))
+  const end = parseConnectionEnd(toWord(name))
   if ('problem' in end || 'service' in end) return end
   if ('ip' in end) {
     const entity = ENTITIES.find(candidate => identities.includes(candidate))

@@ -1,18 +1,24 @@
 /** A flow of `hubble observe -o jsonpb` or of Cilium's exporter (api/v1/flow/flow.proto of Cilium). */
 import { isLabelKey, isLabelValue } from '../../kubernetes/names.ts'
-import { fieldsIn, isFields, type JsonObject, textIn, textsIn } from '../document/value.ts'
+import {
+  isRequestMapping,
+  type JsonObject,
+  readObjectField,
+  readTextField,
+  readTextListField,
+} from '../document/value.ts'
 import type { Flow, FlowEnd } from './flow.ts'
 
 /** Nothing allows the packet, or a rule denies it. Old versions only have the numbers. */
 const POLICY_REASONS: readonly unknown[] = ['POLICY_DENIED', 'POLICY_DENY', 133, 181]
 
 /** undefined if the value is not a flow. Old versions have no "flow" around the fields. */
-export function flowInJson(value: JsonObject): Flow | undefined {
-  const flow = isFields(value.flow) ? value.flow : value
+export function readJsonFlow(value: JsonObject): Flow | undefined {
+  const flow = isRequestMapping(value.flow) ? value.flow : value
   if (!('verdict' in flow && 'source' in flow && 'destination' in flow)) return undefined
-  const [protocol = 'TCP'] = Object.keys(fieldsIn(flow, 'l4'))
-  const header = fieldsIn(flow.l4, protocol)
-  const flags = fieldsIn(header, 'flags')
+  const [protocol = 'TCP'] = Object.keys(readObjectField(flow, 'l4'))
+  const header = readObjectField(flow.l4, protocol)
+  const flags = readObjectField(header, 'flags')
   return {
     source: readFlowEnd(flow, header, 'source'),
     destination: readFlowEnd(flow, header, 'destination'),
@@ -25,8 +31,8 @@ export function flowInJson(value: JsonObject): Flow | undefined {
 type Side = 'source' | 'destination'
 
 function readFlowEnd(flow: JsonObject, header: JsonObject, side: Side): FlowEnd {
-  const endpoint = fieldsIn(flow, side)
-  const labels = textsIn(endpoint, 'labels')
+  const endpoint = readObjectField(flow, side)
+  const labels = readTextListField(endpoint, 'labels')
   const port = header[`${side}_port`]
   const podName = podNameOf(endpoint)
   return {
@@ -39,18 +45,19 @@ function readFlowEnd(flow: JsonObject, header: JsonObject, side: Side): FlowEnd 
 
 /** Hubble only knows the workloads of the pods on the node that saw the packet. */
 function podNameOf(endpoint: JsonObject): string | undefined {
-  const namespace = textIn(endpoint, 'namespace')
+  const namespace = readTextField(endpoint, 'namespace')
   const [workload]: unknown[] = Array.isArray(endpoint.workloads) ? endpoint.workloads : []
-  const name = isFields(workload)
-    ? `${textIn(workload, 'kind')}/${textIn(workload, 'name')}`
-    : textIn(endpoint, 'pod_name')
+  const name = isRequestMapping(workload)
+    ? `${readTextField(workload, 'kind')}/${readTextField(workload, 'name')}`
+    : readTextField(endpoint, 'pod_name')
   return namespace === '' || name === '' ? undefined : `${namespace}/${name}`
 }
 
 function addressNameOf(flow: JsonObject, side: Side): string {
-  const service = fieldsIn(flow, `${side}_service`)
-  if (textIn(service, 'name') !== '') return `${textIn(service, 'name')}.${textIn(service, 'namespace')}.svc`
-  return textsIn(flow, `${side}_names`)[0] ?? textIn(fieldsIn(flow, 'IP'), side)
+  const service = readObjectField(flow, `${side}_service`)
+  if (readTextField(service, 'name') !== '')
+    return `${readTextField(service, 'name')}.${readTextField(service, 'namespace')}.svc`
+  return readTextListField(flow, `${side}_names`)[0] ?? readTextField(readObjectField(flow, 'IP'), side)
 }
 
 /** Cilium adds labels for the namespace, the account and the cluster, which the pod itself does not have. */

@@ -1,15 +1,15 @@
 import type { ConnectionRequest, ParsedRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { isFields, type JsonObject } from '../document/value.ts'
-import { connectionOfFlow, type Flow, flowKey, isDenial } from './flow.ts'
-import { flowInJson } from './json.ts'
-import { flowsInText } from './text.ts'
+import { isRequestMapping, type JsonObject } from '../document/value.ts'
+import { connectionOfFlow, type Flow, flowKey, isDeniedFlow } from './flow.ts'
+import { readJsonFlow } from './json.ts'
+import { readTextFlows } from './text.ts'
 
 /** The flows of Hubble in a text: lines, one JSON object, or one JSON object in each line. */
-export function flowsIn(text: string): Flow[] {
+export function readHubbleFlows(text: string): Flow[] {
   const whole = parseObject(text)
-  const objects = whole ? [whole] : text.split('\n').map(parseObject).filter(isFields)
-  return objects.length > 0 ? objects.flatMap(object => flowInJson(object) ?? []) : flowsInText(text)
+  const objects = whole ? [whole] : text.split('\n').map(parseObject).filter(isRequestMapping)
+  return objects.length > 0 ? objects.flatMap(object => readJsonFlow(object) ?? []) : readTextFlows(text)
 }
 
 /** A prefix is skipped, such as the name of a file that grep prints. */
@@ -17,7 +17,7 @@ function parseObject(text: string): JsonObject | undefined {
   if (!text.includes('"') || !text.trimEnd().endsWith('}')) return undefined
   try {
     const value: unknown = JSON.parse(text.slice(text.indexOf('{')))
-    return isFields(value) ? value : undefined
+    return isRequestMapping(value) ? value : undefined
   } catch {
     return undefined
   }
@@ -25,8 +25,8 @@ function parseObject(text: string): JsonObject | undefined {
 
 /** The connections of the flows, each once. If a policy has dropped some, only these count. undefined if there is no flow. */
 export function parseFlows(text: string): ParsedRequest | undefined {
-  const flows = flowsIn(text)
-  const results = (flows.some(isDenial) ? flows.filter(isDenial) : flows).map(connectionOfFlow)
+  const flows = readHubbleFlows(text)
+  const results = (flows.some(isDeniedFlow) ? flows.filter(isDeniedFlow) : flows).map(connectionOfFlow)
   const connections = results.filter((result): result is ConnectionRequest => !('problem' in result))
   if (connections.length === 0) return results.find(result => 'problem' in result)
   return { requests: [...groupBy(connections, flowKey).values()].flatMap(repeats => repeats.slice(0, 1)) }

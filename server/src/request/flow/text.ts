@@ -14,7 +14,7 @@ const SECOND_PACKET = 'TCP Flags: SYN, ACK'
 /** Old versions add the usual name of a port, as in "80(http)". */
 const PORT = /:(\d{1,5})(?:\([\w-]+\))?$/
 
-export function flowsInText(text: string): Flow[] {
+export function readTextFlows(text: string): Flow[] {
   const words = text.trim().split(/\s+/)
   const arrows = words.flatMap((word, index) => (ARROWS.has(word) ? [index] : []))
   return arrows.flatMap((arrow, i) => {

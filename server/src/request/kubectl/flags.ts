@@ -1,7 +1,7 @@
-import { type FlagTable, flagTable } from '../flags.ts'
+import { type FlagTable, parseFlagTable } from '../flags.ts'
 
 /** The flags of kubectl and its commands (k8s.io/kubectl 1.35), except those that differ by command. */
-const COMMON = flagTable(`
+const COMMON = parseFlagTable(`
   -n --namespace NAME, -A --all-namespaces, --as USER, --as-group GROUP, --as-uid UID, --as-user-extra TEXT,
   --user NAME, --context NAME, --cluster NAME, --kubeconfig FILE, -s --server URL, --token TEXT, --username TEXT,
   --password TEXT, --request-timeout TIME, --cache-dir DIR, --certificate-authority FILE, --client-certificate FILE,
@@ -42,25 +42,25 @@ const COMMON = flagTable(`
 `)
 
 /** These commands have their own --user. */
-const SUBJECT = flagTable('--user --subject NAME')
+const SUBJECT = parseFlagTable('--user --subject NAME')
 
 const OWN: Readonly<Record<string, FlagTable>> = {
-  logs: flagTable(`
+  logs: parseFlagTable(`
     -f --follow, -p --previous, --tail N, --since TIME, --since-time TIME, --timestamps, --prefix, --all-containers,
     --all-pods, --limit-bytes N, --max-log-requests N, --ignore-errors, --insecure-skip-tls-verify-backend`),
-  events: flagTable('--types TEXT'),
-  'cluster-info dump': flagTable('--output-directory DIR, --namespaces LIST'),
-  'top pod': flagTable('--containers'),
-  run: flagTable('-l --labels TEXT'),
-  expose: flagTable('-l --labels TEXT, --selector TEXT'),
-  create: flagTable('-r --replicas N'),
+  events: parseFlagTable('--types TEXT'),
+  'cluster-info dump': parseFlagTable('--output-directory DIR, --namespaces LIST'),
+  'top pod': parseFlagTable('--containers'),
+  run: parseFlagTable('-l --labels TEXT'),
+  expose: parseFlagTable('-l --labels TEXT, --selector TEXT'),
+  create: parseFlagTable('-r --replicas N'),
   'create rolebinding': SUBJECT,
   'create clusterrolebinding': SUBJECT,
   'set subject': SUBJECT,
 }
 
 /** The flags of "logs", "rollout undo", … */
-export const flagsOf = (command: string): FlagTable => new Map([...COMMON, ...(OWN[command] ?? [])])
+export const flagsOfKubectlCommand = (command: string): FlagTable => new Map([...COMMON, ...(OWN[command] ?? [])])
 
 /** The flags that are allowed before the command. */
 export const GLOBAL_FLAGS: FlagTable = COMMON

@@ -1,20 +1,20 @@
 import type { ApiRequest, ParsedRequest } from '../../api/request.ts'
-import { isEnabled } from '../../kubernetes/feature-gates.ts'
+import { isGateEnabled } from '../../kubernetes/feature-gates.ts'
 import { parseFieldSelector } from '../../kubernetes/field-selector.ts'
 import { impersonatedGroups } from '../../kubernetes/identities.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { Minor } from '../../kubernetes/version.ts'
-import { withBody } from '../body.ts'
-import { type Arguments, flagSet, flagValue, leadingFlags, readFlags } from '../flags.ts'
-import { httpRequest } from '../http-line.ts'
+import { withRequestBody } from '../body.ts'
+import { type Arguments, countLeadingFlags, flagValue, isBooleanFlagOn, parseFlags } from '../flags.ts'
+import { interpretHttpRequest } from '../http-line.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
-import { unknownResource } from '../resource-words.ts'
-import { defaultUser, userNamed } from '../user.ts'
+import { describeUngroupedResource } from '../resource-words.ts'
+import { createUser, defaultUser } from '../user.ts'
 import { parseCanI } from '../verb-line.ts'
 import type { Word } from '../words.ts'
 import { ALIASES, COMMANDS, type KubectlCommand, SILENT, type StepsByType } from './commands.ts'
-import { flagsOf, GLOBAL_FLAGS } from './flags.ts'
-import { type LineObject, objectsInLine, type RequestFiles } from './objects.ts'
+import { flagsOfKubectlCommand, GLOBAL_FLAGS } from './flags.ts'
+import { type LineObject, parseKubectlObjects, type RequestFiles } from './objects.ts'
 import { type CommandLine, requestsAfterNotFound, requestsOfSteps, type SentRequest, WRITES } from './steps.ts'
 
 /**
@@ -30,22 +30,22 @@ export function parseKubectlLine(
 ): ParsedRequest {
   const commandWords = untilPipe(words)
   const end = commandWords.length < words.length ? (words[commandWords.length]?.offset ?? line.length) : line.length
-  const leading = leadingFlags(commandWords, GLOBAL_FLAGS, end)
+  const leading = countLeadingFlags(commandWords, GLOBAL_FLAGS, end)
   if (typeof leading !== 'number') return leading
   const commandMatch = findCommand(commandWords.slice(leading), end)
   if ('problem' in commandMatch) return commandMatch
   const { name, count } = commandMatch
-  const args = readFlags(
+  const args = parseFlags(
     [...commandWords.slice(0, leading), ...commandWords.slice(leading + count)],
-    flagsOf(name),
+    flagsOfKubectlCommand(name),
     end,
   )
   if ('problem' in args) return args
   const user = flagValue(args, '--user')
-  const sender = user === undefined ? defaultUser() : userNamed(user)
-  const namespace = flagSet(args, '--all-namespaces') ? '' : (flagValue(args, '--namespace') ?? current)
+  const sender = user === undefined ? defaultUser() : createUser(user)
+  const namespace = isBooleanFlagOn(args, '--all-namespaces') ? '' : (flagValue(args, '--namespace') ?? current)
   const sending = { user: sender, namespace, args, version }
-  if (name === 'auth can-i' && !flagSet(args, '--list')) {
+  if (name === 'auth can-i' && !isBooleanFlagOn(args, '--list')) {
     const asked = parseCanI(line, args, end, sender, current, files?.resource)
     const [review] = requestsOfSteps(ACCESS_REVIEW, undefined, sending)
     if ('problem' in asked || !review) return asked
@@ -91,7 +91,7 @@ function findCommand(words: readonly Word[], end: number): { name: string; count
   if (NAMES.has(first.text)) return { name: first.text, count: 1 }
   const subcommands = [...NAMES].filter(name => name.startsWith(`${first.text} `))
   const odd = subcommands.length > 0 && second ? second : first
-  const guess = nearest(odd === second ? two : first.text, NAMES) ?? subcommands[0]
+  const guess = findNearestWord(odd === second ? two : first.text, NAMES) ?? subcommands[0]
   const hint = guess === undefined ? 'Example: kubectl get pods.' : `Did you mean "kubectl ${guess}"?`
   return requestProblem(odd.offset, `"kubectl ${odd === second ? two : first.text}" is not supported. ${hint}`)
 }
@@ -103,7 +103,7 @@ function rawRequest(command: string, { args, user }: CommandLine, end: number): 
   const url = args.flags.get('--raw')?.at(-1)
   const method = RAW_METHODS[command]
   if (!url || method === undefined) return undefined
-  const request = httpRequest(user, method, url.text)
+  const request = interpretHttpRequest(user, method, url.text)
   if (!('error' in request)) return [{ request, isMain: true }]
   return requestProblem(
     Math.min(url.offset, end),
@@ -115,12 +115,12 @@ function send(name: string, line: CommandLine, end: number, files: RequestFiles 
   const nothing = `kubectl ${name} sends no requests`
   const command = COMMANDS[name]
   if (!command) return requestProblem(end, `${nothing}: ${SILENT[name]}.`)
-  const objects = command.names === 'nothing' ? [undefined] : objectsInLine(name, command, line.args, end, files)
+  const objects = command.names === 'nothing' ? [undefined] : parseKubectlObjects(name, command, line.args, end, files)
   if ('problem' in objects) return objects
   const unknown = objects.find(object => object?.isUnknown)?.resource
   if (unknown !== undefined) {
     const at = line.args.positional.find(({ text }) => text.includes(unknown))?.offset ?? end
-    return requestProblem(at, unknownResource(unknown))
+    return requestProblem(at, describeUngroupedResource(unknown))
   }
   if (objects.some(object => object?.many) && !canSelect(command, line.args)) {
     return requestProblem(end, `kubectl ${name} needs a name: TYPE/NAME.`)
@@ -133,7 +133,7 @@ function send(name: string, line: CommandLine, end: number, files: RequestFiles 
     const write = isDry ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
     const requestsWithBodies = (write < 0 ? requests : requests.slice(0, write)).map(sentRequest => ({
       ...sentRequest,
-      request: withBody(sentRequest.request, command, about, line.args, files),
+      request: withRequestBody(sentRequest.request, command, about, line.args, files),
     }))
     return [...requestsWithBodies, ...requestsAfterNotFound(command, requestsWithBodies, about, line)]
   })
@@ -153,7 +153,7 @@ function stepsOf({ sends, instead = {}, also = {} }: KubectlCommand, args: Argum
 /** Whether "--watch" is set, or "--wait" has the value of "--wait=false". */
 function isGiven(args: Arguments, flag: string): boolean {
   const [name = '', value] = flag.split('=')
-  return value === undefined ? flagSet(args, name) : flagValue(args, name) === value
+  return value === undefined ? isBooleanFlagOn(args, name) : flagValue(args, name) === value
 }
 
 function stepsFor(steps: StepsByType, object: LineObject | undefined): string {
@@ -178,7 +178,10 @@ function impersonating(request: ApiRequest, line: CommandLine): ApiRequest {
   const { sentAs } = request
   return {
     ...request,
-    actingAs: { name, groups: impersonatedGroups(name, groups, isEnabled('ConstrainedImpersonation', version, {})) },
+    actingAs: {
+      name,
+      groups: impersonatedGroups(name, groups, isGateEnabled('ConstrainedImpersonation', version, {})),
+    },
     ...(sentAs && { sentAs: impersonating(sentAs, line) }),
   }
 }

@@ -3,7 +3,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
 import { type Rejected, requestProblem } from '../problem.ts'
-import { type FindResource, type NamedTarget, resourceNamed, resourceOfKind } from '../resource-words.ts'
+import { type FindResource, type NamedTarget, resolveResourceName, resourceOfKind } from '../resource-words.ts'
 import type { MeantUser } from '../user.ts'
 import type { Word } from '../words.ts'
 import type { KubectlCommand } from './commands.ts'
@@ -78,7 +78,7 @@ const singleObject = (target: NamedTarget, name: string): LineObject => ({ ...ta
 const manyOf = (target: NamedTarget): LineObject => ({ ...target, name: '', many: true })
 
 /** The objects of a line with the command `words`; `end` is the end of the line. */
-export function objectsInLine(
+export function parseKubectlObjects(
   words: string,
   command: KubectlCommand,
   args: Arguments,
@@ -113,7 +113,7 @@ function typed(
   if (!first) return requestProblem(end, `A resource is missing. Example: kubectl ${command} pods.`)
   if (first.text.includes('/')) return slashed(words, find)
   const types = first.text.split(',').flatMap(type => (type === 'all' ? ALL : [type]))
-  const targets = types.filter(type => type !== '').map(type => resourceNamed(type, find))
+  const targets = types.filter(type => type !== '').map(type => resolveResourceName(type, find))
   if (targets.length * more.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
   return targets.flatMap(target =>
     more.length === 0 ? [manyOf(target)] : more.map(({ text }) => singleObject(target, text)),
@@ -132,27 +132,27 @@ function slashed(words: readonly Word[], find: FindResource | undefined): LineOb
   const plain = words.find(({ text }) => !text.includes('/'))
   if (plain)
     return requestProblem(plain.offset, `"${plain.text}" has no type, but other names do. Use TYPE/NAME for each.`)
-  return words.map(({ text }) => parseObject(text, find))
+  return words.map(({ text }) => parseKubectlObject(text, find))
 }
 
 /** "deploy/web" */
-export function parseObject(text: string, find?: FindResource): LineObject {
+export function parseKubectlObject(text: string, find?: FindResource): LineObject {
   const slash = text.indexOf('/')
-  return singleObject(resourceNamed(text.slice(0, slash), find), text.slice(slash + 1))
+  return singleObject(resolveResourceName(text.slice(0, slash), find), text.slice(slash + 1))
 }
 
 /** All names without a type have the same one; others are TYPE/NAME. */
 function readObjectNames(words: readonly Word[], type: string, find: FindResource | undefined): LineObject[] {
-  const usual = resourceNamed(type)
+  const usual = resolveResourceName(type)
   if (words.length === 0) return [manyOf(usual)]
-  return words.map(({ text }) => (text.includes('/') ? parseObject(text, find) : singleObject(usual, text)))
+  return words.map(({ text }) => (text.includes('/') ? parseKubectlObject(text, find) : singleObject(usual, text)))
 }
 
 /** The name of a new object is in the request's body, not in its URL. */
 function created(words: readonly Word[], end: number, find: FindResource | undefined): LineObject[] | Rejected {
   const [type] = words
   return type
-    ? [singleObject(resourceNamed(type.text, find), '')]
+    ? [singleObject(resolveResourceName(type.text, find), '')]
     : requestProblem(end, 'A type is missing. Example: kubectl create namespace shop.')
 }
 
@@ -165,7 +165,7 @@ function copied(words: readonly Word[], end: number): LineObject[] | Rejected {
       'One side of kubectl cp must be a pod. Example: kubectl cp web-0:/tmp/x ./x.',
     )
   const [, namespace, pod = ''] = remote
-  return [{ ...singleObject(resourceNamed('pods'), pod), ...(namespace && { namespace }) }]
+  return [{ ...singleObject(resolveResourceName('pods'), pod), ...(namespace && { namespace }) }]
 }
 
 /**
@@ -184,7 +184,7 @@ function ofFiles(
     const fileObjects = known?.objectsAt(file.text)
     const type = fileObjects?.length ? undefined : typeInFileName(file.text)
     if (fileObjects?.length) objects.push(...fileObjects.map(ofFile))
-    else if (type) objects.push(singleObject(resourceNamed(type), ''))
+    else if (type) objects.push(singleObject(resolveResourceName(type), ''))
     else {
       const message = `"${file.text}" is not among these files. Add its object to the command, for example deployment/web.`
       return requestProblem(file.offset, message)

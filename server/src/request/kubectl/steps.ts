@@ -1,10 +1,10 @@
 import type { ApiRequest } from '../../api/request.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { type Arguments, flagValue } from '../flags.ts'
-import { type NamedTarget, resourceNamed } from '../resource-words.ts'
+import { type NamedTarget, resolveResourceName } from '../resource-words.ts'
 import type { User } from '../user.ts'
 import { type KubectlCommand, NAMESPACE_CHECK, type RequestSteps } from './commands.ts'
-import { type LineObject, parseObject } from './objects.ts'
+import { type LineObject, parseKubectlObject } from './objects.ts'
 
 /** What a step needs from the line in addition to its object. */
 export interface CommandLine {
@@ -71,7 +71,9 @@ function requestOf(
   const place = requestNamespace(how, about, line)
   if (what === '..' && (place === '' || place === 'default')) return undefined
   const target =
-    what === '..' ? { ...parseObject(`namespaces/${place}`), subresource: '' } : commandTarget(what, how, about, line)
+    what === '..'
+      ? { ...parseKubectlObject(`namespaces/${place}`), subresource: '' }
+      : commandTarget(what, how, about, line)
   const { apiGroup, resource, subresource, labels } = target
   const webSocketSince = WEB_SOCKET_SINCE.get(subresource)
   const verb = usual === 'get' && webSocketSince && line.version < webSocketSince ? 'create' : usual
@@ -112,7 +114,7 @@ function commandTarget(
   about: LineObject | undefined,
   { args }: CommandLine,
 ): CommandTarget {
-  if (what.startsWith('--')) return { ...parseObject(flagValue(args, what) ?? ''), subresource: '' }
+  if (what.startsWith('--')) return { ...parseKubectlObject(flagValue(args, what) ?? ''), subresource: '' }
   const [plural = '', subresource = ''] = what.split('/')
   if (plural === '.*' && about) return { ...about, name: '', subresource: '' }
   if (plural === '.' && about) {
@@ -121,7 +123,7 @@ function commandTarget(
   const flag = how.find(word => word.startsWith('--'))
   const isNamed = flag !== undefined || how.includes('.')
   const name = (flag && flagValue(args, flag)) ?? (isNamed ? about?.name : '')
-  return { ...resourceNamed(plural), subresource, name: name ?? '' }
+  return { ...resolveResourceName(plural), subresource, name: name ?? '' }
 }
 
 /** The namespace for namespaced targets. */

@@ -3,26 +3,32 @@
 import { diffArrays } from 'diff'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { lastBefore } from '../../base/search.ts'
-import { type CallGraph, callGraphOf, isControl, operandsIn, type PlacedStatement } from '../../helm/call-graph.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
+import {
+  buildCallGraph,
+  type CallGraph,
+  isControlStatement,
+  listOperands,
+  type PlacedStatement,
+} from '../../helm/call-graph.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { CoverageGoal } from '../../helm/cover.ts'
 import type { Statement } from '../../helm/template/parse.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import type { Span } from '../../yaml/tree.ts'
-import { changedKeys, valuesText } from '../gap-inputs.ts'
+import { findChangedInputKeys, valuesTextInput } from '../gap-inputs.ts'
 import { isAtReadField } from './workload-fields.ts'
 
 /** The text of a file in the other version; undefined if it has none. */
 export type CounterpartOf = (path: string) => string | undefined
 
 /** Only those that can change an object which an answer reads. Downloaded charts have the values that they get. */
-export function changedStatements(chart: Chart, counterpartOf: CounterpartOf): CoverageGoal[] {
+export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf): CoverageGoal[] {
   const changedFiles = chart.files.filter(
     file => !file.download && !file.path.endsWith('.tgz') && file.text() !== counterpartOf(file.path),
   )
   if (changedFiles.length === 0) return []
-  const graph = callGraphOf(chart.loaded)
+  const graph = buildCallGraph(chart.loaded)
   const counterpartText = (file: ChartFile) => counterpartOf(file.path) ?? ''
   const edited = new Set(changedFiles.flatMap(file => statementsOnChangedLines(file, graph, counterpartText(file))))
   const reading = changedFiles.flatMap(file => statementsReadingFile(file, counterpartText(file), graph))
@@ -30,7 +36,7 @@ export function changedStatements(chart: Chart, counterpartOf: CounterpartOf): C
 
   const isInPolicy = (target: PlacedStatement) => contentsOf(target, graph).has('policy')
   const decides = (target: PlacedStatement) =>
-    edited.has(target) && (isControl(target.statement) ? guardsOldText(target, edited) : isInPolicy(target))
+    edited.has(target) && (isControlStatement(target.statement) ? guardsOldText(target, edited) : isInPolicy(target))
   // A new rule can be without effect in a Role, and dangerous in the ClusterRole that a value makes of it.
   const templates = new Set(targets.filter(isInPolicy).flatMap(target => [...graph.pathTo(target).templates]))
   const choosingKind = [...templates].flatMap(template => statementsChoosingKind(template, graph))
@@ -63,7 +69,7 @@ function statementsChoosingKind(template: ChartFile, graph: CallGraph): PlacedSt
   return graph.statementsIn(template).filter(({ statement }) => {
     if (statement.type === 'text') return false
     const isOnKindLine = text.startsWith('kind:', text.lastIndexOf('\n', statement.start) + 1)
-    return isOnKindLine || (isControl(statement) && hasKind(statement.body) && hasKind(statement.otherwise))
+    return isOnKindLine || (isControlStatement(statement) && hasKind(statement.body) && hasKind(statement.otherwise))
   })
 }
 
@@ -73,10 +79,13 @@ const POLICY_FIELD = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
 function statementsReadingFile(file: ChartFile, counterpart: string, graph: CallGraph): PlacedStatement[] {
   if (graph.statementsIn(file).length > 0) return []
   if (/(?:^|\/)values\.yaml$/.test(file.path))
-    return statementsReading(changedKeys([valuesText(file.text())], [valuesText(counterpart)]), graph)
+    return statementsReading(
+      findChangedInputKeys([valuesTextInput(file.text())], [valuesTextInput(counterpart)]),
+      graph,
+    )
   if (!POLICY_FIELD.test(file.text())) return []
   const readsFiles = ({ statement }: PlacedStatement) =>
-    operandsIn(statement).some(({ fields }) => fields.includes('Files'))
+    listOperands(statement).some(({ fields }) => fields.includes('Files'))
   return graph.statements.filter(readsFiles)
 }
 
@@ -90,8 +99,8 @@ function statementsOnChangedLines(file: ChartFile, graph: CallGraph, counterpart
   return changedLines(text, counterpart).flatMap(line => {
     const content = text.slice(line.start, line.end)
     if (/^\s*#(?!.*\{\{)/.test(content)) return []
-    const first = Math.max(lastBefore(spans, line.start), 0)
-    const onLine = statements.slice(first, lastBefore(spans, line.end) + 1)
+    const first = Math.max(findLastIndexBefore(spans, line.start), 0)
+    const onLine = statements.slice(first, findLastIndexBefore(spans, line.end) + 1)
     // "else" and "end" are not statements, but moving one changes the condition of its neighbors.
     const neighbor = /\{\{-?\s*(?:else|end)\b/.test(content) ? statements[first]?.parent?.control : undefined
     return [...onLine.filter(placed => hasContentIn(placed, line)), ...(neighbor ? [neighbor] : [])]
@@ -120,7 +129,7 @@ function changedLines(text: string, counterpart: string): Span[] {
 
 /** A condition around new text alone has no effect while it is false. */
 function guardsOldText({ statement }: PlacedStatement, edited: ReadonlySet<PlacedStatement>): boolean {
-  if (!isControl(statement)) return false
+  if (!isControlStatement(statement)) return false
   const editedStatements = statementsOf(edited)
   return [...statement.body, ...statement.otherwise].some(
     inner => !editedStatements.has(inner) && !(inner.type === 'text' && inner.text.trim() === ''),
@@ -141,7 +150,7 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
     ),
     ({ prefix }) => prefix,
   )
-  const fieldsIn = ({ statement }: PlacedStatement) => operandsIn(statement).map(({ fields }) => fields)
+  const fieldsIn = ({ statement }: PlacedStatement) => listOperands(statement).map(({ fields }) => fields)
   const valuesIn = (placed: PlacedStatement) =>
     fieldsIn(placed).flatMap(fields => (fields.includes('Values') ? [fields.slice(fields.indexOf('Values') + 1)] : []))
   const isChanged = (path: readonly string[]) =>

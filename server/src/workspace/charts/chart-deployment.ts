@@ -5,18 +5,18 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoize, memoizeLast } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
-import { type Chart, switchOn } from '../../helm/chart.ts'
+import { type Chart, findArgumentsToSwitchOn } from '../../helm/chart.ts'
 import { type Coverage, coverStatements } from '../../helm/cover.ts'
 import { coverTemplates, findSwitchArguments } from '../../helm/offered-values.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import type { Deployment } from '../deployment.ts'
-import { folderPath, pathOf } from '../kustomize/kustomization.ts'
+import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
-import { versionsOf } from '../options.ts'
-import { type CounterpartOf, changedStatements } from './changed-statements.ts'
-import { prefixOf, relativePath } from './find-charts.ts'
-import { type Installation, install } from './install.ts'
+import { resolveVersionRange } from '../options.ts'
+import { type CounterpartOf, findChangedStatements } from './changed-statements.ts'
+import { relativePath, toFolderPrefix } from './find-charts.ts'
+import { type Installation, installRelease } from './install.ts'
 import { searchInTemplates } from './policy-templates.ts'
 
 export type { PlacedStatement } from '../../helm/call-graph.ts'
@@ -33,11 +33,11 @@ export interface ReleaseChoice {
   set?: readonly string[] | undefined
 }
 
-export const choiceOf = ({
+export const toReleaseChoice = ({
   kubernetesVersion,
   namespace,
 }: Pick<ExplainOptions, 'kubernetesVersion' | 'namespace'>): ReleaseChoice => ({
-  kubernetesVersion: formatMinor(versionsOf(kubernetesVersion).to),
+  kubernetesVersion: formatMinor(resolveVersionRange(kubernetesVersion).to),
   namespace,
 })
 
@@ -80,7 +80,7 @@ export interface InstallableChart {
 const RELEASES_KEPT = 16
 
 /** undefined if the folder has no chart. It is the same object as long as its files are the same. */
-export function installableChart(
+export function findInstallableChart(
   definition: DeploymentDefinition,
   isNamed: boolean,
   { charts, fileAt }: Project,
@@ -88,7 +88,7 @@ export function installableChart(
 ): InstallableChart | undefined {
   const chart = charts.at(folderPath(definition.helm ?? ''))
   if (!chart) return undefined
-  const valuesFiles = (definition.values ?? []).map(path => fileAt(pathOf(path)) ?? path)
+  const valuesFiles = (definition.values ?? []).map(path => fileAt(resolvePath(path)) ?? path)
   const path = definition.name ?? chart.folder
   // Only the files of the chart are kept, and not the whole snapshot.
   return reuse(`installable ${JSON.stringify([definition, isNamed])}`, [chart, ...valuesFiles], () => {
@@ -115,12 +115,12 @@ function createInstallable(
     const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
     const set = [...(definition.set ?? []), ...added]
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
-    const built = yield* install(chart, release, path => files.get(path), { base })
+    const built = yield* installRelease(chart, release, path => files.get(path), { base })
     const switched = memoize((more: string) =>
       onceTask(() => deployOnce({ ...choice, set: [...added, ...JSON.parse(more)] }, built)),
     )
     const withValues = (more: readonly string[]) => switched(JSON.stringify(more))()
-    const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
+    const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
     return {
       ...built,
       source: 'chart',
@@ -131,10 +131,10 @@ function createInstallable(
       namespace,
       hasOwnNamespace: definition.namespace !== undefined,
       gaps: [...gaps, ...built.gaps],
-      assumptions: [assumptionOf(chart, paths, set, release), ...built.assumptions],
+      assumptions: [describeRelease(chart, paths, set, release), ...built.assumptions],
       withValues,
       coverChanges: counterpartOf =>
-        coverStatements(chart.loaded, release, changedStatements(chart, counterpartOf), chart.budget),
+        coverStatements(chart.loaded, release, findChangedStatements(chart, counterpartOf), chart.budget),
       coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
       accountSwitches: onceTask(() =>
         findSwitchArguments(searchInTemplates({ chart, release }, ['ServiceAccount']), text =>
@@ -158,10 +158,10 @@ function createInstallable(
 }
 
 const shortPath = (path: string, { folder }: Chart): string =>
-  path.includes('://') ? relativePath(folder, pathOf(path)) : path.replace(prefixOf(folder), '')
+  path.includes('://') ? relativePath(folder, resolvePath(path)) : path.replace(toFolderPrefix(folder), '')
 
 /** What an answer says about a release with these files of values and arguments of --set. */
-export function assumptionOf(
+export function describeRelease(
   chart: Chart,
   files: readonly string[],
   set: readonly string[],
@@ -172,7 +172,7 @@ export function assumptionOf(
 }
 
 /** Whether a file is the chart's own, one of a subchart, or has values for it. */
-export const isFileOf = ({ chart, definition }: InstallableChart, path: string): boolean =>
-  (definition.values ?? []).some(valuesFile => pathOf(valuesFile) === path) ||
-  ([chart.folder, ...chart.subchartFolders].some(folder => path.startsWith(prefixOf(folder))) &&
+export const isFileOfChart = ({ chart, definition }: InstallableChart, path: string): boolean =>
+  (definition.values ?? []).some(valuesFile => resolvePath(valuesFile) === path) ||
+  ([chart.folder, ...chart.subchartFolders].some(folder => path.startsWith(toFolderPrefix(folder))) &&
     chart.files.some(file => file.path === path))

@@ -3,11 +3,11 @@ import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { withText } from '../../objects/changed-tree.ts'
-import { createObject } from '../../objects/object.ts'
+import { withTextAt } from '../../objects/changed-tree.ts'
+import { createKubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../deployment.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
-import { nameOf, type Resource } from '../kustomize/resource.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
+import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import type { ChartDeployment, InstallableChart, ReleaseChoice } from './chart-deployment.ts'
 
 export interface CheckedRelease {
@@ -22,11 +22,15 @@ export interface CheckedRelease {
  * The release, and one for each template with a policy that the values switch off and that can print lines of the file at
  * `path`: the template itself, or any if the file has values or definitions.
  */
-export function* checkedReleases(chart: InstallableChart, choice: ReleaseChoice, path = ''): Task<CheckedRelease[]> {
+export function* listCheckedReleases(
+  chart: InstallableChart,
+  choice: ReleaseChoice,
+  path = '',
+): Task<CheckedRelease[]> {
   const release = yield* chart.deploy(choice)
   const { namespace = choice.namespace, values = [], set = [] } = chart.definition
   const isShared =
-    /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(valuesFile => pathOf(valuesFile) === path)
+    /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(valuesFile => resolvePath(valuesFile) === path)
   const templates = release.silent.filter(
     file => (isShared || file.path === path) && mayContainSupportedObject(file.text(), analyzers),
   )
@@ -45,12 +49,12 @@ const inAnyNamespace = memoizeByObject(
   (release: ChartDeployment): Deployment => ({
     ...release,
     resources: release.resources.map(resource =>
-      nameOf(resource.object).namespace === release.namespace ? withoutNamespace(resource) : resource,
+      readObjectName(resource.object).namespace === release.namespace ? withoutNamespace(resource) : resource,
     ),
   }),
 )
 
 const withoutNamespace = ({ object, ...resource }: Resource): Resource => ({
   ...resource,
-  object: createObject({ ...object, root: withText(object.root, ['metadata', 'namespace'], '') }),
+  object: createKubernetesObject({ ...object, root: withTextAt(object.root, ['metadata', 'namespace'], '') }),
 })

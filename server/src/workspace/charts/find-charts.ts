@@ -1,15 +1,15 @@
 /** Finds the charts among the files. Nothing is parsed before a chart is needed. */
 
 import type { RemoteChart } from '../../api/download.ts'
-import { isManifest } from '../../base/file-names.ts'
+import { isManifestFileName } from '../../base/file-names.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
-import { type Chart, loadChart } from '../../helm/chart.ts'
+import { type Chart, loadHelmChart } from '../../helm/chart.ts'
 import type { ChartFiles } from '../../helm/load.ts'
 import { createRepositoryBudget, type RepositoryBudget } from '../../helm/repository-budget.ts'
 import type { Downloads } from '../downloads.ts'
-import { pathOf, withFolders } from '../kustomize/kustomization.ts'
+import { listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
 import type { SourceFile } from '../source-file.ts'
 
 export interface Charts {
@@ -31,7 +31,7 @@ export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CH
 const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
 
 /** The start of the paths in a folder. */
-export const prefixOf = (folder: string): string => (folder === '' ? '' : `${folder}/`)
+export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : `${folder}/`)
 
 /** Both are absolute, or URIs. */
 export function relativePath(folder: string, path: string): string {
@@ -43,8 +43,8 @@ export function relativePath(folder: string, path: string): string {
 /** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */
 export function chartFoldersAround(path: string): string[] {
   if (!/templates\/|crds\/|(?:Chart|values)\.yaml$/.test(path)) return []
-  return [...new Set(['', ...withFolders(path)])].filter(folder => {
-    const inner = path.slice(prefixOf(folder).length)
+  return [...new Set(['', ...listPathPrefixes(path)])].filter(folder => {
+    const inner = path.slice(toFolderPrefix(folder).length)
     return OF_CHART.test(inner.replace(/^(?:charts\/[^/]+\/)+/, ''))
   })
 }
@@ -66,7 +66,7 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
   const load = memoize((folder: string) => {
     const before = loaded.get(folder)
     if (before?.budget === budget && before.files.every(file => source.at(file.path) === file)) return before
-    const fresh = loadChart(folder, source)
+    const fresh = loadHelmChart(folder, source)
     const chart = fresh && reuse(`chart ${folder}`, [budget, ...fresh.files], () => fresh)
     loaded.set(folder, chart)
     return chart
@@ -95,29 +95,29 @@ function budgetFor(files: ReadonlyMap<string, SourceFile>, downloads: Downloads,
 /** Pictures and other files that no template needs are never read. */
 function countedBytes(file: SourceFile): number {
   if (file.path.endsWith('.tgz')) return file.bytes?.length ?? 0
-  return isManifest(file.path) ? file.text().length : 0
+  return isManifestFileName(file.path) ? file.text().length : 0
 }
 
 /** What stays as long as the paths and each Chart.yaml do. Without it, a keystroke loads every chart of a repository. */
 function indexOf(paths: readonly string[]) {
-  const folders = new Set(paths.filter(isChartFile).map(path => pathOf(path, '..')))
-  const around = (path: string) => ['', ...withFolders(path)].filter(folder => folders.has(folder))
+  const folders = new Set(paths.filter(isChartFile).map(path => resolvePath(path, '..')))
+  const around = (path: string) => ['', ...listPathPrefixes(path)].filter(folder => folders.has(folder))
   return {
     folders,
     loaded: new Map<string, Chart | undefined>(),
     isOfChart: memoize(
       (path: string) =>
-        folders.size > 0 && around(path).some(folder => OF_CHART.test(path.slice(prefixOf(folder).length))),
+        folders.size > 0 && around(path).some(folder => OF_CHART.test(path.slice(toFolderPrefix(folder).length))),
     ),
     pathsBelow: memoize((folder: string) => {
-      const prefix = prefixOf(folder)
+      const prefix = toFolderPrefix(folder)
       return paths.filter(path => path.startsWith(prefix) && !path.startsWith('../', prefix.length))
     }),
   }
 }
 
 /** The folders of the charts that can be installed, and that no other one takes in. */
-export function* topCharts({ folders, at }: Charts): Task<string[]> {
+export function* findTopCharts({ folders, at }: Charts): Task<string[]> {
   const taken = new Set(yield* flatMapTask(folders, folder => at(folder)?.subchartFolders ?? []))
   return [...folders].filter(folder => !taken.has(folder) && at(folder)?.isLibrary === false)
 }

@@ -14,10 +14,10 @@ import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Path } from '../../yaml/path.ts'
 import { inputsOfValues, versionInput } from '../gap-inputs.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../kustomize/resource.ts'
-import { chartFoldersAround, prefixOf } from './find-charts.ts'
-import { type FileAt, renderedObjects } from './rendered-objects.ts'
+import { chartFoldersAround, toFolderPrefix } from './find-charts.ts'
+import { type FileAt, readRenderedObjects } from './rendered-objects.ts'
 
 export interface Installation extends Build {
   /** About the dependencies that are missing, or taken from elsewhere in the files, and about APIs of add-ons. */
@@ -60,7 +60,7 @@ interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   base?: Installation | undefined
 }
 
-export function* install(
+export function* installRelease(
   chart: Chart,
   release: Release,
   fileAt: FileAt,
@@ -75,7 +75,7 @@ export function* install(
   const read = (output: Output): PrintedObjects => {
     const known = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
     if (known) return known
-    const objects = renderedObjects(output, fileAt, chart.budget)
+    const objects = readRenderedObjects(output, fileAt, chart.budget)
     for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installed)
     const valid = (objects ?? []).filter(({ document }) => document.problems.length === 0)
     const resources = valid.map(object =>
@@ -101,7 +101,7 @@ export function* install(
         reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
         kinds: [kind ?? ''],
         isError: true,
-        template: fileAt(pathOf(uri))?.text(),
+        template: fileAt(resolvePath(uri))?.text(),
       },
     ]
   })
@@ -122,7 +122,7 @@ export function* install(
 }
 
 /** What the same chart prints for a release of another name. */
-export const outputFor = ({ chart, release }: InstalledChart, name: string): string =>
+export const renderForReleaseName = ({ chart, release }: InstalledChart, name: string): string =>
   runSync(renderChart(chart, { ...release, name }))
     .outputs.map(({ text }) => text)
     .join('\n')
@@ -144,7 +144,7 @@ function unreadIn(chart: Chart, { values, defaults = [] }: Release): Gap[] {
 const isBallast = memoizeByObject((file: ChartFile): boolean => {
   if (file.path.includes('.tgz/')) return false
   if (/(?:^|\/)crds\//.test(file.path) && !file.path.includes('templates/')) return true
-  const kinds = file.path.includes('templates/') ? kindsIn(file.text()) : undefined
+  const kinds = file.path.includes('templates/') ? findTemplateKinds(file.text()) : undefined
   // A template can also change the values for later ones.
   return (
     kinds?.every(kind => BALLAST_KINDS.includes(kind)) === true &&
@@ -165,7 +165,7 @@ const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
 const isOfAddOn = (api: string): boolean => /^[^/]*\./.test(api) && !isBuiltInGroup(api.replace(/\/.*/, ''))
 
 const inChart = (path: string, { folder }: Chart): string =>
-  path.startsWith(prefixOf(folder)) ? path.slice(prefixOf(folder).length) : path
+  path.startsWith(toFolderPrefix(folder)) ? path.slice(toFolderPrefix(folder).length) : path
 
 const placeOf = ({ file, start }: Origin, chart: Chart): string =>
   `${inChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
@@ -189,7 +189,7 @@ function toGap(
       ],
     }
   const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
-  const written = template === undefined ? undefined : kindsIn(template)
+  const written = template === undefined ? undefined : findTemplateKinds(template)
   const kinds = printsNothing ? [] : written
   return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true }
 }
@@ -204,7 +204,7 @@ function valuesOfDependency(dependency: string, { loaded }: Chart, { defaults, v
 }
 
 /** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */
-export function kindsIn(template: string): string[] | undefined {
+export function findTemplateKinds(template: string): string[] | undefined {
   const kinds = Array.from(template.matchAll(/^kind: *["']?(\w*)/gm), ([, kind = '']) => kind)
   const documents = template
     .split(/^---/m)

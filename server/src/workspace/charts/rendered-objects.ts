@@ -1,12 +1,12 @@
 /** Reads the objects in the output of a template. Each of their values leads back to the text that it comes from. */
 
-import { objectsOf } from '../../analyzers/objects.ts'
+import { objectsOfDocument } from '../../analyzers/objects.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { RepositoryBudget } from '../../helm/repository-budget.ts'
 import type { ChartFile, Origin, Output } from '../../helm/types.ts'
-import { createObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { textObject } from '../../objects/text-object.ts'
+import { createKubernetesObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { createTextObject } from '../../objects/text-object.ts'
 import { cutDocuments } from '../../yaml/cut.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
@@ -21,7 +21,7 @@ const TEST_HOOK = /^test(?:-success)?$/
 const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
 
 /** undefined if the budget is too small for them. */
-export function renderedObjects(
+export function readRenderedObjects(
   output: Output,
   fileAt: FileAt,
   budget: RepositoryBudget,
@@ -36,7 +36,7 @@ export function renderedObjects(
   lastDocuments.set(output.origin.file, parsed)
   return documents.flatMap(({ start, text }) => {
     const toWritten = (span: Span) =>
-      writtenSpanOf(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
+      findWrittenSpan(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
     return objectsIn(parsed.get(text) as YamlDocument, toWritten, output.origin, fileAt)
   })
 }
@@ -59,7 +59,7 @@ function objectsIn(document: YamlDocument, toWritten: ToWritten, template: Origi
   const whole = { start: 0, end: text.length }
   const writtenLines = once(() => linesIn(text, whole).flatMap(line => toWritten(line) ?? []))
   const [first] = linesIn(text, document.root ?? whole)
-  const head = (first && toWritten(first)) ?? writtenSpanOf(template, fileAt)
+  const head = (first && toWritten(first)) ?? findWrittenSpan(template, fileAt)
   if (!head) return []
   const { uri, index, outer } = head.object
   const rendered = {
@@ -70,13 +70,13 @@ function objectsIn(document: YamlDocument, toWritten: ToWritten, template: Origi
     const written = rendered.sourceOf(span)
     return head.object.toRange((written.object.outer === outer ? written : head).span)
   }
-  return objectsOf(uri, { document, index, offset: 0, line: 0 })
+  return objectsOfDocument(uri, { document, index, offset: 0, line: 0 })
     .filter(object => object.outerPath.length === 0 && object.kind !== undefined && isInstalled(object))
-    .map(object => createObject({ ...object, outer, rendered, toRange }))
+    .map(object => createKubernetesObject({ ...object, outer, rendered, toRange }))
 }
 
 function isInstalled({ root }: KubernetesObject): boolean {
-  const hooks = readerOf(root, []).struct('metadata')?.struct('annotations')?.optionalText('helm.sh/hook')
+  const hooks = createReader(root, []).struct('metadata')?.struct('annotations')?.optionalText('helm.sh/hook')
   if (hooks === undefined) return true
   const events = hooks
     .split(',')
@@ -103,10 +103,10 @@ function joinSpans([first, ...others]: readonly WrittenSpan[]): WrittenSpan | un
 }
 
 const textObjectsIn = memoizeByObject((file: SourceFile) =>
-  file.documents().map(({ uri, document }) => textObject(uri, document)),
+  file.documents().map(({ uri, document }) => createTextObject(uri, document)),
 )
 
-export function writtenSpanOf({ file: { path }, start, end }: Origin, fileAt: FileAt): WrittenSpan | undefined {
+export function findWrittenSpan({ file: { path }, start, end }: Origin, fileAt: FileAt): WrittenSpan | undefined {
   const file = fileAt(path)
   const at = file?.stream().documents.findLast(({ offset }) => offset <= start)
   const object = file && at && textObjectsIn(file)[at.index]

@@ -5,22 +5,22 @@ import type { CheckContext } from '../../analyzers/context.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { memoize } from '../../base/memoize.ts'
 import { onceTask, type Task } from '../../base/task.ts'
-import { canDiffer, createObject, type KubernetesObject } from '../../objects/object.ts'
+import { canDifferFromText, createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
 import { type Cluster, createCluster } from '../cluster.ts'
 import { structAt } from '../gitops/kinds.ts'
-import { versionsOf } from '../options.ts'
+import { resolveVersionRange } from '../options.ts'
 
 export type ServerSettings = Pick<CheckContext, 'version' | 'gates' | 'bucketPermission'>
 
-export const serverSettingsOf = ({
+export const resolveServerSettings = ({
   kubernetesVersion,
   featureGates = {},
   bucketPermission,
 }: Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission'>): ServerSettings => ({
-  version: versionsOf(kubernetesVersion).to,
+  version: resolveVersionRange(kubernetesVersion).to,
   gates: featureGates,
   bucketPermission,
 })
@@ -84,7 +84,7 @@ const rejections = (object: KubernetesObject) =>
   memoize((analyzer: Analyzer) =>
     memoize(
       (settings: string) =>
-        !canDiffer(object) &&
+        !canDifferFromText(object) &&
         object.changedBy === undefined &&
         analyzer
           .validate(object, JSON.parse(settings))
@@ -99,7 +99,7 @@ const rejections = (object: KubernetesObject) =>
 function withoutEffect(object: KubernetesObject): KubernetesObject[] {
   if (object.kind !== 'Role' && object.kind !== 'ClusterRole') return []
   const entries = object.root.entries.filter(({ key }) => !['rules', 'aggregationRule'].includes(keyName(key)))
-  return [createObject({ ...object, root: { ...object.root, entries } })]
+  return [createKubernetesObject({ ...object, root: { ...object.root, entries } })]
 }
 
 /**
@@ -119,15 +119,15 @@ function latestObjects(objects: readonly KubernetesObject[]): KubernetesObject[]
 }
 
 function roleRefOf({ root, path }: KubernetesObject): string {
-  const roleRef = structAt(readerOf(root, path), 'roleRef')
+  const roleRef = structAt(createReader(root, path), 'roleRef')
   return `${roleRef.text('kind')} ${roleRef.text('name')}`
 }
 
 /** undefined if others can be applied next to it: a template can choose between objects with the same name. */
 function identityInFile(object: KubernetesObject): string | undefined {
-  const metadata = readerOf(object.root, object.path).struct('metadata')
+  const metadata = createReader(object.root, object.path).struct('metadata')
   const name = metadata?.text('name')
-  if (!name || object.outerPath.length > 0 || canDiffer(object)) return undefined
+  if (!name || object.outerPath.length > 0 || canDifferFromText(object)) return undefined
   return [object.uri, object.kind, metadata?.text('namespace'), name].join(' ')
 }
 

@@ -7,11 +7,11 @@ import { flatMapTask, type Task } from '../../base/task.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { canDifferFromText, type KubernetesObject } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { deployerKindOf } from '../gitops/kinds.ts'
-import { withFolders } from '../kustomize/kustomization.ts'
-import { nameOf, type Resource } from '../kustomize/resource.ts'
+import { listPathPrefixes } from '../kustomize/kustomization.ts'
+import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
 
 /** A deployment, or a file that may be a part of one. */
@@ -27,10 +27,10 @@ const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...RBAC_
 export const isReadKind = (kind: string): boolean => KINDS.has(kind)
 
 /** The same for objects that a cluster cannot have at once. A template can choose between objects with the same name. */
-export function identityOf(object: KubernetesObject): string | undefined {
+export function identifyInCluster(object: KubernetesObject): string | undefined {
   const { kind = '', apiVersion } = object
-  if (!(KINDS.has(kind) || isWorkload(object) || deployerKindOf(object)) || canDiffer(object)) return undefined
-  const { namespace, name } = nameOf(object)
+  if (!(KINDS.has(kind) || isWorkload(object) || deployerKindOf(object)) || canDifferFromText(object)) return undefined
+  const { namespace, name } = readObjectName(object)
   return name === '' ? undefined : `${apiVersion} ${kind} ${isNamespaced(object) ? namespace : ''}/${name}`
 }
 
@@ -42,12 +42,12 @@ const claimsOf = memoizeByObject(({ path, resources }: Unit): Claims => {
   for (const { object, optional, names } of resources) {
     if (optional !== undefined) continue
     for (const account of accountsOfOperator(object)) claims.set(`ServiceAccount ${account}`, path)
-    const identity = object.memo(identityOf)
+    const identity = object.memo(identifyInCluster)
     if (identity === undefined) continue
     // Many units can declare a Namespace in the same way.
-    claims.set(identity, object.kind === 'Namespace' ? labelsOf(object) : path)
+    claims.set(identity, object.kind === 'Namespace' ? serializeLabels(object) : path)
     if (!isNamespaced(object)) continue
-    const { namespace, name } = nameOf(object)
+    const { namespace, name } = readObjectName(object)
     // An object without a namespace can be applied to that of any other.
     claims.set(`${object.kind} ${name}`, namespace === '' ? path : IN_A_NAMESPACE)
     // Overlays that only rename the objects of a file select each other's pods.
@@ -59,8 +59,8 @@ const claimsOf = memoizeByObject(({ path, resources }: Unit): Claims => {
 /** No path has this character. */
 const IN_A_NAMESPACE = '\0'
 
-export const labelsOf = ({ root }: KubernetesObject): string =>
-  [...(readerOf(root, []).struct('metadata')?.textMap('labels') ?? [])].sort().join()
+export const serializeLabels = ({ root }: KubernetesObject): string =>
+  [...(createReader(root, []).struct('metadata')?.textMap('labels') ?? [])].sort().join()
 
 /** Returns whether a unit has an object of one of these. Different labels of a Namespace do not make it a copy. */
 export function createRepetitionTest(units: readonly Unit[]): (unit: Unit) => boolean {
@@ -89,7 +89,10 @@ interface Search<T> {
 }
 
 /** The sets of units that can be in one cluster. Of two alternatives, a set takes the earlier one unless it is made for the other. */
-export function* combine<T extends Unit>(units: readonly T[], search: Search<T> = {}): Task<Combinations<T>> {
+export function* combineAlternatives<T extends Unit>(
+  units: readonly T[],
+  search: Search<T> = {},
+): Task<Combinations<T>> {
   if (units.length < 2) return { sets: [[...units]], isComplete: true }
   const { isDecisive = () => false, mostSets = mostSetsFor(units) } = search
   const claims = withSides(new Map(yield* flatMapTask(units, unit => [[unit, claimsOf(unit)] as const])))
@@ -194,7 +197,7 @@ function withSides<T extends Unit>(claims: ReadonlyMap<T, Claims>): ReadonlyMap<
   }
   if (families.size === 0) return claims
   const sidesOf = ({ path }: T) =>
-    withFolders(path).flatMap(folder =>
+    listPathPrefixes(path).flatMap(folder =>
       families.has(folder) ? [[`side ${families.get(folder)}`, folder] as const] : [],
     )
   return new Map(Array.from(claims, ([unit, pairs]) => [unit, new Map([...pairs, ...sidesOf(unit)])]))

@@ -6,7 +6,7 @@ import type { Cluster } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
 import type { Resource } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { identityOf } from './alternatives.ts'
+import { identifyInCluster } from './alternatives.ts'
 
 /** Deployments that share a cluster, with their objects. */
 export interface ClusterCandidate {
@@ -19,7 +19,7 @@ export interface ClusterCandidate {
 }
 
 /** It is kept with the snapshot, so that a second question reads no object again. `parts` are switched on. */
-export function clusterCandidate(
+export function createClusterCandidate(
   snapshot: Snapshot,
   deployments: readonly Deployment[],
   parts: readonly string[] = [],
@@ -59,7 +59,7 @@ function createCandidateStore(_: Snapshot) {
 
 /** Everything at once, even deployments that exclude each other. */
 export const mergeCandidates = (snapshot: Snapshot, candidates: readonly ClusterCandidate[]): ClusterCandidate =>
-  clusterCandidate(
+  createClusterCandidate(
     snapshot,
     [...new Set(candidates.flatMap(({ deployments }) => deployments))],
     [...new Set(candidates.flatMap(({ parts }) => parts))],
@@ -70,7 +70,7 @@ function sourcesIn(deployments: readonly Deployment[], parts: readonly string[])
   const sources = new Map<KubernetesObject, string>()
   const owners = new Map<string | undefined, string>()
   const add = ({ object }: Resource, source: string) => {
-    const identity = object.memo(identityOf)
+    const identity = object.memo(identifyInCluster)
     if (identity !== undefined && (owners.get(identity) ?? source) !== source) return
     owners.set(identity, source)
     sources.set(object, source)

@@ -3,11 +3,11 @@
 import { isChart } from '../charts/chart-deployment.ts'
 import { type Deployment, isSwitchedOn } from '../deployment.ts'
 import { RBAC_KINDS } from './alternatives.ts'
-import { ANYWHERE, appliedObjects, hasKindOf, namespaceIn } from './contents.ts'
+import { ANYWHERE, appliedObjects, findDeployedNamespace, hasKindForAnalyzer } from './contents.ts'
 import type { ListedDeployments } from './list.ts'
-import { canSelect, describeEnd, isInNamespace, policiesIn } from './policies.ts'
+import { canSelectEnd, describeEnd, isInNamespace, listNetworkPolicies } from './policies.ts'
 import { type ClusterQuestion, hasAnyTarget, isAboutEverything, mayHaveTarget } from './question.ts'
-import { targetsOf } from './targets.ts'
+import { listQueryTargets } from './targets.ts'
 
 /** The first line that finds any counts. If none does, there is no verdict. */
 export function chooseDeployments(listed: ListedDeployments, question: ClusterQuestion): readonly Deployment[] {
@@ -28,19 +28,19 @@ export function chooseDeployments(listed: ListedDeployments, question: ClusterQu
 function isOnlyElsewhere(deployment: Deployment, { request }: ClusterQuestion): boolean {
   if (!request || !('verb' in request) || !request.namespace || deployment.gaps.length > 0 || isChart(deployment))
     return false
-  const places = targetsOf(request).map(({ namespace }) => namespace)
+  const places = listQueryTargets(request).map(({ namespace }) => namespace)
   return appliedObjects(deployment)
     .filter(({ kind = '' }) => RBAC_KINDS.includes(kind))
-    .every(object => ![ANYWHERE, request.namespace, ...places].includes(namespaceIn(object, deployment)))
+    .every(object => ![ANYWHERE, request.namespace, ...places].includes(findDeployedNamespace(object, deployment)))
 }
 
 function canDecide(deployment: Deployment, question: ClusterQuestion): boolean {
   const { analyzer, targets } = question
-  if (isAboutEverything(question)) return deployment.gaps.length > 0 || hasKindOf(analyzer, deployment)
+  if (isAboutEverything(question)) return deployment.gaps.length > 0 || hasKindForAnalyzer(analyzer, deployment)
   if (analyzer === 'rbac') return targets.some(({ namespace }) => hasRbacIn(namespace, deployment))
   const ends = targets.map(target => describeEnd(target, []))
-  return policiesIn(deployment).some(policy =>
-    ends.some(end => canSelect(policy, end, deployment) || isInNamespace(policy, end.namespaces, deployment)),
+  return listNetworkPolicies(deployment).some(policy =>
+    ends.some(end => canSelectEnd(policy, end, deployment) || isInNamespace(policy, end.namespaces, deployment)),
   )
 }
 
@@ -48,7 +48,7 @@ function canDecide(deployment: Deployment, question: ClusterQuestion): boolean {
 function hasRbacIn(namespace: string | undefined, deployment: Deployment): boolean {
   return appliedObjects(deployment).some(object => {
     if (object.kind !== 'Role' && object.kind !== 'RoleBinding') return false
-    const place = namespaceIn(object, deployment)
+    const place = findDeployedNamespace(object, deployment)
     return place === namespace || (place === ANYWHERE && !isChart(deployment))
   })
 }

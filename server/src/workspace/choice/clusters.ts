@@ -22,13 +22,13 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { type ClusterCandidate, clusterCandidate } from './candidate.ts'
+import { type ClusterCandidate, createClusterCandidate } from './candidate.ts'
 import { chooseDeployments } from './choose.ts'
 import { type DeploymentGroup, groupDeployments } from './group.ts'
 import { listDeploymentsFor } from './list.ts'
 import { type ClusterQuestion, hasAnyTarget, hasTarget, mayHaveTarget, withAddressesResolved } from './question.ts'
 import { rankDeployments } from './rank.ts'
-import { isNamed, type QueryTarget } from './targets.ts'
+import { isNamedTarget, type QueryTarget } from './targets.ts'
 
 /** The clusters to ask. They are alternatives. */
 export interface ClusterChoice {
@@ -62,7 +62,7 @@ export function* chooseClusters(
   yield
 
   const toCandidate = (deployments: readonly Deployment[]) =>
-    clusterCandidate(
+    createClusterCandidate(
       snapshot,
       deployments,
       deployments.flatMap(({ openParts = [] }) => openParts),
@@ -89,7 +89,7 @@ const isActiveEntryPoint = (deployment: Deployment): boolean => isEntryPoint(dep
 
 /** Step 5. An overlay with both ends of a connection is meant, and not one that lacks an end. */
 function clustersToCompare(groups: readonly DeploymentGroup[], question: ClusterQuestion): DeploymentGroup[] {
-  const targets = question.targets.filter(isNamed)
+  const targets = question.targets.filter(isNamedTarget)
   const weigh = (group: DeploymentGroup, target: QueryTarget): number => {
     // To have one more target counts more than any number that a gap may have.
     if (group.some(deployment => hasTarget(deployment, target))) return targets.length + 1

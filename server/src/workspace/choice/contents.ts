@@ -7,16 +7,16 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isChart } from '../charts/chart-deployment.ts'
-import { partOf } from '../cluster.ts'
+import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
 import { isApplied } from '../deployment.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import { RBAC_KINDS } from './alternatives.ts'
 
 /** The namespace of an object that can be applied to any. */
 export const ANYWHERE = ''
 
-export const canBeSame = (a: string, b: string): boolean =>
+export const canBeSameNamespace = (a: string, b: string): boolean =>
   a === b || [a, b].some(namespace => namespace === ANYWHERE || hasPlaceholder(namespace))
 
 /** Without what is switched off, and with the objects in the strings of others. */
@@ -26,8 +26,8 @@ export const appliedObjects = memoizeByObject((deployment: Deployment): Kubernet
 ])
 
 /** The namespace of a release is only assumed, unless the user has set it. */
-export function namespaceIn(object: KubernetesObject, deployment: Deployment): string {
-  const { namespace } = nameOf(object)
+export function findDeployedNamespace(object: KubernetesObject, deployment: Deployment): string {
+  const { namespace } = readObjectName(object)
   const isAssumed = isChart(deployment) && !deployment.hasOwnNamespace && namespace === deployment.namespace
   return isAssumed || hasPlaceholder(namespace) ? ANYWHERE : namespace
 }
@@ -47,16 +47,16 @@ export const KINDS_READ: Partial<
   },
 }
 
-export const policyKindsOf = (analyzer: AnalyzerId | undefined): readonly string[] =>
+export const listPolicyKinds = (analyzer: AnalyzerId | undefined): readonly string[] =>
   (analyzer && KINDS_READ[analyzer]?.always) ?? []
 
 /** Whether it has an object that an answer of this analyzer can read. */
-export function hasKindOf(analyzer: AnalyzerId | undefined, deployment: Deployment): boolean {
+export function hasKindForAnalyzer(analyzer: AnalyzerId | undefined, deployment: Deployment): boolean {
   if (analyzer === undefined) return true
   const { always = [], named } = KINDS_READ[analyzer] ?? {}
   return (
     appliedObjects(deployment).some(object => always.includes(object.kind ?? '') || named?.(object)) ||
     (analyzer === 'network-policy' &&
-      deployment.resources.some(({ object }) => partOf(object).otherPolicies.length > 0))
+      deployment.resources.some(({ object }) => getClusterPart(object).otherPolicies.length > 0))
   )
 }

@@ -2,7 +2,7 @@
 
 import type { Task } from '../../base/task.ts'
 import { type Deployment, isEntryPoint } from '../deployment.ts'
-import { combine } from './alternatives.ts'
+import { combineAlternatives } from './alternatives.ts'
 import { createDecisiveTest, findJoiners } from './joiners.ts'
 import type { ClusterQuestion } from './question.ts'
 import type { Ranking } from './rank.ts'
@@ -26,7 +26,7 @@ export function* groupDeployments(
   const members = [...new Set([...required.filter(deployment => !isEntryPoint(deployment)), ...chosen, ...joiners])]
   // Only the combinations of those that add something to the answer can differ in it.
   const isDecisive = question.request ? createDecisiveTest(members, question) : () => false
-  const { sets, isComplete } = chosen.length > 0 ? yield* combine(members, { isDecisive }) : NO_SETS
+  const { sets, isComplete } = chosen.length > 0 ? yield* combineAlternatives(members, { isDecisive }) : NO_SETS
   const groups = [...winners.filter(isEntryPoint).map(entryPoint => [entryPoint]), ...sets]
   const hasAny = (group: DeploymentGroup, wanted: readonly Deployment[]) =>
     wanted.some(deployment => group.includes(deployment))

@@ -1,18 +1,26 @@
 /** What a deployment adds to an answer: an end, a policy that can select one, a binding that applies, or what these refer to. */
 
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
-import { canHaveKind } from '../../cluster/gap.ts'
+import { canGapHaveKind } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { canBecome, hasPlaceholder } from '../../yaml/placeholder.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Deployment } from '../deployment.ts'
 import { structAt } from '../gitops/kinds.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import { RBAC_KINDS } from './alternatives.ts'
-import { ANYWHERE, appliedObjects, canBeSame, hasKindOf, policyKindsOf } from './contents.ts'
-import { canSelect, describeEnd, podsOfService, policiesIn } from './policies.ts'
+import { ANYWHERE, appliedObjects, canBeSameNamespace, hasKindForAnalyzer, listPolicyKinds } from './contents.ts'
+import { canSelectEnd, describeEnd, listNetworkPolicies, podsOfService } from './policies.ts'
 import { type ClusterQuestion, hasAnyTarget } from './question.ts'
-import { groupsIn, isBinding, isNamed, type Member, membersIn, membersOf, type QueryTarget } from './targets.ts'
+import {
+  isBindingObject,
+  isNamedTarget,
+  listDeploymentMembers,
+  listTargetGroups,
+  type Member,
+  type QueryTarget,
+  readObjectMembers,
+} from './targets.ts'
 
 type Test = (deployment: Deployment) => boolean
 
@@ -29,8 +37,8 @@ export function findJoiners(
 /** Whether one of these deployments has something that the answer reads. */
 export function createDecisiveTest(deployments: readonly Deployment[], question: ClusterQuestion): Test {
   const addsObjects = createObjectTest(deployments, question)
-  const kinds = policyKindsOf(question.analyzer)
-  const hasGapForAll = ({ gaps }: Deployment) => gaps.some(gap => gap.isForAll && canHaveKind(gap, kinds))
+  const kinds = listPolicyKinds(question.analyzer)
+  const hasGapForAll = ({ gaps }: Deployment) => gaps.some(gap => gap.isForAll && canGapHaveKind(gap, kinds))
   return deployment => hasAnyTarget(deployment, question) || addsObjects(deployment) || hasGapForAll(deployment)
 }
 
@@ -38,9 +46,9 @@ function createObjectTest(deployments: readonly Deployment[], question: ClusterQ
   const { analyzer, targets, request } = question
   if (analyzer === 'csi-driver')
     return deployment => appliedObjects(deployment).some(({ kind = '' }) => STORAGE_KINDS.includes(kind))
-  if (analyzer === 'rbac' && (request || targets.some(isNamed))) return createRbacTest(deployments, question)
+  if (analyzer === 'rbac' && (request || targets.some(isNamedTarget))) return createRbacTest(deployments, question)
   if (analyzer === 'network-policy' && request) return createConnectionTest(deployments, targets)
-  return deployment => hasKindOf(analyzer, deployment)
+  return deployment => hasKindForAnalyzer(analyzer, deployment)
 }
 
 export const STORAGE_KINDS = ['CSIDriver', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim']
@@ -48,11 +56,11 @@ export const STORAGE_KINDS = ['CSIDriver', 'StorageClass', 'PersistentVolume', '
 function createRbacTest(deployments: readonly Deployment[], question: ClusterQuestion): Test {
   const { request } = question
   const applies = createBindingTest(question)
-  const roles = referredRoles(deployments, question)
+  const roles = findReferredRoles(deployments, question)
   const aggregationLabels = aggregationLabelsOf(roles, deployments)
   const written = request && 'verb' in request ? [request.name, request.body?.name] : []
   const adds = (object: KubernetesObject): boolean => {
-    const { name } = nameOf(object)
+    const { name } = readObjectName(object)
     // Writing a role, or an object that the label-permission webhook guards, is checked against the stored one.
     if (
       name !== '' &&
@@ -62,7 +70,7 @@ function createRbacTest(deployments: readonly Deployment[], question: ClusterQue
       return true
     if (!isRole(object)) return applies(object)
     return (
-      [...roles].some(role => canBecome(name, role) || canBecome(role, name)) ||
+      [...roles].some(role => canBecomeText(name, role) || canBecomeText(role, name)) ||
       labelKeysOf(object).some(key => aggregationLabels.has(key))
     )
   }
@@ -74,7 +82,7 @@ const isRole = ({ kind = '' }: KubernetesObject): boolean =>
 
 /** A binding applies through a subject that the question names, or through a group that Kubernetes adds. */
 function createBindingTest({ targets, request }: ClusterQuestion): (object: KubernetesObject) => boolean {
-  const groups = new Set(groupsIn(targets, request))
+  const groups = new Set(listTargetGroups(targets, request))
   const hasUnknownGroups = request !== undefined && 'verb' in request && request.hasUnknownGroups === true
   const isMeant = (member: Member) => {
     if (member.type === 'group' && (hasUnknownGroups || groups.has(member.name))) return true
@@ -83,25 +91,25 @@ function createBindingTest({ targets, request }: ClusterQuestion): (object: Kube
         ({ type, name, namespace = ANYWHERE }) =>
           type === member.type &&
           name !== undefined &&
-          canBecome(member.name, name) &&
-          canBeSame(member.namespace, namespace),
+          canBecomeText(member.name, name) &&
+          canBeSameNamespace(member.namespace, namespace),
       ) ||
       (member.type === 'group' && hasPlaceholder(member.name))
     )
   }
-  return object => isBinding(object) && object.memo(membersIn).some(isMeant)
+  return object => isBindingObject(object) && object.memo(readObjectMembers).some(isMeant)
 }
 
 /** The names of the roles of all bindings that apply, and of a binding that the request writes. */
-export function referredRoles(deployments: readonly Deployment[], question: ClusterQuestion): Set<string> {
+export function findReferredRoles(deployments: readonly Deployment[], question: ClusterQuestion): Set<string> {
   const { request } = question
   const bindings = deployments.flatMap(bindingsIn).filter(createBindingTest(question))
-  const names = bindings.map(({ root, path }) => structAt(readerOf(root, path), 'roleRef').text('name'))
+  const names = bindings.map(({ root, path }) => structAt(createReader(root, path), 'roleRef').text('name'))
   const written = request && 'verb' in request ? request.body?.roleRef?.name : undefined
   return new Set([...names, written ?? []].flat())
 }
 
-const bindingsIn = memoizeByObject((deployment: Deployment) => appliedObjects(deployment).filter(isBinding))
+const bindingsIn = memoizeByObject((deployment: Deployment) => appliedObjects(deployment).filter(isBindingObject))
 
 /** The label keys by which these roles collect other ClusterRoles. Kubernetes defines admin, edit and view in this way. */
 function aggregationLabelsOf(roles: ReadonlySet<string>, deployments: readonly Deployment[]): Set<string> {
@@ -115,7 +123,7 @@ function aggregationLabelsOf(roles: ReadonlySet<string>, deployments: readonly D
   for (let count = -1; count < keys.size; ) {
     count = keys.size
     const collecting = aggregated.filter(
-      role => roles.has(nameOf(role).name) || labelKeysOf(role).some(key => keys.has(key)),
+      role => roles.has(readObjectName(role).name) || labelKeysOf(role).some(key => keys.has(key)),
     )
     for (const key of collecting.flatMap(selectedLabelKeys)) keys.add(key)
   }
@@ -127,7 +135,7 @@ const aggregatedRolesIn = memoizeByObject((deployment: Deployment) =>
 )
 
 const selectedLabelKeys = ({ root, path }: KubernetesObject): string[] =>
-  structAt(readerOf(root, path), 'aggregationRule')
+  structAt(createReader(root, path), 'aggregationRule')
     .structs('clusterRoleSelectors')
     .flatMap(selector => [
       ...selector.textMap('matchLabels').keys(),
@@ -135,13 +143,13 @@ const selectedLabelKeys = ({ root, path }: KubernetesObject): string[] =>
     ])
 
 const labelKeysOf = memoizeByObject(({ root, path }: KubernetesObject): string[] => [
-  ...structAt(readerOf(root, path), 'metadata').textMap('labels').keys(),
+  ...structAt(createReader(root, path), 'metadata').textMap('labels').keys(),
 ])
 
 function createConnectionTest(deployments: readonly Deployment[], targets: readonly QueryTarget[]): Test {
   const ends = targets.map(target => describeEnd(target, deployments))
   const selects = memoize((deployment: Deployment) =>
-    policiesIn(deployment).filter(policy => ends.some(end => canSelect(policy, end, deployment))),
+    listNetworkPolicies(deployment).filter(policy => ends.some(end => canSelectEnd(policy, end, deployment))),
   )
   const policies = deployments.flatMap(deployment => selects(deployment))
   const services = ends.flatMap(({ members }) => members)
@@ -152,11 +160,11 @@ function createConnectionTest(deployments: readonly Deployment[], targets: reado
   const isReferred = (object: KubernetesObject) =>
     object.kind === 'Namespace'
       ? labelKeysOf(object).length > 0 &&
-        ends.some(({ namespaces }) => namespaces.some(name => canBeSame(name, nameOf(object).name)))
+        ends.some(({ namespaces }) => namespaces.some(name => canBeSameNamespace(name, readObjectName(object).name)))
       : referredKinds.includes(object.kind ?? '')
   return deployment =>
     selects(deployment).length > 0 ||
-    (pods.size > 0 && membersOf(deployment).some(member => pods.has(member))) ||
+    (pods.size > 0 && listDeploymentMembers(deployment).some(member => pods.has(member))) ||
     appliedObjects(deployment).some(isReferred)
 }
 

@@ -3,14 +3,14 @@
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { type ChartDeployment, choiceOf, isFileOf } from '../charts/chart-deployment.ts'
+import { type ChartDeployment, isFileOfChart, toReleaseChoice } from '../charts/chart-deployment.ts'
 import type { Deployment } from '../deployment.ts'
 import { isSwitchedOn } from '../deployment.ts'
-import { folderPath, pathOf } from '../kustomize/kustomization.ts'
+import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { ClusterQuestion } from './question.ts'
 import { renderChartsFor } from './rendered-charts.ts'
-import { readObjects } from './targets.ts'
+import { preloadObjects } from './targets.ts'
 
 export interface ListedDeployments {
   /** All that are built, and a release of each chart that can matter to the question. */
@@ -27,16 +27,16 @@ export function* listDeploymentsFor(
   options: ExplainOptions,
 ): Task<ListedDeployments> {
   const { charts, ...withoutCharts } = yield* snapshot.deployments()
-  const openFile = options.openFile === undefined ? undefined : pathOf(options.openFile)
+  const openFile = options.openFile === undefined ? undefined : resolvePath(options.openFile)
   const built = withoutCharts.built.map(deployment =>
     openFile !== undefined && deployment.files.has(openFile) ? withOpenFile(deployment)(openFile) : deployment,
   )
-  yield* readObjects(withoutCharts.built)
+  yield* preloadObjects(withoutCharts.built)
   const isSelected = createSelectionTest(snapshot, options)
   const selectedCharts = charts.filter(chart => isSelected({ source: 'chart', path: chart.path, files: chart.files }))
-  const openCharts = charts.filter(chart => openFile !== undefined && isFileOf(chart, openFile))
+  const openCharts = charts.filter(chart => openFile !== undefined && isFileOfChart(chart, openFile))
   const hasSelection = selectedCharts.length > 0 || built.some(isSelected)
-  const releases = yield* renderChartsFor(question, choiceOf(options), {
+  const releases = yield* renderChartsFor(question, toReleaseChoice(options), {
     charts: selectedCharts.length > 0 ? selectedCharts : charts,
     built,
     needed: [...selectedCharts, ...openCharts],
@@ -56,7 +56,7 @@ function createSelectionTest(snapshot: Snapshot, { deployment }: ExplainOptions)
   if (settings.input === 'options' || [...files.values()].some(({ outputOf }) => outputOf))
     return ({ source }) => source !== 'files'
   if (typeof settings.input === 'object') {
-    const path = pathOf(settings.input.file)
+    const path = resolvePath(settings.input.file)
     return deployment => deployment.files.has(path)
   }
   return () => settings.input === undefined && files.size === 1
@@ -66,7 +66,7 @@ function createSelectionTest(snapshot: Snapshot, { deployment }: ExplainOptions)
 const withOpenFile = memoizeByObject((deployment: Deployment) =>
   memoizeLast((path: string): Deployment => {
     const parts = deployment.resources.flatMap(({ object, optional }) =>
-      optional !== undefined && pathOf(object.uri) === path ? optional : [],
+      optional !== undefined && resolvePath(object.uri) === path ? optional : [],
     )
     return parts.length === 0 && isSwitchedOn(deployment)
       ? deployment

@@ -4,14 +4,14 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { once } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type Cluster, inNamespace } from '../cluster.ts'
+import { type Cluster, placeInNamespace } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { clusterCandidate } from './candidate.ts'
+import { createClusterCandidate } from './candidate.ts'
 import { type ClusterChoice, chooseClusters } from './clusters.ts'
 import type { ClusterQuestion } from './question.ts'
-import { membersIn } from './targets.ts'
+import { readObjectMembers } from './targets.ts'
 
 export interface OpenDeployment {
   snapshot: Snapshot
@@ -36,7 +36,7 @@ export function* openDeployment(snapshot: Snapshot, options: ExplainOptions): Ta
 /** The same for names to suggest. If only charts have any, as for a question in an audit policy, they are all rendered. */
 export function* deploymentWithNames(snapshot: Snapshot, options: ExplainOptions): Task<OpenDeployment> {
   const open = yield* openDeployment(snapshot, options)
-  if (open.objects().some(object => object.rendered || object.memo(membersIn).length > 0)) return open
+  if (open.objects().some(object => object.rendered || object.memo(readObjectMembers).length > 0)) return open
   const choice = yield* chooseClusters(snapshot, EVERYTHING, { ...options, openFile: undefined })
   return { ...toOpenDeployment(snapshot, choice, options), chosen: open.chosen }
 }
@@ -50,13 +50,13 @@ function toOpenDeployment(
   const chosen =
     selected.length > 0
       ? selected
-      : deployments.filter(({ files }) => openFile !== undefined && files.has(pathOf(openFile)))
+      : deployments.filter(({ files }) => openFile !== undefined && files.has(resolvePath(openFile)))
   const parts = [...new Set(clusters.flatMap(cluster => cluster.parts))]
-  const merged = once(() => clusterCandidate(snapshot, [...new Set([...chosen, ...deployments])], parts))
+  const merged = once(() => createClusterCandidate(snapshot, [...new Set([...chosen, ...deployments])], parts))
   return {
     snapshot,
     chosen,
-    objects: once(() => Array.from(merged().sources.keys(), object => inNamespace(object, namespace))),
+    objects: once(() => Array.from(merged().sources.keys(), object => placeInNamespace(object, namespace))),
     cluster: () => (namespace === undefined ? merged().cluster() : merged().cluster().appliedTo(namespace)),
   }
 }

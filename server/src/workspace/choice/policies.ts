@@ -6,16 +6,16 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import { isFinal, type KubernetesObject } from '../../objects/object.ts'
-import { type Labels, meets } from '../../objects/selectors.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
+import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isChart } from '../charts/chart-deployment.ts'
-import { partOf } from '../cluster.ts'
+import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
-import { specOf, structAt } from '../gitops/kinds.ts'
-import { ANYWHERE, appliedObjects, canBeSame, namespaceIn } from './contents.ts'
-import { type Member, membersFor, membersOf, type QueryTarget } from './targets.ts'
+import { readSpec, structAt } from '../gitops/kinds.ts'
+import { ANYWHERE, appliedObjects, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
+import { findTargetMembers, listDeploymentMembers, type Member, type QueryTarget } from './targets.ts'
 
 /** What is known about the pods at one end. */
 export interface EndPods {
@@ -31,7 +31,7 @@ export interface EndPods {
 
 export function describeEnd(target: QueryTarget, deployments: readonly Deployment[]): EndPods {
   const homes = deployments.filter(deployment => hasMember(deployment, target))
-  const members = homes.flatMap(deployment => membersFor(target, deployment))
+  const members = homes.flatMap(deployment => findTargetMembers(target, deployment))
   const namespaces = target.namespace === undefined ? members.map(({ namespace }) => namespace) : [target.namespace]
   const workloads = members.some(({ labels }) => labels)
     ? members
@@ -46,21 +46,23 @@ export function describeEnd(target: QueryTarget, deployments: readonly Deploymen
   }
 }
 
-const hasMember = (deployment: Deployment, target: QueryTarget): boolean => membersFor(target, deployment).length > 0
+const hasMember = (deployment: Deployment, target: QueryTarget): boolean =>
+  findTargetMembers(target, deployment).length > 0
 
 export function podsOfService({ selector, namespace }: Member, deployments: readonly Deployment[]): Member[] {
   if (!selector || selector.size === 0) return []
   return deployments
-    .flatMap(membersOf)
+    .flatMap(listDeploymentMembers)
     .filter(
       pods =>
-        canBeSame(pods.namespace, namespace) && [...selector].every(([key, value]) => pods.labels?.get(key) === value),
+        canBeSameNamespace(pods.namespace, namespace) &&
+        [...selector].every(([key, value]) => pods.labels?.get(key) === value),
     )
 }
 
-export const policiesIn = memoizeByObject((deployment: Deployment): KubernetesObject[] =>
+export const listNetworkPolicies = memoizeByObject((deployment: Deployment): KubernetesObject[] =>
   appliedObjects(deployment).filter(
-    object => NETWORK_POLICY_KINDS.includes(object.kind ?? '') || partOf(object).otherPolicies.length > 0,
+    object => NETWORK_POLICY_KINDS.includes(object.kind ?? '') || getClusterPart(object).otherPolicies.length > 0,
   ),
 )
 
@@ -69,19 +71,21 @@ export const isInNamespace = (
   policy: KubernetesObject,
   namespaces: readonly string[],
   deployment: Deployment,
-): boolean => namespaceIn(policy, deployment) !== ANYWHERE && namespaces.includes(namespaceIn(policy, deployment))
+): boolean =>
+  findDeployedNamespace(policy, deployment) !== ANYWHERE &&
+  namespaces.includes(findDeployedNamespace(policy, deployment))
 
 /**
  * A policy without a namespace can be in any. But most charts have policies, so one of them only counts for pods whose labels
  * it names.
  */
-export function canSelect(policy: KubernetesObject, end: EndPods, deployment: Deployment): boolean {
+export function canSelectEnd(policy: KubernetesObject, end: EndPods, deployment: Deployment): boolean {
   if (!policy.memo(isNamespaced) || policy.kind === 'GlobalNetworkPolicy') return true
-  const namespace = namespaceIn(policy, deployment)
-  if (!end.namespaces.some(place => canBeSame(place, namespace))) return false
+  const namespace = findDeployedNamespace(policy, deployment)
+  if (!end.namespaces.some(place => canBeSameNamespace(place, namespace))) return false
   const requirements = policy.memo(podRequirements)
   const isMet = (labels: Labels) =>
-    [...labels].flat().some(hasPlaceholder) || requirements.every(requirement => meets(labels, requirement))
+    [...labels].flat().some(hasPlaceholder) || requirements.every(requirement => meetsRequirement(labels, requirement))
   if (isChart(deployment) && namespace === ANYWHERE && !end.homes.includes(deployment))
     return requirements.some(({ operator }) => operator === 'In') && end.labels.some(isMet)
   return end.labels.length === 0 || end.labels.some(isMet)
@@ -92,7 +96,7 @@ const ADDED_LABEL =
   /^(?:reserved:|io\.kubernetes\.|io\.cilium\.|(?:batch|statefulset|apps)\.kubernetes\.io\/|job-name$|controller-|pod-template-)/
 
 function podRequirements(policy: KubernetesObject) {
-  const spec = specOf(policy)
+  const spec = readSpec(policy)
   const selector = spec.struct('podSelector') ?? structAt(spec, 'endpointSelector')
   const requirements = [
     ...Array.from(selector.textMap('matchLabels'), ([key, value]) => ({ key, operator: 'In', values: [value] })),
@@ -101,7 +105,7 @@ function podRequirements(policy: KubernetesObject) {
       .map(item => ({ key: item.text('key'), operator: item.text('operator'), values: item.texts('values') })),
   ]
   // A template can choose between selectors, and a policy of Cilium can have further ones in "specs".
-  if (!isFinal(policy) || readerOf(policy.root, policy.path).given('specs')) return []
+  if (!isFinalObject(policy) || createReader(policy.root, policy.path).given('specs')) return []
   return requirements
     .map(requirement => ({ ...requirement, key: requirement.key.replace(/^(?:k8s|any):/, '') }))
     .filter(({ key, operator }) => !ADDED_LABEL.test(key) && /^(?:In|NotIn|Exists|DoesNotExist)$/.test(operator))

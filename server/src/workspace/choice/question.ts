@@ -2,13 +2,13 @@
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import { canHaveKind, type Gap } from '../../cluster/gap.ts'
+import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
 import { type ChartDeployment, isChart } from '../charts/chart-deployment.ts'
 import type { Deployment } from '../deployment.ts'
-import { nameOf } from '../kustomize/resource.ts'
-import { ANYWHERE, appliedObjects, namespaceIn } from './contents.ts'
-import { canSelect, describeEnd, policiesIn } from './policies.ts'
-import { isNamed, membersFor, type QueryTarget } from './targets.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import { ANYWHERE, appliedObjects, findDeployedNamespace } from './contents.ts'
+import { canSelectEnd, describeEnd, listNetworkPolicies } from './policies.ts'
+import { findTargetMembers, isNamedTarget, type QueryTarget } from './targets.ts'
 
 export interface ClusterQuestion {
   /** Absent if all objects are of interest. */
@@ -22,31 +22,34 @@ export interface ClusterQuestion {
 
 /** Nothing tells where the answer is for a person, a mount, or a list that names no account or workload. */
 export const isAboutEverything = ({ analyzer, targets, request }: ClusterQuestion): boolean =>
-  analyzer === 'csi-driver' || !targets.some(target => isProgram(target) && (request !== undefined || isNamed(target)))
+  analyzer === 'csi-driver' ||
+  !targets.some(target => isProgramTarget(target) && (request !== undefined || isNamedTarget(target)))
 
 /** A service account or pods. Their names and namespaces come from manifests, unlike those of people. */
-export const isProgram = ({ type }: QueryTarget): boolean => type === 'account' || type === 'pods'
+export const isProgramTarget = ({ type }: QueryTarget): boolean => type === 'account' || type === 'pods'
 
 export const hasAnyTarget = (deployment: Deployment, { targets }: ClusterQuestion): boolean =>
   targets.some(target => hasTarget(deployment, target))
 
 export const hasTarget = (deployment: Deployment, target: QueryTarget): boolean =>
-  membersFor(target, deployment).length > 0 || (isChart(deployment) && isSelectedByLabels(target, deployment))
+  findTargetMembers(target, deployment).length > 0 || (isChart(deployment) && isSelectedByLabels(target, deployment))
 
 /** Pods that a controller starts are in no template. If a policy of a chart selects their labels, they belong to that chart. */
 export function isSelectedByLabels(target: QueryTarget, chart: ChartDeployment): boolean {
   if (target.type !== 'pods' || target.labels === undefined) return false
   const end = describeEnd(target, [])
-  return policiesIn(chart).some(policy => namespaceIn(policy, chart) === ANYWHERE && canSelect(policy, end, chart))
+  return listNetworkPolicies(chart).some(
+    policy => findDeployedNamespace(policy, chart) === ANYWHERE && canSelectEnd(policy, end, chart),
+  )
 }
 
 /** Whether a gap, such as a remote chart, installs into the namespace of an account or an end. */
 export function mayHaveTarget({ gaps }: Deployment, target: QueryTarget): boolean {
   const { type, namespace } = target
-  if (!isProgram(target) || namespace === undefined) return false
+  if (!isProgramTarget(target) || namespace === undefined) return false
   const kinds =
     type === 'account' ? ['ServiceAccount'] : ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']
-  return gaps.some(gap => canHaveKind(gap, kinds) && destinationsOf(gap).includes(namespace))
+  return gaps.some(gap => canGapHaveKind(gap, kinds) && destinationsOf(gap).includes(namespace))
 }
 
 /** The namespace in which an ApplicationSet itself lies says nothing about where it installs. */
@@ -70,8 +73,8 @@ export function withAddressesResolved(question: ClusterQuestion, deployments: re
   const targets = owners.map(
     (object): QueryTarget => ({
       type: 'pods',
-      name: nameOf(object).name,
-      namespace: nameOf(object).namespace || undefined,
+      name: readObjectName(object).name,
+      namespace: readObjectName(object).namespace || undefined,
     }),
   )
   return { ...question, targets: [...question.targets, ...targets] }

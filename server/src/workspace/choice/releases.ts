@@ -1,10 +1,16 @@
 /** Finds the charts that a question is about, with the release name and the namespace that it tells. */
 
 import { mapTask, type Task } from '../../base/task.ts'
-import { nearest } from '../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
-import { hasTarget, isProgram, isSelectedByLabels } from './question.ts'
-import { isNamed, membersLike, membersOf, namesFor, type QueryTarget } from './targets.ts'
+import { hasTarget, isProgramTarget, isSelectedByLabels } from './question.ts'
+import {
+  findSimilarMembers,
+  isNamedTarget,
+  listDeploymentMembers,
+  listPossibleNames,
+  type QueryTarget,
+} from './targets.ts'
 
 /** A release name that shows where templates put theirs. It is short, because they cut names at 63 characters. */
 const PROBE = 'zq0x'
@@ -16,18 +22,18 @@ const countIn = (release: ChartDeployment, targets: readonly QueryTarget[]): num
  * Only an account or an end that is in the chart tells its namespace, or the request of a person. A chart that has none of them
  * stays in the first namespace of the question, where a dependency that it lacks may have them.
  */
-export function* deployFor(
+export function* deployForTargets(
   chart: InstallableChart,
   targets: readonly QueryTarget[],
   choice: ReleaseChoice,
 ): Task<ChartDeployment> {
   if (choice.namespace !== undefined) return yield* chart.deploy(choice)
   const isPerson = targets.some(({ type }) => type === 'user')
-  const placed = targets.filter(target => target.namespace && (isProgram(target) || isPerson))
+  const placed = targets.filter(target => target.namespace && (isProgramTarget(target) || isPerson))
   const first = yield* chart.deploy({ ...choice, namespace: placed[0]?.namespace })
   const inChart = targets
-    .filter(isProgram)
-    .filter(target => membersLike(target, first).length > 0 || isSelectedByLabels(target, first))
+    .filter(isProgramTarget)
+    .filter(target => findSimilarMembers(target, first).length > 0 || isSelectedByLabels(target, first))
   return inChart.length === 0
     ? first
     : yield* chart.deploy({ ...choice, namespace: inChart.find(({ namespace }) => namespace)?.namespace })
@@ -52,8 +58,8 @@ function candidatesFor(target: QueryTarget, probe: ChartDeployment, { chart }: I
       ),
     ),
   ]
-  const members = membersOf(probe).filter(({ type }) => type === target.type)
-  const byName = namesFor(target).flatMap(name => members.flatMap(member => releasesIn(name, member.name)))
+  const members = listDeploymentMembers(probe).filter(({ type }) => type === target.type)
+  const byName = listPossibleNames(target).flatMap(name => members.flatMap(member => releasesIn(name, member.name)))
   const byLabel = Object.entries(target.labels ?? {}).flatMap(([key, value]) =>
     members.flatMap(member => releasesIn(value, member.labels?.get(key) ?? '')),
   )
@@ -64,15 +70,15 @@ function candidatesFor(target: QueryTarget, probe: ChartDeployment, { chart }: I
 const hasLabelOf = (deployment: ChartDeployment, { labels = {} }: QueryTarget, probe: ChartDeployment): boolean =>
   Object.entries(labels).some(
     ([key, value]) =>
-      membersOf(probe).some(member => member.labels?.get(key)?.includes(PROBE)) &&
-      membersOf(deployment).some(member => member.labels?.get(key) === value),
+      listDeploymentMembers(probe).some(member => member.labels?.get(key)?.includes(PROBE)) &&
+      listDeploymentMembers(deployment).some(member => member.labels?.get(key) === value),
   )
 
 /**
  * The release that explains most of the targets. An account that the default values switch off, such as "vault-csi", could also be
  * the main account of a release with that whole name. The release with the shorter name is the more likely one.
  */
-export function* releaseFor(
+export function* chooseRelease(
   chart: InstallableChart,
   targets: readonly QueryTarget[],
   choice: ReleaseChoice,
@@ -97,8 +103,8 @@ function* tellRelease(
   targets: readonly QueryTarget[],
   choice: ReleaseChoice,
 ): Task<ChartDeployment> {
-  let best = yield* deployFor(chart, targets, choice)
-  const named = targets.filter(isOfRelease)
+  let best = yield* deployForTargets(chart, targets, choice)
+  const named = targets.filter(canBeNamedAfterRelease)
   if (chart.definition.release !== undefined || countIn(best, named) === named.length) return best
   const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE, set: choice.set })
   const scoreOf = (release: ChartDeployment) =>
@@ -109,41 +115,43 @@ function* tellRelease(
   const candidates = named.map(target => candidatesFor(target, probe, chart))
   const votesFor = (release: string) => candidates.filter(releaseNames => releaseNames.includes(release)).length
   // "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not.
-  const names = membersOf(best).map(({ name }) => name)
-  const isMisspelled = ({ name }: QueryTarget) => name !== undefined && (names.includes(name) || nearest(name, names))
+  const names = listDeploymentMembers(best).map(({ name }) => name)
+  const isMisspelled = ({ name }: QueryTarget) =>
+    name !== undefined && (names.includes(name) || findNearestWord(name, names))
   const likely = named.flatMap(
     (target, i) => candidates[i]?.filter(release => votesFor(release) > 1 || !isMisspelled(target)) ?? [],
   )
   const ranked = [...new Set(likely)].sort((a, b) => votesFor(b) - votesFor(a) || a.length - b.length)
-  const fixed = named.filter(target => membersLike(target, probe).length > 0).length
+  const fixed = named.filter(target => findSimilarMembers(target, probe).length > 0).length
   for (const release of ranked) {
     if (votesFor(release) + fixed <= scoreOf(best)) break
-    const deployment = yield* deployFor(chart, targets, { ...choice, release })
+    const deployment = yield* deployForTargets(chart, targets, { ...choice, release })
     if (scoreOf(deployment) > scoreOf(best)) best = deployment
   }
   return best
 }
 
 /** Users and groups are named by people, and not after a release. */
-export const isOfRelease = (target: QueryTarget): boolean => isNamed(target) && isProgram(target)
+export const canBeNamedAfterRelease = (target: QueryTarget): boolean => isNamedTarget(target) && isProgramTarget(target)
 
 /**
  * One release of each chart. Many templates name something just like their release, so a release name is only made up for a
  * target that nothing else has, and only for the charts that explain the most targets with the shortest name.
  */
-export function* releasesFor(
+export function* chooseReleases(
   charts: readonly InstallableChart[],
   targets: readonly QueryTarget[],
   choice: ReleaseChoice,
   isKnown: (target: QueryTarget) => boolean,
 ): Task<ChartDeployment[]> {
-  const named = targets.filter(isNamed)
-  const byDefault = yield* mapTask(charts, chart => deployFor(chart, targets, choice))
+  const named = targets.filter(isNamedTarget)
+  const byDefault = yield* mapTask(charts, chart => deployForTargets(chart, targets, choice))
   const unknown = named.filter(
-    target => isOfRelease(target) && !isKnown(target) && !byDefault.some(release => hasTarget(release, target)),
+    target =>
+      canBeNamedAfterRelease(target) && !isKnown(target) && !byDefault.some(release => hasTarget(release, target)),
   )
   if (unknown.length === 0) return byDefault
-  const told = yield* mapTask(charts, chart => releaseFor(chart, targets, choice))
+  const told = yield* mapTask(charts, chart => chooseRelease(chart, targets, choice))
   const explaining = told.filter(release => countIn(release, unknown) > 0)
   const [best] = explaining.toSorted(
     (a, b) => countIn(b, named) - countIn(a, named) || a.release.length - b.release.length,

@@ -7,21 +7,21 @@ import { mapTask, type Task } from '../../base/task.ts'
 import { CLUSTER_WIDE_KINDS, NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { type ChartDeployment, type InstallableChart, isChart, type ReleaseChoice } from '../charts/chart-deployment.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import { RBAC_KINDS } from './alternatives.ts'
 import { appliedObjects } from './contents.ts'
-import { referredRoles } from './joiners.ts'
+import { findReferredRoles } from './joiners.ts'
 import { describeEnd } from './policies.ts'
 import {
   type ClusterQuestion,
   hasAnyTarget,
   hasTarget,
   isAboutEverything,
-  isProgram,
+  isProgramTarget,
   mayHaveTarget,
 } from './question.ts'
-import { deployFor, isOfRelease, releaseFor, releasesFor } from './releases.ts'
-import { groupsIn, type QueryTarget } from './targets.ts'
+import { canBeNamedAfterRelease, chooseRelease, chooseReleases, deployForTargets } from './releases.ts'
+import { listTargetGroups, type QueryTarget } from './targets.ts'
 
 export interface ChartSearch {
   charts: readonly InstallableChart[]
@@ -49,14 +49,14 @@ export function* renderChartsFor(
 
   const ofNeeded = yield* mapTask(
     charts.filter(chart => needed.includes(chart)),
-    chart => releaseFor(chart, targets, choice),
+    chart => chooseRelease(chart, targets, choice),
   )
   const isInNeeded = (target: QueryTarget) => ofNeeded.some(release => hasTarget(release, target))
   const others = question.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
   const render = function* (wantedCharts: readonly InstallableChart[]) {
     return [
       ...ofNeeded,
-      ...(yield* releasesFor(wantedCharts, targets, choice, target => isKnown(target) || isInNeeded(target))),
+      ...(yield* chooseReleases(wantedCharts, targets, choice, target => isKnown(target) || isInNeeded(target))),
     ]
   }
 
@@ -65,7 +65,7 @@ export function* renderChartsFor(
   if (isOpen(question, [...built, ...first], search)) return yield* render(others)
   const canJoin = createJoinerSearch([...built, ...first], question)
   const joiners = others.filter(chart => !named.includes(chart) && canJoin(chart))
-  return [...first, ...(yield* mapTask(joiners, chart => deployFor(chart, targets, choice)))]
+  return [...first, ...(yield* mapTask(joiners, chart => deployForTargets(chart, targets, choice)))]
 }
 
 /** Whether any chart can have what the question is about. */
@@ -75,7 +75,7 @@ function isOpen(
   { needed, isNarrowed }: ChartSearch,
 ): boolean {
   const hasAny = deployments.some(deployment => hasAnyTarget(deployment, question))
-  if (isAboutEverything(question) && !question.targets.some(isOfRelease))
+  if (isAboutEverything(question) && !question.targets.some(canBeNamedAfterRelease))
     return !hasAny && !isNarrowed && needed.length === 0 && !deployments.some(isEntryPoint)
   const isMissing = (target: QueryTarget) =>
     !deployments.some(
@@ -84,14 +84,14 @@ function isOpen(
   // Every cluster has pods in kube-system, and others can be known by their labels alone.
   const canBeAbsent = ({ namespace, name }: QueryTarget) =>
     hasAny && (namespace === 'kube-system' || name === undefined)
-  return question.targets.filter(isOfRelease).some(target => isMissing(target) && !canBeAbsent(target))
+  return question.targets.filter(canBeNamedAfterRelease).some(target => isMissing(target) && !canBeAbsent(target))
 }
 
 /** A name is written in the chart, as after "name:" or "fullName:", or it is made from the name of the chart, like most labels. */
 function mentionsTarget(chart: InstallableChart, targets: readonly QueryTarget[]): boolean {
   return targets.some(target => {
     const { name = '', labels = {} } = target
-    if (!isProgram(target)) return name !== '' && hasText(chart, name)
+    if (!isProgramTarget(target)) return name !== '' && hasText(chart, name)
     const isWritten = name !== '' && hasText(chart, `ame: ${name}\n`)
     return isWritten || [name, ...Object.values(labels)].some(text => text.includes(chart.chart.name))
   })
@@ -114,14 +114,14 @@ function createJoinerSearch(
       deployments
         .filter(deployment => hasAnyTarget(deployment, question))
         .flatMap(appliedObjects)
-        .map(object => `${object.kind} ${nameOf(object).name}`),
+        .map(object => `${object.kind} ${readObjectName(object).name}`),
     )
-    const roles = [...referredRoles(deployments, question)].filter(
+    const roles = [...findReferredRoles(deployments, question)].filter(
       role => !defined.has(`Role ${role}`) && !defined.has(`ClusterRole ${role}`),
     )
     const words = [
       ...names,
-      ...groupsIn(targets, request),
+      ...listTargetGroups(targets, request),
       ...roles.flatMap(role => [`name: ${role}`, `aggregate-to-${role}`]),
     ]
     return chart =>

@@ -2,16 +2,16 @@ import type { ApiRequest, End, Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
-import { isNameFrom } from '../../cluster/find-workload.ts'
-import { podTexts } from '../../cluster/read-containers.ts'
-import { impliedGroups, serviceAccountOf, userOfAccount } from '../../kubernetes/identities.ts'
+import { isPodNameOf } from '../../cluster/find-workload.ts'
+import { readPodTexts } from '../../cluster/read-containers.ts'
+import { impliedGroups, parseServiceAccountUser, userOfAccount } from '../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
-import { partOf } from '../cluster.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
-import { specOf } from '../gitops/kinds.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readSpec } from '../gitops/kinds.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
 import { appliedObjects } from './contents.ts'
 
@@ -27,8 +27,8 @@ export interface QueryTarget {
 }
 
 /** The one that most likely tells the namespace of the files comes first. */
-export function targetsOf(request: Request): QueryTarget[] {
-  if ('from' in request) return [request.to, request.from].flatMap(end => ('ip' in end ? [] : [targetAt(end)]))
+export function listQueryTargets(request: Request): QueryTarget[] {
+  if ('from' in request) return [request.to, request.from].flatMap(end => ('ip' in end ? [] : [toPodsTarget(end)]))
   if ('volume' in request) return [{ type: 'pods', namespace: request.pod.namespace, name: request.pod.name }]
   if (!('verb' in request)) return []
   const users = [request.user, request.actingAs].flatMap(user => {
@@ -45,7 +45,7 @@ export function targetsOf(request: Request): QueryTarget[] {
 }
 
 function targetOfUser(name: string): QueryTarget {
-  const account = serviceAccountOf(name)
+  const account = parseServiceAccountUser(name)
   return account ? { type: 'account', ...account } : { type: 'user', name }
 }
 
@@ -55,7 +55,7 @@ const givenGroups = (request: ApiRequest): string[] =>
   )
 
 /** All groups of the users of a question, also those that Kubernetes adds. */
-export function groupsIn(targets: readonly QueryTarget[], request: Request | undefined): string[] {
+export function listTargetGroups(targets: readonly QueryTarget[], request: Request | undefined): string[] {
   const implied = targets.flatMap(({ type, namespace = '', name = '' }) => {
     if (type === 'account') return impliedGroups(userOfAccount(namespace, name))
     return type === 'user' ? impliedGroups(name) : []
@@ -63,7 +63,7 @@ export function groupsIn(targets: readonly QueryTarget[], request: Request | und
   return [...implied, ...(request && 'verb' in request ? givenGroups(request) : [])]
 }
 
-export const targetAt = (end: Exclude<End, { ip: string }>): QueryTarget => ({
+export const toPodsTarget = (end: Exclude<End, { ip: string }>): QueryTarget => ({
   type: 'pods',
   namespace: end.namespace,
   name: nameAt(end),
@@ -77,7 +77,7 @@ function nameAt(end: End): string | undefined {
 }
 
 /** Whether it is more than a namespace. */
-export const isNamed = ({ name, labels = {} }: QueryTarget): boolean =>
+export const isNamedTarget = ({ name, labels = {} }: QueryTarget): boolean =>
   name !== undefined || Object.keys(labels).length > 0
 
 /** A target as a deployment has it. */
@@ -93,25 +93,25 @@ export interface Member {
   selector?: Labels
 }
 
-export const isBinding = ({ kind }: KubernetesObject): boolean =>
+export const isBindingObject = ({ kind }: KubernetesObject): boolean =>
   kind === 'RoleBinding' || kind === 'ClusterRoleBinding'
 
-export function membersIn(object: KubernetesObject): Member[] {
-  const { name } = nameOf(object)
-  const namespace = nameOf(object).namespace
-  if (isBinding(object))
-    return readerOf(object.root, [])
+export function readObjectMembers(object: KubernetesObject): Member[] {
+  const { name } = readObjectName(object)
+  const namespace = readObjectName(object).namespace
+  if (isBindingObject(object))
+    return createReader(object.root, [])
       .structs('subjects')
       .map(subject => memberOfSubject(subject, namespace))
   if (object.kind === 'ServiceAccount') return [{ type: 'account', namespace, name }]
   if (object.kind === 'Service')
-    return [{ type: 'pods', namespace, name, selector: specOf(object).textMap('selector') }]
+    return [{ type: 'pods', namespace, name, selector: readSpec(object).textMap('selector') }]
   const ofOperator = accountsOfOperator(object).map(
     (account): Member => ({ type: 'account', namespace: '', name: account }),
   )
-  const ofWorkloads = partOf(object).workloads.flatMap((workload): Member[] => {
+  const ofWorkloads = getClusterPart(object).workloads.flatMap((workload): Member[] => {
     const pods: Member = { type: 'pods', kind: workload.kind, labels: workload.labels, namespace, name }
-    const account = podTexts(workload).serviceAccountName
+    const account = readPodTexts(workload).serviceAccountName
     // Every namespace has the account "default", so without a namespace it is not a particular one.
     return account === 'default' && namespace === '' ? [pods] : [pods, { type: 'account', namespace, name: account }]
   })
@@ -122,42 +122,46 @@ function memberOfSubject(subject: StructReader, namespace: string): Member {
   const [kind, name] = [subject.text('kind'), subject.text('name')]
   if (kind === 'ServiceAccount') return { type: 'account', namespace: subject.text('namespace') || namespace, name }
   if (kind === 'Group') return { type: 'group', namespace: '', name }
-  const account = serviceAccountOf(name)
+  const account = parseServiceAccountUser(name)
   return account ? { type: 'account', ...account } : { type: 'user', namespace: '', name }
 }
 
-export const membersOf = memoizeByObject((deployment: Deployment): Member[] =>
-  appliedObjects(deployment).flatMap(object => object.memo(membersIn)),
+export const listDeploymentMembers = memoizeByObject((deployment: Deployment): Member[] =>
+  appliedObjects(deployment).flatMap(object => object.memo(readObjectMembers)),
 )
 
 const membersByName = memoizeByObject((deployment: Deployment) =>
-  groupBy(membersOf(deployment), ({ type, name }) => `${type} ${name}`),
+  groupBy(listDeploymentMembers(deployment), ({ type, name }) => `${type} ${name}`),
 )
 
 /** Controllers add one or two parts to the names of pods. */
-export const namesFor = ({ type, name }: QueryTarget): string[] =>
+export const listPossibleNames = ({ type, name }: QueryTarget): string[] =>
   name === undefined
     ? []
     : [name, ...(type === 'pods' ? [-1, -2].map(end => name.split('-').slice(0, end).join('-')) : [])].filter(Boolean)
 
 /** The members of a deployment that have the name or the labels of a target, in any namespace. */
-export function membersLike(target: QueryTarget, deployment: Deployment): readonly Member[] {
+export function findSimilarMembers(target: QueryTarget, deployment: Deployment): readonly Member[] {
   const { type, name } = target
   if (name !== undefined) {
-    const [same = [], ...shorter] = namesFor(target).map(name => membersByName(deployment).get(`${type} ${name}`) ?? [])
+    const [same = [], ...shorter] = listPossibleNames(target).map(
+      name => membersByName(deployment).get(`${type} ${name}`) ?? [],
+    )
     return same.length > 0
       ? same
-      : shorter.flat().filter(({ kind, ...member }) => kind && isNameFrom(name, { kind, ...member }))
+      : shorter.flat().filter(({ kind, ...member }) => kind && isPodNameOf(name, { kind, ...member }))
   }
   const labels = Object.entries(target.labels ?? {})
   return labels.length === 0
     ? []
-    : membersOf(deployment).filter(member => labels.every(([key, value]) => member.labels?.get(key) === value))
+    : listDeploymentMembers(deployment).filter(member =>
+        labels.every(([key, value]) => member.labels?.get(key) === value),
+      )
 }
 
 /** Those of them that can be in its namespace. */
-export const membersFor = (target: QueryTarget, deployment: Deployment): Member[] =>
-  membersLike(target, deployment).filter(
+export const findTargetMembers = (target: QueryTarget, deployment: Deployment): Member[] =>
+  findSimilarMembers(target, deployment).filter(
     ({ namespace }) => !target.namespace || namespace === '' || namespace === target.namespace,
   )
 
@@ -165,12 +169,12 @@ export const membersFor = (target: QueryTarget, deployment: Deployment): Member[
 const BUILT_IN = ['default', 'kube-system']
 
 const namespacesOf = memoizeByObject(
-  (deployment: Deployment) => new Set(membersOf(deployment).map(({ namespace }) => namespace)),
+  (deployment: Deployment) => new Set(listDeploymentMembers(deployment).map(({ namespace }) => namespace)),
 )
 
 /** The deployments that contain a target. If none has a workload or account, those that have others in its namespace. */
 export function deploymentsContaining(target: QueryTarget, deployments: readonly Deployment[]): Deployment[] {
-  const named = deployments.filter(deployment => membersFor(target, deployment).length > 0)
+  const named = deployments.filter(deployment => findTargetMembers(target, deployment).length > 0)
   const { namespace } = target
   if (named.length > 0 || !namespace || BUILT_IN.includes(namespace)) return named
   return deployments.filter(deployment => namespacesOf(deployment).has(namespace))
@@ -179,11 +183,11 @@ export function deploymentsContaining(target: QueryTarget, deployments: readonly
 const alreadyRead = new WeakSet<Deployment>()
 
 /** Reads what the choice and the clusters need of each object, with pauses. The functions that use it cannot pause. */
-export function* readObjects(deployments: readonly Deployment[]): Task<void> {
+export function* preloadObjects(deployments: readonly Deployment[]): Task<void> {
   for (const deployment of deployments.filter(candidate => !alreadyRead.has(candidate))) {
     for (const [i, { object }] of deployment.resources.entries()) {
-      partOf(object)
-      object.memo(membersIn)
+      getClusterPart(object)
+      object.memo(readObjectMembers)
       if (i % 20 === 0) yield
     }
     alreadyRead.add(deployment)

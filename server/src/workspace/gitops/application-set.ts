@@ -1,24 +1,24 @@
 /** ApplicationSets of Argo CD 3.1: applicationset/generators and applicationset/utils. */
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { attempt, fail, RenderError, spend, spendCharacters } from '../../helm/failure.ts'
+import { attemptWithBudget, failRendering, RenderError, spendCharacters, spendSteps } from '../../helm/failure.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
-import { mergeLayers, readNode, readYaml } from '../../helm/read-values.ts'
-import { execute } from '../../helm/template/execute.ts'
+import { mergeValueLayers, nodeToHelmValue, readYamlValues } from '../../helm/read-values.ts'
+import { executeTemplate } from '../../helm/template/execute.ts'
 import { parseTemplate } from '../../helm/template/parse.ts'
 import { NOWHERE } from '../../helm/trace.ts'
-import { type Dict, dictOf, isDict, isList, stringsOf, type Value } from '../../helm/value.ts'
-import { scalar } from '../../objects/changed-tree.ts'
-import { createObject, type KubernetesObject } from '../../objects/object.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createDict, createStringList, type Dict, isDict, isList, type Value } from '../../helm/value.ts'
+import { createScalarNode } from '../../objects/changed-tree.ts'
+import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { prefixOf } from '../charts/find-charts.ts'
-import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
+import { toFolderPrefix } from '../charts/find-charts.ts'
+import { type Application, formatDeployerTitle, knownNamespace, type Reading, toGapApplication } from './application.ts'
 import { readArgoApplication } from './argo.ts'
-import { specOf, structAt } from './kinds.ts'
+import { readSpec, structAt } from './kinds.ts'
 import { replaceScalars } from './replace-scalars.ts'
-import { joinPath, literalPart } from './repository.ts'
+import { joinPath, literalPathPart } from './repository.ts'
 
 interface Generating extends Reading {
   object: KubernetesObject
@@ -28,13 +28,13 @@ interface Generating extends Reading {
 }
 
 export function readApplicationSet(object: KubernetesObject, reading: Reading): Application[] {
-  const spec = specOf(object)
+  const spec = readSpec(object)
   const set = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
-  const title = titleOfObject(object)
+  const title = formatDeployerTitle(object)
   const { budget } = reading
   return spec.items('generators').flatMap(({ node }, i): Application | Application[] => {
-    const applicationsOrError = attempt(budget, () => {
-      if (spec.given('templatePatch')) fail('templatePatch is not supported')
+    const applicationsOrError = attemptWithBudget(budget, () => {
+      if (spec.given('templatePatch')) failRendering('templatePatch is not supported')
       return generate(node, set).flatMap(parameters => readArgoApplication(filledIn(parameters, set), reading))
     })
     if (!(applicationsOrError instanceof RenderError))
@@ -45,23 +45,26 @@ export function readApplicationSet(object: KubernetesObject, reading: Reading): 
       namespace,
       isClusterWide: true,
     }
-    return asGap({ object, title: `${title} ${i}`, cluster: '' }, gap)
+    return toGapApplication({ object, title: `${title} ${i}`, cluster: '' }, gap)
   })
 }
 
 function filledIn(parameters: Dict, set: Generating) {
   const { object } = set
   const texts: string[] = []
-  spend(INPUT_LIMITS.chart.steps / INPUT_LIMITS.applications / 2)
-  const template = nodeAt(object.root, ['spec', 'template']) ?? fail('it has no template')
+  spendSteps(INPUT_LIMITS.chart.steps / INPUT_LIMITS.applications / 2)
+  const template = nodeAt(object.root, ['spec', 'template']) ?? failRendering('it has no template')
   const value = fillIn(template, parameters, set, texts)
   const withEntry = (outer: Node | undefined, old: Node | undefined, value: Node) =>
     outer?.type === 'mapping'
       ? { ...outer, entries: outer.entries.map(entry => (entry.value === old ? { ...entry, value } : entry)) }
-      : fail('it has no template')
+      : failRendering('it has no template')
   const spec = nodeAt(object.root, ['spec'])
-  const filled = createObject({ ...object, root: withEntry(object.root, spec, withEntry(spec, template, value)) })
-  const specTemplate = structAt(specOf(filled), 'template')
+  const filled = createKubernetesObject({
+    ...object,
+    root: withEntry(object.root, spec, withEntry(spec, template, value)),
+  })
+  const specTemplate = structAt(readSpec(filled), 'template')
   const name = structAt(specTemplate, 'metadata').text('name')
   return { object: filled, name, spec: structAt(specTemplate, 'spec'), inputs: [object, JSON.stringify(texts)] }
 }
@@ -71,7 +74,7 @@ function fillIn(node: Node, parameters: Dict, set: Generating, texts: string[] =
   const { isGo } = set
   const flat = new Map(isGo ? [] : flatten(parameters, ''))
   return replaceScalars(node, old => {
-    spend(10)
+    spendSteps(10)
     if (!old.text.includes('{{')) return old
     const text = isGo
       ? runGoTemplate(old.text, parameters)
@@ -80,64 +83,68 @@ function fillIn(node: Node, parameters: Dict, set: Generating, texts: string[] =
           return flat.get(name.trim()) ?? placeholder
         })
     if (set.assumptions.size > 0 && /<no value>|\{\{ *metadata\./.test(text))
-      fail('it needs a label or an annotation of a cluster')
+      failRendering('it needs a label or an annotation of a cluster')
     texts.push(text)
-    return scalar(text, old)
+    return createScalarNode(text, old)
   })
 }
 
 function runGoTemplate(text: string, parameters: Dict): string {
-  spend(text.length)
+  spendSteps(text.length)
   const { body, error } = parseTemplate(text)
-  if (error) fail(error.message)
-  return execute({ body, source: NOWHERE }, parameters, { find: () => undefined, depth: 0 }).text
+  if (error) failRendering(error.message)
+  return executeTemplate({ body, source: NOWHERE }, parameters, { find: () => undefined, depth: 0 }).text
 }
 
 /** Without "goTemplate", the parameters are named "cluster.name" and "path[0]". */
 function flatten(value: Value, name: string): [string, string][] {
-  spend(1)
+  spendSteps(1)
   if (!isDict(value) && !isList(value)) return [[name, String(value ?? '')]]
   return [...value.entries()].flatMap(([key, item]) => flatten(item.value, name === '' ? `${key}` : `${name}.${key}`))
 }
 
 /** The parameters of each Application. */
 function generate(node: Node, set: Generating): Dict[] {
-  const generator = readerOf(node, [])
-  const [kind = 'empty'] = [...((readNode(node, () => NOWHERE) as Dict | null)?.keys?.() ?? [])].filter(
+  const generator = createReader(node, [])
+  const [kind = 'empty'] = [...((nodeToHelmValue(node, () => NOWHERE) as Dict | null)?.keys?.() ?? [])].filter(
     key => key !== 'selector',
   )
   const settings = structAt(generator, kind)
   if (!['list', 'git', 'matrix', 'merge', 'clusters'].includes(kind))
-    fail(`the generator "${kind}" cannot be computed from these files`)
+    failRendering(`the generator "${kind}" cannot be computed from these files`)
   if (generator.given('selector') || settings.given('elementsYaml') || !structAt(settings, 'template', 'spec').empty)
-    fail('a selector, template or elementsYaml of a generator is not supported')
+    failRendering('a selector, template or elementsYaml of a generator is not supported')
   if (kind === 'git') return generateFromGit(settings, set)
   if (kind === 'clusters') return [assumeCluster(settings, set)]
   if (kind === 'merge') return mergeGenerators(settings, set)
   if (kind === 'list')
-    return settings.items('elements').flatMap(element => dictsIn(readNode(element.node, () => NOWHERE)))
+    return settings.items('elements').flatMap(element => dictsIn(nodeToHelmValue(element.node, () => NOWHERE)))
   const [first, second] = settings.items('generators')
-  if (!first || !second) fail('a matrix needs two generators')
+  if (!first || !second) failRendering('a matrix needs two generators')
   // The second generator can use the parameters of the first.
   return generate(first.node, set).flatMap(outer => {
-    const isPlain = readerOf(second.node, []).given('list') && !set.isGo
+    const isPlain = createReader(second.node, []).given('list') && !set.isGo
     const inner = generate(isPlain ? second.node : fillIn(second.node, outer, set), set)
-    spend(100 * inner.length)
-    return inner.map(parameters => mergeLayers(parameters, outer))
+    spendSteps(100 * inner.length)
+    return inner.map(parameters => mergeValueLayers(parameters, outer))
   })
 }
 
 /** The clusters are registered in Argo CD, and are in no file. Each gets the same applications, so one that matches is assumed. */
 function assumeCluster(clusters: StructReader, set: Generating): Dict {
   set.assumptions.add('one cluster for each ApplicationSet with the generator "clusters"')
-  const labels = dictOf(Object.fromEntries(structAt(clusters, 'selector').textMap('matchLabels')))
+  const labels = createDict(Object.fromEntries(structAt(clusters, 'selector').textMap('matchLabels')))
   const cluster = {
     name: 'in-cluster',
     nameNormalized: 'in-cluster',
     server: 'https://kubernetes.default.svc',
     project: '',
   }
-  return withValues(dictOf({ ...cluster, metadata: dictOf({ labels, annotations: dictOf({}) }) }), clusters, set)
+  return withValues(
+    createDict({ ...cluster, metadata: createDict({ labels, annotations: createDict({}) }) }),
+    clusters,
+    set,
+  )
 }
 
 /** The later generators override those parameters of the first one that have the same values for the keys. */
@@ -149,7 +156,7 @@ function mergeGenerators(merge: StructReader, set: Generating): Dict[] {
   }
   const byKey = groupBy(overrides.flat(), keyOf)
   return base.map(parameters =>
-    (byKey.get(keyOf(parameters)) ?? []).reduce((merged, override) => mergeLayers(merged, override), parameters),
+    (byKey.get(keyOf(parameters)) ?? []).reduce((merged, override) => mergeValueLayers(merged, override), parameters),
   )
 }
 
@@ -163,24 +170,27 @@ function generateFromGit(git: StructReader, set: Generating): Dict[] {
     items.filter(item => (item.bool('exclude') ?? false) === isExcluded).map(item => joinPath('', item.text('path'))),
   )
   const root =
-    repository.rootOf(object, git.text('repoURL'), included[0] ?? '') ?? fail('its repository is not in these files')
-  const paths = [...new Set(included.map(glob => joinPath(root, literalPart(glob))))]
+    repository.rootOf(object, git.text('repoURL'), included[0] ?? '') ??
+    failRendering('its repository is not in these files')
+  const paths = [...new Set(included.map(glob => joinPath(root, literalPathPart(glob))))]
   for (const path of paths) for (const child of repository.list(path) ?? []) paths.push(child)
-  spend(paths.length)
+  spendSteps(paths.length)
   // For files, "*" also matches "/", as in "git ls-files".
   const matches = (path: string) => (glob: string) =>
     matchesGlob(isFiles ? glob.replace(/\*\*\/|\*+/g, '**') : glob.replace(/\*+/g, '*'), path)
   const matchingPaths = [...new Set(paths)]
     .filter(path => (isFiles ? project.has(path) : repository.list(path)))
-    .map(path => path.slice(prefixOf(root).length))
+    .map(path => path.slice(toFolderPrefix(root).length))
     .filter(path => (isFiles || !/(?:^|\/)\./.test(path)) && included.some(matches(path)))
     .filter(path => !excluded.some(matches(path)))
-  if (matchingPaths.length === 0) fail(`${included[0] ?? 'its path'} is not in these files`)
+  if (matchingPaths.length === 0) failRendering(`${included[0] ?? 'its path'} is not in these files`)
   return matchingPaths.sort().flatMap(path => {
     const text = isFiles ? project.fileAt(joinPath(root, path))?.text() : undefined
-    if (text === '') fail(`${path} is not read`)
-    const contents = text === undefined ? [new Map()] : [...readYaml(text, NOWHERE)].flatMap(dictsIn)
-    return contents.map(content => withValues(mergeLayers(content, describePath(path, isFiles, git, set)), git, set))
+    if (text === '') failRendering(`${path} is not read`)
+    const contents = text === undefined ? [new Map()] : [...readYamlValues(text, NOWHERE)].flatMap(dictsIn)
+    return contents.map(content =>
+      withValues(mergeValueLayers(content, describePath(path, isFiles, git, set)), git, set),
+    )
   })
 }
 
@@ -196,22 +206,22 @@ function describePath(path: string, isFile: boolean, git: StructReader, { isGo }
   }
   const folder = segments.join('/') || '.'
   const pathParameters = isGo
-    ? dictOf({ path: dictOf({ ...names, path: folder, segments: stringsOf(segments) }) })
-    : dictOf({
+    ? createDict({ path: createDict({ ...names, path: folder, segments: createStringList(segments) }) })
+    : createDict({
         path: folder,
         ...Object.fromEntries(Object.entries(names).map(([key, name]) => [`path.${key}`, name])),
         ...Object.fromEntries(segments.map((name, i) => [`path[${i}]`, name])),
       })
   const prefix = git.text('pathParamPrefix')
-  return prefix === '' ? pathParameters : dictOf({ [prefix]: pathParameters })
+  return prefix === '' ? pathParameters : createDict({ [prefix]: pathParameters })
 }
 
 function withValues(parameters: Dict, generator: StructReader, set: Generating): Dict {
   const values = Array.from(generator.textMap('values'), ([key, text]) => {
-    const filled = fillIn(scalar(text), parameters, set)
+    const filled = fillIn(createScalarNode(text), parameters, set)
     return [key, filled.type === 'scalar' ? filled.text : ''] as const
   })
   return values.length > 0
-    ? mergeLayers(parameters, dictOf({ values: dictOf(Object.fromEntries(values)) }))
+    ? mergeValueLayers(parameters, createDict({ values: createDict(Object.fromEntries(values)) }))
     : parameters
 }

@@ -11,11 +11,11 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { install } from '../charts/install.ts'
+import { installRelease } from '../charts/install.ts'
 import { inputsOfValues } from '../gap-inputs.ts'
 import { emptyKustomization, type Kustomization } from '../kustomize/kustomization.ts'
-import { type Project, pathsOf } from '../kustomize/project.ts'
-import { type Build, nameOf, withUnknownChange } from '../kustomize/resource.ts'
+import { listInputPaths, type Project } from '../kustomize/project.ts'
+import { type Build, readObjectName, withUnknownChange } from '../kustomize/resource.ts'
 import type { Repository } from './repository.ts'
 
 export interface Application {
@@ -66,16 +66,22 @@ export interface Context extends Reading {
   find(title: string): KubernetesObject | undefined
 }
 
-export const titleOf = (kind: string, { namespace, name }: { namespace: string; name: string }): string =>
-  `${kind} ${namespace && `${namespace}/`}${name}`.trim()
+export const formatApplicationTitle = (
+  kind: string,
+  { namespace, name }: { namespace: string; name: string },
+): string => `${kind} ${namespace && `${namespace}/`}${name}`.trim()
 
-export const titleOfObject = (object: KubernetesObject): string => titleOf(object.kind ?? '', nameOf(object))
+export const formatDeployerTitle = (object: KubernetesObject): string =>
+  formatApplicationTitle(object.kind ?? '', readObjectName(object))
 
 /** A namespace with a variable can be any. */
 export const knownNamespace = (text: string): string | undefined => (isDns1123Label(text) ? text : undefined)
 
 /** An application that cannot be followed. */
-export function asGap(application: Pick<Application, 'object' | 'title' | 'cluster'>, { reason, ...rest }: Gap) {
+export function toGapApplication(
+  application: Pick<Application, 'object' | 'title' | 'cluster'>,
+  { reason, ...rest }: Gap,
+) {
   const gap = { ...rest, object: application.object, reason: reason.replace(/\{\{.*?\}\}|\ue000/g, '…') }
   const apply = function* (): Task<Applied> {
     yield
@@ -95,7 +101,11 @@ export interface Edit extends Pick<Kustomization, 'namespace' | 'prefix' | 'suff
 }
 
 /** Both tools edit the kustomization of the folder, and do not wrap it. */
-export function buildEdited(folder: string, edit: Edit, { project, build, reuse }: Context): Task<Applied> {
+export function buildEditedKustomization(
+  folder: string,
+  edit: Edit,
+  { project, build, reuse }: Context,
+): Task<Applied> {
   const written = project.kustomizationAt(folder)
   const { object, patches, resources = [] } = edit
   const edited = reuse('kustomization', [written, folder, ...edit.inputs, ...resources], (): Kustomization => {
@@ -113,7 +123,7 @@ export function buildEdited(folder: string, edit: Edit, { project, build, reuse 
   const inputs = project.filesFor(edited)
   return reuse('build', inputs, () =>
     onceTask(function* () {
-      return { ...(yield* build(edited)), files: pathsOf(inputs.slice(written ? 0 : 1)) }
+      return { ...(yield* build(edited)), files: listInputPaths(inputs.slice(written ? 0 : 1)) }
     }),
   )()
 }
@@ -139,7 +149,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
   const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
   return reuse('chart', [chart, ...files, ...inputs, ...unknown], () =>
     onceTask(function* (): Task<Applied> {
-      const { resources, gaps, assumptions } = yield* install(
+      const { resources, gaps, assumptions } = yield* installRelease(
         chart,
         { ...release, kubernetesVersion },
         project.fileAt,

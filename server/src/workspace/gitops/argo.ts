@@ -7,36 +7,36 @@ import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
-import { remoteArtifact, remoteChart } from '../../helm/remote-chart.ts'
+import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { type Charts, isChartFile, prefixOf } from '../charts/find-charts.ts'
-import { valuesIn } from '../charts/inline-values.ts'
+import { type Charts, isChartFile, toFolderPrefix } from '../charts/find-charts.ts'
+import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
-import { isKustomization, pathOf } from '../kustomize/kustomization.ts'
-import { gapsOfUnread, nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
+import { isKustomization, resolvePath } from '../kustomize/kustomization.ts'
+import { gapsOfUnread, type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
 import {
   type Application,
   type Applied,
-  asGap,
-  buildEdited,
+  buildEditedKustomization,
   type Context,
+  formatApplicationTitle,
+  formatDeployerTitle,
   installChart,
   knownNamespace,
   type Reading,
-  titleOf,
-  titleOfObject,
+  toGapApplication,
 } from './application.ts'
-import { specOf, structAt } from './kinds.ts'
+import { readSpec, structAt } from './kinds.ts'
 import { joinPath, type Repository } from './repository.ts'
-import { substituted } from './substitute.ts'
+import { substituteVariables } from './substitute.ts'
 
 /** An Application as it is written, or as an ApplicationSet fills it in. */
 interface ArgoApplication {
@@ -47,10 +47,10 @@ interface ArgoApplication {
   inputs: readonly unknown[]
 }
 
-export const asWritten = (object: KubernetesObject): ArgoApplication => ({
+export const readWrittenApplication = (object: KubernetesObject): ArgoApplication => ({
   object,
-  name: nameOf(object).name,
-  spec: specOf(object),
+  name: readObjectName(object).name,
+  spec: readSpec(object),
   inputs: [object],
 })
 
@@ -64,7 +64,7 @@ export function readArgoApplication(
   const { object, name, spec } = application
   const destination = structAt(spec, 'destination')
   const cluster = (destination.text('name') || destination.text('server')).replace(/^https?:\/\/|\/$/g, '')
-  const title = titleOf('Application', { namespace: nameOf(object).namespace, name })
+  const title = formatApplicationTitle('Application', { namespace: readObjectName(object).namespace, name })
   // A cluster with a variable in its name is unknown, so it may be this one.
   const common = { object, title, cluster: OWN_CLUSTER.test(cluster) || /[{\ue000]/.test(cluster) ? '' : cluster }
   const namespace = destination.text('namespace')
@@ -75,7 +75,10 @@ export function readArgoApplication(
   const gaps = sources.flatMap(({ source, content }, i): Application[] => {
     if (!('reason' in content)) return []
     const withInputs = (inputs?: GapInput[]) =>
-      asGap({ ...common, title: `${title} ${i}` }, { ...content, namespace: knownNamespace(namespace), inputs })
+      toGapApplication(
+        { ...common, title: `${title} ${i}` },
+        { ...content, namespace: knownNamespace(namespace), inputs },
+      )
     return [{ ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }]
   })
   function* apply(context: Context): Task<Applied> {
@@ -87,7 +90,7 @@ export function readArgoApplication(
     })
     const change = context.reuse('namespace', [namespace], () =>
       memoizeByObject((resource: Resource) => {
-        const literal = substituted(resource, undefined)
+        const literal = substituteVariables(resource, undefined)
         return namespace === '' ? literal : withRoot(literal, inDefaultNamespace(literal.object, namespace).root)
       }),
     )
@@ -124,8 +127,8 @@ function remoteChartOf(source: StructReader): RemoteChart | undefined {
   const [url, name, version] = [source.text('repoURL'), source.text('chart'), source.text('targetRevision')]
   if (source.given('plugin')) return undefined
   const isArtifact = url.startsWith('oci://') && (name === '' || url.endsWith(`/${name}`))
-  if (isArtifact) return remoteArtifact(url, version)
-  return remoteChart(url.includes('://') ? url : `oci://${url}`, name, version)
+  if (isArtifact) return parseRemoteArtifact(url, version)
+  return parseRemoteChart(url.includes('://') ? url : `oci://${url}`, name, version)
 }
 
 function folderOf(source: StructReader, { object, name }: ArgoApplication, repository: Repository): string | Gap {
@@ -147,7 +150,7 @@ function folderOf(source: StructReader, { object, name }: ArgoApplication, repos
 /** If several sources have an object, the last one wins. */
 function mergeSources(parts: readonly Applied[], change: (resource: Resource) => Resource, namespace: string) {
   const resourcesBySource = parts.map(({ resources }) => resources.map(change))
-  const keyOf = ({ object, optional }: Resource) => `${object.memo(titleOfObject)} ${optional}`
+  const keyOf = ({ object, optional }: Resource) => `${object.memo(formatDeployerTitle)} ${optional}`
   const last = new Map(
     resourcesBySource.flatMap((resources, i) => resources.map(resource => [keyOf(resource), i] as const)),
   )
@@ -164,7 +167,7 @@ function mergeSources(parts: readonly Applied[], change: (resource: Resource) =>
 
 /** These files replace fields of the source: mergeSourceParameters. */
 const overridesIn = (folder: string, name: string, { project }: Context): SourceFile[] =>
-  ['', `-${name}`].flatMap(end => project.fileAt(`${prefixOf(folder)}.argocd-source${end}.yaml`) ?? [])
+  ['', `-${name}`].flatMap(end => project.fileAt(`${toFolderPrefix(folder)}.argocd-source${end}.yaml`) ?? [])
 
 /** Only what tools write there is followed: parameters, and images, which change no answer. */
 const overrideOf = memoizeByObject(({ text }: SourceFile) => {
@@ -174,7 +177,7 @@ const overrideOf = memoizeByObject(({ text }: SourceFile) => {
   const fields = keysOf(root).flatMap(key => keysOf(nodeAt(root, [key])).map(inner => `${key}.${inner}`))
   const isKnown =
     problems.length === 0 && fields.every(field => ['helm.parameters', 'kustomize.images'].includes(field))
-  return { isKnown, helm: fields.includes('helm.parameters') ? structAt(readerOf(root, []), 'helm') : undefined }
+  return { isKnown, helm: fields.includes('helm.parameters') ? structAt(createReader(root, []), 'helm') : undefined }
 })
 
 function* buildSource(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
@@ -182,7 +185,7 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
   const { project, reuse } = context
   const unknown = overridesIn(folder, name, context).find(file => !overrideOf(file).isKnown)
   if (unknown) {
-    const reason = `the objects of Application ${name} (${unknown.path.slice(prefixOf(folder).length)} changes them)`
+    const reason = `the objects of Application ${name} (${unknown.path.slice(toFolderPrefix(folder).length)} changes them)`
     return reuse(
       'override',
       [unknown, object],
@@ -206,7 +209,7 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
     labels: added.length > 0 ? [{ to, added, folder } as const] : [],
     components: settings.texts('components').map(component => joinPath(folder, component)),
   }
-  return yield* buildEdited(folder, { ...edit, patches: settings, object, inputs }, context)
+  return yield* buildEditedKustomization(folder, { ...edit, patches: settings, object, inputs }, context)
 }
 
 function readDirectory(settings: StructReader, folder: string, { project, repository, reuse }: Context): Applied {
@@ -214,7 +217,7 @@ function readDirectory(settings: StructReader, folder: string, { project, reposi
   for (const path of settings.bool('recurse') ? paths : [])
     for (const child of repository.list(path) ?? []) paths.push(child)
   const matches = (key: string, path: string) =>
-    matchesGlob(settings.text(key).replace(/\*+/g, '**'), path.slice(prefixOf(folder).length))
+    matchesGlob(settings.text(key).replace(/\*+/g, '**'), path.slice(toFolderPrefix(folder).length))
   const files = paths
     .filter(path => /\.(?:ya?ml|json)$/.test(path) && !project.charts.isOfChart(path) && !matches('exclude', path))
     .filter(path => settings.text('include') === '' || matches('include', path))
@@ -239,7 +242,7 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
       ref === undefined ? source : sourcesOf(spec).find(candidateSource => candidateSource.text('ref') === ref)
     const inRepository =
       referredSource &&
-      repository.rootOf(object, referredSource.text('repoURL'), referredSource.text('path') || pathOf(path, '..'))
+      repository.rootOf(object, referredSource.text('repoURL'), referredSource.text('path') || resolvePath(path, '..'))
     const start = path === written || referredSource?.given('chart') ? folder : inRepository
     const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
     const isSkipped = start !== undefined && !written.includes('://') && helm.bool('ignoreMissingValueFiles')
@@ -252,10 +255,10 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
   const overrides = overridesIn(folder, name, context)
   const values: ValuesLayer[] = [
     ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
-    ...(inlineValues ? [valuesIn(object, path, inlineValues, project)] : []),
+    ...(inlineValues ? [readInlineValues(object, path, inlineValues, project)] : []),
     ...(overrides.flatMap(file => overrideOf(file).helm ?? []).at(-1) ?? helm).structs('parameters').map(toSetArgument),
   ]
-  const others = helm.items('fileParameters').map(({ node }) => readerOf(node, []).text('path'))
+  const others = helm.items('fileParameters').map(({ node }) => createReader(node, []).text('path'))
   return {
     object,
     valuesPath: [...source.path, 'helm', inlineValues ? key : 'valuesObject'],

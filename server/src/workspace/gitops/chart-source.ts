@@ -1,23 +1,23 @@
 /** Finds the server of a HelmRelease's chart: Flux 2.7, source-controller. */
 
 import type { RemoteChart } from '../../api/download.ts'
-import { remoteArtifact, remoteChart } from '../../helm/remote-chart.ts'
+import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
-import { nameOf } from '../kustomize/resource.ts'
-import { titleOf } from './application.ts'
-import { specOf, structAt } from './kinds.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import { formatApplicationTitle } from './application.ts'
+import { readSpec, structAt } from './kinds.ts'
 
 export type FindSource = (title: string) => KubernetesObject | undefined
 
 /** The title of the object that a HelmRelease or a HelmChart refers to: "HelmRepository flux-system/podinfo". */
 function titleOfReference(reference: StructReader, owner: KubernetesObject): string {
-  const namespace = reference.text('namespace') || nameOf(owner).namespace
-  return titleOf(reference.text('kind'), { namespace, name: reference.text('name') })
+  const namespace = reference.text('namespace') || readObjectName(owner).namespace
+  return formatApplicationTitle(reference.text('kind'), { namespace, name: reference.text('name') })
 }
 
 export function titleOfChartSource(release: KubernetesObject): string {
-  const spec = specOf(release)
+  const spec = readSpec(release)
   const reference = spec.given('chartRef') ? structAt(spec, 'chartRef') : structAt(spec, 'chart', 'spec', 'sourceRef')
   return titleOfReference(reference, release)
 }
@@ -30,21 +30,24 @@ export interface ChartSource {
 
 export function findChartSource(release: KubernetesObject, find: FindSource): ChartSource {
   const source = find(titleOfChartSource(release))
-  const template = source?.kind === 'HelmChart' ? specOf(source) : structAt(specOf(release), 'chart', 'spec')
+  const template = source?.kind === 'HelmChart' ? readSpec(source) : structAt(readSpec(release), 'chart', 'spec')
   if (source?.kind === 'OCIRepository') return { template, remote: artifactOf(source) }
   const repository =
     source?.kind === 'HelmChart' ? find(titleOfReference(structAt(template, 'sourceRef'), source)) : source
   if (repository?.kind !== 'HelmRepository') return { template, remote: undefined }
   return {
     template,
-    remote: remoteChart(specOf(repository).text('url'), template.text('chart'), template.text('version')),
+    remote: parseRemoteChart(readSpec(repository).text('url'), template.text('chart'), template.text('version')),
   }
 }
 
 /** A digest wins over a range, and a range over a tag. Renovate appends the digest to the tag. */
 function artifactOf(repository: KubernetesObject): RemoteChart | undefined {
-  const spec = specOf(repository)
+  const spec = readSpec(repository)
   const reference = structAt(spec, 'ref')
   const [tag = '', appendedDigest = ''] = reference.text('tag').split('@')
-  return remoteArtifact(spec.text('url'), reference.text('digest') || reference.text('semver') || appendedDigest || tag)
+  return parseRemoteArtifact(
+    spec.text('url'),
+    reference.text('digest') || reference.text('semver') || appendedDigest || tag,
+  )
 }

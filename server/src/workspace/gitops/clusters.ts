@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { combine } from '../choice/alternatives.ts'
-import { type Part, resourcesOf } from './follow.ts'
-import { foldersAround, isInside } from './repository.ts'
+import { combineAlternatives } from '../choice/alternatives.ts'
+import { listPartResources, type Part } from './follow.ts'
+import { foldersAround, isInsideFolder } from './repository.ts'
 import type { Start } from './starts.ts'
 
 /** A start with all that it reaches. */
@@ -71,7 +71,7 @@ export function* groupEntries(started: readonly Entry[]): Task<{ groups: Group[]
 /** Of "clusters/dev" and "clusters/prod", only one may have the files that apply it. */
 function isNextTo(entry: Entry, { path, root = '' }: Entry): boolean {
   const [parent = ''] = foldersAround(path)
-  return parent.length > root.length && isInside(entry.path, parent)
+  return parent.length > root.length && isInsideFolder(entry.path, parent)
 }
 
 /** The sets of groups that define no common object. The first one has the first group. */
@@ -79,9 +79,9 @@ function* setsOf(groups: readonly Group[], most: number): Task<Group[][]> {
   const units = groups.map(group => ({
     group,
     path: group.path,
-    resources: group.entries.flatMap(({ parts }) => parts.flatMap(resourcesOf)),
+    resources: group.entries.flatMap(({ parts }) => parts.flatMap(listPartResources)),
   }))
-  return (yield* combine(units, { mostSets: most })).sets.map(set => set.map(({ group }) => group))
+  return (yield* combineAlternatives(units, { mostSets: most })).sets.map(set => set.map(({ group }) => group))
 }
 
 const sizeOf = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)

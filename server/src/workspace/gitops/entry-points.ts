@@ -6,17 +6,17 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
-import { createBudget } from '../../helm/failure.ts'
+import { createRenderBudget } from '../../helm/failure.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
-import { identityOf } from '../choice/alternatives.ts'
+import { identifyInCluster } from '../choice/alternatives.ts'
 import type { Deployment } from '../deployment.ts'
 import { embeddedInFiles } from '../deployment.ts'
-import { createBuilder } from '../kustomize/build.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
-import { asLiteral, type Project } from '../kustomize/project.ts'
+import { createKustomizeBuilder } from '../kustomize/build.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
+import { type Project, toLiteralProject } from '../kustomize/project.ts'
 import { type Resource, withRoot } from '../kustomize/resource.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
-import { follow, type Part, resourcesOf, type Tools } from './follow.ts'
+import { followApplications, listPartResources, type Part, type Tools } from './follow.ts'
 import { findRepository } from './repository.ts'
 import { findChartStarts, findStarts, type Start } from './starts.ts'
 
@@ -39,14 +39,14 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   yield
   const chartStarts = definitions ? [] : yield* findChartStarts(written, kubernetesVersion, structure, reuse)
   const printed = chartStarts.flatMap(({ printed }) => printed)
-  const project = asLiteral(written)
+  const project = toLiteralProject(written)
   const createTools = once(
     (): Tools => ({
       project,
       repository: findRepository(written, printed, reuse),
       kubernetesVersion,
-      build: createBuilder(project, kubernetesVersion, reuse('literal', [], createReuse)),
-      budget: createBudget(),
+      build: createKustomizeBuilder(project, kubernetesVersion, reuse('literal', [], createReuse)),
+      budget: createRenderBudget(),
       room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
     }),
   )
@@ -60,7 +60,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   for (const start of [...findStarts(tools, definitions), ...chartStarts]) {
     if (entries.some(isReachedBy(start))) continue
     const startReuse = reuse(`start ${start.definition?.name ?? start.path}`, [], createReuse)
-    const entry = toEntry(start, yield* follow(yield* start.build(startReuse), tools, startReuse))
+    const entry = toEntry(start, yield* followApplications(yield* start.build(startReuse), tools, startReuse))
     if (entry) entries = [...entries.filter(earlierEntry => !isReachedBy(earlierEntry.start)(entry)), entry]
   }
   const names = new Set<string>()
@@ -127,13 +127,13 @@ function toDeployments(
 }
 
 function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Deployment {
-  const applied = parts.flatMap(part => (part.application ? resourcesOf(part) : []))
+  const applied = parts.flatMap(part => (part.application ? listPartResources(part) : []))
   const documents = new Set(applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])))
   const first = parts.flatMap(part => (part.application ? [] : part.applied.resources))
   const seen = new Set<string>()
   // Several applications can apply the same text.
   const resources = [...first.filter(({ object }) => !documents.has(object.outer)), ...applied].filter(resource => {
-    const key = resource.object.memo(identityOf) && `${resource.optional} ${keyOf(resource)}`
+    const key = resource.object.memo(identifyInCluster) && `${resource.optional} ${keyOf(resource)}`
     return !key || (!seen.has(key) && seen.add(key))
   })
   const active = parts.filter(({ optional }) => optional === undefined)
@@ -154,4 +154,6 @@ function joinParts(path: string, parts: readonly Part[], namespace: string | und
   }
 }
 
-const keyOf = memoizeByObject(({ object }: Resource) => `${pathOf(object.uri)} ${object.index} ${identityOf(object)}`)
+const keyOf = memoizeByObject(
+  ({ object }: Resource) => `${resolvePath(object.uri)} ${object.index} ${identifyInCluster(object)}`,
+)

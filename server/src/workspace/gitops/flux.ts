@@ -5,42 +5,42 @@ import type { Task } from '../../base/task.ts'
 import { flatMapTask, onceTask } from '../../base/task.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { prefixOf } from '../charts/find-charts.ts'
+import { toFolderPrefix } from '../charts/find-charts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
-import { withFolders } from '../kustomize/kustomization.ts'
+import { listPathPrefixes } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
-import { nameOf, type Resource } from '../kustomize/resource.ts'
+import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import {
   type Application,
   type Applied,
-  asGap,
-  buildEdited,
+  buildEditedKustomization,
   type Context,
+  formatApplicationTitle,
+  formatDeployerTitle,
   knownNamespace,
-  titleOf,
-  titleOfObject,
+  toGapApplication,
 } from './application.ts'
-import { specOf, structAt } from './kinds.ts'
+import { readSpec, structAt } from './kinds.ts'
 import { foldersAround, joinPath, type Repository, type Source } from './repository.ts'
-import { substituted, type Variables } from './substitute.ts'
+import { substituteVariables, type Variables } from './substitute.ts'
 
 /** With "kubeConfig", the objects go to another cluster. */
-export function clusterOf(spec: StructReader): string {
+export function findTargetCluster(spec: StructReader): string {
   const config = structAt(spec, 'kubeConfig')
   return structAt(config, 'secretRef').text('name') || structAt(config, 'configMapRef').text('name')
 }
 
 export function readFluxKustomization(object: KubernetesObject, repository: Repository): Application {
-  const spec = specOf(object)
+  const spec = readSpec(object)
   return readKustomizationSpec(object, spec, structAt(spec, 'sourceRef'), repository)
 }
 
 /** The Flux Operator makes the first Kustomization from "sync", in place of the file that "flux bootstrap" writes. */
 export function readFluxInstance(object: KubernetesObject, repository: Repository): Application[] {
-  const sync = structAt(specOf(object), 'sync')
+  const sync = structAt(readSpec(object), 'sync')
   return sync.given('path') ? [readKustomizationSpec(object, sync, sync.text('url'), repository)] : []
 }
 
@@ -51,11 +51,11 @@ function readKustomizationSpec(
   repository: Repository,
 ): Application {
   const [path, namespace] = [spec.text('path'), spec.text('targetNamespace')]
-  const common = { object, title: titleOfObject(object), cluster: clusterOf(spec) }
+  const common = { object, title: formatDeployerTitle(object), cluster: findTargetCluster(spec) }
   const root = repository.rootOf(object, source, path)
   const folder = root === undefined ? undefined : joinPath(root, path)
   if (folder === undefined || !repository.list(folder))
-    return asGap(common, {
+    return toGapApplication(common, {
       reason: `the objects of ${common.title} (${repository.lackOf(object, path)})`,
       isError: root !== undefined,
       namespace: knownNamespace(namespace),
@@ -72,7 +72,7 @@ function readKustomizationSpec(
     })
   const needs = structAt(spec, 'postBuild')
     .structs('substituteFrom')
-    .map(source => titleOfSource(source, object))
+    .map(source => formatValuesSourceTitle(source, object))
   const prepare = (context: Context) => {
     const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
     const components = spec.texts('components').map(component => joinPath(folder, component))
@@ -82,9 +82,13 @@ function readKustomizationSpec(
       suffix: spec.text('nameSuffix'),
       labels: labels.length > 0 ? [{ to: 'objects', added: labels, folder } as const] : [],
       components: components.filter(component => !spec.bool('ignoreMissingComponents') || repository.list(component)),
-      resources: context.project.kustomizationAt(folder) ? [] : manifestsBelow(folder, context.project, repository),
+      resources: context.project.kustomizationAt(folder) ? [] : listManifestsBelow(folder, context.project, repository),
     }
-    return buildEdited(folder, { ...edit, patches: spec, object, inputs: [object, ...edit.components] }, context)
+    return buildEditedKustomization(
+      folder,
+      { ...edit, patches: spec, object, inputs: [object, ...edit.components] },
+      context,
+    )
   }
   function* apply(context: Context): Task<Applied> {
     const variables = variablesOf(spec, needs.map(context.find))
@@ -102,7 +106,7 @@ export function withVariables(
   { reuse }: Pick<Context, 'reuse'>,
 ): Task<Applied> {
   const change = reuse('variables', [variables && JSON.stringify([...variables.values]), variables?.isComplete], () =>
-    memoizeByObject((resource: Resource) => substituted(resource, variables)),
+    memoizeByObject((resource: Resource) => substituteVariables(resource, variables)),
   )
   const substitute = function* (): Task<Applied> {
     const resources = yield* flatMapTask(built.resources, resource => [change(resource)])
@@ -112,21 +116,21 @@ export function withVariables(
 }
 
 /** An item of "substituteFrom" or "valuesFrom" names an object in the same namespace. */
-export const titleOfSource = (item: StructReader, owner: KubernetesObject): string =>
-  titleOf(item.text('kind'), { namespace: nameOf(owner).namespace, name: item.text('name') })
+export const formatValuesSourceTitle = (item: StructReader, owner: KubernetesObject): string =>
+  formatApplicationTitle(item.text('kind'), { namespace: readObjectName(owner).namespace, name: item.text('name') })
 
 /**
  * The entries of a ConfigMap or Secret. What SOPS has encrypted is a placeholder. So is every value of a Secret: it could
  * otherwise reach an answer or the message of a template, in any encoding.
  */
-export function dataOf({ root, kind }: KubernetesObject): Map<string, string> {
-  const fields = readerOf(root, [])
+export function readConfigData({ root, kind }: KubernetesObject): Map<string, string> {
+  const fields = createReader(root, [])
   const entries = [...fields.textMap('data'), ...fields.textMap('stringData')]
   return new Map(entries.map(([key, text]) => [key, kind === 'Secret' || text.includes('ENC[') ? PLACEHOLDER : text]))
 }
 
 function variablesOf(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {
-  const read = sources.flatMap(source => (source ? [...source.memo(dataOf)] : []))
+  const read = sources.flatMap(source => (source ? [...source.memo(readConfigData)] : []))
   const variables = [...read, ...structAt(spec, 'postBuild').textMap('substitute')]
   const values = new Map(variables.map(([name, text]) => [name, text.replaceAll('\n', '')]))
   const isComplete = !sources.includes(undefined) && !read.some(([, text]) => hasPlaceholder(text))
@@ -134,13 +138,13 @@ function variablesOf(spec: StructReader, sources: readonly (KubernetesObject | u
 }
 
 /** What Flux takes in without a kustomization: all YAML files, and a subfolder with a kustomization as a whole. */
-export function manifestsBelow(top: string, project: Project, { list }: Repository): string[] {
+export function listManifestsBelow(top: string, project: Project, { list }: Repository): string[] {
   const isIgnored = (path: string) =>
     foldersAround(path)
       .reverse()
       .flatMap(folder => {
-        const file = project.fileAt(`${prefixOf(folder)}.sourceignore`)
-        const relative = path.slice(prefixOf(folder).length)
+        const file = project.fileAt(`${toFolderPrefix(folder)}.sourceignore`)
+        const relative = path.slice(toFolderPrefix(folder).length)
         return file ? patternsIn(file).filter(({ matches }) => matches(relative)) : []
       })
       .at(-1)?.isIgnored === true
@@ -162,7 +166,7 @@ const patternsIn = memoizeByObject(({ text }: { text(): string }) =>
   Array.from(text().matchAll(/^(!?)([^#\s]\S*)/gm), ([, negation, line = '']) => {
     const glob = line.replace(/^\/|\/$/g, '')
     const globs = [...new Set([glob, glob.replace(/(^|\/)\*\*\//, '$1')])]
-    const partsOf = (path: string) => (/\/./.test(line) ? withFolders(path) : path.split('/'))
+    const partsOf = (path: string) => (/\/./.test(line) ? listPathPrefixes(path) : path.split('/'))
     const matches = memoize((path: string) => partsOf(path).some(part => globs.some(glob => matchesGlob(glob, part))))
     return { matches, isIgnored: negation === '' }
   }),

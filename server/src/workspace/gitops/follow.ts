@@ -7,14 +7,14 @@ import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { identityOfGap } from '../gap-inputs.ts'
-import { pathOf, titleOf } from '../kustomize/kustomization.ts'
-import { type Project, pathsOf } from '../kustomize/project.ts'
-import { type Build, nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
-import { type Application, type Applied, type Context, titleOfObject } from './application.ts'
-import { dataOf } from './flux.ts'
+import { formatFolderTitle, resolvePath } from '../kustomize/kustomization.ts'
+import { listInputPaths, type Project } from '../kustomize/project.ts'
+import { type Build, type Resource, readObjectName, withUnknownChange } from '../kustomize/resource.ts'
+import { type Application, type Applied, type Context, formatDeployerTitle } from './application.ts'
+import { readConfigData } from './flux.ts'
 import { isChartSource } from './kinds.ts'
 import { readApplications } from './read-applications.ts'
-import { isInside } from './repository.ts'
+import { isInsideFolder } from './repository.ts'
 
 /** What one application applies, or the objects at which the search starts. */
 export interface Part {
@@ -36,7 +36,7 @@ export interface Tools extends Omit<Context, 'find' | 'reuse'> {
 type Waiting = Omit<Part, 'applied'> & { application: Application; parent: Applied }
 
 /** The first part is the start. `reuse` is that of this start. */
-export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
+export function* followApplications(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
   const parts: Part[] = []
   const known = new Map<string, KubernetesObject>()
   const done = new Set<string>()
@@ -45,7 +45,7 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
   const contextOf = (pending: Waiting): Context => ({
     ...tools,
     reuse: reuse(keyOf(pending), [], createReuse),
-    find: title => generatedIn(pending.parent, title) ?? known.get(`${pending.cluster} ${title}`),
+    find: title => findGeneratedObject(pending.parent, title) ?? known.get(`${pending.cluster} ${title}`),
   })
 
   function* add(part: Part): Task<void> {
@@ -53,7 +53,7 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     const { applied, cluster, depth } = part
     for (const { object, optional = part.optional } of withNamedData(applied)) {
       if ((isData(object) || isChartSource(object)) && optional === undefined)
-        known.set(`${cluster} ${titleOfObject(object)}`, object)
+        known.set(`${cluster} ${formatDeployerTitle(object)}`, object)
       const applications = readApplications(object, tools)
       // An application that applies the start can change it.
       if (applications.length > 0 && depth === 1 && optional === undefined)
@@ -67,7 +67,7 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
   /** Those that can apply the start come first, and those that lack a ConfigMap or Secret last. */
   function rankOf({ application: { object, folder, needs = [], prepare }, cluster, optional, depth }: Waiting): number {
     if (optional !== undefined) return 4
-    if (depth === 1 && folder !== undefined && isBuiltFrom(pathOf(object.uri), folder, tools.project)) return 0
+    if (depth === 1 && folder !== undefined && isBuiltFrom(resolvePath(object.uri), folder, tools.project)) return 0
     return needs.every(title => known.has(`${cluster} ${title}`)) ? 1 : prepare ? 2 : 3
   }
 
@@ -80,8 +80,12 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     for (const pending of best === 0 || best === 2 ? fresh : []) {
       const built = hasRoom(pending, tools) ? yield* pending.application.prepare?.(contextOf(pending)) ?? [] : undefined
       for (const { object, optional } of built ? withNamedData(built) : [])
-        if (isData(object) && optional === undefined && ![...object.memo(dataOf).values()].join().includes('${'))
-          known.set(`${pending.cluster} ${titleOfObject(object)}`, object)
+        if (
+          isData(object) &&
+          optional === undefined &&
+          ![...object.memo(readConfigData).values()].join().includes('${')
+        )
+          known.set(`${pending.cluster} ${formatDeployerTitle(object)}`, object)
     }
     for (const pending of fresh) {
       const applied = yield* applyOne(pending, contextOf(pending), tools)
@@ -95,7 +99,10 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
 /** Whether a file is in a folder, or in a base of its kustomization. */
 function isBuiltFrom(path: string, folder: string, { kustomizationAt, filesFor }: Project): boolean {
   const kustomization = kustomizationAt(folder)
-  return isInside(path, folder) || (kustomization !== undefined && pathsOf(filesFor(kustomization)).includes(path))
+  return (
+    isInsideFolder(path, folder) ||
+    (kustomization !== undefined && listInputPaths(filesFor(kustomization)).includes(path))
+  )
 }
 
 const isData = ({ kind }: KubernetesObject): boolean => kind === 'ConfigMap' || kind === 'Secret'
@@ -106,11 +113,11 @@ const withNamedData = ({ resources, generated = [] }: Applied): Resource[] => [
 ]
 
 /** Only the objects of the same build can refer to a name with a hash. They can use any name that it had. */
-export function generatedIn({ generated = [] }: Build, title: string): KubernetesObject | undefined {
+export function findGeneratedObject({ generated = [] }: Build, title: string): KubernetesObject | undefined {
   const [first, ...others] = generated.filter(
     ({ object, names, optional }) =>
       optional === undefined &&
-      names.some(({ name }) => `${titleOfObject(object).replace(/[^ /]*$/, '')}${name}` === title),
+      names.some(({ name }) => `${formatDeployerTitle(object).replace(/[^ /]*$/, '')}${name}` === title),
   )
   return others.length === 0 ? first?.object : undefined
 }
@@ -136,14 +143,14 @@ function* applyOne(pending: Waiting, context: Context, tools: Tools): Task<Appli
   if (changedBy === undefined) return withPlacedGaps(applied)
   // An unknown change of an application can change all that it applies.
   return context.reuse('changed', [applied, changedBy], () => {
-    const reason = `the changes that ${titleOf(changedBy)} makes to ${title}`
+    const reason = `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`
     const resources = applied.resources.map(resource => withUnknownChange(resource, changedBy))
     return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, { reason, object }] })
   })
 }
 
 const namespacesIn = memoizeByObject(({ resources }: Applied): string[] => [
-  ...new Set(resources.map(({ object }) => nameOf(object)[object.kind === 'Namespace' ? 'name' : 'namespace'])),
+  ...new Set(resources.map(({ object }) => readObjectName(object)[object.kind === 'Namespace' ? 'name' : 'namespace'])),
 ])
 
 /** Without entry points, a gap is of one deployment. Here it is of one application, and not of the whole cluster. */
@@ -155,7 +162,7 @@ export const withPlacedGaps = memoizeByObject((applied: Applied): Applied => {
 })
 
 /** The resources of a part, which are all switched off if its application is. */
-export const resourcesOf = ({ applied, optional }: Part): readonly Resource[] =>
+export const listPartResources = ({ applied, optional }: Part): readonly Resource[] =>
   optional === undefined ? applied.resources : asOptional(applied)(optional)
 
 const asOptional = memoizeByObject(({ resources }: Applied) =>

@@ -8,33 +8,33 @@ import type { Chart } from '../../helm/chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { valuesIn } from '../charts/inline-values.ts'
+import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, versionInput } from '../gap-inputs.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
-import { patched, readPatches } from '../kustomize/patches.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
+import { applyPatch, readPatches } from '../kustomize/patches.ts'
 import type { Project } from '../kustomize/project.ts'
-import { nameOf, type Resource } from '../kustomize/resource.ts'
+import { type Resource, readObjectName } from '../kustomize/resource.ts'
 import {
   type Application,
   type Applied,
-  asGap,
   type Context,
+  formatDeployerTitle,
   installChart,
   knownNamespace,
   type Reading,
-  titleOfObject,
+  toGapApplication,
 } from './application.ts'
 import { findChartSource, titleOfChartSource } from './chart-source.ts'
-import { clusterOf, dataOf, titleOfSource } from './flux.ts'
-import { specOf, structAt } from './kinds.ts'
+import { findTargetCluster, formatValuesSourceTitle, readConfigData } from './flux.ts'
+import { readSpec, structAt } from './kinds.ts'
 import { joinPath } from './repository.ts'
 
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
-  const template = structAt(specOf(object), 'chart', 'spec')
+  const template = structAt(readSpec(object), 'chart', 'spec')
   const [path, source] = [template.text('chart'), structAt(template, 'sourceRef')]
   const isPath = ['GitRepository', 'Bucket'].includes(source.text('kind'))
   if (!isPath) return readRemoteRelease(object, project)
@@ -57,24 +57,24 @@ function readRemoteRelease(object: KubernetesObject, project: Project): Applicat
 
 const commonOf = (object: KubernetesObject) => ({
   object,
-  title: titleOfObject(object),
-  cluster: clusterOf(specOf(object)),
+  title: formatDeployerTitle(object),
+  cluster: findTargetCluster(readSpec(object)),
 })
 
 const namespaceOf = (object: KubernetesObject): string =>
-  specOf(object).text('targetNamespace') || nameOf(object).namespace
+  readSpec(object).text('targetNamespace') || readObjectName(object).namespace
 
 const valuesSourcesOf = (object: KubernetesObject): string[] =>
-  specOf(object)
+  readSpec(object)
     .structs('valuesFrom')
-    .map(item => titleOfSource(item, object))
+    .map(item => formatValuesSourceTitle(item, object))
 
 function inputsOfRelease(
   release: KubernetesObject,
   remote: RemoteChart | undefined,
   { find, repository }: Pick<Context, 'find' | 'repository'>,
 ): GapInput[] {
-  const template = structAt(specOf(release), 'chart', 'spec')
+  const template = structAt(readSpec(release), 'chart', 'spec')
   const source = remote
     ? [versionInput(remote.version), { name: 'chart', text: `${remote.repository}/${remote.name}` }]
     : [
@@ -85,9 +85,9 @@ function inputsOfRelease(
       ]
   return [
     ...source,
-    ...specOf(release)
+    ...readSpec(release)
       .structs('valuesFrom')
-      .map(item => inputOfValuesSource(item, find(titleOfSource(item, release)))),
+      .map(item => inputOfValuesSource(item, find(formatValuesSourceTitle(item, release)))),
     { name: '', node: nodeAt(release.root, ['spec', 'values']) },
     { name: 'valuesFiles', node: nodeAt(release.root, ['spec', 'chart', 'spec', 'valuesFiles']) },
     ...fieldInputs(release, ['spec'], ['releaseName', 'targetNamespace', 'postRenderers']),
@@ -97,9 +97,9 @@ function inputsOfRelease(
 /** What is encrypted or in a Secret is only compared as a whole. */
 function inputOfValuesSource(item: StructReader, source: KubernetesObject | undefined): GapInput {
   const [key, target] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
-  const yaml = source?.memo(dataOf).get(key)
+  const yaml = source?.memo(readConfigData).get(key)
   if (yaml !== undefined && !hasPlaceholder(yaml)) return { name: target, yaml }
-  const stored = ['data', 'stringData'].map(field => source && structAt(readerOf(source.root, []), field).text(key))
+  const stored = ['data', 'stringData'].map(field => source && structAt(createReader(source.root, []), field).text(key))
   return {
     name: `${item.text('kind')} ${source ? '' : item.text('name')}`.trim(),
     text: [key, target, ...stored].join(),
@@ -107,8 +107,8 @@ function inputOfValuesSource(item: StructReader, source: KubernetesObject | unde
 }
 
 function withoutChart(object: KubernetesObject, details: Pick<Gap, 'remote' | 'inputs'> = {}): Application {
-  const reason = `the chart of ${titleOfObject(object)} (not in these files)`
-  return asGap(commonOf(object), { reason, namespace: knownNamespace(namespaceOf(object)), ...details })
+  const reason = `the chart of ${formatDeployerTitle(object)} (not in these files)`
+  return toGapApplication(commonOf(object), { reason, namespace: knownNamespace(namespaceOf(object)), ...details })
 }
 
 /** The paths of "valuesFiles" in `template` start at `root`. */
@@ -119,7 +119,7 @@ interface ReleaseChart {
 }
 
 function withChart(object: KubernetesObject, { chart, root, template }: ReleaseChart, project: Project): Application {
-  const spec = specOf(object)
+  const spec = readSpec(object)
   const common = commonOf(object)
   const [target, namespace] = [spec.text('targetNamespace'), namespaceOf(object)]
   const items = spec.structs('valuesFrom')
@@ -138,12 +138,12 @@ function withChart(object: KubernetesObject, { chart, root, template }: ReleaseC
     const settings = {
       ...common,
       valuesPath: [...spec.path, 'values'],
-      name: spec.text('releaseName') || [target, nameOf(object).name].filter(Boolean).join('-'),
+      name: spec.text('releaseName') || [target, readObjectName(object).name].filter(Boolean).join('-'),
       namespace: namespace || 'default',
       defaults: files.length > 0 ? files.filter(file => typeof file !== 'string') : undefined,
       values: [
         ...layers.flatMap(layer => (layer && 'root' in layer ? layer : [])),
-        ...(inlineValues ? [valuesIn(object, [...spec.path, 'values'], inlineValues, project)] : []),
+        ...(inlineValues ? [readInlineValues(object, [...spec.path, 'values'], inlineValues, project)] : []),
         ...layers.flatMap(layer => (layer && 'set' in layer ? layer : [])),
       ],
       unknown: [...missing, ...needs.filter((_, i) => !layers[i] && !isAbsent[i])],
@@ -163,19 +163,19 @@ function layerFrom(
   project: Project,
 ): ValuesLayer | undefined {
   const [key, target] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
-  const text = source?.memo(dataOf).get(key)
+  const text = source?.memo(readConfigData).get(key)
   if (!source || text === undefined || hasPlaceholder(text)) return undefined
   const [, , quoted] = /^(["'])(.*)\1$/s.exec(text) ?? []
   if (target !== '') return { set: `${target}=${quoted ?? text}`, isString: quoted !== undefined }
   const { root, problems } = parseDocument(text)
   if (problems.length > 0) return undefined
-  return root ? valuesIn(source, [...source.path, 'data', key], root, project) : { set: '' }
+  return root ? readInlineValues(source, [...source.path, 'data', key], root, project) : { set: '' }
 }
 
 /** "postRenderers" are patches of kustomize. */
 const postRendered = memoizeByObject((built: Applied) =>
   memoizeByObject((object: KubernetesObject): Applied => {
-    const renderers = specOf(object).structs('postRenderers')
+    const renderers = readSpec(object).structs('postRenderers')
     const patches = renderers.flatMap(renderer => [
       ...readPatches(
         { object },
@@ -186,7 +186,7 @@ const postRendered = memoizeByObject((built: Applied) =>
     ])
     const change = (resource: Resource) =>
       patches.reduce<Resource | undefined>(
-        (current, patch) => current && patched(current, patch, pathOf(object.uri)),
+        (current, patch) => current && applyPatch(current, patch, resolvePath(object.uri)),
         resource,
       )
     return { ...built, resources: built.resources.flatMap(resource => change(resource) ?? []) }

@@ -7,21 +7,21 @@ import type { Gap } from '../../cluster/gap.ts'
 import type { Deployment } from '../deployment.ts'
 import { identityOfGap } from '../gap-inputs.ts'
 import type { Build } from '../kustomize/resource.ts'
-import { type Application, type Context, titleOfObject } from './application.ts'
-import { generatedIn, type Tools } from './follow.ts'
-import { askingIn, readApplications } from './read-applications.ts'
+import { type Application, type Context, formatDeployerTitle } from './application.ts'
+import { findGeneratedObject, type Tools } from './follow.ts'
+import { findApplicationObjects, readApplications } from './read-applications.ts'
 
 /** With the objects of the downloaded charts that it installs. Whatever else its objects ask for is a gap. */
 export function* withApplications(deployment: Deployment, tools: () => Tools, reuse: Reuse): Task<Deployment> {
-  if (askingIn(deployment).length === 0) return deployment
+  if (findApplicationObjects(deployment).length === 0) return deployment
   const key = `${deployment.source} ${deployment.path}`
   const contextOf = ({ title }: Application): Context => ({
     ...tools(),
     reuse: reuse(`application ${key} ${title}`, [], createReuse),
-    find: wanted => generatedIn(deployment, wanted) ?? objectsByTitle(deployment).get(wanted),
+    find: wanted => findGeneratedObject(deployment, wanted) ?? objectsByTitle(deployment).get(wanted),
   })
   const applicationsOf = (build: Build) =>
-    askingIn(build)
+    findApplicationObjects(build)
       .flatMap(object => readApplications(object, tools()))
       .filter(({ cluster }) => cluster === '')
 
@@ -53,7 +53,7 @@ const objectsByTitle = memoizeByObject(
   ({ resources, generated = [] }: Deployment) =>
     new Map(
       [...resources, ...generated].flatMap(({ object, optional }) =>
-        optional === undefined ? [[titleOfObject(object), object] as const] : [],
+        optional === undefined ? [[formatDeployerTitle(object), object] as const] : [],
       ),
     ),
 )

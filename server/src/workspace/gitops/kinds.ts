@@ -1,6 +1,6 @@
 /** The objects of Flux, Argo CD and Kyverno that make a controller apply further objects. */
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 
 const GROUPS = {
   Kustomization: 'kustomize.toolkit.fluxcd.io',
@@ -34,9 +34,9 @@ export const mayHaveDeployer = (text: string): boolean =>
 
 /** A struct that is missing is read as an empty one. */
 export const structAt = (owner: StructReader, ...keys: string[]): StructReader =>
-  keys.reduce((outer, key) => outer.struct(key) ?? readerOf(undefined, [...outer.path, key]), owner)
+  keys.reduce((outer, key) => outer.struct(key) ?? createReader(undefined, [...outer.path, key]), owner)
 
-export const specOf = ({ root, path }: KubernetesObject): StructReader => structAt(readerOf(root, path), 'spec')
+export const readSpec = ({ root, path }: KubernetesObject): StructReader => structAt(createReader(root, path), 'spec')
 
 export const isChartSource = ({ apiVersion, kind }: KubernetesObject): boolean =>
   apiVersion?.startsWith('source.toolkit.fluxcd.io/') === true &&

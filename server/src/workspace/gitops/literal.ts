@@ -3,8 +3,8 @@
  * kustomize has run. So documents with such parts are parsed once more. Their offsets stay the same.
  */
 import { memoizeByObject } from '../../base/memoize.ts'
-import { createObject, type KubernetesObject } from '../../objects/object.ts'
-import { isDeep } from '../../yaml/deep.ts'
+import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
+import { isDeepTree } from '../../yaml/deep.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -17,7 +17,7 @@ export const withoutPlaceholders = memoizeByObject((document: YamlDocument): Yam
   if (!document.template) return document
   const literal = parseDocument(document.text)
   const { root, problems } = literal
-  return problems.length > 0 || !root || isDeep(root) || hasMappingAsKey(root) ? document : literal
+  return problems.length > 0 || !root || isDeepTree(root) || hasMappingAsKey(root) ? document : literal
 })
 
 /** That is how YAML reads {{ name }} without quotes. */
@@ -34,5 +34,5 @@ export const literalDocument = (document: YamlDocument): YamlDocument =>
 export function literalObject(object: KubernetesObject): KubernetesObject {
   const document = literalDocument(object.document)
   const root = document === object.document ? undefined : deref(nodeAt(document.root, object.path))
-  return root?.type === 'mapping' ? createObject({ ...object, document, root }) : object
+  return root?.type === 'mapping' ? createKubernetesObject({ ...object, document, root }) : object
 }

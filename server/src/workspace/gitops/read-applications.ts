@@ -4,15 +4,15 @@ import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../choice/alternatives.ts'
 import { fieldInputs } from '../gap-inputs.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
-import { type Build, nameOf } from '../kustomize/resource.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
+import { type Build, readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
-import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
+import { type Application, formatDeployerTitle, knownNamespace, type Reading, toGapApplication } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
-import { asWritten, readArgoApplication } from './argo.ts'
+import { readArgoApplication, readWrittenApplication } from './argo.ts'
 import { readFluxInstance, readFluxKustomization } from './flux.ts'
 import { readHelmRelease } from './helm-release.ts'
-import { deployerKindOf, specOf, structAt } from './kinds.ts'
+import { deployerKindOf, readSpec, structAt } from './kinds.ts'
 import type { Repository } from './repository.ts'
 
 const hasApplications = (object: KubernetesObject): boolean =>
@@ -26,9 +26,9 @@ const hasApplications = (object: KubernetesObject): boolean =>
 export function readApplications(object: KubernetesObject, reading: Reading): Application[] {
   const applications = readByKind(object, reading)
   if (!object.document.template) return applications
-  const reason = `the objects of ${titleOfObject(object)} (a template that is not rendered)`
+  const reason = `the objects of ${formatDeployerTitle(object)} (a template that is not rendered)`
   return applications.map(({ title, cluster, ...application }) =>
-    asGap({ object, title, cluster }, application.gap ?? { reason }),
+    toGapApplication({ object, title, cluster }, application.gap ?? { reason }),
   )
 }
 
@@ -58,21 +58,21 @@ function readWithRepository(object: KubernetesObject, reading: Reading): Applica
   const known = applicationsIn(reading.repository)
   const read = () =>
     object.kind === 'Application'
-      ? readArgoApplication(asWritten(object), reading)
+      ? readArgoApplication(readWrittenApplication(object), reading)
       : [readFluxKustomization(object, reading.repository)]
   const applications = known.get(object) ?? read()
   known.set(object, applications)
   return applications
 }
 
-export const askingIn = memoizeByObject(({ resources }: Build) =>
+export const findApplicationObjects = memoizeByObject(({ resources }: Build) =>
   resources.flatMap(({ object, optional }) => (optional === undefined && object.memo(hasApplications) ? object : [])),
 )
 
 function readDeepList(object: KubernetesObject): Application[] {
-  const title = `a List in ${pathOf(object.uri).split('/').at(-1)}`
+  const title = `a List in ${resolvePath(object.uri).split('/').at(-1)}`
   return [
-    asGap(
+    toGapApplication(
       { object, title, cluster: '' },
       { reason: `the objects of ${title} (nested too deeply)`, isClusterWide: true, isForAll: true },
     ),
@@ -82,10 +82,10 @@ function readDeepList(object: KubernetesObject): Application[] {
 function readOperatorBundle(object: KubernetesObject): Application[] {
   const accounts = accountsOfOperator(object)
   // The name ends with the version, which each release changes.
-  const title = `ClusterServiceVersion ${nameOf(object).name.replace(/\.v?\d+\.\d.*/, '')}`
+  const title = `ClusterServiceVersion ${readObjectName(object).name.replace(/\.v?\d+\.\d.*/, '')}`
   const inputs = fieldInputs(object, ['spec', 'install', 'spec'], ['permissions', 'clusterPermissions'])
   const gap = { reason: `the permissions in ${title} (not evaluated)`, kinds: RBAC_KINDS, accounts, inputs }
-  return accounts.length === 0 ? [] : [asGap({ object, title, cluster: '' }, gap)]
+  return accounts.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
 const GENERATED = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
@@ -100,15 +100,15 @@ const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
 function readResourceSet(object: KubernetesObject): Application[] {
   const hasKind = (kind: string) => new RegExp(`kind["']?: *["']?${kind}\\b`).test(object.document.text)
   const kinds = hasKind('Kustomization') ? GENERATED : GENERATED.filter(hasKind)
-  const title = titleOfObject(object)
+  const title = formatDeployerTitle(object)
   const gap = { reason: `the objects of ${title} (not evaluated)`, kinds, isClusterWide: true }
-  return kinds.length === 0 ? [] : [asGap({ object, title, cluster: '' }, gap)]
+  return kinds.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
 /** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
 function readKyvernoRules(object: KubernetesObject): Application[] {
-  const owner = object.kind === 'Policy' ? titleOfObject(object) : `${object.kind} ${nameOf(object).name}`
-  const rules = specOf(object).structs('rules')
+  const owner = object.kind === 'Policy' ? formatDeployerTitle(object) : `${object.kind} ${readObjectName(object).name}`
+  const rules = readSpec(object).structs('rules')
   return rules.flatMap(rule => {
     const generate = structAt(rule, 'generate')
     return [generate, ...generate.structs('foreach')].flatMap((generation, i) => {
@@ -118,7 +118,7 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
       )
       const title = `rule ${rule.text('name')} of ${owner}`
       const namespace = knownNamespace(
-        object.kind === 'Policy' ? nameOf(object).namespace : generation.text('namespace'),
+        object.kind === 'Policy' ? readObjectName(object).namespace : generation.text('namespace'),
       )
       const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
       const types = structAt(generation, 'data', 'spec').texts('policyTypes')
@@ -131,7 +131,10 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
       }
       return kinds.length === 0
         ? []
-        : asGap({ object, title: `${title} ${i}`, cluster: '' }, { ...gap, ...(isNamespaced && { namespace }) })
+        : toGapApplication(
+            { object, title: `${title} ${i}`, cluster: '' },
+            { ...gap, ...(isNamespaced && { namespace }) },
+          )
     })
   })
 }

@@ -1,4 +1,4 @@
-import { isDeep } from '../../yaml/deep.ts'
+import { isDeepTree } from '../../yaml/deep.ts'
 import { deref } from '../../yaml/fields.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Path } from '../../yaml/path.ts'
@@ -33,5 +33,5 @@ export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNod
     })
     return entries.some((entry, i) => entry !== node.entries[i]) ? { ...node, entries } : node
   }
-  return isDeep(root) ? root : (replaced(root) as T)
+  return isDeepTree(root) ? root : (replaced(root) as T)
 }

@@ -7,13 +7,13 @@ import type { Reuse } from '../../base/reuse.ts'
 import type { GapInput } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
-import { prefixOf } from '../charts/find-charts.ts'
+import { toFolderPrefix } from '../charts/find-charts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
-import { pathOf, withFolders } from '../kustomize/kustomization.ts'
+import { listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
-import { deployerKindOf, isChartSource, specOf, structAt } from './kinds.ts'
+import { deployerKindOf, isChartSource, readSpec, structAt } from './kinds.ts'
 
 /** A URL of Argo CD, or a "sourceRef" of Flux. */
 export type Source = string | StructReader
@@ -34,12 +34,14 @@ export interface Repository {
 }
 
 export const joinPath = (root: string, path: string): string =>
-  pathOf(root === '' ? '.' : root.replaceAll('%', '%25'), path)
+  resolvePath(root === '' ? '.' : root.replaceAll('%', '%25'), path)
 
-export const isInside = (path: string, folder: string): boolean => path === folder || path.startsWith(prefixOf(folder))
+export const isInsideFolder = (path: string, folder: string): boolean =>
+  path === folder || path.startsWith(toFolderPrefix(folder))
 
 /** The folders around a file, the nearest first. */
-export const foldersAround = (path: string): string[] => [...new Set(['', ...withFolders(path).slice(0, -1)])].reverse()
+export const foldersAround = (path: string): string[] =>
+  [...new Set(['', ...listPathPrefixes(path).slice(0, -1)])].reverse()
 
 /** Without scheme, user and ".git". undefined for a URL with variables. */
 function normalizeUrl(url: string): string | undefined {
@@ -51,11 +53,11 @@ function normalizeUrl(url: string): string | undefined {
 /** The sources of an object, each with a path as far as it has no pattern or variable. */
 function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
   const kind = deployerKindOf(object)
-  const spec = kind === 'ApplicationSet' ? structAt(specOf(object), 'template', 'spec') : specOf(object)
+  const spec = kind === 'ApplicationSet' ? structAt(readSpec(object), 'template', 'spec') : readSpec(object)
   if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
   const sync = structAt(spec, 'sync')
   if (kind === 'FluxInstance') return sync.given('path') ? [{ source: sync.text('url'), path: sync.text('path') }] : []
-  const generated = specOf(object)
+  const generated = readSpec(object)
     .structs('generators')
     .flatMap(withNestedGenerators)
     .map(generator => structAt(generator, 'git'))
@@ -86,7 +88,7 @@ const withNestedGenerators = (generator: StructReader): StructReader[] => [
   ...['matrix', 'merge'].flatMap(kind => structAt(generator, kind).structs('generators')).flatMap(withNestedGenerators),
 ]
 
-export function literalPart(path: string): string {
+export function literalPathPart(path: string): string {
   const steps = joinPath('', path).split('/')
   const end = steps.findIndex(step => /[*?[{$\ue000]/.test(step))
   return (end < 0 ? steps : steps.slice(0, end)).join('/')
@@ -130,7 +132,7 @@ export function findRepository(project: Project, printed: readonly KubernetesObj
 }
 
 const locationOf = (source: KubernetesObject): string => {
-  const spec = specOf(source)
+  const spec = readSpec(source)
   return JSON.stringify([...['url', 'chart', 'version'].map(key => spec.text(key)), [...spec.textMap('ref')]])
 }
 
@@ -138,11 +140,11 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   const folders = listFolders(paths)
   const defined = groupBy(
     objects.filter(({ kind }) => kind === 'GitRepository'),
-    object => nameOf(object).name,
+    object => readObjectName(object).name,
   )
   const urlOf = memoize((name: string) => {
     const [url, ...others] = new Set(
-      defined.get(name)?.flatMap(object => normalizeUrl(specOf(object).text('url')) ?? []),
+      defined.get(name)?.flatMap(object => normalizeUrl(readSpec(object).text('url')) ?? []),
     )
     return others.length === 0 ? url : undefined
   })
@@ -154,7 +156,7 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   const rootsFor = (file: string, path: string) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
   const uses = objects.flatMap(object =>
     object.memo(pathsOf).flatMap(({ source, path: written }) => {
-      const [file, path] = [pathOf(object.uri), literalPart(written)]
+      const [file, path] = [resolvePath(object.uri), literalPathPart(written)]
       // "flux bootstrap" writes this file into the folder that it applies. Otherwise the top of any repository exists here.
       const top = `/${file}`.endsWith('/flux-system/gotk-sync.yaml') ? foldersAround(file).slice(1, 2) : undefined
       const roots = path === '' ? top : rootsFor(file, path)
@@ -164,7 +166,7 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   const isUrl = (id: string) => id.startsWith('git ')
   // The best proof is a path that contains the object itself. The files can be of several repositories, each with its root.
   const proofs = uses.flatMap(({ id, file, roots, targets }) =>
-    roots.flatMap((root, i) => (isInside(file, targets[i] ?? '') ? { id, root } : [])),
+    roots.flatMap((root, i) => (isInsideFolder(file, targets[i] ?? '') ? { id, root } : [])),
   )
   const proofsAt = groupBy(proofs, ({ root }) => root)
   const usesById = groupBy(uses, ({ id }) => id)
@@ -198,7 +200,7 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   )
   const sources = groupBy(
     objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),
-    source => `${source.kind} ${nameOf(source).name}`,
+    source => `${source.kind} ${readObjectName(source).name}`,
   )
   const sourcesFor = (title: string) => sources.get(title.replace(/ .*\//, ' ')) ?? []
   return {
@@ -210,18 +212,18 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
     },
     list: folder => folders.get(folder),
     rootOf({ uri }, source, written) {
-      const [votes, path] = [votesFor(idOf(source)), literalPart(written)]
+      const [votes, path] = [votesFor(idOf(source)), literalPathPart(written)]
       const countOf = (root: string) => votes?.get(root)?.length ?? 0
-      const candidateRoots = votes && path !== '' ? rootsFor(pathOf(uri), path) : []
+      const candidateRoots = votes && path !== '' ? rootsFor(resolvePath(uri), path) : []
       const roots =
-        candidateRoots.length > 0 ? candidateRoots : foldersAround(pathOf(uri)).filter(root => countOf(root) > 0)
+        candidateRoots.length > 0 ? candidateRoots : foldersAround(resolvePath(uri)).filter(root => countOf(root) > 0)
       return roots.filter(root => canBe(idOf(source), root)).sort((a, b) => countOf(b) - countOf(a))[0]
     },
     lackOf: ({ uri }, path) =>
-      path !== '' && rootsFor(pathOf(uri), path).length > 0
+      path !== '' && rootsFor(resolvePath(uri), path).length > 0
         ? 'its source seems to be another repository'
         : `${path || 'its source'} is not in these files`,
     isTarget: folder =>
-      foldersAround(`${folder}/.`).some(parent => users.get(parent)?.some(({ file }) => !isInside(file, folder))),
+      foldersAround(`${folder}/.`).some(parent => users.get(parent)?.some(({ file }) => !isInsideFolder(file, folder))),
   }
 }

@@ -3,21 +3,21 @@
 import type { DeploymentDefinition } from '../../api/deployment.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
-import { mapTask, onceTask, runSync, type Task, taskOf } from '../../base/task.ts'
+import { completedTask, mapTask, onceTask, runSync, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { assumptionOf } from '../charts/chart-deployment.ts'
-import { topCharts } from '../charts/find-charts.ts'
-import { install } from '../charts/install.ts'
-import { combine } from '../choice/alternatives.ts'
-import { folderPath, pathOf } from '../kustomize/kustomization.ts'
-import { isEntryFile, type Project, pathsOf } from '../kustomize/project.ts'
+import { describeRelease } from '../charts/chart-deployment.ts'
+import { findTopCharts } from '../charts/find-charts.ts'
+import { installRelease } from '../charts/install.ts'
+import { combineAlternatives } from '../choice/alternatives.ts'
+import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
+import { isEntryFile, listInputPaths, type Project } from '../kustomize/project.ts'
 import type { Build } from '../kustomize/resource.ts'
 import { gapsOfUnread } from '../kustomize/resource.ts'
 import type { Applied } from './application.ts'
-import { manifestsBelow, withVariables } from './flux.ts'
+import { listManifestsBelow, withVariables } from './flux.ts'
 import { type Tools, withPlacedGaps } from './follow.ts'
 import { deployerKindOf } from './kinds.ts'
-import { isInside } from './repository.ts'
+import { isInsideFolder } from './repository.ts'
 
 export interface Start {
   path: string
@@ -45,17 +45,17 @@ export function findStarts(tools: Tools, definitions: readonly DeploymentDefinit
     return definitions.flatMap(definition => {
       if (definition.kustomize === undefined) return []
       const folder = folderPath(definition.kustomize)
-      const taken = project.kustomizationAt(folder) ? [folder] : manifestsBelow(folder, project, repository)
+      const taken = project.kustomizationAt(folder) ? [folder] : listManifestsBelow(folder, project, repository)
       const start = startAt(folder, taken)
       return start.files.length > 0 ? { ...start, definition } : []
     })
-  const folders = new Set(Array.from(candidates, path => pathOf(path, '..')))
+  const folders = new Set(Array.from(candidates, path => resolvePath(path, '..')))
   const plain = groupBy(project.plainFiles, path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)))
   const starts = [
     ...project.overlays.flatMap(({ folder, isComponent }) => (isComponent ? [] : startAt(folder, [folder]))),
     ...[...plain].flatMap(([folder, files]) =>
       folders.has(folder)
-        ? groupFiles(folder, files, project).map(group =>
+        ? groupPlainFiles(folder, files, project).map(group =>
             startAt(group.files.length === files.length ? folder : group.path, group.files),
           )
         : [],
@@ -74,21 +74,21 @@ export function* findChartStarts(project: Project, kubernetesVersion: string, st
     file => charts.isOfChart(file.path) && file.path.includes('templates/') && isEntryFile(file),
   )
   if (templates.length === 0) return []
-  const folders = yield* reuse('charts', [structure], () => onceTask(() => topCharts(charts)))()
+  const folders = yield* reuse('charts', [structure], () => onceTask(() => findTopCharts(charts)))()
   const starts: (Start & { printed: KubernetesObject[] })[] = []
   for (const chart of folders.flatMap(folder => charts.at(folder) ?? [])) {
-    const paths = templates.flatMap(({ path }) => (isInside(path, chart.folder) ? path : []))
+    const paths = templates.flatMap(({ path }) => (isInsideFolder(path, chart.folder) ? path : []))
     if (paths.length === 0) continue
     const release = { name: chart.name, namespace: 'default', kubernetesVersion, values: [] }
     const installOnce = function* (): Task<Applied> {
-      const { resources, gaps, assumptions } = yield* install(chart, release, fileAt)
-      const assumed = [assumptionOf(chart, [], [], release), ...assumptions]
+      const { resources, gaps, assumptions } = yield* installRelease(chart, release, fileAt)
+      const assumed = [describeRelease(chart, [], [], release), ...assumptions]
       return withPlacedGaps({ resources, gaps, assumptions: assumed, files: chart.files.map(({ path }) => path) })
     }
     const applied = yield* reuse(`chart start ${chart.folder}`, [chart], () => onceTask(installOnce))()
     const printed = applied.resources.flatMap(({ object }) => (deployerKindOf(object) ? object : []))
     const start = { path: chart.folder, root: chart.folder, files: paths, isLeftOut: false, printed }
-    if (printed.length > 0) starts.push({ ...start, build: () => taskOf(applied) })
+    if (printed.length > 0) starts.push({ ...start, build: () => completedTask(applied) })
   }
   return starts
 }
@@ -104,10 +104,10 @@ function filesAt(path: string, project: Project): string[] {
 }
 
 /** The plain files of a folder are applied together, unless they repeat objects. */
-export function groupFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {
+export function groupPlainFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {
   const files = paths.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
   const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
-  const areTogether = files.length > 1 && runSync(combine(alone, { mostSets: 1 })).isComplete
+  const areTogether = files.length > 1 && runSync(combineAlternatives(alone, { mostSets: 1 })).isComplete
   return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
 }
 
@@ -125,7 +125,12 @@ function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: R
           : { resources: project.resourcesAt(path), gaps: gapsOfUnread(project.fileAt(path)) }
       })
       const [resources, gaps] = [builds.flatMap(built => built.resources), builds.flatMap(built => built.gaps)]
-      return { resources, gaps, generated: builds.flatMap(built => built.generated ?? []), files: pathsOf(inputs) }
+      return {
+        resources,
+        gaps,
+        generated: builds.flatMap(built => built.generated ?? []),
+        files: listInputPaths(inputs),
+      }
     }),
   )()
   return withPlacedGaps(yield* withVariables(started, undefined, { reuse }))

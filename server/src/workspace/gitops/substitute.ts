@@ -1,11 +1,11 @@
 /** "postBuild" of a Kustomization: Flux 2.7, pkg/kustomize/kustomize_varsub.go and pkg/envsubst. */
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { scalar } from '../../objects/changed-tree.ts'
-import { createObject, type PatchedValue } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createScalarNode } from '../../objects/changed-tree.ts'
+import { createKubernetesObject, type PatchedValue } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import { resolvePlain } from '../../yaml/resolve.ts'
+import { resolvePlainScalar } from '../../yaml/resolve.ts'
 import type { Node, ScalarNode } from '../../yaml/tree.ts'
 import { type Resource, withRoot } from '../kustomize/resource.ts'
 import { deployerKindOf, structAt } from './kinds.ts'
@@ -46,9 +46,9 @@ function substituteText(text: string, variables: Variables, room: { length: numb
 /** Flux prints the object first, and only quotes what needs it. So even "${port}" in quotes becomes a number. */
 function toNode(text: string, old: ScalarNode): Node {
   const isQuoted = /^[\s!"#%&'*,>@[\]`{|}]|: | #|\n|[\s:]$/.test(old.text)
-  if (isQuoted || hasPlaceholder(text)) return scalar(text, old)
+  if (isQuoted || hasPlaceholder(text)) return createScalarNode(text, old)
   const { root, problems } = /^["'[{]/.test(text) ? parseDocument(text) : { root: undefined, problems: [] }
-  if (!root || problems.length > 0) return { ...scalar(text, old), value: resolvePlain(text.trim()) }
+  if (!root || problems.length > 0) return { ...createScalarNode(text, old), value: resolvePlainScalar(text.trim()) }
   return { ...root, start: old.start, end: old.end }
 }
 
@@ -58,13 +58,13 @@ const SWITCH = 'kustomize.toolkit.fluxcd.io/substitute'
  * Without variables, Flux substitutes nothing. The files may lack the parent that adds them, or a script may run before, so
  * each "${name}" is then a placeholder, as it is in other files.
  */
-export function substituted(resource: Resource, variables: Variables | undefined): Resource {
+export function substituteVariables(resource: Resource, variables: Variables | undefined): Resource {
   const { object } = resource
   const mark = variables ? '$' : '${'
   const hasMark =
     object.document.text.includes(mark) || JSON.stringify([resource.names, resource.labels]).includes(mark)
   if (!(hasMark || object.patches) || object.kind === 'CustomResourceDefinition') return resource
-  const metadata = structAt(readerOf(object.root, []), 'metadata')
+  const metadata = structAt(createReader(object.root, []), 'metadata')
   if (['labels', 'annotations'].some(key => structAt(metadata, key).text(SWITCH) === 'disabled')) return resource
   // What a deployer passes on is substituted later.
   if (!variables && (object.rendered || deployerKindOf(object))) return resource
@@ -82,5 +82,5 @@ export function substituted(resource: Resource, variables: Variables | undefined
   })
   const changed = withRoot(resource, root, written.length > 0 ? [...(object.patches ?? []), ...written] : undefined)
   if (isKnown || object.rendered || deployerKindOf(object)) return changed
-  return { ...changed, object: createObject({ ...changed.object, document: object.outer }) }
+  return { ...changed, object: createKubernetesObject({ ...changed.object, document: object.outer }) }
 }

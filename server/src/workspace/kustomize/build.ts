@@ -10,37 +10,44 @@ import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
-import { identityOf } from '../choice/alternatives.ts'
+import { identifyInCluster } from '../choice/alternatives.ts'
 import { keyOfSource } from '../downloads.ts'
 import { fieldInputs } from '../gap-inputs.ts'
-import { withGenerated } from './generators.ts'
+import { withGeneratedResources } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
-import { type Kustomization, PATCHES, pathOf, titleOf } from './kustomization.ts'
-import { renamed } from './names.ts'
-import { toOutput } from './output.ts'
-import { missingTargetOf, type Patch, patched, patchedSilently, readPatches, withWordsAsStrings } from './patches.ts'
+import { formatFolderTitle, type Kustomization, PATCHES, resolvePath } from './kustomization.ts'
+import { renameResource } from './names.ts'
+import { finishBuild } from './output.ts'
+import {
+  applyPatch,
+  applyPatchSilently,
+  findMissingPatchTarget,
+  type Patch,
+  readPatches,
+  withWordsAsStrings,
+} from './patches.ts'
 import type { Project } from './project.ts'
 import { applyReplacements } from './replacements.ts'
 import {
   type Build,
+  createGapForSource,
   gapsOfUnread,
-  nameOf,
-  objectsFrom,
   type Resource,
+  readObjectName,
   withRoot,
   withUnknownChange,
 } from './resource.ts'
-import { configured, transformed } from './transformers.ts'
+import { applyConfiguration, applyTransformer } from './transformers.ts'
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
 const BEFORE_NAMES = {
-  patchesStrategicMerge: patched,
-  patches: patched,
-  configurations: configured,
-  labels: configured,
+  patchesStrategicMerge: applyPatch,
+  patches: applyPatch,
+  configurations: applyConfiguration,
+  labels: applyConfiguration,
 }
-const AFTER_NAMES = { patchesJson6902: patchedSilently }
-const AFTER_REPLACEMENTS = { transformers: transformed }
+const AFTER_NAMES = { patchesJson6902: applyPatchSilently }
+const AFTER_REPLACEMENTS = { transformers: applyTransformer }
 
 /** Changes of one resource at a time. */
 interface Stage {
@@ -67,14 +74,18 @@ function* patchesOf(by: Kustomization, key: string, project: Project) {
 
 function readChanges(by: Kustomization, project: Project): Changes {
   let hasUnreadPatch = false
-  const stepsOf = (changes: Record<string, typeof patched>) =>
+  const stepsOf = (changes: Record<string, typeof applyPatch>) =>
     Object.entries(changes).flatMap(([key, apply]) =>
       Array.from(patchesOf(by, key, project), patch => {
         hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
         return (resource: Resource) => apply(resource, patch, by.folder)
       }),
     )
-  const first = [...stepsOf(BEFORE_NAMES), (resource: Resource) => renamed(resource, by), ...stepsOf(AFTER_NAMES)]
+  const first = [
+    ...stepsOf(BEFORE_NAMES),
+    (resource: Resource) => renameResource(resource, by),
+    ...stepsOf(AFTER_NAMES),
+  ]
   const last = stepsOf(AFTER_REPLACEMENTS)
   return {
     first: { steps: first, results: new WeakMap() },
@@ -102,12 +113,12 @@ function findMissingTarget(
   resources: readonly Resource[],
   folder: string,
 ): string | undefined {
-  if (patches.every(patch => missingTargetOf(patch, resources) === undefined)) return undefined
+  if (patches.every(patch => findMissingPatchTarget(patch, resources) === undefined)) return undefined
   let changed = resources
   for (const patch of patches) {
-    const missing = missingTargetOf(patch, changed)
+    const missing = findMissingPatchTarget(patch, changed)
     if (missing !== undefined) return missing
-    changed = changed.flatMap(resource => patched(resource, patch, folder) ?? [])
+    changed = changed.flatMap(resource => applyPatch(resource, patch, folder) ?? [])
   }
   return undefined
 }
@@ -121,9 +132,9 @@ function failuresOf(
 ): Gap[] {
   const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, by.folder)
   const applied = after.filter(({ optional }) => optional === undefined)
-  const repeated = [...groupBy(applied, ({ object }) => object.memo(identityOf))].flatMap(
+  const repeated = [...groupBy(applied, ({ object }) => object.memo(identifyInCluster))].flatMap(
     ([identity, [first, second]]) =>
-      identity !== undefined && first && second ? `${first.object.kind} ${nameOf(first.object).name}` : [],
+      identity !== undefined && first && second ? `${first.object.kind} ${readObjectName(first.object).name}` : [],
   )
   const causes = [
     ...(missing === undefined ? [] : [`a patch is for ${missing}, which it does not have`]),
@@ -131,7 +142,10 @@ function failuresOf(
   ]
   return causes
     .slice(0, 1)
-    .map(cause => ({ ...objectsFrom(`${titleOf(by.folder)}, which kustomize rejects (${cause})`), isError: true }))
+    .map(cause => ({
+      ...createGapForSource(`${formatFolderTitle(by.folder)}, which kustomize rejects (${cause})`),
+      isError: true,
+    }))
 }
 
 const asKustomizeReads = memoizeByObject((resource: Resource): Resource => {
@@ -148,14 +162,18 @@ function asOptional(resource: Resource, optional: string): Resource {
   return known.last
 }
 
-const missingAt = (path: string): Gap => ({ ...objectsFrom(titleOf(path)), missing: path })
+const missingAt = (path: string): Gap => ({ ...createGapForSource(formatFolderTitle(path)), missing: path })
 
 /** kustomize rejects such a file, and what error recovery makes of it is a guess. */
 function syntaxErrorOf({ folder, object }: Kustomization, project: Project): Gap | undefined {
   const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
   if (!problem) return undefined
-  const place = `${titleOf(pathOf(object.uri))}:${object.toRange(problem).start.line + 1}`
-  return { ...objectsFrom(`${place}, which is invalid YAML (${problem.message})`), isError: true, isClusterWide: true }
+  const place = `${formatFolderTitle(resolvePath(object.uri))}:${object.toRange(problem).start.line + 1}`
+  return {
+    ...createGapForSource(`${place}, which is invalid YAML (${problem.message})`),
+    isError: true,
+    isClusterWide: true,
+  }
 }
 
 /** What a kustomization does to objects that are not known. */
@@ -164,11 +182,14 @@ function inputsOfChanges(by: Kustomization, { fileAt }: Project): GapInput[] {
   return [
     ...fieldInputs(by.object, [], fields),
     ...(by.edit ? fieldInputs(by.edit.object, by.edit.patches.path, ['patches']) : []),
-    ...by.patches.map(path => ({ name: titleOf(path), text: fileAt(path)?.text() ?? '' })),
+    ...by.patches.map(path => ({ name: formatFolderTitle(path), text: fileAt(path)?.text() ?? '' })),
   ]
 }
 
-const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
+const lacking = (build: Build, source: string): Build => ({
+  ...build,
+  gaps: [...build.gaps, createGapForSource(source)],
+})
 
 const distinct = (gaps: readonly Gap[]): Gap[] => [
   ...new Map(
@@ -177,7 +198,7 @@ const distinct = (gaps: readonly Gap[]): Gap[] => [
 ]
 
 /** Builds each kustomization only once. */
-export function createBuilder(
+export function createKustomizeBuilder(
   project: Project,
   kubernetesVersion: string,
   reuse: Reuse,
@@ -207,11 +228,11 @@ export function createBuilder(
   /** A component gets the resources that were taken in before it. */
   function* addTo(before: Build, by: Kustomization, parents: readonly string[], { isAlone = false } = {}): Task<Build> {
     // kustomize fails for a kustomization that takes in itself.
-    if (parents.includes(by.folder)) return lacking(before, `${titleOf(by.folder)} (which takes in itself)`)
+    if (parents.includes(by.folder)) return lacking(before, `${formatFolderTitle(by.folder)} (which takes in itself)`)
     const error = syntaxErrorOf(by, project)
     if (error) return { ...before, gaps: [...before.gaps, error] }
     const limitGap = {
-      ...objectsFrom(`${titleOf(by.folder)} (too large to build)`),
+      ...createGapForSource(`${formatFolderTitle(by.folder)} (too large to build)`),
       isClusterWide: true,
       isForAll: true,
     }
@@ -233,7 +254,11 @@ export function createBuilder(
     room -= [...taken.map(base => base.resources), ...optional].reduce((sum, { length }) => sum + length, 0)
     if (room < 0) return tooLarge
     let accumulated: Build = {
-      resources: withGenerated([...taken.flatMap(base => base.resources), ...optional.flat()], by, project.fileAt),
+      resources: withGeneratedResources(
+        [...taken.flatMap(base => base.resources), ...optional.flat()],
+        by,
+        project.fileAt,
+      ),
       hasVars: by.hasVars || taken.some(base => base.hasVars),
       gaps: distinct(taken.flatMap(({ gaps }) => gaps)),
       assumptions: taken.flatMap(({ assumptions = [] }) => assumptions),
@@ -270,7 +295,7 @@ export function createBuilder(
   }
 
   return function* (overlay) {
-    const { unreadPatchIn, ...built } = toOutput(
+    const { unreadPatchIn, ...built } = finishBuild(
       yield* build(overlay, []),
       overlay.folder,
       overlay.edit?.reuse ?? reuse,

@@ -5,7 +5,7 @@ import type { Entry, MappingNode, Node } from '../../yaml/tree.ts'
 /** "$patch", "$retainKeys" and others, which say how to merge a patch. */
 const isDirective = ({ key }: Entry): boolean => keyName(key).startsWith('$')
 
-export const hasDirective = ({ document, root }: KubernetesObject): boolean =>
+export const hasPatchDirective = ({ document, root }: KubernetesObject): boolean =>
   document.text.slice(root.start, root.end).includes('$patch') && holdsDirective(root)
 
 const holdsDirective = (node: Node): boolean =>
@@ -14,7 +14,7 @@ const holdsDirective = (node: Node): boolean =>
     : node.type === 'sequence' && node.items.some(({ value }) => holdsDirective(value))
 
 /** Only mappings are merged. kustomize replaces the lists of policies, roles and bindings, so their items are whole. */
-export function asPart(root: MappingNode): MappingNode {
+export function toPartialMapping(root: MappingNode): MappingNode {
   const entries = root.entries.filter(entry => !isDirective(entry))
   return {
     ...root,
@@ -24,11 +24,11 @@ export function asPart(root: MappingNode): MappingNode {
 }
 
 function withoutDirectives(node: Node): Node {
-  if (node.type === 'mapping') return asPart(node)
+  if (node.type === 'mapping') return toPartialMapping(node)
   if (node.type !== 'sequence') return node
   const isPart = (value: Node): value is MappingNode => value.type === 'mapping' && holdsDirective(value)
   return {
     ...node,
-    items: node.items.map(item => (isPart(item.value) ? { ...item, value: asPart(item.value) } : item)),
+    items: node.items.map(item => (isPart(item.value) ? { ...item, value: toPartialMapping(item.value) } : item)),
   }
 }

@@ -2,13 +2,13 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
-import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Deployments } from '../deployments.ts'
 import type { SourceFile } from '../source-file.ts'
-import { pathOf } from './kustomization.ts'
-import { type FindKustomizeUse, type KustomizeUse, kustomized } from './kustomize-use.ts'
-import { withLabels } from './labels.ts'
+import { resolvePath } from './kustomization.ts'
+import { applyKustomizeUse, type FindKustomizeUse, type KustomizeUse } from './kustomize-use.ts'
+import { withAddedLabels } from './labels.ts'
 import type { Project } from './project.ts'
 
 export function findKustomizeUses(project: Project, { built }: Deployments): FindKustomizeUse {
@@ -29,10 +29,10 @@ export function findKustomizeUses(project: Project, { built }: Deployments): Fin
   const waysTo = groupBy(ways, ({ uri }) => uri)
   return memoize(uri => {
     const ways = waysTo.get(uri) ?? []
-    if (ways.length === 0 && !project.isTaken(pathOf(uri))) return undefined
+    if (ways.length === 0 && !project.isTaken(resolvePath(uri))) return undefined
     const [first = '', ...others] = new Set(ways.map(way => way.namespace))
     return {
-      isPatch: project.isPatch(pathOf(uri)),
+      isPatch: project.isPatch(resolvePath(uri)),
       namespace: others.length === 0 ? first : '',
       labels: ways[0]?.labels.filter(added => ways.every(({ labels }) => labels.includes(added))) ?? [],
       accounts: [...new Set(ways.map(way => way.accounts))],
@@ -45,12 +45,14 @@ export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined
   if (!use) return file.objects().map(object => object.memo(withoutUse))
   const change = reuse(`use ${file.uri}`, [use], () =>
     memoizeByObject((written: KubernetesObject) => {
-      const object = kustomized(written, use)
+      const object = applyKustomizeUse(written, use)
       const isLabeled = use.labels.length > 0 && object.kind !== 'NetworkPolicy'
-      return isLabeled ? createObject({ ...object, root: withLabels(object.root, object.kind, use.labels) }) : object
+      return isLabeled
+        ? createKubernetesObject({ ...object, root: withAddedLabels(object.root, object.kind, use.labels) })
+        : object
     }),
   )
   return file.objects().map(change)
 }
 
-const withoutUse = (object: KubernetesObject): KubernetesObject => kustomized(object, undefined)
+const withoutUse = (object: KubernetesObject): KubernetesObject => applyKustomizeUse(object, undefined)

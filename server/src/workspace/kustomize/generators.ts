@@ -1,12 +1,12 @@
 /** "configMapGenerator" and "secretGenerator": kustomize 5.7, api/kv. Roles can list their names, and Flux reads their data. */
 import { memoizeByObject } from '../../base/memoize.ts'
-import { changedAt, withTexts } from '../../objects/changed-tree.ts'
-import { createObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { textObject } from '../../objects/text-object.ts'
+import { changeFieldAt, withTextFields } from '../../objects/changed-tree.ts'
+import { createKubernetesObject } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { createTextObject } from '../../objects/text-object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { FileAt } from '../charts/rendered-objects.ts'
-import { type Kustomization, pathOf } from './kustomization.ts'
+import { type Kustomization, resolvePath } from './kustomization.ts'
 import { type ObjectName, type Resource, toResource, withRoot } from './resource.ts'
 
 const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
@@ -17,11 +17,11 @@ function pairOf(text: string): [string, string] {
 }
 
 const generatorsOf = memoizeByObject(({ object }: Kustomization) => {
-  const written = readerOf(object.root, [])
-  const at = (path: string) => pathOf(object.uri, `../${path}`)
+  const written = createReader(object.root, [])
+  const at = (path: string) => resolvePath(object.uri, `../${path}`)
   return Object.entries(GENERATORS).flatMap(([key, kind]) =>
     written.items(key).map(({ node }) => {
-      const item = readerOf(node, [])
+      const item = createReader(node, [])
       const files = item.texts('files').map(pairOf)
       const options = [written.struct('generatorOptions'), item.struct('options')]
       return {
@@ -35,11 +35,11 @@ const generatorsOf = memoizeByObject(({ object }: Kustomization) => {
   )
 })
 
-export const generatorFilesOf = (by: Kustomization): string[] =>
+export const listGeneratorFiles = (by: Kustomization): string[] =>
   generatorsOf(by).flatMap(({ envs, files }) => [...envs, ...files.map(({ path }) => path)])
 
 /** The content of a file that was not read is a placeholder. An editor keeps such files as empty texts. */
-export function withGenerated(resources: Resource[], by: Kustomization, fileAt: FileAt): Resource[] {
+export function withGeneratedResources(resources: Resource[], by: Kustomization, fileAt: FileAt): Resource[] {
   for (const { item, kind, hash, envs, files } of generatorsOf(by)) {
     const field = kind === 'Secret' ? 'stringData' : 'data'
     const lines = envs.flatMap(path => (fileAt(path)?.text() || `=${PLACEHOLDER}`).match(/^[ \t]*[^#\s].*/gm) ?? [])
@@ -50,12 +50,12 @@ export function withGenerated(resources: Resource[], by: Kustomization, fileAt: 
     ]
     const patches = files.flatMap(({ key, path }) => {
       const [first] = fileAt(path)?.documents() ?? []
-      return first ? { path: [field, key], object: textObject(first.uri, first.document), at: [] } : []
+      return first ? { path: [field, key], object: createTextObject(first.uri, first.document), at: [] } : []
     })
     const filled = (resource: Resource) => {
-      const kept = item.text('behavior') === 'merge' ? readerOf(resource.object.root, []).textMap(field) : []
-      const root = changedAt(resource.object.root, [field], () =>
-        withTexts(undefined, [...new Map([...kept, ...data])]),
+      const kept = item.text('behavior') === 'merge' ? createReader(resource.object.root, []).textMap(field) : []
+      const root = changeFieldAt(resource.object.root, [field], () =>
+        withTextFields(undefined, [...new Map([...kept, ...data])]),
       )
       return withRoot(resource, root, [...(resource.object.patches ?? []), ...patches])
     }
@@ -66,8 +66,10 @@ export function withGenerated(resources: Resource[], by: Kustomization, fileAt: 
         if (resource.object.kind === kind && resource.names.some(isMeant)) resources[i] = filled(resource)
     } else {
       const names = ['name', 'namespace'].map(key => [key, item.text(key)] as const)
-      const root = changedAt(withTexts(undefined, []), ['metadata'], () => withTexts(undefined, names))
-      resources.push(filled({ ...toResource(createObject({ ...by.object, apiVersion: 'v1', kind, root })), hash }))
+      const root = changeFieldAt(withTextFields(undefined, []), ['metadata'], () => withTextFields(undefined, names))
+      resources.push(
+        filled({ ...toResource(createKubernetesObject({ ...by.object, apiVersion: 'v1', kind, root })), hash }),
+      )
     }
   }
   return resources

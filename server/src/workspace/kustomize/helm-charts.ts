@@ -3,20 +3,20 @@
 import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
-import { mapTask, onceTask, type Task, taskOf } from '../../base/task.ts'
-import { remoteChart } from '../../helm/remote-chart.ts'
+import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
+import { parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Charts } from '../charts/find-charts.ts'
-import { valuesIn } from '../charts/inline-values.ts'
-import { install } from '../charts/install.ts'
+import { readInlineValues } from '../charts/inline-values.ts'
+import { installRelease } from '../charts/install.ts'
 import type { FileAt } from '../charts/rendered-objects.ts'
 import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { structAt } from '../gitops/kinds.ts'
 import type { SourceFile } from '../source-file.ts'
-import { type Kustomization, pathOf } from './kustomization.ts'
-import { type Build, objectsFrom } from './resource.ts'
+import { type Kustomization, resolvePath } from './kustomization.ts'
+import { type Build, createGapForSource } from './resource.ts'
 
 interface HelmChartItem {
   item: StructReader
@@ -26,22 +26,22 @@ interface HelmChartItem {
   valuesFiles: readonly string[]
 }
 
-export const helmChartsOf = memoizeByObject(({ object }: Kustomization): HelmChartItem[] => {
-  const written = readerOf(object.root, [])
-  const inFolder = (path: string) => pathOf(object.uri, `../${path}`)
+export const listHelmChartItems = memoizeByObject(({ object }: Kustomization): HelmChartItem[] => {
+  const written = createReader(object.root, [])
+  const inFolder = (path: string) => resolvePath(object.uri, `../${path}`)
   const home = structAt(written, 'helmGlobals').text('chartHome') || 'charts'
   return written.structs('helmCharts').map(item => {
     const [name, version] = [item.text('name'), item.text('version')]
     const below = version !== '' && item.text('repo') !== '' ? `${name}-${version}/${name}` : name
     const valuesFiles = [item.text('valuesFile'), ...item.texts('additionalValuesFiles')].filter(Boolean)
-    const remote = remoteChart(item.text('repo'), name, version)
+    const remote = parseRemoteChart(item.text('repo'), name, version)
     return { item, remote, folder: inFolder(`${home}/${below}`), valuesFiles: valuesFiles.map(inFolder) }
   })
 })
 
 /** The files of the charts that are at hand, and their values. */
-export const helmChartFilesOf = (by: Kustomization, charts: Charts): string[] =>
-  helmChartsOf(by).flatMap(({ folder, remote, valuesFiles }) => {
+export const listHelmChartFiles = (by: Kustomization, charts: Charts): string[] =>
+  listHelmChartItems(by).flatMap(({ folder, remote, valuesFiles }) => {
     const chart = charts.at(folder) ?? charts.downloaded(remote)
     return [...(chart?.files ?? []).map(({ path }) => path), ...valuesFiles]
   })
@@ -49,7 +49,7 @@ export const helmChartFilesOf = (by: Kustomization, charts: Charts): string[] =>
 type Files = { charts: Charts; fileAt: FileAt }
 
 export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion: string, reuse: Reuse): Task<Build[]> {
-  return mapTask(helmChartsOf(by).entries(), ([index, { item, folder, remote, valuesFiles }]) => {
+  return mapTask(listHelmChartItems(by).entries(), ([index, { item, folder, remote, valuesFiles }]) => {
     const name = item.text('name')
     const namespace = item.text('namespace') || undefined
     const chart = files.charts.at(folder) ?? files.charts.downloaded(remote)
@@ -64,11 +64,11 @@ export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion
       ...inputsOfValues(valuesOf(item, layers, by, files.fileAt)),
     ]
     const asGap = (cause = '') =>
-      taskOf<Build>({
+      completedTask<Build>({
         resources: [],
         gaps: [
           {
-            ...objectsFrom(`the chart ${name}${cause}`),
+            ...createGapForSource(`the chart ${name}${cause}`),
             namespace,
             object: by.object,
             inputs,
@@ -86,7 +86,7 @@ export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion
       values: valuesOf(item, layers, by, files.fileAt),
     }
     const inflate = function* (): Task<Build> {
-      const { resources, gaps, assumptions } = yield* install(chart, release, files.fileAt, {
+      const { resources, gaps, assumptions } = yield* installRelease(chart, release, files.fileAt, {
         keepsNamespaces: true,
         inlineValues: { object: by.object, path: [...item.path, 'valuesInline'] },
       })
@@ -109,6 +109,6 @@ function valuesOf(
   const inline = nodeAt(object.root, path)
   const layers: ValuesLayer[] = files.map(file => ({ file }))
   return inline
-    ? layers.toSpliced(item.text('valuesFile') === '' ? 0 : 1, 0, valuesIn(object, path, inline, { fileAt }))
+    ? layers.toSpliced(item.text('valuesFile') === '' ? 0 : 1, 0, readInlineValues(object, path, inline, { fileAt }))
     : layers
 }

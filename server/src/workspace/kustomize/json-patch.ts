@@ -1,4 +1,4 @@
-import { scalar, textOfField } from '../../objects/changed-tree.ts'
+import { createScalarNode, textOfField } from '../../objects/changed-tree.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
@@ -17,7 +17,7 @@ export interface PatchResult {
 /**
  * One operation of a JSON patch (RFC 6902). undefined if the path does not exist, and for "copy" and "move".
  */
-export function jsonPatch(root: MappingNode, operation: MappingNode): PatchResult | undefined {
+export function applyJsonPatch(root: MappingNode, operation: MappingNode): PatchResult | undefined {
   const op = textOfField(operation, 'op')
   const value = op === 'remove' ? undefined : fieldOf(operation, 'value')?.value
   const steps = textOfField(operation, 'path').split('/').slice(1)
@@ -32,7 +32,7 @@ export function jsonPatch(root: MappingNode, operation: MappingNode): PatchResul
       written.push(key)
       const inner = isLast ? value : change(deref(fieldOf(node, key)?.value), rest)
       const entries = fieldsOf(node).all.flatMap(field => (field.key === key ? [] : [field.entry]))
-      if (inner) entries.push({ start: 0, end: 0, key: scalar(key), value: inner })
+      if (inner) entries.push({ start: 0, end: 0, key: createScalarNode(key), value: inner })
       return inner || isLast ? { ...node, entries } : undefined
     }
     if (node?.type !== 'sequence') return undefined

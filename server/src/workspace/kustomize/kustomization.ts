@@ -1,4 +1,4 @@
-import { wholeObject } from '../../analyzers/whole-object.ts'
+import { documentAsObject } from '../../analyzers/whole-object.ts'
 import type { RemoteResources } from '../../api/download.ts'
 import { hideCredentials } from '../../base/hide-credentials.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -6,11 +6,11 @@ import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
-import { textObject } from '../../objects/text-object.ts'
+import { createTextObject } from '../../objects/text-object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { versionInput } from '../gap-inputs.ts'
-import { objectsFrom } from './resource.ts'
+import { createGapForSource } from './resource.ts'
 
 /** The parts of a kustomization.yaml that say what happens to other files. All paths are as `pathOf` returns them. */
 export interface Kustomization {
@@ -51,28 +51,30 @@ export const isKustomization = (uri: string): boolean =>
 export function readKustomization({ uri, document }: SourceDocument): Kustomization[] {
   if (!isKustomization(uri)) return []
   const isBroken = document.document.problems.length > 0
-  const object = wholeObject(uri, document) ?? (isBroken ? textObject(uri, document) : undefined)
-  return object ? [kustomizationOf(object)] : []
+  const object = documentAsObject(uri, document) ?? (isBroken ? createTextObject(uri, document) : undefined)
+  return object ? [toKustomization(object)] : []
 }
 
-export function kustomizationOf(object: KubernetesObject): Kustomization {
+export function toKustomization(object: KubernetesObject): Kustomization {
   const { uri, document } = object
-  const written = fieldsOf(toValue(object.root))
+  const written = fieldsOf(nodeToValue(object.root))
   // kustomize ignores the case of keys.
   const field = (key: string) =>
     Object.entries(written).find(([writtenKey]) => writtenKey.toLowerCase() === key.toLowerCase())?.[1]
-  const folder = pathOf(uri, '..')
+  const folder = resolvePath(uri, '..')
   const pathsIn = (key: string): string[] =>
     listOf(field(key)).flatMap(item => {
       const path = typeof item === 'string' ? item : textOf(fieldsOf(item).path)
       // Patches can also be written into the list.
-      return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
+      return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
     })
   const urlsIn = (key: string) =>
     listOf(field(key))
       .map(textOf)
       .filter(path => REMOTE.test(path))
-  const generators = listOf(written.generators).map(() => objectsFrom(`the generators of ${titleOf(folder)}`))
+  const generators = listOf(written.generators).map(() =>
+    createGapForSource(`the generators of ${formatFolderTitle(folder)}`),
+  )
   const commented = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return {
     folder,
@@ -84,7 +86,7 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
     hasVars: listOf(field('vars')).length > 0,
     resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
     components: [...new Set(pathsIn('components'))],
-    commented: commented.map(path => pathOf(uri, `../${path}`)),
+    commented: commented.map(path => resolvePath(uri, `../${path}`)),
     patches: [...new Set(PATCHES.flatMap(pathsIn))],
     remote: [
       ...['resources', 'bases'].flatMap(urlsIn).map(url => ({ ...objectsAt(url), remote: remoteResources(url) })),
@@ -98,17 +100,17 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
 }
 
 /** All files and folders that a kustomization needs. */
-export const filesOf = ({ resources, components, patches }: Kustomization): string[] => [
+export const listKustomizationInputs = ({ resources, components, patches }: Kustomization): string[] => [
   ...resources,
   ...components,
   ...patches,
 ]
 
 /** The name of a folder or file in texts: "overlays/prod". */
-export const titleOf = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
+export const formatFolderTitle = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
 const objectsAt = (url: string): Gap => ({
-  ...objectsFrom(hideCredentials(url.replace(/\?.*/, ''))),
+  ...createGapForSource(hideCredentials(url.replace(/\?.*/, ''))),
   inputs: [versionInput(/[?&](?:ref|version)=([^&]*)/.exec(url)?.[1] ?? '')],
 })
 
@@ -148,7 +150,7 @@ const fieldsOf = (value: unknown): Record<string, unknown> =>
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 /** The path of a URI, without encoding, or of a file relative to it: "overlays/prod" and "../../base" to "base". */
-export function pathOf(uri: string, relative = ''): string {
+export function resolvePath(uri: string, relative = ''): string {
   // This runs several times for each file of a repository, and most paths have nothing to resolve.
   if (!NEEDS_RESOLVING.test(uri)) {
     if (relative === '') return uri
@@ -166,7 +168,7 @@ export function pathOf(uri: string, relative = ''): string {
 const NEEDS_RESOLVING = /[^ -$&-[\]-~]|(?:^|\/)\.\.?(?:\/|$)/
 
 /** The same for a folder, which can end with a slash. The top of a file system is "file://". */
-export const folderPath = (uri: string): string => pathOf(uri.replace(/(?<!:\/)\/$/, ''))
+export const folderPath = (uri: string): string => resolvePath(uri.replace(/(?<!:\/)\/$/, ''))
 
 function decoded(uri: string): string {
   try {
@@ -177,7 +179,7 @@ function decoded(uri: string): string {
 }
 
 /** "a/b" to "a" and "a/b". */
-export function withFolders(path: string): string[] {
+export function listPathPrefixes(path: string): string[] {
   const folders: string[] = []
   for (let end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) folders.push(path.slice(0, end))
   return [...folders, path]

@@ -3,12 +3,12 @@
  * on what all overlays agree. Problems and answers are about what each overlay builds instead.
  */
 import { inTargetNamespace } from '../../objects/applied-to.ts'
-import { changedAt, replaceTexts } from '../../objects/changed-tree.ts'
-import { type AddedLabels, createObject, type KubernetesObject } from '../../objects/object.ts'
+import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
+import { type AddedLabels, createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { asPart, hasDirective } from './directives.ts'
-import { changedAccounts } from './names.ts'
+import { hasPatchDirective, toPartialMapping } from './directives.ts'
+import { replaceSubjectAccounts } from './names.ts'
 
 export interface KustomizeUse {
   /** The file contains patches: parts of objects, which no cluster receives as they are. */
@@ -28,11 +28,11 @@ export type FindKustomizeUse = (uri: string) => KustomizeUse | undefined
  * The object in the namespace that kustomize sets, and a patch as a part of an object, to which other files may add fields.
  * Returns the same object if nothing changes.
  */
-export function kustomized(object: KubernetesObject, use: KustomizeUse | undefined): KubernetesObject {
+export function applyKustomizeUse(object: KubernetesObject, use: KustomizeUse | undefined): KubernetesObject {
   const moved = use ? inNamespace(object, use) : object.root
-  const isPart = use?.isPatch || hasDirective(object)
-  const root = isPart ? asPart(changedAt(moved, ['metadata', 'name'], withoutPlaceholder)) : moved
-  return root === object.root ? object : createObject({ ...object, root })
+  const isPart = use?.isPatch || hasPatchDirective(object)
+  const root = isPart ? toPartialMapping(changeFieldAt(moved, ['metadata', 'name'], withoutPlaceholder)) : moved
+  return root === object.root ? object : createKubernetesObject({ ...object, root })
 }
 
 /** kustomize ignores the name in a patch with a target, so people write "*" or "NOT_USED". */
@@ -45,7 +45,7 @@ const withoutPlaceholder = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? PLAC
 function inNamespace(object: KubernetesObject, { namespace, accounts }: KustomizeUse): MappingNode {
   const { root, kind } = namespace === '' ? object : inTargetNamespace(object, namespace)
   const unknown = kind === 'ClusterRoleBinding' ? PLACEHOLDER : ''
-  return changedAccounts(root, ({ namespace: written, name }) => {
+  return replaceSubjectAccounts(root, ({ namespace: written, name }) => {
     const isMoved =
       written === '' ||
       name === 'default' ||

@@ -1,4 +1,4 @@
-import { changedAt, withTexts } from '../../objects/changed-tree.ts'
+import { changeFieldAt, withTextFields } from '../../objects/changed-tree.ts'
 import type { AddedLabels } from '../../objects/object.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 
@@ -17,20 +17,24 @@ const LABELS = [
 /** Labels for selectors are also added to pod templates, and these to objects. */
 const LEVELS = ['objects', 'templates', 'selectors']
 
-export function withLabels(root: MappingNode, kind: string | undefined, labels: readonly AddedLabels[]): MappingNode {
+export function withAddedLabels(
+  root: MappingNode,
+  kind: string | undefined,
+  labels: readonly AddedLabels[],
+): MappingNode {
   let changed = root
   for (const place of LABELS) {
     const applicable = labels.filter(({ to }) => LEVELS.indexOf(place.of) <= LEVELS.indexOf(to))
     if (applicable.length === 0 || ('kind' in place && place.kind !== kind)) continue
     if (place.of === 'templates')
-      changed = changedAt(changed, place.at.split('.').slice(0, -1), metadata =>
-        metadata?.type === 'mapping' ? metadata : withTexts(undefined, []),
+      changed = changeFieldAt(changed, place.at.split('.').slice(0, -1), metadata =>
+        metadata?.type === 'mapping' ? metadata : withTextFields(undefined, []),
       )
-    changed = changedAt(changed, place.at.split('.'), old => {
+    changed = changeFieldAt(changed, place.at.split('.'), old => {
       const isEmpty = old === undefined || (old.type === 'scalar' && old.value === null)
       if (isEmpty && 'isOld' in place) return old
       const added = applicable.flatMap(labelSet => labelSet.added)
-      return isEmpty ? withTexts(undefined, added) : old.type === 'mapping' ? withTexts(old, added) : old
+      return isEmpty ? withTextFields(undefined, added) : old.type === 'mapping' ? withTextFields(old, added) : old
     })
   }
   return changed
@@ -39,13 +43,13 @@ export function withLabels(root: MappingNode, kind: string | undefined, labels: 
 export const withMetadata = (root: MappingNode, key: string, added: AddedLabels['added']): MappingNode =>
   added.length === 0
     ? root
-    : changedAt(root, ['metadata', key], old => withTexts(old?.type === 'mapping' ? old : undefined, added))
+    : changeFieldAt(root, ['metadata', key], old => withTextFields(old?.type === 'mapping' ? old : undefined, added))
 
 /**
  * Whether a label gets a new value in fewer places than it was added to. kustomize 5.8 then changes the other places too, but
  * only those that share a node with the first, which depends on the order of its work.
  */
-export const overridesInPart = (earlier: readonly AddedLabels[], later: readonly AddedLabels[]): boolean =>
+export const overridesLabelsInPart = (earlier: readonly AddedLabels[], later: readonly AddedLabels[]): boolean =>
   later.some(({ to, added }) =>
     earlier
       .filter(labels => LEVELS.indexOf(labels.to) > LEVELS.indexOf(to))

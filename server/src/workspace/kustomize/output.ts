@@ -1,17 +1,17 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
-import { changedAt, replaceTexts } from '../../objects/changed-tree.ts'
+import { changeFieldAt, replaceTexts } from '../../objects/changed-tree.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { isDeep } from '../../yaml/deep.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { isDeepTree } from '../../yaml/deep.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { canMatter } from './patches.ts'
+import { canFieldMatter } from './patches.ts'
 import { createReferenceUpdater, describeRenamings } from './references.ts'
 import { type Build, type Resource, withRoot, withUnknownChange } from './resource.ts'
 
 /** What kustomize only does for the outermost folder: kustomize 5.7, api/internal/target, makeCustomizedResMap. */
-export function toOutput(build: Build, folder: string, reuse: Reuse): Build {
+export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
   const { hasVars } = build
   const named = build.resources.map(withHash)
   const finish = reuse(`output ${folder}`, [describeRenamings(named), hasVars], () => {
@@ -28,11 +28,11 @@ export function toOutput(build: Build, folder: string, reuse: Reuse): Build {
 function withHash(resource: Resource): Resource {
   const { hash, object } = resource
   const append = replaceTexts(name => name + hash)
-  return hash ? withRoot(resource, changedAt(object.root, ['metadata', 'name'], append)) : resource
+  return hash ? withRoot(resource, changeFieldAt(object.root, ['metadata', 'name'], append)) : resource
 }
 
 function isLocal({ root }: KubernetesObject): boolean {
-  const annotations = readerOf(root, []).struct('metadata')?.struct('annotations')
+  const annotations = createReader(root, []).struct('metadata')?.struct('annotations')
   return (annotations?.optionalText('config.kubernetes.io/local-config') ?? 'false') !== 'false'
 }
 
@@ -42,7 +42,7 @@ function mayUseVar(resource: Resource): boolean {
   const hasVar = (node: Node, path: string): boolean => {
     if (node.type === 'mapping') return node.entries.some(({ key, value }) => hasVar(value, `${path}/${keyName(key)}`))
     if (node.type === 'sequence') return node.items.some(({ value }, i) => hasVar(value, `${path}/${i}`))
-    return node.type === 'scalar' && node.text.includes('$(') && canMatter(resource, path)
+    return node.type === 'scalar' && node.text.includes('$(') && canFieldMatter(resource, path)
   }
-  return isDeep(root) || hasVar(root, '')
+  return isDeepTree(root) || hasVar(root, '')
 }

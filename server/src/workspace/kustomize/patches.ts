@@ -1,28 +1,28 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import { textOfField, withText } from '../../objects/changed-tree.ts'
-import { type KubernetesObject, type PatchedValue, sourceOf } from '../../objects/object.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
-import { textObject } from '../../objects/text-object.ts'
+import { textOfField, withTextAt } from '../../objects/changed-tree.ts'
+import { findWrittenPlace, type KubernetesObject, type PatchedValue } from '../../objects/object.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { createTextObject } from '../../objects/text-object.ts'
 import type { Json } from '../../yaml/change.ts'
-import { isDeep } from '../../yaml/deep.ts'
+import { isDeepTree } from '../../yaml/deep.ts'
 import { isSameJson } from '../../yaml/edit/difference.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import type { MappingNode, Node, ScalarNode, SequenceNode } from '../../yaml/tree.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { isReadKind } from '../choice/alternatives.ts'
 import { structAt } from '../gitops/kinds.ts'
 import { withoutPlaceholders } from '../gitops/literal.ts'
 import { replaceScalars } from '../gitops/replace-scalars.ts'
-import { jsonPatch } from './json-patch.ts'
-import { type Kustomization, pathOf } from './kustomization.ts'
-import { directiveOf, mergePatch } from './merge-patch.ts'
+import { applyJsonPatch } from './json-patch.ts'
+import { type Kustomization, resolvePath } from './kustomization.ts'
+import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
 import type { Project } from './project.ts'
 import { type Resource, withNameForgotten, withNameKept, withRoot, withUnknownChange } from './resource.ts'
-import { isTarget } from './target.ts'
+import { isPatchTarget } from './target.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
 export interface Patch {
@@ -42,10 +42,10 @@ export function* readPatches(
   { object }: Pick<Kustomization, 'object'>,
   key: string,
   { documentsAt, read }: Pick<Project, 'documentsAt' | 'read'>,
-  list = readerOf(object.root, []),
+  list = createReader(object.root, []),
 ): Generator<Patch> {
   for (const { node, path } of list.items(key)) {
-    const item = readerOf(node, path)
+    const item = createReader(node, path)
     const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
     const documents = /[:\n]/.test(text)
       ? parseStream(text).documents.map(({ document }) => ({
@@ -53,9 +53,9 @@ export function* readPatches(
           object,
           at: path,
         }))
-      : documentsAt(pathOf(object.uri, `../${text}`)).map(({ uri, document }) => ({
+      : documentsAt(resolvePath(object.uri, `../${text}`)).map(({ uri, document }) => ({
           document: read(document.document),
-          object: textObject(uri, document),
+          object: createTextObject(uri, document),
           at: [],
         }))
     // An editor keeps files without supported objects as empty texts. As patches, they only matter with a target.
@@ -70,8 +70,8 @@ export function* readPatches(
     for (const { document, object, at } of documents) {
       const { root, problems } = document
       if (!root || root.type === 'scalar') continue
-      const struct = readerOf(root, at)
-      if (problems.length > 0 || isDeep(root)) yield { root: undefined, item, object, at }
+      const struct = createReader(root, at)
+      if (problems.length > 0 || isDeepTree(root)) yield { root: undefined, item, object, at }
       else if (!struct.text('kind').endsWith('List')) yield { root, item, object, at }
       else for (const listItem of struct.items('items')) yield { root: listItem.node, item, object, at: listItem.path }
     }
@@ -86,17 +86,17 @@ export const withWordsAsStrings = memoizeByObject((root: MappingNode) =>
 )
 
 /** The resource after a patch; undefined if the patch deletes it. */
-export function patched(resource: Resource, patch: Patch, folder: string): Resource | undefined {
+export function applyPatch(resource: Resource, patch: Patch, folder: string): Resource | undefined {
   const { root, item } = patch
   const target = item.struct('target')
-  const isSelected = target ? isTarget(target, resource) : isNamedBy(root, resource)
+  const isSelected = target ? isPatchTarget(target, resource) : isNamedBy(root, resource)
   if (isSelected === false) return resource
-  if (isSelected && directiveOf(root) === 'delete') return undefined
+  if (isSelected && readPatchDirective(root) === 'delete') return undefined
   if (isSelected && root?.type === 'sequence')
     return withOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
-  const isMerge = isSelected && root?.type === 'mapping' && directiveOf(root) === ''
+  const isMerge = isSelected && root?.type === 'mapping' && readPatchDirective(root) === ''
   if (!isMerge) return withUnknownChange(resource, folder)
-  const merged = mergePatch(resource.object.root, withWordsAsStrings(root))
+  const merged = applyMergePatch(resource.object.root, withWordsAsStrings(root))
   if (!merged) return withUnknownChange(resource, folder)
   const values = merged.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
   return withValues(resource, withIdentityOf(root, merged.root, structAt(item, 'options')), values)
@@ -104,10 +104,10 @@ export function patched(resource: Resource, patch: Patch, folder: string): Resou
 
 /** The kind and the name of a patch only replace those of the object if its options say so. */
 function withIdentityOf(patch: MappingNode, root: MappingNode, options: StructReader): MappingNode {
-  const fields = readerOf(patch, [])
-  const withKind = options.bool('allowKindChange') ? withText(root, ['kind'], fields.text('kind')) : root
+  const fields = createReader(patch, [])
+  const withKind = options.bool('allowKindChange') ? withTextAt(root, ['kind'], fields.text('kind')) : root
   return options.bool('allowNameChange')
-    ? withText(withKind, ['metadata', 'name'], structAt(fields, 'metadata').text('name'))
+    ? withTextAt(withKind, ['metadata', 'name'], structAt(fields, 'metadata').text('name'))
     : withKind
 }
 
@@ -116,30 +116,30 @@ function passesTest(root: MappingNode, operation: MappingNode): boolean {
   const steps = textOfField(operation, 'path').split('/').slice(1)
   const path = steps.map(step => (/^\d+$/.test(step) ? Number(step) : step.replaceAll('~1', '/').replaceAll('~0', '~')))
   const [actual, expected] = [nodeAt(root, path), fieldOf(operation, 'value')?.value].map(node =>
-    node ? toValue(node) : null,
+    node ? nodeToValue(node) : null,
   )
   return isSameJson(actual as Json, expected as Json)
 }
 
 /** The object that a patch without a target is for, if the build has none of this name. kustomize then fails. */
-export function missingTargetOf({ root, item }: Patch, resources: readonly Resource[]): string | undefined {
+export function findMissingPatchTarget({ root, item }: Patch, resources: readonly Resource[]): string | undefined {
   if (item.given('target') || root?.type !== 'mapping' || resources.some(resource => isNamedBy(root, resource)))
     return undefined
   const kind = textOfField(root, 'kind')
   // Objects of other kinds are not read, so they may be there.
-  return isReadKind(kind) ? `${kind} ${structAt(readerOf(root, []), 'metadata').text('name')}` : undefined
+  return isReadKind(kind) ? `${kind} ${structAt(createReader(root, []), 'metadata').text('name')}` : undefined
 }
 
 /** After "patchesJson6902", kustomize does not remember the name before, so references to it stay as they are. */
-export function patchedSilently(resource: Resource, patch: Patch, folder: string): Resource | undefined {
-  const after = patched(resource, patch, folder)
+export function applyPatchSilently(resource: Resource, patch: Patch, folder: string): Resource | undefined {
+  const after = applyPatch(resource, patch, folder)
   return after && withNameForgotten(resource, after)
 }
 
 /** Without a target, a patch is for the object that has or had its kind and name. */
 function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolean {
   if (patch?.type !== 'mapping' || textOfField(patch, 'kind') !== object.kind) return false
-  const metadata = readerOf(patch, []).struct('metadata')
+  const metadata = createReader(patch, []).struct('metadata')
   const [name, namespace] = [metadata?.text('name'), metadata?.text('namespace') || 'default']
   return (
     names.some(knownName => knownName.name === name) &&
@@ -157,13 +157,13 @@ function withOperations(resource: Resource, { items }: SequenceNode, { object, a
       if (passesTest(root, operation)) continue
       return undefined
     }
-    const result = jsonPatch(root, operation)
-    if (!result && !canMatter(resource, textOfField(operation, 'path'))) continue
+    const result = applyJsonPatch(root, operation)
+    if (!result && !canFieldMatter(resource, textOfField(operation, 'path'))) continue
     if (!result) return undefined
     root = result.root
     const before = { ...resource.object, patches: values }
     const moved = result.moved.map(({ from, to }) => {
-      const source = sourceOf(before, atValue([...before.path, ...from]))
+      const source = findWrittenPlace(before, atValue([...before.path, ...from]))
       return { path: to, object: source.object === before ? resource.object : source.object, at: source.at.path }
     })
     const written = { path: result.written, object, at: [...at, i, 'value'] }
@@ -178,7 +178,7 @@ const withValues = (resource: Resource, root: MappingNode, values: readonly Patc
   withRoot(resource, root, [...(resource.object.patches ?? []), ...values])
 
 /** Whether an answer can depend on a field, whose path has slashes or dots. Most changes are about the others. */
-export const canMatter = ({ object: { kind } }: Resource, path: string): boolean =>
+export const canFieldMatter = ({ object: { kind } }: Resource, path: string): boolean =>
   !/ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas|(?:repoURL|[rR]evision)$/.test(
     path.slice(0, 200),
   ) &&

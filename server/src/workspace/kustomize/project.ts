@@ -7,23 +7,23 @@ import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { filesUsedBy, findAssertionFiles } from '../assertion-files.ts'
+import { findAssertionFiles, listFilesUsedByTest } from '../assertion-files.ts'
 import { type Charts, findCharts } from '../charts/find-charts.ts'
 import type { Downloads } from '../downloads.ts'
 import { deployerKindOf, mayHaveEntryPoint } from '../gitops/kinds.ts'
 import { literalDocument, literalObject } from '../gitops/literal.ts'
 import type { SourceFile } from '../source-file.ts'
-import { hasDirective } from './directives.ts'
-import { generatorFilesOf } from './generators.ts'
-import { helmChartFilesOf } from './helm-charts.ts'
+import { hasPatchDirective } from './directives.ts'
+import { listGeneratorFiles } from './generators.ts'
+import { listHelmChartFiles } from './helm-charts.ts'
 import {
-  filesOf,
   folderPath,
   isKustomization,
   type Kustomization,
-  kustomizationOf,
-  pathOf,
+  listKustomizationInputs,
   readKustomization,
+  resolvePath,
+  toKustomization,
 } from './kustomization.ts'
 import { type Resource, toResource } from './resource.ts'
 
@@ -67,10 +67,10 @@ export const isEntryFile = memoizeByObject(
   (file: SourceFile) => !isKustomization(file.path) && mayHaveEntryPoint(file.text()),
 )
 const resourcesIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(object => object.memo(asResource)))
-const folderOf = memoizeByObject((file: SourceFile) => pathOf(file.path, '..'))
+const folderOf = memoizeByObject((file: SourceFile) => resolvePath(file.path, '..'))
 
 const asResource = (object: KubernetesObject): Resource[] =>
-  object.outerPath.length === 0 && !hasDirective(object)
+  object.outerPath.length === 0 && !hasPatchDirective(object)
     ? [toResource(deployerKindOf(object) ? literalObject(object) : object)]
     : []
 
@@ -79,7 +79,7 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
   let count = 0
   for (const file of files) {
     kustomizationsIn(file)
-    filesUsedBy(file)
+    listFilesUsedByTest(file)
     if (++count % 100 === 0) yield
   }
 }
@@ -99,7 +99,7 @@ export function readProject(
       .map(kustomization => [kustomization.folder, kustomization]),
   )
   const kustomizations = [...byFolder.values()].reverse()
-  const taken = new Set(kustomizations.flatMap(filesOf))
+  const taken = new Set(kustomizations.flatMap(listKustomizationInputs))
   const patches = new Set(kustomizations.flatMap(kustomization => kustomization.patches))
   const commented = new Set(kustomizations.flatMap(kustomization => kustomization.commented))
   const charts = findCharts(files, downloads, reuse)
@@ -152,10 +152,10 @@ export function readProject(
         const by = at(path)
         for (const inner of by
           ? [
-              ...filesOf(by),
+              ...listKustomizationInputs(by),
               ...optionalFor(by),
-              ...generatorFilesOf(by),
-              ...(byFolder.has(by.folder) ? helmChartFilesOf(by, charts) : []),
+              ...listGeneratorFiles(by),
+              ...(byFolder.has(by.folder) ? listHelmChartFiles(by, charts) : []),
             ]
           : [])
           paths.add(inner)
@@ -173,8 +173,10 @@ export function readProject(
 }
 
 /** The paths of the files in a result of `filesFor`. */
-export const pathsOf = (inputs: ReturnType<Project['filesFor']>): string[] =>
-  inputs.map(input => (typeof input === 'string' ? input : 'path' in input ? input.path : pathOf(input.object.uri)))
+export const listInputPaths = (inputs: ReturnType<Project['filesFor']>): string[] =>
+  inputs.map(input =>
+    typeof input === 'string' ? input : 'path' in input ? input.path : resolvePath(input.object.uri),
+  )
 
 const literalResources = memoizeByObject((resources: readonly Resource[]) => resources.map(literalResource))
 const literalResource = memoizeByObject((resource: Resource) => {
@@ -183,11 +185,11 @@ const literalResource = memoizeByObject((resource: Resource) => {
 })
 const literalKustomization = memoizeByObject((written: Kustomization) => {
   const object = literalObject(written.object)
-  return object === written.object ? written : kustomizationOf(object)
+  return object === written.object ? written : toKustomization(object)
 })
 
 /** The files as Flux and Argo CD read them. */
-export const asLiteral = (project: Project): Project => ({
+export const toLiteralProject = (project: Project): Project => ({
   ...project,
   read: literalDocument,
   resourcesAt: path => literalResources(project.resourcesAt(path)),
@@ -205,7 +207,7 @@ function withCycles(roots: readonly Kustomization[], byFolder: ReadonlyMap<strin
     const included = new Set([root])
     for (const kustomization of included) {
       reached.add(kustomization)
-      for (const path of [...filesOf(kustomization), ...kustomization.commented]) {
+      for (const path of [...listKustomizationInputs(kustomization), ...kustomization.commented]) {
         const inner = byFolder.get(path)
         if (inner && !reached.has(inner)) included.add(inner)
       }

@@ -1,10 +1,10 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import { changedAt, replaceTexts, textOfField } from '../../objects/changed-tree.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { changedAccounts } from './names.ts'
-import { nameOf, type Resource, withRoot, withUnknownChange } from './resource.ts'
+import { changeFieldAt, replaceTexts, textOfField } from '../../objects/changed-tree.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { replaceSubjectAccounts } from './names.ts'
+import { type Resource, readObjectName, withRoot, withUnknownChange } from './resource.ts'
 
 const PODS = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec']
 
@@ -52,12 +52,12 @@ export function createReferenceUpdater(
   return resource => {
     const { object } = resource
     const home = homeOf(resource)
-    const subjects = readerOf(object.root, []).items('subjects')
-    const named = new Set(subjects.map(({ node }) => readerOf(node, []).optionalText('namespace')))
+    const subjects = createReader(object.root, []).items('subjects')
+    const named = new Set(subjects.map(({ node }) => createReader(node, []).optionalText('namespace')))
     const isVisible = (target: Resource) =>
       home === CLUSTER ||
       [home, CLUSTER].includes(homeOf(target)) ||
-      (target.object.kind === 'ServiceAccount' && named.has(nameOf(target.object).namespace))
+      (target.object.kind === 'ServiceAccount' && named.has(readObjectName(target.object).namespace))
     let changedBy: string | undefined
 
     function find(kind: string, name: string, namespace = '') {
@@ -66,18 +66,22 @@ export function createReferenceUpdater(
       const isFirst = moves.has(`${namespace} ${home}`) || visible.some(target => firstHomeOf(target) === namespace)
       const there = visible.filter(target => namespace === '' || (isFirst ? firstHomeOf : homeOf)(target) === namespace)
       const objects = closestTo(resource, there).map(target => target.object)
-      if (new Set(objects.map(targetObject => nameOf(targetObject).name)).size > 1) changedBy = folder
+      if (new Set(objects.map(targetObject => readObjectName(targetObject).name)).size > 1) changedBy = folder
       if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= objects[0]?.changedBy
-      return objects[0] && nameOf(objects[0])
+      return objects[0] && readObjectName(objects[0])
     }
 
     const to = (kind: string) => replaceTexts(name => find(kind, name)?.name ?? name)
-    let root = changedAccounts(object.root, ({ namespace, name }) => find('ServiceAccount', name, namespace), 'any')
-    root = changedAt(root, ['roleRef'], role =>
-      role?.type === 'mapping' ? changedAt(role, ['name'], to(textOfField(role, 'kind'))) : role,
+    let root = replaceSubjectAccounts(
+      object.root,
+      ({ namespace, name }) => find('ServiceAccount', name, namespace),
+      'any',
     )
-    for (const [kind, at] of REFERENCES) root = changedAt(root, at.split('.'), to(kind))
-    if (object.kind === 'ClusterRole') root = changedAt(root, ['rules', 'resourceNames'], to('PersistentVolume'))
+    root = changeFieldAt(root, ['roleRef'], role =>
+      role?.type === 'mapping' ? changeFieldAt(role, ['name'], to(textOfField(role, 'kind'))) : role,
+    )
+    for (const [kind, at] of REFERENCES) root = changeFieldAt(root, at.split('.'), to(kind))
+    if (object.kind === 'ClusterRole') root = changeFieldAt(root, ['rules', 'resourceNames'], to('PersistentVolume'))
     const changed = withRoot(resource, root)
     return changedBy === undefined ? changed : withUnknownChange(changed, changedBy)
   }

@@ -1,20 +1,20 @@
 /** "replacements" copy a field of one object into others: kustomize 5.8, api/filters/replacement. */
 
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
-import { changedAt, scalar, withTexts } from '../../objects/changed-tree.ts'
-import { isFinal, type PatchedValue } from '../../objects/object.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { changeFieldAt, createScalarNode, withTextFields } from '../../objects/changed-tree.ts'
+import { isFinalObject, type PatchedValue } from '../../objects/object.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
-import { resolvePlain } from '../../yaml/resolve.ts'
+import { resolvePlainScalar } from '../../yaml/resolve.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { toValue } from '../../yaml/value.ts'
+import { nodeToValue } from '../../yaml/value.ts'
 import { structAt } from '../gitops/kinds.ts'
 import { MAX_PATH_LENGTH } from './json-patch.ts'
-import { canMatter, type Patch } from './patches.ts'
+import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withNameForgotten, withRoot, withUnknownChange } from './resource.ts'
-import { isTarget } from './target.ts'
+import { isPatchTarget } from './target.ts'
 
 /** The resources after an item of "replacements". `folder` is that of the kustomization. */
 export function applyReplacements(resources: readonly Resource[], patch: Patch, folder: string): readonly Resource[] {
@@ -22,11 +22,11 @@ export function applyReplacements(resources: readonly Resource[], patch: Patch, 
   if (!root) return resources.map(resource => withUnknownChange(resource, folder))
   const replacements = root.type === 'sequence' ? root.items.map(({ value }) => value) : [root]
   return replacements.reduce((before, node) => {
-    const value = readSource(readerOf(node, []), before)
+    const value = readSource(createReader(node, []), before)
     const replace = changesOf(node)(value?.key ?? '')
     return before.map(resource => {
       const changed =
-        replace.get(resource) ?? replaceTargets(resource, readerOf(node, []), value?.node, { patch, folder })
+        replace.get(resource) ?? replaceTargets(resource, createReader(node, []), value?.node, { patch, folder })
       replace.set(resource, changed)
       return changed
     })
@@ -42,13 +42,13 @@ function readSource(
   resources: readonly Resource[],
 ): { node: Node; key: string } | undefined {
   const given = replacement.optionalText('sourceValue')
-  if (given !== undefined) return { node: scalar(given), key: JSON.stringify(given) }
+  if (given !== undefined) return { node: createScalarNode(given), key: JSON.stringify(given) }
   const source = structAt(replacement, 'source')
   const [match, ...others] = resources.filter(resource => resource.optional === undefined && hasId(resource, source))
-  if (!match || others.length > 0 || match.object.kind === 'Secret' || !isFinal(match.object)) return undefined
+  if (!match || others.length > 0 || match.object.kind === 'Secret' || !isFinalObject(match.object)) return undefined
   const field = fieldAt(match.object.root, splitPath(source.text('fieldPath') || 'metadata.name'))
   const node = field && partOfField(field, structAt(source, 'options'))
-  return node && { node, key: JSON.stringify(toValue(node)) }
+  return node && { node, key: JSON.stringify(nodeToValue(node)) }
 }
 
 /** A source is selected by exact names, also by those that it had before. */
@@ -67,7 +67,7 @@ function partOfField(field: Node, options: StructReader): Node | undefined {
   const delimiter = options.text('delimiter')
   if (delimiter === '') return field
   const part = field.type === 'scalar' ? field.text.split(delimiter)[indexIn(options)] : undefined
-  return part === undefined ? undefined : scalar(part)
+  return part === undefined ? undefined : createScalarNode(part)
 }
 
 const indexIn = (options: StructReader): number => options.integer('index') ?? 0
@@ -122,7 +122,7 @@ function replaceTargets(
         isSelected && value
           ? withField(changed, splitPath(path), value, structAt(target, 'options'), origin)
           : undefined
-      changed = written ?? (canMatter(changed, path) ? withUnknownChange(changed, origin.folder) : changed)
+      changed = written ?? (canFieldMatter(changed, path) ? withUnknownChange(changed, origin.folder) : changed)
     }
   }
   return changed
@@ -131,8 +131,8 @@ function replaceTargets(
 /** undefined if only kustomize knows. */
 function isSelectedBy(target: StructReader, resource: Resource): boolean | undefined {
   const select = target.struct('select')
-  const isSelected = select ? isTarget(select, resource, { byAnyName: true }) : false
-  const rejections = target.structs('reject').map(reject => isTarget(reject, resource, { byAnyName: true }))
+  const isSelected = select ? isPatchTarget(select, resource, { byAnyName: true }) : false
+  const rejections = target.structs('reject').map(reject => isPatchTarget(reject, resource, { byAnyName: true }))
   if (isSelected === false || rejections.includes(true)) return false
   return rejections.includes(undefined) ? undefined : isSelected
 }
@@ -165,10 +165,10 @@ function withField(
         ? { ...node, items: node.items.map((item, i) => ({ ...item, value: values[i] ?? item.value })) }
         : undefined
     }
-    const mapping = node ?? withTexts(undefined, [])
+    const mapping = node ?? withTextFields(undefined, [])
     if (mapping.type !== 'mapping' || /^(?:\[|\*$|\d+$)/.test(step)) return undefined
     const inner = write(deref(fieldOf(mapping, step)?.value), rest, [...path, step])
-    return inner && changedAt(mapping, [step], () => inner)
+    return inner && changeFieldAt(mapping, [step], () => inner)
   }
 
   const root = steps.length <= MAX_PATH_LENGTH ? write(resource.object.root, steps, []) : undefined
@@ -182,7 +182,9 @@ function newValue(old: Node | undefined, value: Node, options: StructReader): No
   if (value.type !== 'scalar') return old?.type === 'scalar' || options.text('delimiter') !== '' ? undefined : value
   if (old !== undefined && old.type !== 'scalar') return undefined
   const text = withPart(old?.text ?? '', value.text, options)
-  return typeof old?.value === 'string' ? scalar(text, old) : { ...scalar(text, old), value: resolvePlain(text) }
+  return typeof old?.value === 'string'
+    ? createScalarNode(text, old)
+    : { ...createScalarNode(text, old), value: resolvePlainScalar(text) }
 }
 
 /** An index outside of the parts adds one at that end. */

@@ -1,10 +1,10 @@
-import { isManifest } from '../../base/file-names.ts'
+import { isManifestFileName } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
-import { createObject, isFinal } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
+import { createKubernetesObject, isFinalObject } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 
 /** An object on its way through kustomizations. */
@@ -40,7 +40,7 @@ export interface Build {
   assumptions?: readonly string[]
 }
 
-export const objectsFrom = (source: string): Gap => ({ reason: `the objects from ${source}` })
+export const createGapForSource = (source: string): Gap => ({ reason: `the objects from ${source}` })
 
 export interface ObjectName {
   namespace: string
@@ -56,21 +56,26 @@ export const toResource = (object: KubernetesObject): Resource => ({
   suffixes: '',
 })
 
-export const nameOf = (object: KubernetesObject): ObjectName => object.memo(readName)
+export const readObjectName = (object: KubernetesObject): ObjectName => object.memo(readName)
 
-const nameAndKindOf = (object: KubernetesObject) => ({ ...nameOf(object), kind: object.kind })
+const nameAndKindOf = (object: KubernetesObject) => ({ ...readObjectName(object), kind: object.kind })
 
 function readName({ root, path }: KubernetesObject): ObjectName {
-  const metadata = readerOf(root, path).struct('metadata')
+  const metadata = createReader(root, path).struct('metadata')
   return { namespace: metadata?.text('namespace') ?? '', name: metadata?.text('name') ?? '' }
 }
 
 /** The resource with other content. */
 export function withRoot(resource: Resource, root: MappingNode, patches = resource.object.patches): Resource {
   if (root === resource.object.root) return resource
-  const kind = readerOf(root, []).text('kind') || resource.object.kind
-  const object = createObject({ ...resource.object, root, patches, ...(isFinal(resource.object) && { kind }) })
-  const [before, now] = [nameOf(resource.object), nameOf(object)]
+  const kind = createReader(root, []).text('kind') || resource.object.kind
+  const object = createKubernetesObject({
+    ...resource.object,
+    root,
+    patches,
+    ...(isFinalObject(resource.object) && { kind }),
+  })
+  const [before, now] = [readObjectName(resource.object), readObjectName(object)]
   const isRenamed =
     before.name !== now.name || before.namespace !== now.namespace || object.kind !== resource.object.kind
   return { ...resource, object, names: isRenamed ? [...resource.names, nameAndKindOf(object)] : resource.names }
@@ -79,7 +84,7 @@ export function withRoot(resource: Resource, root: MappingNode, patches = resour
 /** The resource after a change whose result only kustomize knows. */
 export const withUnknownChange = (resource: Resource, folder: string): Resource => ({
   ...resource,
-  object: createObject({ ...resource.object, changedBy: folder }),
+  object: createKubernetesObject({ ...resource.object, changedBy: folder }),
 })
 
 /** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
@@ -99,6 +104,6 @@ const unreadGap = memoizeByObject(
     reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
     isUnread: true,
     // A link to a folder is rather one to the output of a build than to manifests.
-    ...(isManifest(path) && { isClusterWide: true, isForAll: true }),
+    ...(isManifestFileName(path) && { isClusterWide: true, isForAll: true }),
   }),
 )

@@ -1,11 +1,11 @@
 import { type LabelOperator, parseLabelSelector } from '../../kubernetes/label-selector.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import { type Labels, meets } from '../../objects/selectors.ts'
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import type { Resource } from './resource.ts'
 
 /** Whether the target of a patch selects a resource; undefined if only kustomize knows. kustomize 5.7, api/resmap: Select. */
-export function isTarget(
+export function isPatchTarget(
   target: StructReader,
   { object, names }: Resource,
   { byAnyName = false } = {},
@@ -13,7 +13,7 @@ export function isTarget(
   if (matches(target.text('kind'), [object.kind ?? '']) === false) return false
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
   const selectable = byAnyName ? names : [...names.slice(0, 1), ...names.slice(-1)]
-  const metadata = readerOf(object.root, []).struct('metadata')
+  const metadata = createReader(object.root, []).struct('metadata')
   const answers = [
     matches(target.text('kind'), [object.kind ?? '']),
     matches(target.text('group'), [group]),
@@ -69,6 +69,6 @@ function hasPairs(selector: string, pairs: Labels = new Map()): boolean | undefi
   const requirements = parseLabelSelector(selector)
   if (!requirements?.every(({ operator }) => OPERATORS[operator])) return undefined
   return requirements.every(({ key, operator, values }) =>
-    meets(pairs, { key, operator: OPERATORS[operator] ?? '', values }),
+    meetsRequirement(pairs, { key, operator: OPERATORS[operator] ?? '', values }),
   )
 }

@@ -1,8 +1,8 @@
-import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { withMetadata } from './labels.ts'
-import { canMatter, type Patch } from './patches.ts'
+import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
-import { isTarget } from './target.ts'
+import { isPatchTarget } from './target.ts'
 
 const HARMLESS = ['ImageTagTransformer', 'ReplicaCountTransformer', 'HashTransformer']
 const METADATA = new Map([
@@ -11,17 +11,17 @@ const METADATA = new Map([
 ])
 
 /** The resource after an item of "transformers". */
-export function transformed(resource: Resource, { root }: Patch, folder: string): Resource {
-  const transformer = readerOf(root, [])
+export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
+  const transformer = createReader(root, [])
   const [kind, target] = [transformer.text('kind'), transformer.struct('target')]
-  if (HARMLESS.includes(kind) || (target && isTarget(target, resource) === false)) return resource
+  if (HARMLESS.includes(kind) || (target && isPatchTarget(target, resource) === false)) return resource
   const key = METADATA.get(kind)
   if (key === undefined) return withUnknownChange(resource, folder)
   const specs = specsFor(resource, transformer, 'fieldSpecs')
   const isOwn = (spec: StructReader) => spec.text('path') === `metadata/${key}`
-  if (specs.some(spec => !isOwn(spec) && canMatter(resource, spec.text('path'))))
+  if (specs.some(spec => !isOwn(spec) && canFieldMatter(resource, spec.text('path'))))
     return withUnknownChange(resource, folder)
-  const exists = readerOf(resource.object.root, []).struct('metadata')?.given(key)
+  const exists = createReader(resource.object.root, []).struct('metadata')?.given(key)
   if (!specs.some(spec => isOwn(spec) && (exists || spec.bool('create')))) return resource
   return withRoot(resource, withMetadata(resource.object.root, key, [...transformer.textMap(key)]))
 }
@@ -29,17 +29,20 @@ export function transformed(resource: Resource, { root }: Patch, folder: string)
 const FIELD_LISTS = ['fields', 'fieldSpecs', 'commonLabels', 'templateLabels', 'namespace', 'namePrefix', 'nameSuffix']
 
 /** The resource after an item of "configurations" or "labels", which can name further fields for labels and names. */
-export function configured(resource: Resource, { root }: Patch, folder: string): Resource {
-  const configuration = readerOf(root, [])
-  const isChanged = [configuration, ...configuration.items('nameReference').map(({ node }) => readerOf(node, []))]
+export function applyConfiguration(resource: Resource, { root }: Patch, folder: string): Resource {
+  const configuration = createReader(root, [])
+  const isChanged = [configuration, ...configuration.items('nameReference').map(({ node }) => createReader(node, []))]
     .flatMap(section => FIELD_LISTS.flatMap(key => specsFor(resource, section, key)))
     // Flux's references to generated objects are followed by their written names.
-    .some(spec => canMatter(resource, spec.text('path')) && !/(?:values|substitute)From\/name$/.test(spec.text('path')))
+    .some(
+      spec =>
+        canFieldMatter(resource, spec.text('path')) && !/(?:values|substitute)From\/name$/.test(spec.text('path')),
+    )
   return isChanged ? withUnknownChange(resource, folder) : resource
 }
 
 const specsFor = (resource: Resource, owner: StructReader, key: string): StructReader[] =>
   owner
     .items(key)
-    .map(({ node }) => readerOf(node, []))
-    .filter(spec => isTarget(spec, resource) !== false)
+    .map(({ node }) => createReader(node, []))
+    .filter(spec => isPatchTarget(spec, resource) !== false)

@@ -1,18 +1,18 @@
 /** Says which deployments an answer is about, and what it takes for granted. */
 
 import type { AboutDeployments } from '../../api/deployment.ts'
-import { otherToolOf } from '../../base/file-names.ts'
+import { findOtherToolByFileName } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ClusterCandidate } from '../choice/candidate.ts'
-import { deploymentsContaining, isNamed, membersFor, type QueryTarget } from '../choice/targets.ts'
+import { deploymentsContaining, findTargetMembers, isNamedTarget, type QueryTarget } from '../choice/targets.ts'
 import type { Deployment } from '../deployment.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { storedClusterOf } from '../source-file.ts'
-import { originsOf, sourcesOf } from './alternatives.ts'
+import { findStoredCluster } from '../source-file.ts'
+import { findOriginObjects, findSourcePaths } from './alternatives.ts'
 
 interface AskedSelection {
   candidate: ClusterCandidate
@@ -33,7 +33,7 @@ export function* describeDeployments(
     ...concerned.flatMap(deployment => deployment.assumptions),
     ...cases.flatMap(askedCase => assumedIn(askedCase, targets, snapshot)),
   ]
-  const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(storedClusterOf)) || {}
+  const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
   return {
     ...(context !== undefined && { context }),
     deployments: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
@@ -44,9 +44,9 @@ export function* describeDeployments(
 /** The deployments that contain a target or an object that decides. If there are none, the only one that is built. */
 function concernedIn({ candidate, deciding }: AskedSelection, targets: readonly QueryTarget[]): Deployment[] {
   const { deployments } = candidate
-  const paths = new Set(sourcesOf(deciding, candidate))
+  const paths = new Set(findSourcePaths(deciding, candidate))
   const homes = targets
-    .filter(target => isNamed(target) || target.type === 'pods')
+    .filter(target => isNamedTarget(target) || target.type === 'pods')
     .flatMap(target => deploymentsContaining(target, deployments))
   const concerned = deployments.filter(deployment => paths.has(deployment.path) || homes.includes(deployment))
   if (concerned.length > 0) return concerned
@@ -60,20 +60,22 @@ function assumedIn(
   { nameOf }: Snapshot,
 ): string[] {
   const [namespace = FILES_NAMESPACE, ...others] = namespaces
-  const members = targets.flatMap(target => candidate.deployments.flatMap(deployment => membersFor(target, deployment)))
+  const members = targets.flatMap(target =>
+    candidate.deployments.flatMap(deployment => findTargetMembers(target, deployment)),
+  )
   const isUsed =
     members.some(member => member.namespace === '' && ['account', 'pods'].includes(member.type)) ||
-    originsOf(deciding, candidate).some(dependsOnTargetNamespace)
+    findOriginObjects(deciding, candidate).some(dependsOnTargetNamespace)
   const isTold = namespace !== FILES_NAMESPACE && others.length === 0 && isUsed
   return [
     ...candidate.parts.map(part => `${nameOf(part)} is applied`),
-    ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(pathOf(uri))} as written` : [])),
+    ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(resolvePath(uri))} as written` : [])),
     ...(isTold ? [`namespace ${namespace}`] : []),
   ]
 }
 
 /** For an answer without a deployment: the files that may have what it is about. */
 export function notesOnUnread({ files }: Snapshot): string[] {
-  const tools = new Set([...files.keys()].flatMap(uri => otherToolOf(uri) ?? []))
+  const tools = new Set([...files.keys()].flatMap(uri => findOtherToolByFileName(uri) ?? []))
   return tools.size > 0 ? [`The files of ${listAnd([...tools])} are not read`] : []
 }

@@ -25,13 +25,13 @@ export interface Answer<T> {
 }
 
 /** Asks every cluster of a scenario. This is the only function that compares their answers. */
-export function* across<T>(scenario: Scenario, question: Question<T>): Task<Answer<T>> {
+export function* askAcrossCases<T>(scenario: Scenario, question: Question<T>): Task<Answer<T>> {
   if ('cluster' in scenario) {
     const value = yield* question.ask(scenario.cluster)
     return { value, assumptions: [], alternatives: [], cases: [], values: [value] }
   }
   const { cases, isRanked } = scenario
-  const answers = yield* mapTask(cases, scenarioCase => across(scenarioCase.scenario(), question))
+  const answers = yield* mapTask(cases, scenarioCase => askAcrossCases(scenarioCase.scenario(), question))
   const isSame = (a: Answer<T>, b: Answer<T>) =>
     a === b || (isDefinite(a) === isDefinite(b) && question.isSame(a.value, b.value))
   const assumed = (answer: Answer<T>): Answer<T> => {

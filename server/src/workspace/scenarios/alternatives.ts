@@ -4,8 +4,8 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { ClusterCandidate } from '../choice/candidate.ts'
-import { deploymentsContaining, isNamed, type QueryTarget } from '../choice/targets.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { deploymentsContaining, isNamedTarget, type QueryTarget } from '../choice/targets.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Answer, Question } from './across.ts'
 import type { Assumption } from './scenario.ts'
@@ -15,10 +15,13 @@ const objectsByDocument = memoizeByObject(({ sources }: ClusterCandidate) =>
 )
 
 /** The objects in a candidate that these ones are made from. Overlays can build several from the same text. */
-export const originsOf = (objects: readonly KubernetesObject[], candidate: ClusterCandidate): KubernetesObject[] =>
+export const findOriginObjects = (
+  objects: readonly KubernetesObject[],
+  candidate: ClusterCandidate,
+): KubernetesObject[] =>
   objects.flatMap(object =>
     (objectsByDocument(candidate).get(object.outer) ?? []).filter(built => {
-      const [writtenName, builtName] = [nameOf(object), nameOf(built)]
+      const [writtenName, builtName] = [readObjectName(object), readObjectName(built)]
       return (
         isSameObject(built, object) &&
         writtenName.name === builtName.name &&
@@ -28,8 +31,8 @@ export const originsOf = (objects: readonly KubernetesObject[], candidate: Clust
   )
 
 /** The paths of the deployments or optional parts that have these objects. */
-export const sourcesOf = (objects: readonly KubernetesObject[], candidate: ClusterCandidate): string[] =>
-  originsOf(objects, candidate).flatMap(origin => candidate.sources.get(origin) ?? [])
+export const findSourcePaths = (objects: readonly KubernetesObject[], candidate: ClusterCandidate): string[] =>
+  findOriginObjects(objects, candidate).flatMap(origin => candidate.sources.get(origin) ?? [])
 
 /** Names what is applied in one candidate and not in the other, if possible the source of an object that decides. */
 export function describeDifference(
@@ -41,7 +44,7 @@ export function describeDifference(
   const onlyIn = (a: ClusterCandidate, b: ClusterCandidate) =>
     [...a.sources].filter(([object]) => !b.sources.has(object))
   const [more, fewer] = [onlyIn(candidate, otherCandidate), onlyIn(otherCandidate, candidate)]
-  const decisive = originsOf(deciding, candidate).find(object => !otherCandidate.sources.has(object))
+  const decisive = findOriginObjects(deciding, candidate).find(object => !otherCandidate.sources.has(object))
   const title = titleOfDeployment(
     snapshot.nameOf((decisive && candidate.sources.get(decisive)) ?? [...more, ...fewer][0]?.[1] ?? ''),
   )
@@ -58,7 +61,7 @@ export interface NamedValue<T> {
 }
 
 /** The different values, each with the deployments that lead to it. */
-export function valuesByName<T>(
+export function groupValuesByDeployment<T>(
   snapshot: Snapshot,
   asked: readonly ClusterCandidate[],
   { cases, alternatives }: Answer<T>,
@@ -73,8 +76,8 @@ export function valuesByName<T>(
   for (const [i, { value, assumptions }] of cases.entries()) {
     const candidate = asked[i] as ClusterCandidate
     const distinctive = candidate.deployments.filter(deployment => counts.get(deployment)?.length !== asked.length)
-    const deciding = sourcesOf(decidingObjects(value), candidate)
-    const homes = targets.filter(isNamed).flatMap(target => deploymentsContaining(target, distinctive))
+    const deciding = findSourcePaths(decidingObjects(value), candidate)
+    const homes = targets.filter(isNamedTarget).flatMap(target => deploymentsContaining(target, distinctive))
     const telling =
       distinctive.length === 1
         ? distinctive

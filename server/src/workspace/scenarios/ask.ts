@@ -4,34 +4,34 @@
  */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
-import { asWritten } from '../../api/answer-notes.ts'
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { withoutDeployments } from '../../api/answer-notes.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { capital } from '../../base/wording.ts'
-import { canHaveKind, type Gap } from '../../cluster/gap.ts'
+import { capitalize } from '../../base/wording.ts'
+import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
-import { admittedPolicies, serverSettingsOf, validatePolicies } from '../choice/admitted.ts'
+import { admittedPolicies, resolveServerSettings, validatePolicies } from '../choice/admitted.ts'
 import { type ClusterCandidate, mergeCandidates } from '../choice/candidate.ts'
 import { type ClusterChoice, chooseClusters } from '../choice/clusters.ts'
-import { policyKindsOf } from '../choice/contents.ts'
+import { listPolicyKinds } from '../choice/contents.ts'
 import type { QueryTarget } from '../choice/targets.ts'
 import type { Cluster } from '../cluster.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { snapshotFor } from '../snapshot.ts'
+import { snapshotForDeployment } from '../snapshot.ts'
 import { describeDeployments, notesOnUnread } from './about.ts'
-import { type Answer, across, type Question } from './across.ts'
-import { describeDifference, type NamedValue, titleOfDeployment, valuesByName } from './alternatives.ts'
+import { type Answer, askAcrossCases, type Question } from './across.ts'
+import { describeDifference, groupValuesByDeployment, type NamedValue, titleOfDeployment } from './alternatives.ts'
 import { WITH_CONDITIONS, withoutConditions } from './conditions.ts'
-import { gapsOf } from './gaps.ts'
+import { findGapAssumptions } from './gaps.ts'
 import type { Assumption, Scenario } from './scenario.ts'
-import { type Switch, switchesOf } from './switches.ts'
-import { namespaceChoice, targetNamespaces } from './target-namespaces.ts'
+import { findSwitchedOffParts, type Switch } from './switches.ts'
+import { createNamespaceScenario, findTargetNamespaces } from './target-namespaces.ts'
 
 export interface SnapshotQuestion<T> extends Question<T> {
   analyzer: Analyzer
@@ -78,18 +78,18 @@ export function* askSnapshot<T>(
   question: SnapshotQuestion<T>,
   options: ExplainOptions,
 ): Task<SnapshotAnswer<T>> {
-  const snapshot = snapshotFor(given, options)
+  const snapshot = snapshotForDeployment(given, options)
   const choice = yield* chooseClusters(snapshot, { ...question, analyzer: question.analyzer.id }, options)
   const asking = createAsking(snapshot, question, options)
   const asked = yield* clustersToAsk(asking, choice.clusters)
   const answer = yield* asking.ask(asked)
   const shown = asked[answer.cases.findIndex(({ value }) => value === answer.value)] as ClusterCandidate
-  const gaps = gapsOf({ ...choice, clusters: asked }, answer, question)
+  const gaps = findGapAssumptions({ ...choice, clusters: asked }, answer, question)
   const withGaps = answer.cases.map((result, i) => ({
     ...result,
     assumptions: [...result.assumptions, ...(gaps[i] ?? [])],
   }))
-  const byName = once(() => valuesByName(snapshot, asked, { ...answer, cases: withGaps }, question))
+  const byName = once(() => groupValuesByDeployment(snapshot, asked, { ...answer, cases: withGaps }, question))
   const gap = [gaps[asked.indexOf(shown)] ?? [], ...gaps].flat().slice(0, 1)
   const unknown = [...(yield* conditionsOf(asking, asked, answer)), ...gap]
   const allGaps = asked.flatMap(({ deployments }) => deployments.flatMap(deployment => deployment.gaps))
@@ -102,12 +102,12 @@ export function* askSnapshot<T>(
     }))
     if (choice.isEmpty && !question.isFinal?.(answer.value)) {
       const notes = question.request ? [] : notesOnUnread(snapshot)
-      return { ...asWritten(), notes, ...(allGaps.some(({ remote }) => remote) && { needsDownload: true }) }
+      return { ...withoutDeployments(), notes, ...(allGaps.some(({ remote }) => remote) && { needsDownload: true }) }
     }
     const { deployments, ...described } = yield* describeDeployments(snapshot, cases, question.targets)
     const names = [...new Set([...deployments, ...byName().flatMap(result => result.names)])].sort()
     // A list shows the reason instead of the condition.
-    const reasons = question.request ? gap.flatMap(({ note }) => (note ? capital(note) : [])) : []
+    const reasons = question.request ? gap.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
     const switchNotes = answer.assumptions.length > 0 ? [] : yield* notesOnSwitches(asking, shown, answer)
     const switches = switchNotes.flatMap(({ values }) => values ?? [])
     const notes = [
@@ -131,7 +131,7 @@ export function* askSnapshot<T>(
     assumptions: [...answer.assumptions, ...unknown],
     rejected: yield* findRejected(asking, asked, answer),
     hasNoDeployment: choice.isEmpty,
-    gaps: allGaps.filter(candidate => canHaveKind(candidate, policyKindsOf(question.analyzer.id))),
+    gaps: allGaps.filter(candidate => canGapHaveKind(candidate, listPolicyKinds(question.analyzer.id))),
     byName,
     about,
   }
@@ -169,18 +169,18 @@ function* notesOnOutranked<T>(
     ([word, same]) =>
       `With ${formatShortList(
         same.map(({ name }) => name),
-        identity,
+        unquoted,
       )} instead: ${word}`,
   )
 }
 
 function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, options: ExplainOptions): Asking<T> {
   const { deployment } = options
-  const server = serverSettingsOf(options)
+  const server = resolveServerSettings(options)
   const storedFor = (candidate: ClusterCandidate) => admittedPolicies(candidate.cluster(), question.analyzer, server)
   const given = options.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespacesFor = (candidate: ClusterCandidate) =>
-    given === undefined ? targetNamespaces(candidate, question.targets, question.namespaces) : [given]
+    given === undefined ? findTargetNamespaces(candidate, question.targets, question.namespaces) : [given]
   const ask: Asking<T>['ask'] = function* (asked, clusterOf = candidate => storedFor(candidate).accepted) {
     for (const candidate of asked) {
       yield
@@ -189,12 +189,12 @@ function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, opti
     const scenario: Scenario = {
       isRanked: true,
       cases: asked.map(candidate => ({
-        scenario: () => namespaceChoice(clusterOf(candidate), namespacesFor(candidate)),
+        scenario: () => createNamespaceScenario(clusterOf(candidate), namespacesFor(candidate)),
         assume: (otherIndex, deciding) =>
           describeDifference(snapshot, candidate, asked[otherIndex] ?? candidate, deciding()),
       })),
     }
-    return yield* across(scenario, question)
+    return yield* askAcrossCases(scenario, question)
   }
   return { snapshot, question, storedFor, namespacesFor, ask }
 }
@@ -223,7 +223,7 @@ function* findRejected<T>(
 }
 
 function isNameOf(policy: string, object: KubernetesObject): boolean {
-  const { name, namespace } = nameOf(object)
+  const { name, namespace } = readObjectName(object)
   return policy === name || policy.endsWith(`${namespace}/${name}`)
 }
 
@@ -256,7 +256,7 @@ function* notesOnSwitches<T>(
 ): Task<SwitchNote[]> {
   const { wordFor, analyzer } = question
   if (!wordFor || question.isFinal?.(answer.value)) return []
-  const { switches, together, untried } = yield* switchesOf(snapshot, shown, policyKindsOf(analyzer.id))
+  const { switches, together, untried } = yield* findSwitchedOffParts(snapshot, shown, listPolicyKinds(analyzer.id))
   const noteOn = function* ({ title, candidate, values }: Switch): Task<SwitchNote[]> {
     const { value } = yield* ask([candidate])
     const isOther = !question.isSame(value, answer.value) && wordFor(value) !== 'depends'

@@ -1,9 +1,9 @@
 /** A template of Jinja or another tool is not rendered. It is read as written, with all of its branches. */
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { takenPart } from '../../objects/taken-part.ts'
+import { keepTakenBranches } from '../../objects/taken-part.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
 import { type Cluster, createCluster } from '../cluster.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { SourceFile } from '../source-file.ts'
@@ -31,8 +31,8 @@ const createRemover = ({ policies, manifests }: Cluster) =>
   memoizeByObject(({ files }: Snapshot): Unconditional | undefined => {
     const partOf = (object: KubernetesObject, isTaken: (branch: Branch) => boolean) => {
       const file = object.rendered ? undefined : files.get(object.uri)
-      const before = (file && branchesBefore(file).get(object.outer)) ?? []
-      if (object.document.template) return takenPart(object, isTaken, before)
+      const before = (file && findDocumentBranches(file).get(object.outer)) ?? []
+      if (object.document.template) return keepTakenBranches(object, isTaken, before)
       return isTaken(before) ? object : undefined
     }
     const branches = new Set<string>()
@@ -55,12 +55,12 @@ const createRemover = ({ policies, manifests }: Cluster) =>
   })
 
 /** A condition can contain several documents. Returns the branch in which each one starts. */
-export const branchesBefore = memoizeByObject((file: SourceFile) => {
+export const findDocumentBranches = memoizeByObject((file: SourceFile) => {
   const starts = new Map<YamlDocument, Branch>()
   let branch: Branch = []
   for (const { document } of file.stream().documents) {
     starts.set(document, branch)
-    if (document.template) branch = branchesIn(document.text, branch)(document.text.length)
+    if (document.template) branch = createBranchFinder(document.text, branch)(document.text.length)
   }
   return starts
 })

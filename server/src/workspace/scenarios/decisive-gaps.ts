@@ -3,13 +3,20 @@
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Connection, Request } from '../../api/request.ts'
-import { canHaveKind, type Gap } from '../../cluster/gap.ts'
+import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
 import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { deploymentsContaining, isNamed, membersFor, membersOf, type QueryTarget, targetAt } from '../choice/targets.ts'
+import {
+  deploymentsContaining,
+  findTargetMembers,
+  isNamedTarget,
+  listDeploymentMembers,
+  type QueryTarget,
+  toPodsTarget,
+} from '../choice/targets.ts'
 import type { Deployment } from '../deployment.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 
 export interface Asked {
   analyzer: AnalyzerId
@@ -21,17 +28,17 @@ export interface Asked {
 }
 
 /** Those whose name is in that of a target come first. `kinds`: those that can matter. */
-export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly string[], asked: Asked): Gap[] {
+export function findDecisiveGaps(deployments: readonly Deployment[], kinds: readonly string[], asked: Asked): Gap[] {
   const { analyzer, targets, request } = asked
   if (deployments.every(({ gaps }) => gaps.length === 0)) return []
   const gaps = gapsAround(deployments, targets).filter(
-    gap => canHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, targets, deployments)),
+    gap => canGapHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, targets, deployments)),
   )
   const places = targets.flatMap(target => namespacesOf(target, deployments))
   // A list of connections has the pods of all namespaces, and the policies of their side count too.
   const isList = analyzer === 'network-policy' && request === undefined
   const peers = isList
-    ? deployments.flatMap(membersOf).flatMap(member => (member.type === 'pods' ? member.namespace : []))
+    ? deployments.flatMap(listDeploymentMembers).flatMap(member => (member.type === 'pods' ? member.namespace : []))
     : []
   const relevantGaps =
     analyzer === 'rbac'
@@ -39,14 +46,19 @@ export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly
       : request && 'from' in request
         ? gapsOfConnection(gaps, request, asked.connection, deployments)
         : gaps.filter(gap => targets.length === 0 || isIn(gap, [...places, ...peers.filter(Boolean)]))
-  const isLikely = ({ object }: Gap) => object && targets.some(({ name }) => name?.includes(nameOf(object).name || '/'))
+  const isLikely = ({ object }: Gap) =>
+    object && targets.some(({ name }) => name?.includes(readObjectName(object).name || '/'))
   return [...relevantGaps.filter(isLikely), ...relevantGaps.filter(gap => !isLikely(gap))]
 }
 
 /** Unknown values are a gap of their release. Beyond that, its objects only count where the question is, or if they name a target. */
-export function isAround(object: KubernetesObject, deployments: readonly Deployment[], asked: Asked): boolean {
+export function isNearAskedTargets(
+  object: KubernetesObject,
+  deployments: readonly Deployment[],
+  asked: Asked,
+): boolean {
   const { targets, request } = asked
-  const namespace = nameOf(object)[object.kind === 'Namespace' ? 'name' : 'namespace']
+  const namespace = readObjectName(object)[object.kind === 'Namespace' ? 'name' : 'namespace']
   if (targets.length === 0) return true
   if (namespace === '') return targets.some(({ name }) => name && object.document.text.includes(name))
   if (request && 'verb' in request) return namespace === request.namespace
@@ -56,7 +68,9 @@ export function isAround(object: KubernetesObject, deployments: readonly Deploym
 /** "" means any namespace. */
 function namespacesOf(target: QueryTarget, deployments: readonly Deployment[]): string[] {
   if (target.namespace) return [target.namespace]
-  const namespaces = deployments.flatMap(deployment => membersFor(target, deployment)).map(({ namespace }) => namespace)
+  const namespaces = deployments
+    .flatMap(deployment => findTargetMembers(target, deployment))
+    .map(({ namespace }) => namespace)
   return namespaces.length > 0 ? namespaces : ['']
 }
 
@@ -67,9 +81,9 @@ const isIn = ({ namespace, outside }: Pick<Gap, 'namespace' | 'outside'>, places
 
 /** A missing dependency of a chart is only a gap for its own workloads and accounts, which no file shows. */
 function canHaveSubject(gap: Gap, targets: readonly QueryTarget[], deployments: readonly Deployment[]): boolean {
-  const named = targets.filter(isNamed)
+  const named = targets.filter(isNamedTarget)
   const isUnknown = (target: QueryTarget) =>
-    deployments.every(deployment => membersFor(target, deployment).length === 0)
+    deployments.every(deployment => findTargetMembers(target, deployment).length === 0)
   return (
     named.length === 0 ||
     named.some(
@@ -81,7 +95,7 @@ function canHaveSubject(gap: Gap, targets: readonly QueryTarget[], deployments: 
 /** A gap without a namespace can contain anything. If the files have all targets, only those that come with them count. */
 function gapsAround(deployments: readonly Deployment[], targets: readonly QueryTarget[]): Gap[] {
   const homes = targets
-    .filter(target => target.namespace || isNamed(target))
+    .filter(target => target.namespace || isNamedTarget(target))
     .map(target => deploymentsContaining(target, deployments))
   const isKnown = homes.length > 0 && homes.every(deployments => deployments.length > 0)
   const places = targets.flatMap(target =>
@@ -100,10 +114,10 @@ function gapsAround(deployments: readonly Deployment[], targets: readonly QueryT
 /** A chart binds its accounts anywhere, anyone in its namespace, and the subjects that its values list. */
 function canGrant(gap: Gap, { targets, request }: Asked): boolean {
   const askedNamespace =
-    request && 'verb' in request ? request.namespace : targets.find(target => !isNamed(target))?.namespace
-  if (!canHaveKind(gap, ['ClusterRole', 'ClusterRoleBinding']) && gap.isClusterWide)
+    request && 'verb' in request ? request.namespace : targets.find(target => !isNamedTarget(target))?.namespace
+  if (!canGapHaveKind(gap, ['ClusterRole', 'ClusterRoleBinding']) && gap.isClusterWide)
     return askedNamespace ? isIn(gap, [askedNamespace]) : request === undefined
-  const named = targets.filter(isNamed)
+  const named = targets.filter(isNamedTarget)
   // Its accounts can be among all who have a permission.
   if (request === undefined && named.length === 0) return true
   if (gap.accounts) return named.some(({ type, name = '' }) => type === 'account' && gap.accounts?.includes(name))
@@ -129,12 +143,12 @@ function gapsOfConnection(
 ): Gap[] {
   const ends = [['egress', from] as const, ['ingress', to] as const]
   const sides = ends.flatMap(([direction, end]) => {
-    if ('ip' in end || outcome?.hosts?.includes(targetAt(end).name ?? '')) return []
-    const places = namespacesOf(targetAt(end), deployments)
+    if ('ip' in end || outcome?.hosts?.includes(toPodsTarget(end).name ?? '')) return []
+    const places = namespacesOf(toPodsTarget(end), deployments)
     const hasType = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
     const isFinal = outcome?.byPolicies.some(decision => decision.direction === direction && isFinalRule(decision))
     const sideGaps = gaps.filter(
-      gap => !isFinal && canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places),
+      gap => !isFinal && canGapHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places),
     )
     const isBaseline = outcome?.byPolicies.some(
       decision => decision.direction === direction && decision.tier === 'Baseline',

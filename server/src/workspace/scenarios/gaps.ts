@@ -8,12 +8,12 @@ import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ClusterCandidate } from '../choice/candidate.ts'
 import type { ClusterChoice } from '../choice/clusters.ts'
-import { KINDS_READ, policyKindsOf } from '../choice/contents.ts'
-import { titleOf } from '../kustomize/kustomization.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { KINDS_READ, listPolicyKinds } from '../choice/contents.ts'
+import { formatFolderTitle } from '../kustomize/kustomization.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import { describeUnlisted } from '../unlisted.ts'
 import type { Answer, Question } from './across.ts'
-import { type Asked, decisiveGaps, isAround } from './decisive-gaps.ts'
+import { type Asked, findDecisiveGaps, isNearAskedTargets } from './decisive-gaps.ts'
 import type { Assumption } from './scenario.ts'
 
 const allChanged = memoizeByObject(({ sources }: ClusterCandidate) =>
@@ -25,18 +25,20 @@ function changedIn(candidate: ClusterCandidate, { analyzer, targets, request }: 
   if (allChanged(candidate).length === 0) return []
   // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
   const services = targets.flatMap(({ type, name }) => {
-    const named = type === 'pods' ? [...candidate.sources.keys()].filter(object => nameOf(object).name === name) : []
+    const named =
+      type === 'pods' ? [...candidate.sources.keys()].filter(object => readObjectName(object).name === name) : []
     return named.some(isWorkload) ? [] : named.filter(({ kind }) => kind === 'Service')
   })
   const isSubject = (object: KubernetesObject) =>
     targets.length === 0 ||
-    targets.some(({ name }) => name?.includes(nameOf(object).name)) ||
-    (object.kind !== 'Service' && services.some(service => nameOf(service).namespace === nameOf(object).namespace))
+    targets.some(({ name }) => name?.includes(readObjectName(object).name)) ||
+    (object.kind !== 'Service' &&
+      services.some(service => readObjectName(service).namespace === readObjectName(object).namespace))
   const { always = [], named } = KINDS_READ[analyzer] ?? {}
   const isElsewhere = (object: KubernetesObject) =>
     object.kind === 'Namespace' &&
     request &&
-    targets.every(({ namespace }) => namespace && namespace !== nameOf(object).name)
+    targets.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
   return allChanged(candidate).filter(
     object => (always.includes(object.kind ?? '') && !isElsewhere(object)) || (named?.(object) && isSubject(object)),
   )
@@ -49,7 +51,7 @@ interface GapQuestion<T> extends Pick<Question<T>, 'decidingObjects'>, Omit<Aske
 }
 
 /** For each candidate, what is unknown and can change its answer. */
-export function gapsOf<T>(
+export function findGapAssumptions<T>(
   { clusters: asked, isComplete }: Pick<ClusterChoice, 'clusters' | 'isComplete'>,
   answer: Answer<T>,
   { analyzer, targets, request, isFinal, connectionOf, decidingObjects }: GapQuestion<T>,
@@ -62,7 +64,7 @@ export function gapsOf<T>(
     const changed = changedIn(candidate, question).filter(object => canApplyTo(object, request))
     if (!isComplete) return [{ reason: 'further combinations of deployments (too many to try)' }]
     if (isFinal?.(value)) return describeGap(changed.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
-    const gaps = decisiveGaps(candidate.deployments, policyKindsOf(analyzer.id), question)
+    const gaps = findDecisiveGaps(candidate.deployments, listPolicyKinds(analyzer.id), question)
     const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
     if (changed.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
     const [first, ...others] = new Set(gaps.map(({ reason }) => reason))
@@ -73,7 +75,7 @@ export function gapsOf<T>(
     const relevantChanges = changed.filter(
       object =>
         !unknown.has(object.changedBy ?? '') ||
-        (gaps.length === 0 && isAround(object, candidate.deployments, question)),
+        (gaps.length === 0 && isNearAskedTargets(object, candidate.deployments, question)),
     )
     const needsDownload = gaps.some(({ remote }) => remote)
     return describeGap(relevantChanges, others.length > 0 ? `${first} and ${more}` : first).map(unknown => ({
@@ -91,7 +93,7 @@ const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): b
 function describeGap(objects: readonly KubernetesObject[], otherReason: string | undefined): Assumption[] {
   const changed = objects.find(({ changedBy }) => changedBy !== undefined)
   const reason = changed
-    ? `the changes that ${titleOf(changed.changedBy ?? '')} makes to ${changed.kind} ${nameOf(changed).name}`
+    ? `the changes that ${formatFolderTitle(changed.changedBy ?? '')} makes to ${changed.kind} ${readObjectName(changed).name}`
     : otherReason
   return reason === undefined ? [] : [{ reason }]
 }

@@ -1,12 +1,12 @@
 /** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
 
-import { joined } from '../../analyzers/quoting.ts'
+import { joinShortList } from '../../analyzers/quoting.ts'
 import type { ValuesSwitch } from '../../api/deployment.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import { canPrintKind } from '../charts/policy-templates.ts'
-import { type ClusterCandidate, clusterCandidate } from '../choice/candidate.ts'
+import { type ClusterCandidate, createClusterCandidate } from '../choice/candidate.ts'
 import { isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
 
@@ -28,7 +28,7 @@ interface Switches {
 }
 
 /** Those that add objects of these kinds. */
-export function* switchesOf(
+export function* findSwitchedOffParts(
   snapshot: Snapshot,
   { deployments: asked, parts }: ClusterCandidate,
   kinds: readonly string[],
@@ -49,7 +49,7 @@ export function* switchesOf(
     .filter(({ template }) => canPrintKind(template, kinds))
   const switches: Switch[] = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
     title: snapshot.nameOf(part),
-    candidate: clusterCandidate(snapshot, deployments, [...parts, part]),
+    candidate: createClusterCandidate(snapshot, deployments, [...parts, part]),
   }))
   for (const { chart, template } of templates.slice(0, INPUT_LIMITS.alternatives)) {
     const changed = yield* chart.withTemplate(template)
@@ -58,13 +58,13 @@ export function* switchesOf(
     if (switches.some(known => known.title === title)) continue
     const others = deployments.map(deployment => (deployment === chart ? changed.deployment : deployment))
     const values = { deployment: chart.path, set: changed.set }
-    switches.push({ title, candidate: clusterCandidate(snapshot, others, parts), values })
+    switches.push({ title, candidate: createClusterCandidate(snapshot, others, parts), values })
   }
   const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
-  const title = joined([...optional], 'and', snapshot.nameOf)
+  const title = joinShortList([...optional], 'and', snapshot.nameOf)
   const together =
     optional.size > 1
-      ? { title, candidate: clusterCandidate(snapshot, deployments, [...parts, ...optional]) }
+      ? { title, candidate: createClusterCandidate(snapshot, deployments, [...parts, ...optional]) }
       : undefined
   return { switches, together, untried: over(optional.size) + over(templates.length) }
 }

@@ -4,12 +4,12 @@ import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import type { ClusterCandidate } from '../choice/candidate.ts'
-import { membersFor, type QueryTarget, targetsOf } from '../choice/targets.ts'
+import { findTargetMembers, listQueryTargets, type QueryTarget } from '../choice/targets.ts'
 import type { Cluster } from '../cluster.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { readObjectName } from '../kustomize/resource.ts'
 import type { Scenario } from './scenario.ts'
 
-export const namespaceChoice = (cluster: Cluster, namespaces: readonly string[]): Scenario => ({
+export const createNamespaceScenario = (cluster: Cluster, namespaces: readonly string[]): Scenario => ({
   cases: namespaces.map(namespace => ({
     scenario: () => ({ cluster: cluster.appliedTo(namespace) }),
     assume: () => ({ reason: FILES_NAMESPACE_REASON, condition: `these files are applied to ${namespace}` }),
@@ -20,7 +20,7 @@ export const namespaceChoice = (cluster: Cluster, namespaces: readonly string[])
  * The namespaces that the files can be applied to, the most likely first. If the question tells one, it is the only one.
  * `named`: all that the question has.
  */
-export function targetNamespaces(
+export function findTargetNamespaces(
   candidate: ClusterCandidate,
   targets: readonly QueryTarget[],
   named: readonly string[],
@@ -30,7 +30,7 @@ export function targetNamespaces(
   if (!hasObjectWithoutNamespace(cluster)) return [chart?.namespace ?? FILES_NAMESPACE]
   const told = targets.flatMap(target => {
     const ofMembers = candidate.deployments
-      .flatMap(deployment => membersFor(target, deployment))
+      .flatMap(deployment => findTargetMembers(target, deployment))
       .map(({ namespace }) => namespace)
     if (target.namespace) return ofMembers.includes('') ? target.namespace : []
     return target.type === 'pods' && new Set(ofMembers).size === 1 && ofMembers[0] !== '' ? ofMembers : []
@@ -38,7 +38,7 @@ export function targetNamespaces(
   if (told.length > 0) return [...new Set(told)]
   // An end without a namespace can be in any that the policies name.
   const isOpen = targets.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
-  const ofPolicies = isOpen ? cluster.policies.map(({ object }) => nameOf(object).namespace) : []
+  const ofPolicies = isOpen ? cluster.policies.map(({ object }) => readObjectName(object).namespace) : []
   const namespaces = [...new Set([...named, ...ofPolicies])].filter(name => name !== '')
   if (isOpen) return namespaces.includes('default') ? namespaces : [...namespaces, FILES_NAMESPACE]
   // Every cluster has kube-system, so a question that names it next to another one says nothing about these files.
@@ -52,7 +52,8 @@ const isOpenCluster = ({ policies, manifests }: Cluster): boolean =>
   manifests.isOpen || policies.some(({ object }) => dependsOnTargetNamespace(object))
 
 /** The namespaces that a request names, the most likely one for the files first. */
-export const namespacesIn = (request: Request): string[] =>
-  ['verb' in request ? request.namespace : undefined, ...targetsOf(request).map(target => target.namespace)].flatMap(
-    name => name || [],
-  )
+export const listRequestNamespaces = (request: Request): string[] =>
+  [
+    'verb' in request ? request.namespace : undefined,
+    ...listQueryTargets(request).map(target => target.namespace),
+  ].flatMap(name => name || [])

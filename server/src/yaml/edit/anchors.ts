@@ -1,13 +1,13 @@
 import { memoizeByObject } from '../../base/memoize.ts'
-import { lastBefore } from '../../base/search.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
 import { keyName } from '../key.ts'
 import type { Path } from '../path.ts'
 import { isMergeKey } from '../resolve.ts'
 import { type AliasNode, type Child, childrenOf, isCollection, type Node } from '../tree.ts'
-import { isEntry, targetAt } from './target.ts'
+import { findChangeTarget, isEntry } from './target.ts'
 
 /** Every node of a subtree in the order of the text, including keys. Aliases are not followed. */
-export function* nodesOf(root: Node): Generator<Node> {
+export function* walkNodes(root: Node): Generator<Node> {
   const stack: Node[] = [root]
   for (let node = stack.pop(); node; node = stack.pop()) {
     yield node
@@ -32,7 +32,7 @@ interface Bonds {
 /** The references between `inside`, subtrees of `root`, and the rest of the document. */
 function bondsOf(root: Node, inside: readonly Node[]): Bonds {
   const nodes = new Set<Node>()
-  for (const subtree of inside) for (const node of nodesOf(subtree)) nodes.add(node)
+  for (const subtree of inside) for (const node of walkNodes(subtree)) nodes.add(node)
   const outbound = [...nodes].flatMap(node =>
     node.type === 'alias' && node.target && !nodes.has(node.target) ? [node.target] : [],
   )
@@ -43,7 +43,7 @@ function bondsOf(root: Node, inside: readonly Node[]): Bonds {
 /** The aliases of each anchored node. They are collected once, because a fix can remove thousands of items. */
 const aliasesIn = memoizeByObject((root: Node): ReadonlyMap<Node, AliasNode[]> => {
   const aliases = new Map<Node, AliasNode[]>()
-  for (const node of nodesOf(root)) {
+  for (const node of walkNodes(root)) {
     if (node.type !== 'alias' || !node.target) continue
     const others = aliases.get(node.target)
     if (others) others.push(node)
@@ -53,13 +53,14 @@ const aliasesIn = memoizeByObject((root: Node): ReadonlyMap<Node, AliasNode[]> =
 })
 
 /** The subtrees can be removed: no other alias refers to an anchor in them. */
-export const canGo = (root: Node, inside: readonly Node[]): boolean => bondsOf(root, inside).inbound.length === 0
+export const canRemoveSubtrees = (root: Node, inside: readonly Node[]): boolean =>
+  bondsOf(root, inside).inbound.length === 0
 
 /** The subtrees can move to `offset`: every anchor is still before its aliases, and no name is defined twice. */
-export function canMove(root: Node, inside: readonly Node[], offset: number): boolean {
+export function canMoveSubtrees(root: Node, inside: readonly Node[], offset: number): boolean {
   const { inbound, outbound } = bondsOf(root, inside)
   if (inbound.length + outbound.length === 0) return true
-  const names = [...nodesOf(root)].flatMap(node => node.anchor ?? [])
+  const names = [...walkNodes(root)].flatMap(node => node.anchor ?? [])
   return (
     new Set(names).size === names.length &&
     inbound.every(alias => offset <= alias.start) &&
@@ -68,11 +69,11 @@ export function canMove(root: Node, inside: readonly Node[], offset: number): bo
 }
 
 /** The path to the same value without aliases or merge keys before it; the value itself can be an alias. */
-export function canonical(root: Node, path: Path): Path {
+export function canonicalPath(root: Node, path: Path): Path {
   const last = path.at(-1)
   if (last === undefined) return path
-  const target = targetAt(root, path)
-  if (!target) return [...canonical(root, path.slice(0, -1)), last]
+  const target = findChangeTarget(root, path)
+  if (!target) return [...canonicalPath(root, path.slice(0, -1)), last]
   return pathTo(root, target.child) ?? path
 }
 
@@ -81,7 +82,7 @@ function pathTo(root: Node, wanted: Child): Path | undefined {
   const path: (string | number)[] = []
   for (let node = root; isCollection(node); ) {
     const children = childrenOf(node)
-    const index = lastBefore(children, wanted.start)
+    const index = findLastIndexBefore(children, wanted.start)
     const child = children[index]
     if (!child) break
     if (!isEntry(child)) path.push(index)

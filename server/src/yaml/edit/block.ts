@@ -2,8 +2,8 @@ import type { YamlDocument } from '../document.ts'
 import { type Child, type Collection, childrenOf } from '../tree.ts'
 import {
   afterBreak,
-  breakOf,
-  columnOf,
+  columnOfOffset,
+  detectLineEnding,
   indentAll,
   isBlankLine,
   lineAbove,
@@ -12,9 +12,9 @@ import {
   wholeLines,
 } from './lines.ts'
 import type { TextLines } from './render.ts'
-import { afterHead } from './slot.ts'
+import { offsetAfterHead } from './slot.ts'
 import { deletion, insertion, type SpanEdit } from './span-edit.ts'
-import { floorOf, type Unit, unitOf } from './unit.ts'
+import { earliestChildStart, findChildLines, type Unit } from './unit.ts'
 
 /** Adds a child to a block collection: before number `index`, or at the end. */
 export function addToBlock(
@@ -25,8 +25,8 @@ export function addToBlock(
 ): SpanEdit[] | undefined {
   const first = childrenOf(into)[0]
   if (!first) return undefined
-  const body = indentAll(lines, columnOf(document.text, first.start))
-  return placeInBlock(document, into, index, body.join(breakOf(document.text)))
+  const body = indentAll(lines, columnOfOffset(document.text, first.start))
+  return placeInBlock(document, into, index, body.join(detectLineEnding(document.text)))
 }
 
 /** Like addToBlock, for a `body` whose lines already have their indentation. */
@@ -39,10 +39,10 @@ export function placeInBlock(
   const { text } = document
   const { length } = childrenOf(into)
   if (!isRegular(text, into, Math.min(index, length - 1))) return undefined
-  const eol = breakOf(text)
+  const eol = detectLineEnding(text)
   const blank = isSpaced(document, into) ? eol : ''
-  if (index >= length) return [insertion(unitOf(document, into, length - 1).end, eol + blank + body)]
-  const unit = unitOf(document, into, index)
+  if (index >= length) return [insertion(findChildLines(document, into, length - 1).end, eol + blank + body)]
+  const unit = findChildLines(document, into, index)
   if (!unit.inline) return [insertion(unit.start, body + eol + blank)]
   return [insertion(unit.head, body.slice(unit.column) + eol + blank + ' '.repeat(unit.column))]
 }
@@ -51,9 +51,9 @@ export function placeInBlock(
 export function removeFromBlock(document: YamlDocument, from: Collection, index: number): SpanEdit[] | undefined {
   const { text } = document
   if (!isRegular(text, from, index)) return undefined
-  const unit = unitOf(document, from, index)
+  const unit = findChildLines(document, from, index)
   if (!unit.inline) return [deletion(...wholeLines(text, ...withBlanks(document, from, index, unit)))]
-  const next = unitOf(document, from, index + 1)
+  const next = findChildLines(document, from, index + 1)
   const isNothingBetween = text.slice(unit.end, next.start).trim() === ''
   return [deletion(unit.head, isNothingBetween ? skipBlanks(text, next.start) : unit.end)]
 }
@@ -69,7 +69,7 @@ function withBlanks(document: YamlDocument, from: Collection, index: number, uni
       end = skipBlanks(text, line)
     return afterBreak(text, end) < text.length ? [start, end] : [start, unit.end]
   }
-  const floor = floorOf(document, from, index)
+  const floor = earliestChildStart(document, from, index)
   for (
     let line = lineAbove(text, start);
     line !== undefined && line > floor && isBlankLine(text, line);
@@ -96,11 +96,11 @@ export function replaceBlock(
 ): SpanEdit[] | undefined {
   const { text } = document
   if (!isRegular(text, collection, 0)) return undefined
-  const first = unitOf(document, collection, 0)
-  const { end } = unitOf(document, collection, childrenOf(collection).length - 1)
-  const eol = breakOf(text)
+  const first = findChildLines(document, collection, 0)
+  const { end } = findChildLines(document, collection, childrenOf(collection).length - 1)
+  const eol = detectLineEnding(text)
   if (!holder || first.inline) return [{ span: { start: first.start, end }, newText: [head, ...body].join(eol) }]
-  const at = afterHead(text, holder)
+  const at = offsetAfterHead(text, holder)
   if (at === undefined || at > first.start) return undefined
   const lines =
     body.length > 0
@@ -115,13 +115,18 @@ function isRegular(text: string, collection: Collection, index: number): boolean
   const child = childrenOf(collection)[index]
   if (!first || !child || !/^[\s\ufeff-]*$/.test(text.slice(lineStart(text, first.start), first.start))) return false
   const start = lineStart(text, child.start)
-  return index === 0 || (child.start - start === columnOf(text, first.start) && skipBlanks(text, start) === child.start)
+  return (
+    index === 0 ||
+    (child.start - start === columnOfOffset(text, first.start) && skipBlanks(text, start) === child.start)
+  )
 }
 
 /** The last two items of a sequence have empty lines between them. */
 function isSpaced(document: YamlDocument, collection: Collection): boolean {
   const last = childrenOf(collection).length - 1
   if (collection.type !== 'sequence' || last < 1) return false
-  const above = lineAbove(document.text, unitOf(document, collection, last).start)
-  return above !== undefined && above > floorOf(document, collection, last) && isBlankLine(document.text, above)
+  const above = lineAbove(document.text, findChildLines(document, collection, last).start)
+  return (
+    above !== undefined && above > earliestChildStart(document, collection, last) && isBlankLine(document.text, above)
+  )
 }

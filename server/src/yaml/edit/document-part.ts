@@ -3,10 +3,10 @@ import type { YamlDocument } from '../document.ts'
 import { parseDocument } from '../parse-document.ts'
 import type { Path } from '../path.ts'
 import type { Collection } from '../tree.ts'
-import { nodesOf } from './anchors.ts'
+import { walkNodes } from './anchors.ts'
 import { afterBreak, lineEnd } from './lines.ts'
-import { targetAt } from './target.ts'
-import { unitOf } from './unit.ts'
+import { findChangeTarget } from './target.ts'
+import { findChildLines } from './unit.ts'
 
 /** The lines of one item as a separate document, which is fast to parse again after each change of a plan. */
 export interface DocumentPart extends YamlDocument {
@@ -28,12 +28,12 @@ export interface SeparatePart {
 }
 
 /** The item that contains all changes; undefined if there is none, or it cannot be parsed separately. */
-export function cutOut(document: YamlDocument, changes: readonly Change[]): SeparatePart | undefined {
+export function cutOutChangedItem(document: YamlDocument, changes: readonly Change[]): SeparatePart | undefined {
   const path = commonItem(changes)
-  const target = path && targetAt(document.root, path)
+  const target = path && findChangeTarget(document.root, path)
   if (!path || target?.parent.type !== 'sequence' || target.parent.flow || document.template) return undefined
-  if ([...nodesOf(target.value)].some(node => node.anchor || node.type === 'alias')) return undefined
-  const unit = unitOf(document, target.parent, target.index)
+  if ([...walkNodes(target.value)].some(node => node.anchor || node.type === 'alias')) return undefined
+  const unit = findChildLines(document, target.parent, target.index)
   if (unit.inline) return undefined
   const text = document.text.slice(unit.start, afterBreak(document.text, unit.end))
   // A single line without a break would not show the line ending of the text.

@@ -1,9 +1,9 @@
 import type { YamlDocument } from '../document.ts'
 import { type Child, type Collection, childrenOf } from '../tree.ts'
 import {
-  columnOf,
+  columnOfOffset,
   indentAll,
-  indentOf,
+  indentOfLine,
   lineEnd,
   lineStart,
   skipBlanks,
@@ -16,7 +16,7 @@ import { hasNoText } from './slot.ts'
 import { deletion, insertion, type SpanEdit } from './span-edit.ts'
 import type { DocumentStyle } from './style.ts'
 import { isEntry } from './target.ts'
-import { contentEnd, unitOf } from './unit.ts'
+import { contentEnd, findChildLines } from './unit.ts'
 
 /** Adds a child to a flow collection: before number `index`, or at the end. */
 export function addToFlow(
@@ -30,7 +30,7 @@ export function addToFlow(
   if (!hasBrackets(text, into)) return undefined
   const children = childrenOf(into)
   if (children.length === 0) {
-    const pad = ' '.repeat(indentOf(text, lineStart(text, into.start)))
+    const pad = ' '.repeat(indentOfLine(text, lineStart(text, into.start)))
     return addToEmpty(text, into, lines.join(style.break + pad))
   }
   return index < children.length
@@ -52,7 +52,7 @@ function addBefore(
   lines: TextLines,
   style: DocumentStyle,
 ): SpanEdit[] {
-  const unit = unitOf(document, into, index)
+  const unit = findChildLines(document, into, index)
   if (unit.inline) return [insertion(unit.head, `${oneLine(lines)},${gapIn(document, into) ?? style.space()}`)]
   return [insertion(unit.start, `${indentAll(lines, unit.column).join(style.break)},${style.break}`)]
 }
@@ -67,7 +67,7 @@ function addAfter(document: YamlDocument, into: Collection, lines: TextLines, st
     if (comma !== undefined) return [insertion(comma + 1, ` ${oneLine(lines)}`)]
     return [insertion(end, `${commaAfterLast(last)}${gapIn(document, into) ?? style.space()}${oneLine(lines)}`)]
   }
-  const body = style.break + indentAll(lines, columnOf(text, last.start)).join(style.break)
+  const body = style.break + indentAll(lines, columnOfOffset(text, last.start)).join(style.break)
   if (comma !== undefined) return [insertion(afterComment(text, comma + 1), `${body},`)]
   return [insertion(end, commaAfterLast(last)), insertion(afterComment(text, end), body)]
 }
@@ -93,7 +93,7 @@ export function removeFromFlow(
   const stop = comma === undefined ? end : comma + 1
   if (children.length === count) return removeOnly(text, from, child.start, stop)
   const edits = isAlone(text, child.start, stop)
-    ? [deletion(...wholeLines(text, unitOf(document, from, index).start, lineEnd(text, stop)))]
+    ? [deletion(...wholeLines(text, findChildLines(document, from, index).start, lineEnd(text, stop)))]
     : undefined
   if (comma !== undefined)
     return edits ?? [deletion(...inLine(text, child.start, stop, index + count === children.length))]

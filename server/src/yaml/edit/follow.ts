@@ -5,7 +5,7 @@ import type { Path } from '../path.ts'
  * Adjusts `change` to the text after `done`, because the changes of a plan name places in the original text. undefined
  * if nothing is left to do, because the place was already removed.
  */
-export function follow(change: Change, done: Change): Change | undefined | 'lost' {
+export function rebaseChange(change: Change, done: Change): Change | undefined | 'lost' {
   if (done.op === 'split') return followSplit(change, done.path)
   const path = followPath(change.path, done)
   if (!path) return change.op === 'remove' ? undefined : 'lost'
@@ -34,7 +34,7 @@ export function follow(change: Change, done: Change): Change | undefined | 'lost
 function followSplit(change: Change, entry: Path): Change | undefined | 'lost' {
   const list = entry.slice(0, -2)
   const index = Number(entry.at(-2)) + 1
-  const followed = follow(change, { op: 'append', path: list, value: null, index })
+  const followed = rebaseChange(change, { op: 'append', path: list, value: null, index })
   if (typeof followed !== 'object' || !startsWith(change.path, entry)) return followed
   return { ...followed, path: [...list, index, ...change.path.slice(entry.length - 1)] }
 }

@@ -4,33 +4,33 @@ import type { Path } from '../path.ts'
 import type { Collection, Node } from '../tree.ts'
 import { addToBlock } from './block.ts'
 import { addToFlow } from './flow.ts'
-import { entryLines, flowEntryLines, flowLines, itemLines } from './render.ts'
+import { renderBlockEntry, renderBlockItem, renderFlow, renderFlowEntry } from './render.ts'
 import { replaceValue } from './set.ts'
 import type { SpanEdit } from './span-edit.ts'
-import { styleAround } from './style.ts'
-import { collectionAt, isEntry, lastKeyOf, targetAt } from './target.ts'
+import { detectStyleAround } from './style.ts'
+import { collectionAt, findChangeTarget, isEntry, lastKeyOf } from './target.ts'
 
 /** Adds `key: value` to the mapping at `path`, or replaces a null. Does nothing if the key already has a value. */
-export function insert(document: YamlDocument, change: Extract<Change, { op: 'insert' }>): SpanEdit[] | undefined {
+export function insertEntry(document: YamlDocument, change: Extract<Change, { op: 'insert' }>): SpanEdit[] | undefined {
   const { path, key, value, before } = change
   const collection = collectionAt(document.root, path)
   if (collection?.node.type !== 'mapping') return undefined
   const { node, above } = collection
-  const there = targetAt(document.root, [...path, key])
+  const there = findChangeTarget(document.root, [...path, key])
   if (there)
     return there.parent === node && isNull(there.value) ? replaceValue(document, [...path, key], value) : undefined
-  const style = styleAround(document, node, lastKeyOf(path), above)
+  const style = detectStyleAround(document, node, lastKeyOf(path), above)
   const index = before === undefined ? node.entries.length : indexOf(document, node, path, before)
   return node.flow
-    ? addToFlow(document, node, index, flowEntryLines(key, value, style), style)
-    : addToBlock(document, node, index, entryLines(key, value, style))
+    ? addToFlow(document, node, index, renderFlowEntry(key, value, style), style)
+    : addToBlock(document, node, index, renderBlockEntry(key, value, style))
 }
 
 /** Kubernetes treats a null like a missing key. */
 const isNull = (node: Node): boolean => node.type === 'scalar' && node.value === null
 
 function indexOf(document: YamlDocument, node: Collection, path: Path, key: string): number {
-  const target = targetAt(document.root, [...path, key])
+  const target = findChangeTarget(document.root, [...path, key])
   return target && isEntry(target.child) && target.parent === node ? target.index : Number.POSITIVE_INFINITY
 }
 
@@ -39,10 +39,10 @@ export function appendValue(document: YamlDocument, path: Path, value: Json, ind
   const collection = collectionAt(document.root, path)
   if (collection?.node.type !== 'sequence') return undefined
   const { node, above } = collection
-  const style = styleAround(document, node, lastKeyOf(path), above)
+  const style = detectStyleAround(document, node, lastKeyOf(path), above)
   const key = lastKeyOf(path)
   const at = index ?? node.items.length
   return node.flow
-    ? addToFlow(document, node, at, flowLines(value, key, true, style), style)
-    : addToBlock(document, node, at, itemLines(value, key, style))
+    ? addToFlow(document, node, at, renderFlow(value, key, true, style), style)
+    : addToBlock(document, node, at, renderBlockItem(value, key, style))
 }

@@ -4,46 +4,46 @@ import { keyName } from '../key.ts'
 import type { Path } from '../path.ts'
 import { isMergeKey } from '../resolve.ts'
 import { childrenOf, isCollection, type MappingNode } from '../tree.ts'
-import { toValue } from '../value.ts'
-import { canMove, nodesOf } from './anchors.ts'
+import { nodeToValue } from '../value.ts'
+import { canMoveSubtrees, walkNodes } from './anchors.ts'
 import { placeInBlock } from './block.ts'
-import { breakOf, columnOf, indentOf, lineStart } from './lines.ts'
+import { columnOfOffset, detectLineEnding, indentOfLine, lineStart } from './lines.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
 import type { EditStep } from './step.ts'
-import { type ChangeTarget, collectionAt, targetAt } from './target.ts'
-import { unitOf } from './unit.ts'
+import { type ChangeTarget, collectionAt, findChangeTarget } from './target.ts'
+import { findChildLines } from './unit.ts'
 
 /**
  * Copies all entries of an item with their comments to the end of the mapping at `to`. Removing the item is a later
  * step. Empty entries with the same names are replaced.
  */
-export function join(document: YamlDocument, path: Path, to: Path): EditStep | undefined {
+export function joinItem(document: YamlDocument, path: Path, to: Path): EditStep | undefined {
   const { root } = document
-  const item = targetAt(root, path)
+  const item = findChangeTarget(root, path)
   const into = collectionAt(root, to)?.node
   if (!root || item?.parent.type !== 'sequence' || item.value.type !== 'mapping' || into?.type !== 'mapping')
     return undefined
   const { value } = item
   const nodes = value.entries.flatMap(entry => [entry.key, entry.value])
   if (value.open || value.anchor || value.tag || value.entries.length === 0) return undefined
-  if (value.entries.some(({ key }) => isMergeKey(key)) || [...nodesOf(value)].includes(into)) return undefined
-  if (!canMove(root, nodes, into.end)) return undefined
+  if (value.entries.some(({ key }) => isMergeKey(key)) || [...walkNodes(value)].includes(into)) return undefined
+  if (!canMoveSubtrees(root, nodes, into.end)) return undefined
   const taken = takenIn(document, value, to)
   if (taken === undefined) return undefined
   if (taken.length > 0) return { edits: [], next: [...taken, { op: 'join', path, to }] }
   const isRewritten = value.flow || into.flow
   if (isRewritten && document.comments.some(({ start }) => start >= value.start && start < value.end)) return undefined
-  const isAlone = !unitOf(document, item.parent, item.index).inline
+  const isAlone = !findChildLines(document, item.parent, item.index).inline
   return isAlone && !isRewritten ? joinBlock(document, item, into, path) : joinEach(document, item, value, path, to)
 }
 
 /** Removes existing entries with the same names; undefined if one has a value. */
 function takenIn({ root }: YamlDocument, { entries }: MappingNode, to: Path): Change[] | undefined {
-  const taken = entries.flatMap(({ key }) => targetAt(root, [...to, keyName(key)]) ?? [])
+  const taken = entries.flatMap(({ key }) => findChangeTarget(root, [...to, keyName(key)]) ?? [])
   const isNothing = ({ value }: ChangeTarget) =>
-    isCollection(value) ? childrenOf(value).length === 0 : toValue(value) === null
+    isCollection(value) ? childrenOf(value).length === 0 : nodeToValue(value) === null
   if (!taken.every(isNothing)) return undefined
-  const names = entries.map(({ key }) => keyName(key)).filter(name => targetAt(root, [...to, name]))
+  const names = entries.map(({ key }) => keyName(key)).filter(name => findChangeTarget(root, [...to, name]))
   return names.map(name => ({ op: 'remove', path: [...to, name] }))
 }
 
@@ -53,11 +53,11 @@ function takenIn({ root }: YamlDocument, { entries }: MappingNode, to: Path): Ch
  */
 function joinBlock(document: YamlDocument, item: ChangeTarget, into: MappingNode, path: Path): EditStep | undefined {
   const { text } = document
-  const unit = unitOf(document, item.parent, item.index)
+  const unit = findChildLines(document, item.parent, item.index)
   const first = into.entries[0]
   const firstItemEntry = item.value.type === 'mapping' ? item.value.entries[0] : undefined
   if (!first || !firstItemEntry) return undefined
-  const [from, column] = [columnOf(text, firstItemEntry.start), columnOf(text, first.start)]
+  const [from, column] = [columnOfOffset(text, firstItemEntry.start), columnOfOffset(text, first.start)]
   const pad = ' '.repeat(column)
   const above = text.slice(unit.start, lineStart(text, unit.head)).replaceAll(/^[ \t]+/gm, pad)
   // There can only be comments between the dash and a first key on its own line.
@@ -65,14 +65,14 @@ function joinBlock(document: YamlDocument, item: ChangeTarget, into: MappingNode
   const comments = behindDash.map(line => line.trim()).filter(line => line !== '')
   const lines = text.slice(firstItemEntry.start, unit.end).split(/\r\n|\n|\r/)
   const shifted = lines.map((line, i) => (i === 0 ? pad + line : shift(line, from, pad)))
-  const eol = breakOf(text)
+  const eol = detectLineEnding(text)
   const body = above + [...comments.map(comment => pad + comment), ...shifted].join(eol)
   const edits = placeInBlock(document, into, into.entries.length, body)
   return edits && { edits, next: [{ op: 'remove', path }] }
 }
 
 const shift = (line: string, from: number, pad: string): string =>
-  line.trim() === '' ? line.slice(from) : pad + line.slice(Math.min(from, indentOf(line, 0)))
+  line.trim() === '' ? line.slice(from) : pad + line.slice(Math.min(from, indentOfLine(line, 0)))
 
 /** The entries one by one. Comments of the item are placed above the target item, if that has its own lines. */
 function joinEach(
@@ -95,13 +95,13 @@ function commentsAbove(
   to: Path,
 ): SpanEdit[] | undefined {
   const { text, root, comments } = document
-  const unit = unitOf(document, item.parent, item.index)
+  const unit = findChildLines(document, item.parent, item.index)
   const isAround = (at: number) => (at >= unit.start && at < value.start) || (at >= value.end && at < unit.end)
   const around = item.parent.flow && unit.inline ? [] : comments.filter(({ start }) => isAround(start))
   if (around.length === 0) return []
-  const target = targetAt(root, to)
-  const place = target && unitOf(document, target.parent, target.index)
+  const target = findChangeTarget(root, to)
+  const place = target && findChildLines(document, target.parent, target.index)
   if (!place || place.inline || target.parent.flow || item.parent.flow) return undefined
   const pad = ' '.repeat(place.column)
-  return [insertion(place.start, around.map(comment => pad + comment.text + breakOf(text)).join(''))]
+  return [insertion(place.start, around.map(comment => pad + comment.text + detectLineEnding(text)).join(''))]
 }

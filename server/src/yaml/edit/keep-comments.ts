@@ -1,6 +1,6 @@
 import type { YamlDocument } from '../document.ts'
 import type { Comment } from '../tree.ts'
-import { afterBreak, breakOf, indentOf, lineEnd, lineStart } from './lines.ts'
+import { afterBreak, detectLineEnding, indentOfLine, lineEnd, lineStart } from './lines.ts'
 import type { SpanEdit } from './span-edit.ts'
 
 /**
@@ -24,8 +24,8 @@ export function keepComments({ text, comments }: YamlDocument, edits: readonly S
 
 /** For an edit that begins at the end of a line. */
 function afterLine(text: string, { span, newText }: SpanEdit, comments: readonly string[]): SpanEdit {
-  const indent = ' '.repeat(indentOf(text, afterBreak(text, span.start)))
-  return { span, newText: comments.map(comment => breakOf(text) + indent + comment).join('') + newText }
+  const indent = ' '.repeat(indentOfLine(text, afterBreak(text, span.start)))
+  return { span, newText: comments.map(comment => detectLineEnding(text) + indent + comment).join('') + newText }
 }
 
 /** Above the line where the edit begins. Removes earlier edits on that line from `earlier`, and joins them. */
@@ -41,8 +41,8 @@ function aboveLine(text: string, edit: SpanEdit, comments: readonly string[], ea
     }
   }
   const { span, newText } = joined
-  const indent = ' '.repeat(indentOf(text, start))
-  const lines = comments.map(comment => indent + comment + breakOf(text)).join('')
+  const indent = ' '.repeat(indentOfLine(text, start))
+  const lines = comments.map(comment => indent + comment + detectLineEnding(text)).join('')
   if (span.start <= start) return { span, newText: lines + newText }
   return { span: { start, end: span.end }, newText: lines + text.slice(start, span.start) + newText }
 }

@@ -32,10 +32,10 @@ export function breakBefore(text: string, start: number): number | undefined {
   return text.startsWith('\r\n', start - 2) ? start - 2 : start - 1
 }
 
-export const columnOf = (text: string, offset: number): number => offset - lineStart(text, offset)
+export const columnOfOffset = (text: string, offset: number): number => offset - lineStart(text, offset)
 
 /** The number of spaces and tabs at the start of the line. */
-export function indentOf(text: string, start: number): number {
+export function indentOfLine(text: string, start: number): number {
   let at = start
   while (text[at] === ' ' || text[at] === '\t') at++
   return at - start
@@ -43,10 +43,10 @@ export function indentOf(text: string, start: number): number {
 
 /** There are only spaces and tabs before `offset` on its line. */
 export const startsLine = (text: string, offset: number): boolean =>
-  lineStart(text, offset) + indentOf(text, lineStart(text, offset)) >= offset
+  lineStart(text, offset) + indentOfLine(text, lineStart(text, offset)) >= offset
 
 /** The line ending of the text's first line. */
-export function breakOf(text: string): string {
+export function detectLineEnding(text: string): string {
   const end = lineEnd(text, 0)
   return end < text.length ? text.slice(end, afterBreak(text, end)) : '\n'
 }

@@ -2,13 +2,13 @@ import type { Change, Json } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
 import { type Collection, childrenOf, isCollection } from '../tree.ts'
-import { toValue } from '../value.ts'
-import { canMove, nodesOf } from './anchors.ts'
+import { nodeToValue } from '../value.ts'
+import { canMoveSubtrees, walkNodes } from './anchors.ts'
 import { placeInBlock } from './block.ts'
-import { breakOf, columnOf, indentOf } from './lines.ts'
+import { columnOfOffset, detectLineEnding, indentOfLine } from './lines.ts'
 import type { EditStep } from './step.ts'
-import { type ChangeTarget, collectionAt, isEntry, targetAt } from './target.ts'
-import { contentEnd, unitOf } from './unit.ts'
+import { type ChangeTarget, collectionAt, findChangeTarget, isEntry } from './target.ts'
+import { contentEnd, findChildLines } from './unit.ts'
 
 /**
  * Copies an entry with its comments to the end of the mapping at `to`. Removing the original is a later step. An empty
@@ -16,7 +16,7 @@ import { contentEnd, unitOf } from './unit.ts'
  */
 export function moveEntry(document: YamlDocument, path: Path, to: Path): EditStep | undefined {
   const { root } = document
-  const target = targetAt(root, path)
+  const target = findChangeTarget(root, path)
   const into = collectionAt(root, to)?.node
   const key = path.at(-1)
   if (!root || !target || !isEntry(target.child) || into?.type !== 'mapping' || typeof key !== 'string')
@@ -24,10 +24,12 @@ export function moveEntry(document: YamlDocument, path: Path, to: Path): EditSte
   const { parent, child } = target
   if (into === parent) return { edits: [], next: [] }
   const inside = [target.child.key, child.value]
-  if ([...nodesOf(child.value)].includes(into) || !canMove(root, inside, into.end)) return undefined
-  const taken = targetAt(root, [...to, key])
+  if ([...walkNodes(child.value)].includes(into) || !canMoveSubtrees(root, inside, into.end)) return undefined
+  const taken = findChangeTarget(root, [...to, key])
   if (taken) {
-    const isNothing = isCollection(taken.value) ? childrenOf(taken.value).length === 0 : toValue(taken.value) === null
+    const isNothing = isCollection(taken.value)
+      ? childrenOf(taken.value).length === 0
+      : nodeToValue(taken.value) === null
     const again: Change[] = [
       { op: 'remove', path: [...to, key] },
       { op: 'moveEntry', path, to },
@@ -45,19 +47,19 @@ function copy(
   into: Collection,
 ): EditStep | undefined {
   const { text } = document
-  const unit = unitOf(document, parent, index)
+  const unit = findChildLines(document, parent, index)
   const first = childrenOf(into)[0]
   if (!first) return undefined
-  const column = columnOf(text, first.start)
+  const column = columnOfOffset(text, first.start)
   const raw = (unit.inline ? ' '.repeat(unit.column) : '') + text.slice(unit.start, unit.end)
   const lines = raw.split(/\r\n|\n|\r/).map(line => shifted(line, unit.column, column))
-  const edits = placeInBlock(document, into, childrenOf(into).length, lines.join(breakOf(text)))
+  const edits = placeInBlock(document, into, childrenOf(into).length, lines.join(detectLineEnding(text)))
   return edits && { edits, next: [{ op: 'remove', path }] }
 }
 
 function shifted(line: string, from: number, to: number): string {
   if (line.trim() === '') return line.slice(from)
-  return ' '.repeat(to) + line.slice(Math.min(from, indentOf(line, 0)))
+  return ' '.repeat(to) + line.slice(Math.min(from, indentOfLine(line, 0)))
 }
 
 /**
@@ -70,11 +72,11 @@ function rewrite(
   to: Path,
   key: string,
 ): EditStep | undefined {
-  const unit = unitOf(document, parent, index)
+  const unit = findChildLines(document, parent, index)
   const span = parent.flow && unit.inline ? { start: child.start, end: contentEnd(document, child) } : unit
   if (document.comments.some(comment => comment.start >= span.start && comment.start < span.end)) return undefined
-  if ([...nodesOf(child.value)].some(node => node.anchor || node.tag || node.type === 'alias')) return undefined
-  const value = toValue(child.value) as Json
+  if ([...walkNodes(child.value)].some(node => node.anchor || node.tag || node.type === 'alias')) return undefined
+  const value = nodeToValue(child.value) as Json
   return {
     edits: [],
     next: [

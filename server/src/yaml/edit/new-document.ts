@@ -3,22 +3,22 @@ import type { YamlDocument } from '../document.ts'
 import { hasPlaceholder } from '../placeholder.ts'
 import { printObject } from '../print.ts'
 import { isCollection } from '../tree.ts'
-import { breakOf } from './lines.ts'
+import { detectLineEnding } from './lines.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
-import { styleAround } from './style.ts'
+import { detectStyleAround } from './style.ts'
 
 /**
  * Adds a value as a new document after this one, in the same style. No edits if the text can only have one document, or
  * cannot be read.
  */
-export function newDocumentAfter(document: YamlDocument, value: { [key: string]: Json }): SpanEdit[] {
+export function addDocumentAfter(document: YamlDocument, value: { [key: string]: Json }): SpanEdit[] {
   const { text, root, format, problems, unread, guessedFrom } = document
   const isCertain = problems.length === 0 && !unread && guessedFrom === undefined
   if (format === 'json' || !isCertain || !isCollection(root)) return []
   if (hasPlaceholder(JSON.stringify(value))) return []
-  const style = styleAround(document, root, '', [])
+  const style = detectStyleAround(document, root, '', [])
   const lines = printObject(value, style, root.flow)
-  const eol = breakOf(text)
+  const eol = detectLineEnding(text)
   const isEnded = /[\r\n]$/.test(text)
   const body = ['---', ...lines].join(eol)
   return [insertion(text.length, isEnded ? body + eol : eol + body)]

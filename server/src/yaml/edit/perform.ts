@@ -1,52 +1,52 @@
 import type { Change, Json } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
-import { editsOfHost } from '../embedded/host-edits.ts'
-import { scalarText } from '../embedded/scalar-text.ts'
+import { toHostEdits } from '../embedded/host-edits.ts'
+import { mapScalarText } from '../embedded/scalar-text.ts'
 import { deref } from '../fields.ts'
 import { keyName } from '../key.ts'
 import type { Path } from '../path.ts'
 import { hasPlaceholder } from '../placeholder.ts'
 import { isMergeKey } from '../resolve.ts'
 import { childrenOf, isCollection, type Node, type ScalarNode } from '../tree.ts'
-import { toValue } from '../value.ts'
+import { nodeToValue } from '../value.ts'
 import { changesBetweenValues, isSameJson } from './difference.ts'
-import { appendValue, insert } from './insert.ts'
-import { join } from './join.ts'
-import { move } from './move.ts'
+import { appendValue, insertEntry } from './insert.ts'
+import { joinItem } from './join.ts'
+import { moveItem } from './move.ts'
 import { moveEntry } from './move-entry.ts'
 import { formatScalar } from './quote.ts'
-import { remove } from './remove.ts'
+import { removeChild } from './remove.ts'
 import { replaceValue } from './set.ts'
-import { applyEdits, type SpanEdit } from './span-edit.ts'
+import { applySpanEdits, type SpanEdit } from './span-edit.ts'
 import { splitItem } from './split.ts'
-import { done, type EditStep } from './step.ts'
-import { isEntry, targetAt, valueAt } from './target.ts'
-import { holdsPart } from './template.ts'
+import { type EditStep, finalStep } from './step.ts'
+import { findChangeTarget, isEntry, valueNodeAt } from './target.ts'
+import { hasTemplatePart } from './template.ts'
 
 /** Applies one change to a document; undefined if that is not possible. */
-export function perform(document: YamlDocument, change: Change): EditStep | undefined {
+export function performChange(document: YamlDocument, change: Change): EditStep | undefined {
   switch (change.op) {
     case 'rename':
-      return done(rename(document, change.path, change.to))
+      return finalStep(rename(document, change.path, change.to))
     case 'set':
       return performSet(document, change.path, change.value)
     case 'remove':
       return performRemove(document, change.path)
     case 'insert':
-      return fill(document, change.path, { [change.key]: change.value }) ?? done(insert(document, change))
+      return fill(document, change.path, { [change.key]: change.value }) ?? finalStep(insertEntry(document, change))
     case 'append':
       return (
         fill(document, change.path, [change.value]) ??
-        done(appendValue(document, change.path, change.value, change.index))
+        finalStep(appendValue(document, change.path, change.value, change.index))
       )
     case 'edit':
       return editEmbeddedText(document, change.path, change.edits, value => performSet(document, change.path, value))
     case 'move':
-      return done(move(document, change.path, change.before))
+      return finalStep(moveItem(document, change.path, change.before))
     case 'moveEntry':
       return moveEntry(document, change.path, change.to)
     case 'join':
-      return join(document, change.path, change.to)
+      return joinItem(document, change.path, change.to)
     case 'split':
       return splitItem(document, change.path)
   }
@@ -59,13 +59,13 @@ export function perform(document: YamlDocument, change: Change): EditStep | unde
 const FEW = 20
 
 function performSet(document: YamlDocument, path: Path, value: Json): EditStep | undefined {
-  const old = valueAt(document.root, path)
+  const old = valueNodeAt(document.root, path)
   if (!old) return undefined
-  const from = toValue(old) as Json
-  if (isSameJson(from, value)) return done([])
-  if (document.template && holdsPart(document.text.slice(old.start, old.end))) return undefined
+  const from = nodeToValue(old) as Json
+  if (isSameJson(from, value)) return finalStep([])
+  if (document.template && hasTemplatePart(document.text.slice(old.start, old.end))) return undefined
   const next = isOwnText(old) ? changesBetweenValues(path, from, value) : undefined
-  return next && next.length <= FEW ? { edits: [], next } : done(replaceValue(document, path, value))
+  return next && next.length <= FEW ? { edits: [], next } : finalStep(replaceValue(document, path, value))
 }
 
 /** A collection that contains all of its entries itself: no merge key or template adds any. */
@@ -74,8 +74,8 @@ const isOwnText = (node: Node): boolean =>
 
 /** Removes all equal keys one after the other. If only the last were removed, the one before it would apply. */
 function performRemove(document: YamlDocument, path: Path): EditStep | undefined {
-  const edits = remove(document, path)
-  const parent = targetAt(document.root, path)?.parent
+  const edits = removeChild(document, path)
+  const parent = findChangeTarget(document.root, path)?.parent
   const same =
     parent?.type === 'mapping' ? parent.entries.filter(entry => keyName(entry.key) === path.at(-1)).length : 1
   return edits && { edits, next: same > 1 ? [{ op: 'remove', path }] : [] }
@@ -86,18 +86,18 @@ function performRemove(document: YamlDocument, path: Path): EditStep | undefined
  * brackets.
  */
 function fill(document: YamlDocument, path: Path, value: Json): EditStep | undefined {
-  const old = valueAt(document.root, path)
+  const old = valueNodeAt(document.root, path)
   const key = path.at(-1)
   if (!old) {
-    const holder = valueAt(document.root, path.slice(0, -1))
+    const holder = valueNodeAt(document.root, path.slice(0, -1))
     if (holder === undefined || typeof key !== 'string') return undefined
     return { edits: [], next: [{ op: 'insert', path: path.slice(0, -1), key, value }] }
   }
-  const isInFlow = document.format === 'json' || targetAt(document.root, path)?.parent.flow
+  const isInFlow = document.format === 'json' || findChangeTarget(document.root, path)?.parent.flow
   const isEmpty =
     isCollection(old) && old.flow && childrenOf(old).length === 0 && !isInFlow && old.type === typeOf(value)
   const isNull = old.type === 'scalar' && old.value === null
-  return isEmpty || isNull ? done(replaceValue(document, path, value)) : undefined
+  return isEmpty || isNull ? finalStep(replaceValue(document, path, value)) : undefined
 }
 
 const typeOf = (value: Json): string => (Array.isArray(value) ? 'sequence' : 'mapping')
@@ -112,11 +112,11 @@ function editEmbeddedText(
   edits: readonly SpanEdit[],
   rewrite: (value: Json) => EditStep | undefined,
 ): EditStep | undefined {
-  const node = deref(valueAt(document.root, path))
+  const node = deref(valueNodeAt(document.root, path))
   if (node?.type !== 'scalar' || typeof node.value !== 'string') return undefined
-  const scalar = scalarText(document, node)
-  const documentEdits = scalar ? editsOfHost(document, node, scalar, edits) : []
-  return documentEdits.length > 0 ? done(documentEdits) : rewrite(applyEdits(node.text, edits))
+  const scalar = mapScalarText(document, node)
+  const documentEdits = scalar ? toHostEdits(document, node, scalar, edits) : []
+  return documentEdits.length > 0 ? finalStep(documentEdits) : rewrite(applySpanEdits(node.text, edits))
 }
 
 /**
@@ -125,12 +125,12 @@ function editEmbeddedText(
  */
 function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | undefined {
   const { root } = document
-  const target = targetAt(root, path)
+  const target = findChangeTarget(root, path)
   if (!target || !isEntry(target.child) || target.child.key.type !== 'scalar') return undefined
   if (path.at(-1) === to) return []
   const { key } = target.child
   const isMore = key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
-  if (isMore || key.start === key.end || targetAt(root, [...path.slice(0, -1), to])) return undefined
+  if (isMore || key.start === key.end || findChangeTarget(root, [...path.slice(0, -1), to])) return undefined
   if (target.parent.type === 'mapping' && target.parent.entries.some(otherEntry => isSameKey(otherEntry.key, key)))
     return undefined
   const wanted = key.style === 'single' || key.style === 'double' ? key.style : 'plain'

@@ -5,12 +5,12 @@ import { parseDocument } from '../parse-document.ts'
 import type { Path } from '../path.ts'
 import { childrenOf } from '../tree.ts'
 import type { DocumentPart } from './document-part.ts'
-import { follow } from './follow.ts'
+import { rebaseChange } from './follow.ts'
 import { lineEnd, lineStart } from './lines.ts'
-import { perform } from './perform.ts'
-import { remove } from './remove.ts'
-import { applyEdits, type Pieces, rewrite, type SpanEdit } from './span-edit.ts'
-import { collectionAt, targetAt } from './target.ts'
+import { performChange } from './perform.ts'
+import { removeChild } from './remove.ts'
+import { applySpanEdits, type Pieces, rewritePieces, type SpanEdit } from './span-edit.ts'
+import { collectionAt, findChangeTarget } from './target.ts'
 import { breaksTemplate } from './template.ts'
 
 /** The document after some of a plan's changes, with the pieces of the original text. */
@@ -33,7 +33,7 @@ export function applyChanges(draft: EditedDocument, changes: readonly Change[]):
       waiting = waiting.slice(items.length)
       // Starts with the last item, so that the numbers of those before it stay the same.
       for (const item of items.toReversed()) {
-        const next = waiting.map(waitingChange => follow(waitingChange, item))
+        const next = waiting.map(waitingChange => rebaseChange(waitingChange, item))
         if (next.includes('lost')) return undefined
         waiting = next.filter(rebasedChange => typeof rebasedChange === 'object')
       }
@@ -41,7 +41,7 @@ export function applyChanges(draft: EditedDocument, changes: readonly Change[]):
     }
     const change = withLast(current.document(), first)
     current = carryOutOne(current, change)
-    const next = rest.map(waitingChange => follow(waitingChange, change))
+    const next = rest.map(waitingChange => rebaseChange(waitingChange, change))
     if (next.includes('lost')) return undefined
     waiting = next.filter(rebasedChange => typeof rebasedChange === 'object')
   }
@@ -53,7 +53,7 @@ function itemsToRemove(draft: EditedDocument, changes: readonly Change[]): reado
   const [first] = changes
   if (first?.op !== 'remove' || changes[1]?.op !== 'remove') return []
   const list = first.path.slice(0, -1)
-  if (targetAt(draft.document().root, first.path)?.parent.type !== 'sequence') return []
+  if (findChangeTarget(draft.document().root, first.path)?.parent.type !== 'sequence') return []
   let before = 0
   const end = changes.findIndex(({ op, path }) => {
     const index = path.at(-1)
@@ -74,17 +74,17 @@ function removeTogether(draft: EditedDocument, items: readonly Change[]): Edited
   const document = draft.document()
   const edits: SpanEdit[] = []
   for (const { path, count } of runsOf(document, items)) {
-    const removalEdits = remove(document, path, count)
+    const removalEdits = removeChild(document, path, count)
     if (!removalEdits || !canMake(document, removalEdits)) return undefined
     edits.push(...removalEdits)
   }
-  const pieces = rewrite(draft.pieces, edits)
+  const pieces = rewritePieces(draft.pieces, edits)
   return pieces && { document: once(() => edited(document, edits)), pieces }
 }
 
 /** In brackets, items that follow each other share their commas, so they are removed as one. */
 function runsOf({ root }: YamlDocument, items: readonly Change[]): { path: Path; count: number }[] {
-  const isFlow = targetAt(root, items[0]?.path ?? [])?.parent.flow
+  const isFlow = findChangeTarget(root, items[0]?.path ?? [])?.parent.flow
   const runs: { path: Path; count: number }[] = []
   for (const { path } of items) {
     const last = runs.at(-1)
@@ -103,11 +103,11 @@ function withLast(document: YamlDocument, change: Change): Change {
 
 function carryOutOne(draft: EditedDocument, change: Change): EditedDocument | undefined {
   const document = draft.document()
-  const step = perform(document, change)
+  const step = performChange(document, change)
   if (!step) return undefined
   if (step.edits.length === 0) return applyChanges(draft, step.next)
   if (!canMake(document, step.edits)) return undefined
-  const pieces = rewrite(draft.pieces, step.edits)
+  const pieces = rewritePieces(draft.pieces, step.edits)
   // The text only has to be parsed again if another change follows, and most plans have one change.
   return pieces && applyChanges({ document: once(() => edited(document, step.edits)), pieces }, step.next)
 }
@@ -123,6 +123,6 @@ function isUnreadable({ text, problems }: YamlDocument, { span }: SpanEdit): boo
 }
 
 const edited = (document: DocumentPart, edits: readonly SpanEdit[]): DocumentPart => ({
-  ...parseDocument(applyEdits(document.text, edits), { format: document.format, templates: document.template }),
+  ...parseDocument(applySpanEdits(document.text, edits), { format: document.format, templates: document.template }),
   around: document.around,
 })

@@ -1,31 +1,34 @@
 import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
 import { childrenOf, type Node } from '../tree.ts'
-import { canGo } from './anchors.ts'
+import { canRemoveSubtrees } from './anchors.ts'
 import { removeFromBlock, replaceBlock } from './block.ts'
 import { removeFromFlow } from './flow.ts'
 import type { SpanEdit } from './span-edit.ts'
-import { type ChangeTarget, isEntry, targetAt } from './target.ts'
+import { type ChangeTarget, findChangeTarget, isEntry } from './target.ts'
 
 /**
  * Removes an entry or item, or several that follow each other in brackets. The last one leaves the equivalent `{}` or `[]`.
  * Does nothing if an alias elsewhere needs a part of it.
  */
-export function remove(document: YamlDocument, path: Path, count = 1): SpanEdit[] | undefined {
-  const target = targetAt(document.root, path)
+export function removeChild(document: YamlDocument, path: Path, count = 1): SpanEdit[] | undefined {
+  const target = findChangeTarget(document.root, path)
   if (!target || !document.root) return undefined
   const { parent, index } = target
   const children = childrenOf(parent).slice(index, index + count)
   const inside: Node[] = children.flatMap(child => (isEntry(child) ? [child.key, child.value] : [child.value]))
-  if (!canGo(document.root, inside)) return undefined
+  if (!canRemoveSubtrees(document.root, inside)) return undefined
   if (parent.flow) return removeFromFlow(document, parent, index, count)
   if (childrenOf(parent).length > 1) return removeFromBlock(document, parent, index)
   if (parent.open) return undefined
-  return replaceBlock(document, holderOf(target), parent, { head: parent.type === 'mapping' ? '{}' : '[]', body: [] })
+  return replaceBlock(document, holderOfTarget(target), parent, {
+    head: parent.type === 'mapping' ? '{}' : '[]',
+    body: [],
+  })
 }
 
 /** The child that contains the target's parent; undefined if the parent is the root. */
-export function holderOf({ above, parent }: ChangeTarget) {
+export function holderOfTarget({ above, parent }: ChangeTarget) {
   const around = above.at(-2)
   return around && childrenOf(around).find(child => child.value === parent)
 }

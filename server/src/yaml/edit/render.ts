@@ -19,17 +19,18 @@ export interface BlockLayout {
 const isList = (value: Json): value is Json[] => Array.isArray(value)
 const isMap = (value: Json): value is { [key: string]: Json } =>
   typeof value === 'object' && value !== null && !isList(value)
-export const isContainer = (value: Json): value is Json[] | { [key: string]: Json } => isList(value) || isMap(value)
+export const isJsonCollection = (value: Json): value is Json[] | { [key: string]: Json } =>
+  isList(value) || isMap(value)
 
 /** A new item of a List is printed like a new document. */
 const isWholeObject = (value: Json): value is { [key: string]: Json } =>
   isMap(value) && 'apiVersion' in value && 'metadata' in value
 
 /** `key` is the value's own key, or that of the sequence that contains it. */
-export function blockLayout(value: Json, key: string, isItem: boolean, style: DocumentStyle): BlockLayout {
-  if (!isContainer(value)) return scalarLayout(value, key, isItem, style)
+export function chooseBlockLayout(value: Json, key: string, isItem: boolean, style: DocumentStyle): BlockLayout {
+  if (!isJsonCollection(value)) return scalarLayout(value, key, isItem, style)
   if (fitsInBrackets(value, key, style)) return { head: inBrackets(value, key, isItem, style), body: [] }
-  const lines = isWholeObject(value) ? printObject(value, style) : blockLines(value, key, style)
+  const lines = isWholeObject(value) ? printObject(value, style) : renderBlock(value, key, style)
   if (isItem) return { head: lines[0] ?? '', body: indentAll(lines.slice(1), style.gap()) }
   return { head: '', body: indentAll(lines, isList(value) ? style.dash() : style.step()) }
 }
@@ -43,63 +44,64 @@ function scalarLayout(value: Json, key: string, isItem: boolean, style: Document
 /** Empty collections, and lists of scalars if the document has them in brackets. */
 const fitsInBrackets = (value: object, key: string, style: DocumentStyle): boolean => {
   const children: Json[] = Object.values(value)
-  return children.length === 0 || (Array.isArray(value) && style.bracketsOf(key) && !children.some(isContainer))
+  return children.length === 0 || (Array.isArray(value) && style.bracketsOf(key) && !children.some(isJsonCollection))
 }
 
 /** The same style, but with collections on one line. */
-export const inOneLine = (style: DocumentStyle): DocumentStyle => ({
+export const withOneLineStyle = (style: DocumentStyle): DocumentStyle => ({
   ...style,
   tallMaps: () => false,
   tallLists: () => false,
 })
 
 const inBrackets = (value: Json, key: string, isItem: boolean, style: DocumentStyle): string =>
-  flowLines(value, key, isItem, inOneLine(style)).join('')
+  renderFlow(value, key, isItem, withOneLineStyle(style)).join('')
 
 /** A collection in block style. */
-export function blockLines(value: Json, key: string, style: DocumentStyle): TextLines {
-  if (isList(value)) return value.flatMap(item => itemLines(item, key, style))
-  if (isMap(value)) return Object.entries(value).flatMap(([name, entryValue]) => entryLines(name, entryValue, style))
+export function renderBlock(value: Json, key: string, style: DocumentStyle): TextLines {
+  if (isList(value)) return value.flatMap(item => renderBlockItem(item, key, style))
+  if (isMap(value))
+    return Object.entries(value).flatMap(([name, entryValue]) => renderBlockEntry(name, entryValue, style))
   return []
 }
 
 /** `key: value` in a block mapping. */
-export function entryLines(key: string, value: Json, style: DocumentStyle): TextLines {
-  const { head, body } = blockLayout(value, key, false, style)
+export function renderBlockEntry(key: string, value: Json, style: DocumentStyle): TextLines {
+  const { head, body } = chooseBlockLayout(value, key, false, style)
   return [`${formatScalar(key, style.keys(), false)}:${head && ` ${head}`}`, ...body]
 }
 
 /** `- value` in the block sequence of `key`. */
-export function itemLines(value: Json, key: string, style: DocumentStyle): TextLines {
-  const { head, body } = blockLayout(value, key, true, style)
+export function renderBlockItem(value: Json, key: string, style: DocumentStyle): TextLines {
+  const { head, body } = chooseBlockLayout(value, key, true, style)
   return [`-${' '.repeat(style.gap() - 1)}${head}`, ...body]
 }
 
 /** A value inside a flow collection, or a flow collection itself. */
-export function flowLines(value: Json, key: string, isItem: boolean, style: DocumentStyle): TextLines {
-  if (!isContainer(value)) return [scalarText(value, key, isItem, style, true)]
-  const isTall = isList(value) ? style.tallLists() && value.some(isContainer) : style.tallMaps()
-  const inner = isTall ? style : inOneLine(style)
+export function renderFlow(value: Json, key: string, isItem: boolean, style: DocumentStyle): TextLines {
+  if (!isJsonCollection(value)) return [scalarText(value, key, isItem, style, true)]
+  const isTall = isList(value) ? style.tallLists() && value.some(isJsonCollection) : style.tallMaps()
+  const inner = isTall ? style : withOneLineStyle(style)
   return isList(value)
     ? collect(
         '[',
         ']',
-        value.map(item => flowLines(item, key, true, inner)),
+        value.map(item => renderFlow(item, key, true, inner)),
         isTall,
         style,
       )
     : collect(
         '{',
         '}',
-        Object.entries(value).map(([name, entryValue]) => flowEntryLines(name, entryValue, inner)),
+        Object.entries(value).map(([name, entryValue]) => renderFlowEntry(name, entryValue, inner)),
         isTall,
         style,
       )
 }
 
 /** `key: value` in a flow mapping. */
-export function flowEntryLines(key: string, value: Json, style: DocumentStyle): TextLines {
-  const [first = '', ...rest] = flowLines(value, key, false, style)
+export function renderFlowEntry(key: string, value: Json, style: DocumentStyle): TextLines {
+  const [first = '', ...rest] = renderFlow(value, key, false, style)
   return [`${formatScalar(key, style.keys(), true)}:${style.space()}${first}`, ...rest]
 }
 

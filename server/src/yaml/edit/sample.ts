@@ -1,7 +1,7 @@
 import { keyName } from '../key.ts'
 import { type Child, type Collection, childrenOf, isCollection, type Node, type ScalarNode } from '../tree.ts'
 import type { DocumentPart } from './document-part.ts'
-import { columnOf, indentOf, lineStart, startsLine } from './lines.ts'
+import { columnOfOffset, indentOfLine, lineStart, startsLine } from './lines.ts'
 import { canBePlain, type Quote } from './quote.ts'
 import { isEntry } from './target.ts'
 
@@ -32,7 +32,7 @@ interface Seen {
 }
 
 /** Examines `near` first, the value of `key` or an item in it, and then its parents. The first observation applies. */
-export function sampleAround(
+export function sampleStyleAround(
   { text, around }: DocumentPart,
   near: Collection,
   key: string,
@@ -91,7 +91,7 @@ function lookAtFlow(text: string, node: Collection, first: Child, sample: Sample
   if (node.type === 'mapping') sample.tallMaps ??= ownLine
   else if (node.items.some(item => isCollection(item.value))) sample.tallLists ??= ownLine
   if (ownLine && sample.step === undefined) {
-    const step = columnOf(text, first.start) - indentOf(text, lineStart(text, node.start))
+    const step = columnOfOffset(text, first.start) - indentOfLine(text, lineStart(text, node.start))
     if (step > 0) sample.step = step
   }
   if (isEntry(first) && first.value.start > first.key.end) {
@@ -100,8 +100,8 @@ function lookAtFlow(text: string, node: Collection, first: Child, sample: Sample
 }
 
 function lookAtBlock(text: string, first: Child, { holder }: Seen, sample: Sample): void {
-  const column = columnOf(text, first.start)
-  const owner = holder === undefined ? undefined : columnOf(text, holder)
+  const column = columnOfOffset(text, first.start)
+  const owner = holder === undefined ? undefined : columnOfOffset(text, holder)
   if (!isEntry(first)) {
     const { start } = first.value
     if (start > first.start + 1 && lineStart(text, start) <= first.start) sample.gap ??= start - first.start

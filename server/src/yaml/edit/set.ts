@@ -2,47 +2,47 @@ import type { Json } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
 import { type Child, childrenOf, isCollection, type Node } from '../tree.ts'
-import { canGo } from './anchors.ts'
+import { canRemoveSubtrees } from './anchors.ts'
 import { replaceBlock } from './block.ts'
-import { breakOf, columnOf, indentAll, indentOf, lineEnd, lineStart } from './lines.ts'
+import { columnOfOffset, detectLineEnding, indentAll, indentOfLine, lineEnd, lineStart } from './lines.ts'
 import {
   type BlockLayout,
-  blockLayout,
-  blockLines,
-  flowLines,
-  inOneLine,
-  isContainer,
+  chooseBlockLayout,
+  isJsonCollection,
+  renderBlock,
+  renderFlow,
   type TextLines,
+  withOneLineStyle,
 } from './render.ts'
-import { afterColon, afterHead, hasNoText, valueStart } from './slot.ts'
+import { hasNoText, offsetAfterColon, offsetAfterHead, valueStart } from './slot.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
-import { type DocumentStyle, styleAround } from './style.ts'
-import { type ChangeTarget, isBlock, isEntry, lastKeyOf, targetAt, valueAt } from './target.ts'
+import { type DocumentStyle, detectStyleAround } from './style.ts'
+import { type ChangeTarget, findChangeTarget, isBlockCollection, isEntry, lastKeyOf, valueNodeAt } from './target.ts'
 import { nodeEnd } from './unit.ts'
 
 /** Replaces the value at `path`, in the old value's style if possible. */
 export function replaceValue(document: YamlDocument, path: Path, value: Json): SpanEdit[] | undefined {
   const { root } = document
-  const old = valueAt(root, path)
-  if (!root || !old || !canGo(root, old.type === typeOf(value) ? nodesIn(old) : [old])) return undefined
+  const old = valueNodeAt(root, path)
+  if (!root || !old || !canRemoveSubtrees(root, old.type === typeOf(value) ? nodesIn(old) : [old])) return undefined
   if (path.length === 0) return setRoot(document, root, value)
-  const target = targetAt(root, path)
+  const target = findChangeTarget(root, path)
   if (!target) return undefined
   const style = styleFor(document, target, lastKeyOf(path.slice(0, -1)))
   const isItem = !isEntry(target.child)
-  if (target.parent.flow) return setInFlow(document, target, flowLines(value, lastKeyOf(path), isItem, style))
-  const staysFlow = isContainer(value) && isCollection(old) && old.flow && childrenOf(old).length > 0
+  if (target.parent.flow) return setInFlow(document, target, renderFlow(value, lastKeyOf(path), isItem, style))
+  const staysFlow = isJsonCollection(value) && isCollection(old) && old.flow && childrenOf(old).length > 0
   const layout = staysFlow
     ? {
-        head: flowLines(value, lastKeyOf(path), isItem, inOneLine(style)).join(''),
+        head: renderFlow(value, lastKeyOf(path), isItem, withOneLineStyle(style)).join(''),
         body: [],
       }
-    : blockLayout(value, lastKeyOf(path), isItem, style)
+    : chooseBlockLayout(value, lastKeyOf(path), isItem, style)
   return setInBlock(document, target, layout, style)
 }
 
 const typeOf = (value: Json): Node['type'] =>
-  Array.isArray(value) ? 'sequence' : isContainer(value) ? 'mapping' : 'scalar'
+  Array.isArray(value) ? 'sequence' : isJsonCollection(value) ? 'mapping' : 'scalar'
 
 /** Replaces the content of a value. Its anchor stays, as long as aliases get a value of the same type from it. */
 const nodesIn = (node: Node): Node[] =>
@@ -56,7 +56,7 @@ function styleFor(
   { parent, above, child, value: old }: ChangeTarget,
   holderKey: string,
 ): DocumentStyle {
-  const style = styleAround(document, parent, holderKey, above)
+  const style = detectStyleAround(document, parent, holderKey, above)
   const { text } = document
   const isBeside = !isEntry(child) && old.start > child.start + 1 && lineStart(text, old.start) <= child.start
   return {
@@ -77,10 +77,10 @@ function setInFlow(
   lines: TextLines,
 ): SpanEdit[] | undefined {
   const { text } = document
-  const pad = indentOf(text, lineStart(text, child.start))
-  const newText = lines.join(breakOf(text) + ' '.repeat(pad))
+  const pad = indentOfLine(text, lineStart(text, child.start))
+  const newText = lines.join(detectLineEnding(text) + ' '.repeat(pad))
   if (!hasNoText(old)) return [inPlaceOf(document, child, newText)]
-  const colon = isEntry(child) ? afterColon(text, child.key) : undefined
+  const colon = isEntry(child) ? offsetAfterColon(text, child.key) : undefined
   if (!isEntry(child) || old.tag || old.anchor) return undefined
   return [insertion(colon ?? child.key.end, colon === undefined ? `: ${newText}` : ` ${newText}`)]
 }
@@ -103,12 +103,12 @@ function setInBlock(
   style: DocumentStyle,
 ): SpanEdit[] | undefined {
   const { text } = document
-  const eol = breakOf(text)
-  const body = indentAll(layout.body, columnOf(text, child.start))
-  const at = afterHead(text, child)
-  if (at === undefined || (old.tag && (isBlock(old) || hasNoText(old)))) return undefined
+  const eol = detectLineEnding(text)
+  const body = indentAll(layout.body, columnOfOffset(text, child.start))
+  const at = offsetAfterHead(text, child)
+  if (at === undefined || (old.tag && (isBlockCollection(old) || hasNoText(old)))) return undefined
   const blanks = isEntry(child) ? 1 : style.gap() - 1
-  if (isBlock(old)) return replaceBlock(document, child, old, { head: layout.head, body, gap: blanks })
+  if (isBlockCollection(old)) return replaceBlock(document, child, old, { head: layout.head, body, gap: blanks })
   const below = (offset: number) => (body.length > 0 ? [insertion(lineEnd(text, offset), eol + body.join(eol))] : [])
   if (hasNoText(old)) {
     return [...(layout.head === '' ? [] : [insertion(at, ' '.repeat(blanks) + layout.head)]), ...below(at)]
@@ -122,13 +122,14 @@ function setInBlock(
 /** Replaces the whole document. Comments above and below it stay. */
 function setRoot(document: YamlDocument, root: Node, value: Json): SpanEdit[] | undefined {
   if (root.type === 'alias' || root.tag || root.anchor) return undefined
-  const style = isCollection(root) ? styleAround(document, root, '', []) : undefined
+  const style = isCollection(root) ? detectStyleAround(document, root, '', []) : undefined
   if (!style) return undefined
   const lines =
-    isContainer(value) && !style.json && !(isCollection(root) && root.flow && childrenOf(root).length > 0)
-      ? blockLines(value, '', style)
+    isJsonCollection(value) && !style.json && !(isCollection(root) && root.flow && childrenOf(root).length > 0)
+      ? renderBlock(value, '', style)
       : []
-  const body = lines.length > 0 ? lines : flowLines(value, '', false, style)
-  if (isBlock(root)) return replaceBlock(document, undefined, root, { head: body[0] ?? '', body: body.slice(1) })
+  const body = lines.length > 0 ? lines : renderFlow(value, '', false, style)
+  if (isBlockCollection(root))
+    return replaceBlock(document, undefined, root, { head: body[0] ?? '', body: body.slice(1) })
   return [{ span: { start: root.start, end: root.end }, newText: body.join(style.break) }]
 }

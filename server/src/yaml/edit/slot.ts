@@ -3,14 +3,14 @@ import { skipBlanks, skipSpaceAndComments } from './lines.ts'
 import { isEntry } from './target.ts'
 
 /** The offset after a key's colon; undefined if there is none. */
-export function afterColon(text: string, key: Node): number | undefined {
+export function offsetAfterColon(text: string, key: Node): number | undefined {
   const at = skipSpaceAndComments(text, key.end)
   return text[at] === ':' ? at + 1 : undefined
 }
 
 /** The place for the value of a block child: after the colon or dash, and after an anchor or tag on that line. */
-export function afterHead(text: string, holder: Child): number | undefined {
-  const head = isEntry(holder) ? afterColon(text, holder.key) : holder.start + 1
+export function offsetAfterHead(text: string, holder: Child): number | undefined {
+  const head = isEntry(holder) ? offsetAfterColon(text, holder.key) : holder.start + 1
   return head === undefined ? undefined : afterProperties(text, head)
 }
 
@@ -31,6 +31,10 @@ export const hasNoText = (node: Node): boolean =>
 
 /** The start of the anchor and tag of a child's value, or of the value itself. */
 export function valueStart(text: string, child: Child): number {
-  const from = isEntry(child) ? afterColon(text, child.key) : text[child.start] === '-' ? child.start + 1 : child.start
+  const from = isEntry(child)
+    ? offsetAfterColon(text, child.key)
+    : text[child.start] === '-'
+      ? child.start + 1
+      : child.start
   return Math.min(child.value.start, skipSpaceAndComments(text, from ?? child.value.start))
 }

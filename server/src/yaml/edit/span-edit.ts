@@ -10,7 +10,7 @@ export interface SpanEdit {
 export type Pieces = readonly (Span | string)[]
 
 /** Edits the text that `pieces` represent; undefined if two edits overlap or one exceeds the end. */
-export function rewrite(pieces: Pieces, edits: readonly SpanEdit[]): Pieces | undefined {
+export function rewritePieces(pieces: Pieces, edits: readonly SpanEdit[]): Pieces | undefined {
   const out: (Span | string)[] = []
   const rest = [...pieces].reverse()
   let at = 0
@@ -49,7 +49,7 @@ function split(piece: Span | string, length: number): [Span | string, (Span | st
 }
 
 /** The pieces as edits of the original text, in its order. They do not touch each other. */
-export function editsOf(text: string, pieces: Pieces): SpanEdit[] {
+export function piecesToEdits(text: string, pieces: Pieces): SpanEdit[] {
   const edits: SpanEdit[] = []
   let end = 0
   let newText = ''
@@ -69,7 +69,7 @@ export function editsOf(text: string, pieces: Pieces): SpanEdit[] {
 }
 
 /** Applies the edits to the text. All offsets are those of `text`, and edits cannot overlap. */
-export function applyEdits(text: string, edits: readonly SpanEdit[]): string {
+export function applySpanEdits(text: string, edits: readonly SpanEdit[]): string {
   let out = ''
   let at = 0
   for (const { span, newText } of inOrder(edits)) {

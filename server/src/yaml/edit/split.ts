@@ -1,16 +1,16 @@
 import type { YamlDocument } from '../document.ts'
 import type { Path } from '../path.ts'
 import type { Entry } from '../tree.ts'
-import { canMove } from './anchors.ts'
+import { canMoveSubtrees } from './anchors.ts'
 import { addToBlock, placeInBlock } from './block.ts'
 import { addToFlow } from './flow.ts'
-import { columnOf, indentAll, indentOf, indentRest, lineStart } from './lines.ts'
+import { columnOfOffset, indentAll, indentOfLine, indentRest, lineStart } from './lines.ts'
 import type { TextLines } from './render.ts'
 import type { SpanEdit } from './span-edit.ts'
 import type { EditStep } from './step.ts'
-import { styleAround } from './style.ts'
-import { type ChangeTarget, isEntry, lastKeyOf, targetAt } from './target.ts'
-import { contentEnd, unitOf } from './unit.ts'
+import { detectStyleAround } from './style.ts'
+import { type ChangeTarget, findChangeTarget, isEntry, lastKeyOf } from './target.ts'
+import { contentEnd, findChildLines } from './unit.ts'
 
 /**
  * Copies an entry with its comments to a new item after the one that contains it. Removing the original is a later
@@ -18,12 +18,12 @@ import { contentEnd, unitOf } from './unit.ts'
  */
 export function splitItem(document: YamlDocument, path: Path): EditStep | undefined {
   const { root } = document
-  const target = targetAt(root, path)
-  const item = targetAt(root, path.slice(0, -1))
+  const target = findChangeTarget(root, path)
+  const item = findChangeTarget(root, path.slice(0, -1))
   if (!root || !target || !isEntry(target.child) || item?.parent.type !== 'sequence') return undefined
   if (item.value !== target.parent || target.parent.type !== 'mapping' || target.parent.entries.length < 2)
     return undefined
-  if (!canMove(root, [target.child.key, target.child.value], item.child.end)) return undefined
+  if (!canMoveSubtrees(root, [target.child.key, target.child.value], item.child.end)) return undefined
   const edits = target.parent.flow
     ? addBraced(document, target, target.child, item, lastKeyOf(path.slice(0, -1)))
     : placeInBlock(document, item.parent, item.index + 1, itemOf(document, target, item))
@@ -33,8 +33,8 @@ export function splitItem(document: YamlDocument, path: Path): EditStep | undefi
 /** The entry's own lines after a dash. Comments above the entry are placed above the dash. */
 function itemOf(document: YamlDocument, { parent, index }: ChangeTarget, item: ChangeTarget): string {
   const { text } = document
-  const unit = unitOf(document, parent, index)
-  const dash = ' '.repeat(columnOf(text, item.child.start))
+  const unit = findChildLines(document, parent, index)
+  const dash = ' '.repeat(columnOfOffset(text, item.child.start))
   const above = unit.inline ? '' : text.slice(unit.start, lineStart(text, unit.head))
   const entry = ' '.repeat(unit.column) + text.slice(unit.head, unit.end)
   return `${above.replaceAll(/^[ \t]+/gm, dash)}${dash}-${entry.slice(dash.length + 1)}`
@@ -50,7 +50,7 @@ function addBraced(
   const { parent, index, child, value, above } = item
   const lines = bracedLines(document, target, entry)
   if (!lines) return undefined
-  if (parent.flow) return addToFlow(document, parent, index + 1, lines, styleAround(document, parent, key, above))
+  if (parent.flow) return addToFlow(document, parent, index + 1, lines, detectStyleAround(document, parent, key, above))
   const gap = Math.max(value.start - child.start, 2)
   const [first = '', ...rest] = indentRest(lines, gap)
   return addToBlock(document, parent, index + 1, [`-${' '.repeat(gap - 1)}${first}`, ...rest])
@@ -59,17 +59,17 @@ function addBraced(
 /** The entry's own text in braces, on the same number of lines; undefined if a comment would be lost. */
 function bracedLines(document: YamlDocument, { parent, index }: ChangeTarget, entry: Entry): TextLines | undefined {
   const { text, comments } = document
-  const unit = unitOf(document, parent, index)
+  const unit = findChildLines(document, parent, index)
   const end = contentEnd(document, entry)
   const isOutside = (at: number) => at < entry.start || at >= end
   if (!unit.inline && comments.some(({ start }) => start >= unit.start && start < unit.end && isOutside(start)))
     return undefined
-  const entryIndent = indentOf(text, lineStart(text, entry.start))
+  const entryIndent = indentOfLine(text, lineStart(text, entry.start))
   const lines = text
     .slice(entry.start, end)
     .split(/\r\n|\n|\r/)
-    .map((line, i) => (i === 0 ? line : line.slice(Math.min(entryIndent, indentOf(line, 0)))))
+    .map((line, i) => (i === 0 ? line : line.slice(Math.min(entryIndent, indentOfLine(line, 0)))))
   if (unit.inline) return `{${lines.join('\n')}}`.split('\n')
-  const step = Math.max(unit.column - indentOf(text, lineStart(text, parent.start)), 0)
+  const step = Math.max(unit.column - indentOfLine(text, lineStart(text, parent.start)), 0)
   return ['{', ...indentAll(lines, step), '}']
 }

@@ -7,4 +7,4 @@ export interface EditStep {
   next: readonly Change[]
 }
 
-export const done = (edits: readonly SpanEdit[] | undefined): EditStep | undefined => edits && { edits, next: [] }
+export const finalStep = (edits: readonly SpanEdit[] | undefined): EditStep | undefined => edits && { edits, next: [] }

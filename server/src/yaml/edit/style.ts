@@ -2,9 +2,9 @@ import { once } from '../../base/memoize.ts'
 import type { YamlDocument } from '../document.ts'
 import type { Collection } from '../tree.ts'
 import type { DocumentPart } from './document-part.ts'
-import { breakOf } from './lines.ts'
+import { detectLineEnding } from './lines.ts'
 import type { Quote } from './quote.ts'
-import { type Sample, sampleAround } from './sample.ts'
+import { type Sample, sampleStyleAround } from './sample.ts'
 
 /** The parts of a document's style that new values have to match. */
 export interface DocumentStyle {
@@ -32,20 +32,20 @@ export interface DocumentStyle {
  * The style near a collection, where the nearest example applies. `above` are the collections that contain it, starting
  * with the root. Everything is computed on first use, because most edits need nothing.
  */
-export function styleAround(
+export function detectStyleAround(
   document: DocumentPart,
   near: Collection,
   key: string,
   above: readonly Collection[],
 ): DocumentStyle {
-  const sample = once(() => sampleAround(document, near, key, above))
+  const sample = once(() => sampleStyleAround(document, near, key, above))
   return document.format === 'json' ? jsonStyle(document, sample) : yamlStyle(document, sample)
 }
 
 function yamlStyle({ text }: YamlDocument, sample: () => Sample): DocumentStyle {
   return {
     json: false,
-    break: breakOf(text),
+    break: detectLineEnding(text),
     space: () => ' ',
     step: () => sample().step ?? 2,
     dash: () => sample().dash ?? sample().step ?? 2,

@@ -15,12 +15,12 @@ export interface ChangeTarget {
 }
 
 /** A mapping or sequence in block style. */
-export const isBlock = (node: Node): node is Collection => isCollection(node) && !node.flow
+export const isBlockCollection = (node: Node): node is Collection => isCollection(node) && !node.flow
 
 export const isEntry = (child: Child): child is Entry => 'key' in child
 
 /** The child at `path`, through aliases and merge keys; undefined for the root, or if there is none. */
-export function targetAt(root: Node | undefined, path: Path): ChangeTarget | undefined {
+export function findChangeTarget(root: Node | undefined, path: Path): ChangeTarget | undefined {
   let node = root
   let target: ChangeTarget | undefined
   const above: Collection[] = []
@@ -36,8 +36,8 @@ export function targetAt(root: Node | undefined, path: Path): ChangeTarget | und
 }
 
 /** The value at `path`; the root for the empty path. */
-export function valueAt(root: Node | undefined, path: Path): Node | undefined {
-  return path.length === 0 ? root : targetAt(root, path)?.value
+export function valueNodeAt(root: Node | undefined, path: Path): Node | undefined {
+  return path.length === 0 ? root : findChangeTarget(root, path)?.value
 }
 
 /** The collection at `path`, also through an alias, with those that contain it. */
@@ -45,7 +45,7 @@ export function collectionAt(
   root: Node | undefined,
   path: Path,
 ): { node: Collection; above: Collection[] } | undefined {
-  const target = targetAt(root, path)
+  const target = findChangeTarget(root, path)
   const node = deref(path.length === 0 ? root : target?.value)
   if (!isCollection(node)) return undefined
   return { node, above: target?.above ?? [] }

@@ -7,7 +7,7 @@ const CONTROL = /\{%|\{\{-?\s{0,99}(?:if|else|end|range|with|define|block|includ
 const PART = /\{\{|\{%/
 
 /** Whether a template writes a part of this text. */
-export const holdsPart = (text: string): boolean => PART.test(text)
+export const hasTemplatePart = (text: string): boolean => PART.test(text)
 
 /**
  * The edit would remove one half of a template's block, write next to a template part that is the value, or remove or

@@ -1,8 +1,17 @@
 import type { YamlDocument } from '../document.ts'
 import { type Child, type Collection, childrenOf, type Node } from '../tree.ts'
-import { afterBreak, breakBefore, columnOf, indentOf, lineEnd, lineStart, skipBlanks, startsLine } from './lines.ts'
-import { afterColon } from './slot.ts'
-import { isBlock, isEntry } from './target.ts'
+import {
+  afterBreak,
+  breakBefore,
+  columnOfOffset,
+  indentOfLine,
+  lineEnd,
+  lineStart,
+  skipBlanks,
+  startsLine,
+} from './lines.ts'
+import { offsetAfterColon } from './slot.ts'
+import { isBlockCollection, isEntry } from './target.ts'
 
 /** The lines of a child of a block collection. */
 export interface Unit {
@@ -21,15 +30,15 @@ export interface Unit {
   inline: boolean
 }
 
-export function unitOf(document: YamlDocument, collection: Collection, index: number): Unit {
+export function findChildLines(document: YamlDocument, collection: Collection, index: number): Unit {
   const { text } = document
   const child = childrenOf(collection)[index] as Child
-  const column = columnOf(text, child.start)
+  const column = columnOfOffset(text, child.start)
   const end = endWithComments(text, lineEnd(text, contentEnd(document, child)), column)
   if (!startsLine(text, child.start)) return { start: child.start, head: child.start, end, column, inline: true }
   const start = isHeaderLine(document, collection, index)
     ? lineStart(text, child.start)
-    : startWithComments(text, lineStart(text, child.start), column, floorOf(document, collection, index))
+    : startWithComments(text, lineStart(text, child.start), column, earliestChildStart(document, collection, index))
   return { start, head: child.start, end, column, inline: false }
 }
 
@@ -38,7 +47,7 @@ const isHeaderLine = (document: YamlDocument, collection: Collection, index: num
   index === 0 && collection === document.root
 
 /** Text before this offset belongs to the previous sibling, or to the collection's key. */
-export function floorOf(document: YamlDocument, collection: Collection, index: number): number {
+export function earliestChildStart(document: YamlDocument, collection: Collection, index: number): number {
   const before = childrenOf(collection)[index - 1]
   return before ? contentEnd(document, before) : 0
 }
@@ -50,7 +59,7 @@ function startWithComments(text: string, start: number, column: number, floor: n
     const before = breakBefore(text, first)
     if (before === undefined) return first
     const line = lineStart(text, before)
-    if (line < floor || indentOf(text, line) !== column || text[line + column] !== '#') return first
+    if (line < floor || indentOfLine(text, line) !== column || text[line + column] !== '#') return first
     first = line
   }
 }
@@ -73,12 +82,12 @@ function endWithComments(text: string, end: number, column: number): number {
 
 /** The end of a child's content, before the white space and comments after it. */
 export function contentEnd(document: YamlDocument, child: Child): number {
-  const least = isEntry(child) ? (afterColon(document.text, child.key) ?? child.key.end) : child.start
+  const least = isEntry(child) ? (offsetAfterColon(document.text, child.key) ?? child.key.end) : child.start
   return Math.max(least, nodeEnd(document, child.value))
 }
 
 /** The end of a node's content, before the white space and comments after it. */
 export function nodeEnd(document: YamlDocument, node: Node): number {
-  const last = isBlock(node) ? childrenOf(node).at(-1) : undefined
+  const last = isBlockCollection(node) ? childrenOf(node).at(-1) : undefined
   return last ? contentEnd(document, last) : node.end
 }

@@ -30,7 +30,7 @@ const leading = (text: string, line: TextLine): number => {
 }
 
 /** The text of a literal or folded scalar of `host`; undefined if its lines cannot be identified. */
-export function blockText(host: string, node: ScalarNode): ScalarText | undefined {
+export function mapBlockScalarText(host: string, node: ScalarNode): ScalarText | undefined {
   const [header, ...lines] = linesBetween(host, node.start, node.end)
   const first = lines.find(line => line.start + leading(host, line) < line.end)
   if (!header || !first) return undefined

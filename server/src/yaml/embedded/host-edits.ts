@@ -1,17 +1,17 @@
 import type { YamlDocument } from '../document.ts'
-import { breakOf, lineStart } from '../edit/lines.ts'
+import { detectLineEnding, lineStart } from '../edit/lines.ts'
 import { doubleQuoted } from '../edit/quote.ts'
-import { applyEdits, type SpanEdit } from '../edit/span-edit.ts'
+import { applySpanEdits, type SpanEdit } from '../edit/span-edit.ts'
 import { parseDocument } from '../parse-document.ts'
 import type { ScalarNode } from '../tree.ts'
-import { flowText } from './quoted-text.ts'
+import { mapFlowScalarText } from './quoted-text.ts'
 import { hostEnd, hostSpan, hostStart, type ScalarText } from './runs.ts'
 
 /**
  * Converts edits of a scalar's text to edits of the document that contains it: indents new lines of a block scalar, and
  * escapes quotes and backslashes. [] if the scalar would then not have the edited text.
  */
-export function editsOfHost(
+export function toHostEdits(
   host: YamlDocument,
   node: ScalarNode,
   scalar: ScalarText,
@@ -23,7 +23,7 @@ export function editsOfHost(
   )
   const convertedEdits = attemptedEdits.filter(edit => edit !== undefined)
   if (convertedEdits.length < edits.length) return []
-  return reads(host, node, scalar, convertedEdits) === applyEdits(scalar.text, edits) ? convertedEdits : []
+  return reads(host, node, scalar, convertedEdits) === applySpanEdits(scalar.text, edits) ? convertedEdits : []
 }
 
 /** A string in single quotes cannot get line breaks. For a plain one, this depends on its context. */
@@ -50,7 +50,7 @@ function blockEdit(host: string, scalar: ScalarText, indent: number, { span, new
       start: isWholeLine ? lineStart(host, start) : start,
       end: toLineStart && endsLine ? lineStart(host, end) : Math.max(start, end),
     },
-    newText: lines.join(breakOf(host)) + (!toLineStart && newText.endsWith('\n') ? pad : ''),
+    newText: lines.join(detectLineEnding(host)) + (!toLineStart && newText.endsWith('\n') ? pad : ''),
   }
 }
 
@@ -71,10 +71,10 @@ function reads(
     newText,
   }))
   const before = host.text.slice(node.start, end)
-  const raw = applyEdits(before, inside)
+  const raw = applySpanEdits(before, inside)
   // The text that follows in the document would become part of the block's last line.
   if (ENDS_LINE.test(before) && !ENDS_LINE.test(raw) && end < host.text.length) return undefined
-  if (scalar.indent === undefined) return flowText(raw, { ...node, start: 0, end: raw.length })?.text
+  if (scalar.indent === undefined) return mapFlowScalarText(raw, { ...node, start: 0, end: raw.length })?.text
   // With its own key in column 0, an indentation indicator counts from there.
   const reindentedText = raw.replace(/^(.[-+]?)[1-9]/, `$1${scalar.indent}`)
   const { root } = parseDocument(`x: ${reindentedText}`)

@@ -25,7 +25,7 @@ interface Piece {
 }
 
 /** The text of a quoted or plain scalar of `host`; undefined for an escape that neither YAML nor JSON supports. */
-export function flowText(host: string, { style, start, end }: ScalarNode): ScalarText | undefined {
+export function mapFlowScalarText(host: string, { style, start, end }: ScalarNode): ScalarText | undefined {
   const pieceAt = style === 'double' ? doublePiece : style === 'single' ? singlePiece : verbatim
   const quote = style === 'plain' ? 0 : 1
   const stop = end - quote

@@ -10,7 +10,7 @@ export interface JsonCursor {
 
 const MAX_PROBLEMS = 100
 
-export function jsonError(c: JsonCursor, message: string, start: number, end: number): void {
+export function reportJsonError(c: JsonCursor, message: string, start: number, end: number): void {
   if (c.problems.length < MAX_PROBLEMS) c.problems.push({ message, start, end: Math.min(end, c.text.length) })
 }
 
@@ -18,13 +18,13 @@ export function jsonError(c: JsonCursor, message: string, start: number, end: nu
  * An error at the current character, with the message of Go's encoding/json: "invalid character 'x' after array
  * element".
  */
-export function unexpected(c: JsonCursor, where: string): void {
+export function reportUnexpectedCharacter(c: JsonCursor, where: string): void {
   if (c.pos >= c.text.length) {
     const last = c.text.trimEnd().length
-    jsonError(c, 'unexpected end of JSON input', Math.max(last - 1, 0), last)
+    reportJsonError(c, 'unexpected end of JSON input', Math.max(last - 1, 0), last)
   } else {
     const character = String.fromCodePoint(c.text.codePointAt(c.pos) as number)
-    jsonError(c, `invalid character '${character}' ${where}`, c.pos, c.pos + character.length)
+    reportJsonError(c, `invalid character '${character}' ${where}`, c.pos, c.pos + character.length)
   }
 }
 
@@ -47,7 +47,7 @@ export function skipJsonSpace(c: JsonCursor, where: string): void {
     while (isSpace(text.charCodeAt(c.pos))) c.pos++
     const next = text[c.pos + 1]
     if (text[c.pos] !== '#' && !(text[c.pos] === '/' && (next === '/' || next === '*'))) return
-    unexpected(c, where)
+    reportUnexpectedCharacter(c, where)
     const start = c.pos
     c.pos = endOfComment(text, start)
     c.comments.push({ start, end: c.pos, text: text.slice(start, c.pos) })

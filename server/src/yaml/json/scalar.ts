@@ -1,7 +1,7 @@
 import type { ScalarValue } from '../resolve.ts'
 import type { ScalarNode } from '../tree.ts'
-import { type JsonCursor, jsonError, unexpected } from './cursor.ts'
-import { scanString } from './string.ts'
+import { type JsonCursor, reportJsonError, reportUnexpectedCharacter } from './cursor.ts'
+import { scanJsonString } from './string.ts'
 
 const LITERALS: ReadonlyMap<string, ScalarValue> = new Map<string, ScalarValue>([
   ['true', true],
@@ -23,7 +23,7 @@ const node = (start: number, end: number, style: 'plain' | 'double', text: strin
 
 function scanQuoted(c: JsonCursor): ScalarNode {
   const start = c.pos
-  const text = scanString(c)
+  const text = scanJsonString(c)
   return node(start, c.pos, 'double', text, text)
 }
 
@@ -38,21 +38,27 @@ function scanWord(c: JsonCursor, where: string): ScalarNode {
   if (literal !== undefined) return node(start, c.pos, 'plain', text, literal)
   const number = NUMBER.test(text) ? Number(text) : Number.NaN
   if (Number.isFinite(number)) return node(start, c.pos, 'plain', text, number)
-  if (NUMBER.test(text)) jsonError(c, `cannot unmarshal number ${text}`, start, c.pos)
-  else jsonError(c, `invalid character '${String.fromCodePoint(text.codePointAt(0) as number)}' ${where}`, start, c.pos)
+  if (NUMBER.test(text)) reportJsonError(c, `cannot unmarshal number ${text}`, start, c.pos)
+  else
+    reportJsonError(
+      c,
+      `invalid character '${String.fromCodePoint(text.codePointAt(0) as number)}' ${where}`,
+      start,
+      c.pos,
+    )
   return node(start, c.pos, 'plain', text, text)
 }
 
-export function scanScalar(c: JsonCursor): ScalarNode {
+export function scanJsonScalar(c: JsonCursor): ScalarNode {
   const quote = c.text[c.pos]
-  if (quote === "'") unexpected(c, 'looking for beginning of value')
+  if (quote === "'") reportUnexpectedCharacter(c, 'looking for beginning of value')
   return quote === '"' || quote === "'" ? scanQuoted(c) : scanWord(c, 'looking for beginning of value')
 }
 
-export function scanKey(c: JsonCursor): ScalarNode {
+export function scanJsonKey(c: JsonCursor): ScalarNode {
   const where = 'looking for beginning of object key string'
   if (c.text[c.pos] === '"') return scanQuoted(c)
-  unexpected(c, where)
+  reportUnexpectedCharacter(c, where)
   if (c.text[c.pos] === "'") return scanQuoted(c)
   const problems = c.problems.length
   const key = scanWord(c, where)

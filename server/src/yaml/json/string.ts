@@ -1,4 +1,4 @@
-import { type JsonCursor, jsonError, unexpected } from './cursor.ts'
+import { type JsonCursor, reportJsonError, reportUnexpectedCharacter } from './cursor.ts'
 
 const ESCAPES: Readonly<Record<string, string>> = {
   '"': '"',
@@ -23,7 +23,7 @@ function unitAt(text: string, at: number): number {
 function scanUnicode(c: JsonCursor): string {
   const unit = unitAt(c.text, c.pos)
   if (unit < 0) {
-    jsonError(c, 'invalid character in \\u hexadecimal character escape', c.pos, c.pos + 6)
+    reportJsonError(c, 'invalid character in \\u hexadecimal character escape', c.pos, c.pos + 6)
     c.pos += 2
     return ''
   }
@@ -40,7 +40,7 @@ function scanEscape(c: JsonCursor): string {
   if (name === 'u') return scanUnicode(c)
   const simple = ESCAPES[name]
   if (simple === undefined) {
-    jsonError(c, `invalid character '${name}' in string escape code`, c.pos, c.pos + 2)
+    reportJsonError(c, `invalid character '${name}' in string escape code`, c.pos, c.pos + 2)
     c.pos++
     return '\\'
   }
@@ -49,7 +49,7 @@ function scanEscape(c: JsonCursor): string {
 }
 
 /** A string in quotes. Without a closing quote, it ends with the line. */
-export function scanString(c: JsonCursor): string {
+export function scanJsonString(c: JsonCursor): string {
   const { text } = c
   const start = c.pos
   const quote = text.charCodeAt(start)
@@ -59,15 +59,15 @@ export function scanString(c: JsonCursor): string {
     const code = text.charCodeAt(c.pos)
     if (code === quote) break
     if (c.pos >= text.length || code === 0x0a || code === 0x0d) {
-      if (c.pos >= text.length) jsonError(c, 'unexpected end of JSON input', start, c.pos)
-      else jsonError(c, "invalid character '\\n' in string literal", start, c.pos)
+      if (c.pos >= text.length) reportJsonError(c, 'unexpected end of JSON input', start, c.pos)
+      else reportJsonError(c, "invalid character '\\n' in string literal", start, c.pos)
       return value + text.slice(from, c.pos)
     }
     if (code === 0x5c) {
       value += text.slice(from, c.pos) + scanEscape(c)
       from = c.pos
     } else {
-      if (code < 0x20) unexpected(c, 'in string literal')
+      if (code < 0x20) reportUnexpectedCharacter(c, 'in string literal')
       c.pos++
     }
   }

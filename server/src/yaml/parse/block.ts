@@ -1,8 +1,8 @@
 import { addNull, closeCollection, startChild } from '../compose.ts'
-import { leaveJoined } from '../compose-recovery.ts'
+import { leaveJoinedBlock } from '../compose-recovery.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
-import { faultToken } from '../scan/scanner.ts'
+import { reportErrorAtToken } from '../scan/scanner.ts'
 import { BLOCK_END, BLOCK_ENTRY, KEY, VALUE } from '../scan/token.ts'
 import { parseNode } from './node.ts'
 import {
@@ -10,10 +10,10 @@ import {
   BLOCK_MAPPING_VALUE,
   BLOCK_SEQUENCE_ENTRY,
   INDENTLESS_SEQUENCE_ENTRY,
-  leave,
+  leaveParserState,
   type Parser,
 } from './parser.ts'
-import { endsLoose, recoverMapping, recoverSequence } from './recover.ts'
+import { endsLooseMapping, recoverMapping, recoverSequence } from './recover.ts'
 
 /** block_sequence ::= BLOCK-SEQUENCE-START (BLOCK-ENTRY block_node?)* BLOCK-END */
 export function parseBlockSequenceEntry(p: Parser): void {
@@ -31,13 +31,13 @@ export function parseBlockSequenceEntry(p: Parser): void {
     return
   }
   if (token.kind !== BLOCK_END) {
-    faultToken(p.scanner, "did not find expected '-' indicator", token)
+    reportErrorAtToken(p.scanner, "did not find expected '-' indicator", token)
     recoverSequence(p, token)
     return
   }
   takeToken(p.scanner)
   closeCollection(p.builder, -1)
-  leave(p)
+  leaveParserState(p)
 }
 
 /** indentless_sequence ::= (BLOCK-ENTRY block_node?)+, in the column of the mapping that contains it. */
@@ -45,7 +45,7 @@ export function parseIndentlessSequenceEntry(p: Parser): void {
   const token = peekToken(p.scanner)
   if (token.kind !== BLOCK_ENTRY) {
     closeCollection(p.builder, -1)
-    leave(p)
+    leaveParserState(p)
     return
   }
   takeToken(p.scanner)
@@ -80,20 +80,20 @@ export function parseBlockMappingKey(p: Parser): void {
     parseBlockMappingNode(p, BLOCK_MAPPING_VALUE, token.end)
     return
   }
-  if (endsLoose(p, token)) {
+  if (endsLooseMapping(p, token)) {
     closeCollection(p.builder, -1)
-    leave(p)
+    leaveParserState(p)
     return
   }
   if (token.kind !== BLOCK_END) {
-    faultToken(p.scanner, 'did not find expected key', token)
+    reportErrorAtToken(p.scanner, 'did not find expected key', token)
     recoverMapping(p, token)
     return
   }
   takeToken(p.scanner)
-  if (leaveJoined(p.builder)) return
+  if (leaveJoinedBlock(p.builder)) return
   closeCollection(p.builder, -1)
-  leave(p)
+  leaveParserState(p)
 }
 
 export function parseBlockMappingValue(p: Parser): void {

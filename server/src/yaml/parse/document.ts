@@ -1,7 +1,7 @@
 import type { Builder } from '../builder.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
-import { faultToken, type Scanner } from '../scan/scanner.ts'
+import { reportErrorAtToken, type Scanner } from '../scan/scanner.ts'
 import { DOCUMENT_END, DOCUMENT_START, STREAM_END, TAG_DIRECTIVE, VERSION_DIRECTIVE } from '../scan/token.ts'
 import {
   parseBlockMappingKey,
@@ -49,7 +49,7 @@ function parseDocumentStart(p: state.Parser): boolean {
   if (!isDirective(first.kind) && first.kind !== DOCUMENT_START) return true
   const marker = peekToken(p.scanner)
   if (marker.kind === DOCUMENT_START) takeToken(p.scanner)
-  else faultToken(p.scanner, 'did not find expected <document start>', marker)
+  else reportErrorAtToken(p.scanner, 'did not find expected <document start>', marker)
   const { kind } = peekToken(p.scanner)
   return !isDirective(kind) && kind !== DOCUMENT_START && kind !== DOCUMENT_END && kind !== STREAM_END
 }
@@ -79,11 +79,11 @@ function parseDirectives(p: Parser): void {
   for (;;) {
     const token = peekToken(p.scanner)
     if (token.kind === VERSION_DIRECTIVE) {
-      if (versioned) faultToken(p.scanner, 'found duplicate %YAML directive', token)
-      if (token.text !== '1.1') faultToken(p.scanner, 'found incompatible YAML document', token)
+      if (versioned) reportErrorAtToken(p.scanner, 'found duplicate %YAML directive', token)
+      if (token.text !== '1.1') reportErrorAtToken(p.scanner, 'found incompatible YAML document', token)
       versioned = true
     } else if (token.kind === TAG_DIRECTIVE) {
-      if (p.tags.has(token.text)) faultToken(p.scanner, 'found duplicate %TAG directive', token)
+      if (p.tags.has(token.text)) reportErrorAtToken(p.scanner, 'found duplicate %TAG directive', token)
       p.tags.set(token.text, token.suffix)
     } else break
     takeToken(p.scanner)

@@ -1,7 +1,7 @@
 import { addNull, closeCollection, openCollectionStart, openMapping, startChild } from '../compose.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
-import { faultAt } from '../scan/scanner.ts'
+import { reportErrorAt } from '../scan/scanner.ts'
 import { FLOW_ENTRY, FLOW_MAPPING_END, FLOW_SEQUENCE_END, KEY, type Token, VALUE } from '../scan/token.ts'
 import { parseNode } from './node.ts'
 import {
@@ -12,7 +12,7 @@ import {
   FLOW_SEQUENCE_PAIR_END,
   FLOW_SEQUENCE_PAIR_KEY,
   FLOW_SEQUENCE_PAIR_VALUE,
-  leave,
+  leaveParserState,
   type Parser,
 } from './parser.ts'
 import { endsDocument, endsFlow, recoverFlow } from './recover.ts'
@@ -28,14 +28,14 @@ function takeComma(p: Parser, token: Token, closing: string): Token {
   }
   const message = `did not find expected ',' or '${closing}'`
   const start = endsDocument(token.kind) ? openCollectionStart(p.builder) : token.start
-  faultAt(p.scanner, message, start, endsDocument(token.kind) ? start + 1 : token.end)
+  reportErrorAt(p.scanner, message, start, endsDocument(token.kind) ? start + 1 : token.end)
   return recoverFlow(p, token)
 }
 
 function endFlow(p: Parser, token: Token): void {
   if (!endsDocument(token.kind)) takeToken(p.scanner)
   closeCollection(p.builder, token.end)
-  leave(p)
+  leaveParserState(p)
 }
 
 /** flow_sequence ::= "[" (entry ",")* entry? "]"; an entry may be a single pair. */

@@ -1,7 +1,7 @@
 import { addAlias, addNull, addScalar, openMapping, openSequence } from '../compose.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
-import { faultToken } from '../scan/scanner.ts'
+import { reportErrorAtToken } from '../scan/scanner.ts'
 import {
   ALIAS,
   BLOCK_ENTRY,
@@ -17,7 +17,7 @@ import {
   FLOW_MAPPING_FIRST_KEY,
   FLOW_SEQUENCE_FIRST_ENTRY,
   INDENTLESS_SEQUENCE_ENTRY,
-  leave,
+  leaveParserState,
   type Parser,
 } from './parser.ts'
 import { type Properties, parseProperties } from './properties.ts'
@@ -32,7 +32,7 @@ export function parseNode(p: Parser, context: NodeContext): void {
   if (token.kind === ALIAS) {
     takeToken(scanner)
     addAlias(builder, token)
-    leave(p)
+    leaveParserState(p)
     return
   }
   const properties = parseProperties(p)
@@ -41,7 +41,7 @@ export function parseNode(p: Parser, context: NodeContext): void {
   if (token.kind === SCALAR) {
     takeToken(scanner)
     addScalar(builder, token, properties)
-    leave(p)
+    leaveParserState(p)
     return
   }
   if (token.kind === BLOCK_ENTRY && context === 'indentless') {
@@ -69,7 +69,7 @@ export function parseNode(p: Parser, context: NodeContext): void {
 /** An anchor or a tag alone is a node. */
 function parseNothing(p: Parser, properties: Properties | undefined): void {
   const token = peekToken(p.scanner)
-  if (properties === undefined) faultToken(p.scanner, 'did not find expected node content', token)
+  if (properties === undefined) reportErrorAtToken(p.scanner, 'did not find expected node content', token)
   addNull(p.builder, properties?.end ?? token.start, properties)
-  leave(p)
+  leaveParserState(p)
 }

@@ -28,6 +28,6 @@ export interface Parser {
 }
 
 /** Returns to the previous state. */
-export function leave(p: Parser): void {
+export function leaveParserState(p: Parser): void {
   p.state = p.states.pop() ?? DOCUMENT_END_STATE
 }

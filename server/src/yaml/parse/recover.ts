@@ -1,9 +1,9 @@
-import { innermost } from '../builder.ts'
+import { innermostCollection } from '../builder.ts'
 import { closeCollection, openMapping, startChild } from '../compose.ts'
-import { joinDeeperBlock, reopenLast } from '../compose-recovery.ts'
+import { joinDeeperBlock, reopenLastChild } from '../compose-recovery.ts'
 import { peekToken } from '../scan/peek.ts'
 import { takeToken } from '../scan/queue.ts'
-import { faultToken } from '../scan/scanner.ts'
+import { reportErrorAtToken } from '../scan/scanner.ts'
 import {
   ALIAS,
   ANCHOR,
@@ -24,7 +24,13 @@ import {
   TAG,
   type Token,
 } from '../scan/token.ts'
-import { BLOCK_MAPPING_KEY, BLOCK_SEQUENCE_ENTRY, INDENTLESS_SEQUENCE_ENTRY, leave, type Parser } from './parser.ts'
+import {
+  BLOCK_MAPPING_KEY,
+  BLOCK_SEQUENCE_ENTRY,
+  INDENTLESS_SEQUENCE_ENTRY,
+  leaveParserState,
+  type Parser,
+} from './parser.ts'
 
 /** How error recovery continues after an error that was recorded. Each step skips a token or ends a collection. */
 
@@ -52,7 +58,7 @@ function skipNode(p: Parser): void {
 function leaveOrSkip(p: Parser, token: Token): void {
   if (endsDocument(token.kind)) {
     closeCollection(p.builder, -1)
-    leave(p)
+    leaveParserState(p)
   } else skipNode(p)
 }
 
@@ -65,13 +71,13 @@ export function recoverSequence(p: Parser, token: Token): void {
     leaveOrSkip(p, token)
     return
   }
-  if (!reopenLast(p.builder, 'mapping')) {
+  if (!reopenLastChild(p.builder, 'mapping')) {
     startChild(p.builder, token.start)
     openMapping(p.builder, false, token.start, undefined)
   }
   p.states.push(BLOCK_SEQUENCE_ENTRY)
   p.state = BLOCK_MAPPING_KEY
-  const frame = innermost(p.builder)
+  const frame = innermostCollection(p.builder)
   if (token.kind === BLOCK_MAPPING_START) takeToken(p.scanner)
   else if (frame) frame.loose = true
 }
@@ -83,9 +89,12 @@ export function recoverSequence(p: Parser, token: Token): void {
 export function recoverMapping(p: Parser, token: Token): void {
   if (token.kind === BLOCK_MAPPING_START) {
     takeToken(p.scanner)
-    if (reopenLast(p.builder, 'mapping')) p.states.push(BLOCK_MAPPING_KEY)
+    if (reopenLastChild(p.builder, 'mapping')) p.states.push(BLOCK_MAPPING_KEY)
     else joinDeeperBlock(p.builder)
-  } else if ((token.kind === BLOCK_ENTRY || token.kind === BLOCK_SEQUENCE_START) && reopenLast(p.builder, 'sequence')) {
+  } else if (
+    (token.kind === BLOCK_ENTRY || token.kind === BLOCK_SEQUENCE_START) &&
+    reopenLastChild(p.builder, 'sequence')
+  ) {
     p.states.push(BLOCK_MAPPING_KEY)
     p.state = token.kind === BLOCK_ENTRY ? INDENTLESS_SEQUENCE_ENTRY : BLOCK_SEQUENCE_ENTRY
     if (token.kind === BLOCK_SEQUENCE_START) takeToken(p.scanner)
@@ -93,8 +102,8 @@ export function recoverMapping(p: Parser, token: Token): void {
 }
 
 /** Keys in the column of the surrounding dashes end at the next dash, or where the dashes end. */
-export function endsLoose(p: Parser, token: Token): boolean {
-  if (!innermost(p.builder)?.loose) return false
+export function endsLooseMapping(p: Parser, token: Token): boolean {
+  if (!innermostCollection(p.builder)?.loose) return false
   return token.kind === BLOCK_END || token.kind === BLOCK_ENTRY || endsDocument(token.kind)
 }
 
@@ -113,6 +122,6 @@ export function recoverFlow(p: Parser, token: Token): Token {
 /** In brackets: whether the wrong token ends them. */
 export function endsFlow(p: Parser, token: Token): boolean {
   if (!p.scanner.tolerant || !(closesFlow(token.kind) || endsDocument(token.kind))) return false
-  faultToken(p.scanner, 'did not find expected node content', token)
+  reportErrorAtToken(p.scanner, 'did not find expected node content', token)
   return true
 }

@@ -1,7 +1,16 @@
-import { CLOSE_BRACE, CLOSE_BRACKET, COLON, COMMA, isBlankOrEnd, isWord, PERCENT, QUESTION } from './characters.ts'
-import { scanPlain } from './plain.ts'
+import {
+  CLOSE_BRACE,
+  CLOSE_BRACKET,
+  COLON,
+  COMMA,
+  isBlankOrEnd,
+  isWordCharacter,
+  PERCENT,
+  QUESTION,
+} from './characters.ts'
+import { scanPlainScalar } from './plain.ts'
 import { makeToken } from './queue.ts'
-import { codeAt, faultAt, type Scanner } from './scanner.ts'
+import { codeAt, reportErrorAt, type Scanner } from './scanner.ts'
 import type { Token } from './token.ts'
 
 const AT = 0x40
@@ -21,11 +30,11 @@ const mayFollow = (code: number): boolean =>
 /** "&name" or "*name". With error recovery, an invalid name becomes a plain scalar: `- *` means a star. */
 export function scanAnchor(s: Scanner, kind: number): Token {
   const start = s.pos++
-  while (isWord(codeAt(s, s.pos))) s.pos++
+  while (isWordCharacter(codeAt(s, s.pos))) s.pos++
   if (s.pos === start + 1 || !mayFollow(codeAt(s, s.pos))) {
-    faultAt(s, 'did not find expected alphabetic or numeric character', start, s.pos)
+    reportErrorAt(s, 'did not find expected alphabetic or numeric character', start, s.pos)
     s.pos = start
-    return scanPlain(s)
+    return scanPlainScalar(s)
   }
   const scanned = makeToken(s, kind, start, s.pos)
   scanned.text = s.text.slice(start + 1, s.pos)

@@ -1,8 +1,8 @@
-import { lastBefore } from '../../base/search.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
 import { PLACEHOLDER } from '../placeholder.ts'
-import { breakText, DASH, isBlank, isBreak, isBreakOrEnd, isDigit, PLUS, SPACE, TAB, ZERO } from './characters.ts'
-import { makeScalar } from './queue.ts'
-import { atTemplateLine, codeAt, endOfLine, type Scanner, scanError, skipBreak } from './scanner.ts'
+import { breakText, DASH, isBreak, isBreakOrEnd, isDigit, isSpaceOrTab, PLUS, SPACE, TAB, ZERO } from './characters.ts'
+import { makeScalarToken } from './queue.ts'
+import { codeAt, endOfLine, isAtTemplateLine, reportScanError, type Scanner, skipBreak } from './scanner.ts'
 import type { Token } from './token.ts'
 import { finishLine } from './whitespace.ts'
 
@@ -25,7 +25,7 @@ function scanChomping(s: Scanner, header: Header): void {
 function scanIncrement(s: Scanner, header: Header): void {
   const code = codeAt(s, s.pos)
   if (!isDigit(code)) return
-  if (code === ZERO) scanError(s, 'found an indentation indicator equal to 0')
+  if (code === ZERO) reportScanError(s, 'found an indentation indicator equal to 0')
   header.increment = code - ZERO
   s.pos++
 }
@@ -58,7 +58,7 @@ interface Body {
 
 /** Whether the template line at the position writes to this scalar: its column is inside the scalar's parent. */
 function writesHere(s: Scanner): boolean {
-  const line = s.templateLines?.[lastBefore(s.templateLines, s.pos)]
+  const line = s.templateLines?.[findLastIndexBefore(s.templateLines, s.pos)]
   return line !== undefined && line.kind === 'output' && line.column > s.indent
 }
 
@@ -77,10 +77,10 @@ function scanBreaks(s: Scanner, body: Body): void {
     let code = codeAt(s, s.pos)
     while (code === SPACE && (body.indent === 0 || s.pos - s.lineStart < body.indent)) code = codeAt(s, ++s.pos)
     const column = s.pos - s.lineStart
-    if (atTemplateLine(s)) code = scanTemplateLine(s, body)
+    if (isAtTemplateLine(s)) code = scanTemplateLine(s, body)
     else if (column > deepest) deepest = column
     if (code === TAB && (body.indent === 0 || column < body.indent)) {
-      scanError(s, 'found a tab character where an indentation space is expected')
+      reportScanError(s, 'found a tab character where an indentation space is expected')
       s.pos = endOfLine(s, s.pos)
       code = codeAt(s, s.pos)
     }
@@ -106,7 +106,7 @@ export function scanBlockScalar(s: Scanner, literal: boolean): Token {
   let blankBefore = false
   while (s.pos - s.lineStart === body.indent && s.pos < s.end) {
     const from = s.pos
-    const blank = isBlank(codeAt(s, from))
+    const blank = isSpaceOrTab(codeAt(s, from))
     const folds = !literal && !blankBefore && !blank && lastBreak === '\n'
     if (!folds) text += lastBreak
     else if (body.breaks === '') text += ' '
@@ -129,5 +129,5 @@ export function scanBlockScalar(s: Scanner, literal: boolean): Token {
   if (!header.strip || body.placeholder) text += lastBreak
   const keep = header.keep || body.placeholder
   if (keep) text += body.breaks
-  return makeScalar(s, text, literal ? 'literal' : 'folded', start, keep ? Math.max(end, body.breaksEnd) : end)
+  return makeScalarToken(s, text, literal ? 'literal' : 'folded', start, keep ? Math.max(end, body.breaksEnd) : end)
 }

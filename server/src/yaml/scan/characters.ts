@@ -39,14 +39,14 @@ const has = (code: number, bits: number): boolean =>
     : (code === LINE_SEPARATOR || code === PARAGRAPH_SEPARATOR) && (bits & BREAK) !== 0
 
 /** Space or tab. */
-export const isBlank = (code: number): boolean => code === 0x20 || code === 0x09
+export const isSpaceOrTab = (code: number): boolean => code === 0x20 || code === 0x09
 /** LF, CR, NEL, LS, PS. */
 export const isBreak = (code: number): boolean => has(code, BREAK)
 export const isBreakOrEnd = (code: number): boolean => has(code, BREAK | END)
 export const isBlankOrBreak = (code: number): boolean => has(code, BLANK | BREAK)
 export const isBlankOrEnd = (code: number): boolean => has(code, BLANK | BREAK | END)
 /** The characters of anchors, tag handles and directive names: letters, digits, '_', '-'. */
-export const isWord = (code: number): boolean => code < 256 && ((CLASSES[code] as number) & WORD) !== 0
+export const isWordCharacter = (code: number): boolean => code < 256 && ((CLASSES[code] as number) & WORD) !== 0
 /** Ends a plain scalar inside brackets: , ? [ ] { } */
 export const endsFlowPlain = (code: number): boolean => code < 256 && ((CLASSES[code] as number) & FLOW_END) !== 0
 /** Indicators that cannot start a plain scalar (some can, depending on the next character). */
@@ -66,7 +66,7 @@ export const breakText = (code: number): string =>
   code === LINE_SEPARATOR ? '\u2028' : code === PARAGRAPH_SEPARATOR ? '\u2029' : '\n'
 
 /** The control characters of readerc.go: C0 and C1 without tab, LF, CR and NEL; DEL, U+FFFE, U+FFFF. */
-export const isRejected = (code: number): boolean =>
+export const isRejectedCharacter = (code: number): boolean =>
   code < 256 ? ((CLASSES[code] as number) & REFUSED) !== 0 : code >= 0xfffe
 
 export const BOM = 0xfeff

@@ -1,6 +1,6 @@
-import { DOT, isBlank, isBlankOrEnd, isDigit, isWord } from './characters.ts'
+import { DOT, isBlankOrEnd, isDigit, isSpaceOrTab, isWordCharacter } from './characters.ts'
 import { makeToken } from './queue.ts'
-import { codeAt, endOfLine, faultAt, type Scanner, scanError } from './scanner.ts'
+import { codeAt, endOfLine, reportErrorAt, reportScanError, type Scanner } from './scanner.ts'
 import { scanTagHandle, scanTagUri } from './tag.ts'
 import { TAG_DIRECTIVE, type Token, VERSION_DIRECTIVE } from './token.ts'
 import { finishLine } from './whitespace.ts'
@@ -8,22 +8,22 @@ import { finishLine } from './whitespace.ts'
 const MAX_VERSION_DIGITS = 2
 
 const skipBlanks = (s: Scanner): void => {
-  while (isBlank(codeAt(s, s.pos))) s.pos++
+  while (isSpaceOrTab(codeAt(s, s.pos))) s.pos++
 }
 
 function scanName(s: Scanner): string {
   const start = s.pos
-  while (isWord(codeAt(s, s.pos))) s.pos++
-  if (s.pos === start) scanError(s, 'could not find expected directive name')
-  if (!isBlankOrEnd(codeAt(s, s.pos))) scanError(s, 'found unexpected non-alphabetical character')
+  while (isWordCharacter(codeAt(s, s.pos))) s.pos++
+  if (s.pos === start) reportScanError(s, 'could not find expected directive name')
+  if (!isBlankOrEnd(codeAt(s, s.pos))) reportScanError(s, 'found unexpected non-alphabetical character')
   return s.text.slice(start, s.pos)
 }
 
 function scanVersionNumber(s: Scanner): number {
   const start = s.pos
   while (isDigit(codeAt(s, s.pos))) s.pos++
-  if (s.pos - start > MAX_VERSION_DIGITS) scanError(s, 'found extremely long version number')
-  if (s.pos === start) scanError(s, 'did not find expected version number')
+  if (s.pos - start > MAX_VERSION_DIGITS) reportScanError(s, 'found extremely long version number')
+  if (s.pos === start) reportScanError(s, 'did not find expected version number')
   return Number(s.text.slice(start, s.pos))
 }
 
@@ -31,17 +31,17 @@ function scanVersion(s: Scanner): string {
   skipBlanks(s)
   const major = scanVersionNumber(s)
   if (codeAt(s, s.pos) === DOT) s.pos++
-  else scanError(s, "did not find expected digit or '.' character")
+  else reportScanError(s, "did not find expected digit or '.' character")
   return `${major}.${scanVersionNumber(s)}`
 }
 
 function scanTagPrefix(s: Scanner, scanned: Token): void {
   skipBlanks(s)
   scanned.text = scanTagHandle(s, true)
-  if (!isBlank(codeAt(s, s.pos))) scanError(s, 'did not find expected whitespace')
+  if (!isSpaceOrTab(codeAt(s, s.pos))) reportScanError(s, 'did not find expected whitespace')
   skipBlanks(s)
   scanned.suffix = scanTagUri(s, '')
-  if (!isBlankOrEnd(codeAt(s, s.pos))) scanError(s, 'did not find expected whitespace or line break')
+  if (!isBlankOrEnd(codeAt(s, s.pos))) reportScanError(s, 'did not find expected whitespace or line break')
 }
 
 /** "%YAML 1.1" or "%TAG !x! prefix". */
@@ -52,7 +52,7 @@ export function scanDirective(s: Scanner): Token {
   const scanned = makeToken(s, name === 'YAML' ? VERSION_DIRECTIVE : TAG_DIRECTIVE, start, start)
   if (name === 'YAML') scanned.text = scanVersion(s)
   else if (name === 'TAG') scanTagPrefix(s, scanned)
-  else faultAt(s, 'found unknown directive name', start, s.pos)
+  else reportErrorAt(s, 'found unknown directive name', start, s.pos)
   scanned.end = s.pos
   if (s.problems.length > problems) s.pos = endOfLine(s, start)
   finishLine(s)

@@ -5,10 +5,10 @@ import {
   DOUBLE_QUOTE,
   endsFlowPlain,
   HASH,
-  isBlank,
   isBlankOrEnd,
   isBreak,
   isBreakOrEnd,
+  isSpaceOrTab,
   QUESTION,
   SINGLE_QUOTE,
   SPACE,
@@ -27,19 +27,19 @@ function endOfKey(s: Scanner, at: number): number {
       if (isBreakOrEnd(codeAt(s, pos))) return -1
       if (quote === DOUBLE_QUOTE && codeAt(s, pos) === BACKSLASH && !isBreakOrEnd(codeAt(s, pos + 1))) pos++
     }
-    for (pos++; isBlank(codeAt(s, pos)); pos++);
+    for (pos++; isSpaceOrTab(codeAt(s, pos)); pos++);
     return codeAt(s, pos) === COLON && isBlankOrEnd(codeAt(s, pos + 1)) ? pos : -1
   }
   for (let code = quote; !isBreakOrEnd(code); code = codeAt(s, ++pos)) {
     if (code === COLON && isBlankOrEnd(codeAt(s, pos + 1))) return pos > at ? pos : -1
     const ends = endsFlowPlain(code) && code !== QUESTION
-    if (ends || code === DOUBLE_QUOTE || (code === HASH && isBlank(codeAt(s, pos - 1)))) return -1
+    if (ends || code === DOUBLE_QUOTE || (code === HASH && isSpaceOrTab(codeAt(s, pos - 1)))) return -1
   }
   return -1
 }
 
 /** Whether a line that starts with "key: " is at the position. */
-export const atKeyLine = (s: Scanner): boolean => endOfKey(s, s.pos) >= 0
+export const isAtKeyLine = (s: Scanner): boolean => endOfKey(s, s.pos) >= 0
 
 /** Whether the text at an offset in column `column` can only be an entry of a surrounding block. */
 function isEntry(s: Scanner, at: number, column: number): boolean {
@@ -56,7 +56,7 @@ export function isAtEntry(s: Scanner): boolean {
 }
 
 /** The same for the next line with content. The position is at a line break. */
-export function entryFollows(s: Scanner): boolean {
+export function isEntryNext(s: Scanner): boolean {
   let lineStart = s.pos
   let pos = s.pos
   for (; isBreak(codeAt(s, pos)) || codeAt(s, pos) === SPACE; pos++) if (isBreak(codeAt(s, pos))) lineStart = pos + 1

@@ -1,5 +1,5 @@
 import { hexValue } from './characters.ts'
-import { codeAt, faultAt, type Scanner, scanError } from './scanner.ts'
+import { codeAt, reportErrorAt, reportScanError, type Scanner } from './scanner.ts'
 
 /** The meaning of each character after a backslash (scannerc.go, which does not support "\/"). */
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -36,7 +36,7 @@ export function scanEscape(s: Scanner): string {
   const length = HEX_LENGTHS[name]
   if (length === undefined) {
     s.pos--
-    scanError(s, 'found unknown escape character')
+    reportScanError(s, 'found unknown escape character')
     s.pos++
     return '\\'
   }
@@ -49,14 +49,14 @@ function scanHex(s: Scanner, length: number): string {
   for (let i = 0; i < length; i++) {
     const digit = hexValue(codeAt(s, s.pos + i))
     if (digit < 0) {
-      scanError(s, 'did not find expected hexdecimal number')
+      reportScanError(s, 'did not find expected hexdecimal number')
       return ''
     }
     value = value * 16 + digit
   }
   s.pos += length
   if ((value >= 0xd800 && value <= 0xdfff) || value > 0x10ffff) {
-    faultAt(s, 'found invalid Unicode character escape code', s.pos - length, s.pos)
+    reportErrorAt(s, 'found invalid Unicode character escape code', s.pos - length, s.pos)
     return '\ufffd'
   }
   return String.fromCodePoint(value)

@@ -10,9 +10,9 @@ import {
   DOUBLE_QUOTE,
   EXCLAMATION,
   GREATER,
-  isBlank,
   isBlankOrEnd,
   isIndicator,
+  isSpaceOrTab,
   OPEN_BRACE,
   OPEN_BRACKET,
   PERCENT,
@@ -25,11 +25,11 @@ import { scanDirective } from './directive.ts'
 import { fetchBlockEntry, fetchBlockScalar, fetchKey, fetchValue } from './fetch-block.ts'
 import { closeFlows, fetchFlowEnd, fetchFlowEntry, fetchFlowStart, isFlowCutOff } from './fetch-flow.ts'
 import { unrollIndent } from './indent.ts'
-import { scanPlain } from './plain.ts'
-import { makeToken, push, pushIndicator } from './queue.ts'
-import { scanQuoted } from './quoted.ts'
-import { atDocumentMarker, codeAt, type Scanner, scanError } from './scanner.ts'
-import { removeKey, saveKey } from './simple-key.ts'
+import { scanPlainScalar } from './plain.ts'
+import { makeToken, pushIndicator, pushToken } from './queue.ts'
+import { scanQuotedScalar } from './quoted.ts'
+import { codeAt, isAtDocumentMarker, reportScanError, type Scanner } from './scanner.ts'
+import { removeSimpleKey, saveSimpleKey } from './simple-key.ts'
 import { scanTag } from './tag.ts'
 import {
   ALIAS,
@@ -51,40 +51,40 @@ function fetchStreamEnd(s: Scanner): void {
     s.lineStart = s.pos
   }
   unrollIndent(s, -1)
-  removeKey(s)
+  removeSimpleKey(s)
   s.simpleKeyAllowed = false
   s.queue.push(makeToken(s, STREAM_END, s.end, s.end))
 }
 
 function fetchDirective(s: Scanner): void {
   unrollIndent(s, -1)
-  removeKey(s)
+  removeSimpleKey(s)
   s.simpleKeyAllowed = false
   s.queue.push(scanDirective(s))
 }
 
 function fetchDocumentMarker(s: Scanner, kind: number): void {
   unrollIndent(s, -1)
-  removeKey(s)
+  removeSimpleKey(s)
   s.simpleKeyAllowed = false
   pushIndicator(s, kind, 3)
 }
 
 /** Tokens that can start a key: anchors, aliases, tags and scalars other than block scalars. */
 function fetchKeyable(s: Scanner, scan: (s: Scanner) => Token): void {
-  const keyLevel = saveKey(s)
+  const keyLevel = saveSimpleKey(s)
   s.simpleKeyAllowed = false
-  push(s, scan(s), keyLevel)
+  pushToken(s, scan(s), keyLevel)
 }
 
 const scanAliasToken = (s: Scanner): Token => scanAnchor(s, ALIAS)
 const scanAnchorToken = (s: Scanner): Token => scanAnchor(s, ANCHOR)
-const scanSingleQuoted = (s: Scanner): Token => scanQuoted(s, true)
-const scanDoubleQuoted = (s: Scanner): Token => scanQuoted(s, false)
+const scanSingleQuoted = (s: Scanner): Token => scanQuotedScalar(s, true)
+const scanDoubleQuoted = (s: Scanner): Token => scanQuotedScalar(s, false)
 
 function startsPlain(s: Scanner, code: number): boolean {
   if (!isBlankOrEnd(code) && !isIndicator(code)) return true
-  if (code === DASH) return !isBlank(codeAt(s, s.pos + 1))
+  if (code === DASH) return !isSpaceOrTab(codeAt(s, s.pos + 1))
   return s.flowLevel === 0 && (code === QUESTION || code === COLON) && !isBlankOrEnd(codeAt(s, s.pos + 1))
 }
 
@@ -98,8 +98,8 @@ export function fetchToken(s: Scanner): void {
     return
   }
   const code = codeAt(s, s.pos)
-  if (!isIndicator(code) && code !== TAB && !atDocumentMarker(s)) {
-    fetchKeyable(s, scanPlain)
+  if (!isIndicator(code) && code !== TAB && !isAtDocumentMarker(s)) {
+    fetchKeyable(s, scanPlainScalar)
     return
   }
   if (s.pos === s.lineStart) {
@@ -107,7 +107,7 @@ export function fetchToken(s: Scanner): void {
       fetchDirective(s)
       return
     }
-    if (atDocumentMarker(s)) {
+    if (isAtDocumentMarker(s)) {
       fetchDocumentMarker(s, code === DASH ? DOCUMENT_START : DOCUMENT_END)
       return
     }
@@ -133,13 +133,13 @@ function fetchIndicator(s: Scanner, code: number): void {
   else if (code === GREATER && !inFlow) fetchBlockScalar(s, false)
   else if (code === SINGLE_QUOTE) fetchKeyable(s, scanSingleQuoted)
   else if (code === DOUBLE_QUOTE) fetchKeyable(s, scanDoubleQuoted)
-  else if (startsPlain(s, code)) fetchKeyable(s, scanPlain)
+  else if (startsPlain(s, code)) fetchKeyable(s, scanPlainScalar)
   else fetchUnknown(s, code)
 }
 
 /** With error recovery, a tab becomes a space, and any other character starts a plain scalar. */
 function fetchUnknown(s: Scanner, code: number): void {
-  scanError(s, 'found character that cannot start any token')
+  reportScanError(s, 'found character that cannot start any token')
   if (code === TAB) s.pos++
-  else fetchKeyable(s, scanPlain)
+  else fetchKeyable(s, scanPlainScalar)
 }

@@ -1,12 +1,12 @@
 import { fetchToken } from './fetch.ts'
 import type { Scanner } from './scanner.ts'
-import { isValidKey } from './simple-key.ts'
+import { isValidSimpleKey } from './simple-key.ts'
 import type { Token } from './token.ts'
 
 /** The first token cannot be returned while it may still start a key. */
 function mayBecomeKey(s: Scanner, head: Token): boolean {
   const key = head.keyLevel < 0 ? undefined : s.keys[head.keyLevel]
-  return key !== undefined && isValidKey(s, key)
+  return key !== undefined && isValidSimpleKey(s, key)
 }
 
 /** The next token, which stays in the queue. It is valid until two more have been taken. */

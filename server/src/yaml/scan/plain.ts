@@ -1,14 +1,14 @@
-import { breakText, COLON, endsFlowPlain, HASH, isBlank, isBlankOrBreak, isBlankOrEnd, TAB } from './characters.ts'
-import { atKeyLine, isAtEntry } from './entry-line.ts'
+import { breakText, COLON, endsFlowPlain, HASH, isBlankOrBreak, isBlankOrEnd, isSpaceOrTab, TAB } from './characters.ts'
+import { isAtEntry, isAtKeyLine } from './entry-line.ts'
 import { foldBreaks } from './fold.ts'
-import { makeScalar } from './queue.ts'
+import { makeScalarToken } from './queue.ts'
 import {
-  atDocumentMarker,
-  atTemplateLine,
   codeAt,
+  isAtDocumentMarker,
+  isAtTemplateLine,
+  reportScanError,
   type Scanner,
   type SimpleKey,
-  scanError,
   skipBreak,
 } from './scanner.ts'
 import type { Token } from './token.ts'
@@ -21,9 +21,9 @@ function endOfWords(s: Scanner): number {
   for (;;) {
     const code = codeAt(s, pos)
     if (isBlankOrEnd(code)) {
-      if (!isBlank(code)) break
+      if (!isSpaceOrTab(code)) break
       do pos++
-      while (isBlank(codeAt(s, pos)))
+      while (isSpaceOrTab(codeAt(s, pos)))
       if (codeAt(s, pos) === HASH) break
       continue
     }
@@ -42,8 +42,9 @@ function scanGap(s: Scanner, indent: number): string {
   skipBreak(s)
   for (;;) {
     const code = codeAt(s, s.pos)
-    if (isBlank(code)) {
-      if (code === TAB && s.pos - s.lineStart < indent) scanError(s, 'found a tab character that violates indentation')
+    if (isSpaceOrTab(code)) {
+      if (code === TAB && s.pos - s.lineStart < indent)
+        reportScanError(s, 'found a tab character that violates indentation')
       s.pos++
     } else if (isBlankOrBreak(code)) {
       rest += breakText(code)
@@ -58,14 +59,14 @@ function scanGap(s: Scanner, indent: number): string {
  */
 function isCutOff(s: Scanner, start: number): boolean {
   if (s.flowLevel > 0) return isAtEntry(s)
-  if (!atKeyLine(s)) return false
+  if (!isAtKeyLine(s)) return false
   const key = s.keys[0] as SimpleKey
   if (key.possible && key.start === start && key.column <= s.pos - s.lineStart) key.required = true
   return true
 }
 
 /** A scalar without quotes on one or more lines (scannerc.go, yaml_parser_scan_plain_scalar). */
-export function scanPlain(s: Scanner): Token {
+export function scanPlainScalar(s: Scanner): Token {
   const start = s.pos
   const indent = s.indent + 1
   let text = ''
@@ -86,12 +87,12 @@ export function scanPlain(s: Scanner): Token {
     if (!isBlankOrBreak(codeAt(s, s.pos))) break
     gap = scanGap(s, indent)
     if (s.flowLevel === 0 && s.pos - s.lineStart < indent) break
-    if (atDocumentMarker(s) || codeAt(s, s.pos) === HASH || atTemplateLine(s)) break
+    if (isAtDocumentMarker(s) || codeAt(s, s.pos) === HASH || isAtTemplateLine(s)) break
     if (s.tolerant && isCutOff(s, start)) break
   }
   // A scalar that ended at a line break can be followed by a key.
   if (gap !== '') s.simpleKeyAllowed = true
-  return makeScalar(
+  return makeScalarToken(
     s,
     text === '' ? s.text.slice(start, end) : text + s.text.slice(lineStart, end),
     'plain',

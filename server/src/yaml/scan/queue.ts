@@ -22,7 +22,7 @@ export function makeToken(s: Scanner, kind: number, start: number, end: number):
   return token
 }
 
-export function makeScalar(s: Scanner, text: string, style: ScalarStyle, start: number, end: number): Token {
+export function makeScalarToken(s: Scanner, text: string, style: ScalarStyle, start: number, end: number): Token {
   const token = makeToken(s, SCALAR, start, end)
   token.text = text
   token.style = style
@@ -30,7 +30,7 @@ export function makeScalar(s: Scanner, text: string, style: ScalarStyle, start: 
 }
 
 /** Adds a token that can start a key at that level; -1 for none. */
-export function push(s: Scanner, token: Token, keyLevel: number): void {
+export function pushToken(s: Scanner, token: Token, keyLevel: number): void {
   token.keyLevel = keyLevel
   s.queue.push(token)
 }

@@ -1,9 +1,9 @@
-import { BACKSLASH, breakText, DOUBLE_QUOTE, isBlank, isBlankOrEnd, isBreak, SINGLE_QUOTE } from './characters.ts'
-import { entryFollows } from './entry-line.ts'
+import { BACKSLASH, breakText, DOUBLE_QUOTE, isBlankOrEnd, isBreak, isSpaceOrTab, SINGLE_QUOTE } from './characters.ts'
+import { isEntryNext } from './entry-line.ts'
 import { scanEscape } from './escape.ts'
 import { foldBreaks } from './fold.ts'
-import { makeScalar } from './queue.ts'
-import { atDocumentMarker, codeAt, endOfLine, faultAt, type Scanner, skipBreak } from './scanner.ts'
+import { makeScalarToken } from './queue.ts'
+import { codeAt, endOfLine, isAtDocumentMarker, reportErrorAt, type Scanner, skipBreak } from './scanner.ts'
 import type { Token } from './token.ts'
 
 /**
@@ -51,7 +51,7 @@ function scanSpace(s: Scanner, broken: boolean): string {
   let code = codeAt(s, s.pos)
   let end = from
   for (;;) {
-    if (isBlank(code)) {
+    if (isSpaceOrTab(code)) {
       s.pos++
       if (!atLineStart) end = s.pos
     } else if (isBreak(code)) {
@@ -68,16 +68,16 @@ function scanSpace(s: Scanner, broken: boolean): string {
 
 /** Whether the scalar has to be treated as not closed. */
 function isCutOff(s: Scanner, start: number): boolean {
-  if (atDocumentMarker(s)) faultAt(s, 'found unexpected document indicator', start, endOfLine(s, start))
-  else if (s.pos >= s.end) faultAt(s, 'found unexpected end of stream', start, endOfLine(s, start))
-  else if (s.tolerant && isBreak(codeAt(s, s.pos)) && entryFollows(s)) {
-    faultAt(s, 'found no closing quote on this line', start, s.pos)
+  if (isAtDocumentMarker(s)) reportErrorAt(s, 'found unexpected document indicator', start, endOfLine(s, start))
+  else if (s.pos >= s.end) reportErrorAt(s, 'found unexpected end of stream', start, endOfLine(s, start))
+  else if (s.tolerant && isBreak(codeAt(s, s.pos)) && isEntryNext(s)) {
+    reportErrorAt(s, 'found no closing quote on this line', start, s.pos)
   } else return false
   return true
 }
 
 /** A scalar in single or double quotes (scannerc.go, yaml_parser_scan_flow_scalar). */
-export function scanQuoted(s: Scanner, single: boolean): Token {
+export function scanQuotedScalar(s: Scanner, single: boolean): Token {
   const start = s.pos++
   const quote = single ? SINGLE_QUOTE : DOUBLE_QUOTE
   let text = ''
@@ -91,5 +91,5 @@ export function scanQuoted(s: Scanner, single: boolean): Token {
     if (s.tolerant && isCutOff(s, start)) break
     text += scanSpace(s, s.line !== line)
   }
-  return makeScalar(s, text, single ? 'single' : 'double', start, s.pos)
+  return makeScalarToken(s, text, single ? 'single' : 'double', start, s.pos)
 }

@@ -102,7 +102,7 @@ export function skipBreak(s: Scanner): void {
 }
 
 /** "---" or "..." at the start of a line, followed by white space or the end. */
-export function atDocumentMarker(s: Scanner): boolean {
+export function isAtDocumentMarker(s: Scanner): boolean {
   if (s.pos !== s.lineStart) return false
   const { pos } = s
   const code = codeAt(s, pos)
@@ -115,7 +115,7 @@ export function atDocumentMarker(s: Scanner): boolean {
 }
 
 /** Whether there is a template line at the position. The scanner skips it like a comment. */
-export function atTemplateLine(s: Scanner): boolean {
+export function isAtTemplateLine(s: Scanner): boolean {
   const code = codeAt(s, s.pos)
   return s.templateLines !== undefined && (code === CONTROL_MARK || code === OUTPUT_MARK)
 }
@@ -124,20 +124,20 @@ export function atTemplateLine(s: Scanner): boolean {
 const MAX_FAULTS = 100
 
 /** Stops scanning, or with error recovery records the error. Then the caller continues as if it were corrected. */
-export function faultAt(s: Scanner, message: string, start: number, end: number): void {
+export function reportErrorAt(s: Scanner, message: string, start: number, end: number): void {
   if (!s.tolerant) throw new Rejection(message, Math.min(start, s.end), Math.min(Math.max(end, start), s.end))
   if (s.problems.length < MAX_FAULTS) s.problems.push({ message, start, end: Math.max(end, start) })
 }
 
 /** An error at a token. If the token has no width, the error is at the next word. */
-export function faultToken(s: Scanner, message: string, { start, end }: Token): void {
+export function reportErrorAtToken(s: Scanner, message: string, { start, end }: Token): void {
   let wordEnd = end
   if (end === start) while (!isBlankOrEnd(codeAt(s, wordEnd))) wordEnd++
-  faultAt(s, message, start, wordEnd)
+  reportErrorAt(s, message, start, wordEnd)
 }
 
 /** An error at the current character. */
-export const scanError = (s: Scanner, message: string): void => faultAt(s, message, s.pos, s.pos + 1)
+export const reportScanError = (s: Scanner, message: string): void => reportErrorAt(s, message, s.pos, s.pos + 1)
 
 /** Stops scanning, even with error recovery. */
 export function stopScanning(s: Scanner, message: string): never {

@@ -1,6 +1,6 @@
 import { rollIndent } from './indent.ts'
 import { insertToken, makeToken } from './queue.ts'
-import { codeAt, endOfLine, faultAt, type Scanner, type SimpleKey } from './scanner.ts'
+import { codeAt, endOfLine, reportErrorAt, type Scanner, type SimpleKey } from './scanner.ts'
 import { BLOCK_MAPPING_START, KEY, type Token, VALUE } from './token.ts'
 
 /** In characters, from the start of the key to its ":". */
@@ -17,12 +17,12 @@ function isTooLong(s: Scanner, start: number): boolean {
 }
 
 function missingColon(s: Scanner, key: SimpleKey): void {
-  faultAt(s, "could not find expected ':'", key.start, endOfLine(s, key.start))
+  reportErrorAt(s, "could not find expected ':'", key.start, endOfLine(s, key.start))
   completeKey(s, key)
 }
 
 /** Whether the key can still get its ":". A key has to end on its line. */
-export function isValidKey(s: Scanner, key: SimpleKey): boolean {
+export function isValidSimpleKey(s: Scanner, key: SimpleKey): boolean {
   if (!key.possible) return false
   if (key.line < s.line || isTooLong(s, key.start)) {
     if (key.required) missingColon(s, key)
@@ -33,9 +33,9 @@ export function isValidKey(s: Scanner, key: SimpleKey): boolean {
 }
 
 /** Remembers that a key may start here. Returns the level for the next token, or -1. */
-export function saveKey(s: Scanner): number {
+export function saveSimpleKey(s: Scanner): number {
   if (!s.simpleKeyAllowed) return -1
-  removeKey(s)
+  removeSimpleKey(s)
   const key = s.keys[s.flowLevel] as SimpleKey
   key.possible = true
   key.column = s.pos - s.lineStart
@@ -53,7 +53,7 @@ export function forgetToken(s: Scanner, tokenNumber: number): void {
 }
 
 /** The possible key at the current level is not a key. */
-export function removeKey(s: Scanner): void {
+export function removeSimpleKey(s: Scanner): void {
   const key = s.keys[s.flowLevel] as SimpleKey
   if (!key.possible) return
   if (key.required) missingColon(s, key)

@@ -1,6 +1,6 @@
-import { EXCLAMATION, GREATER, hexValue, isBlankOrEnd, isWord, LESS, PERCENT } from './characters.ts'
+import { EXCLAMATION, GREATER, hexValue, isBlankOrEnd, isWordCharacter, LESS, PERCENT } from './characters.ts'
 import { makeToken } from './queue.ts'
-import { codeAt, type Scanner, scanError } from './scanner.ts'
+import { codeAt, reportScanError, type Scanner } from './scanner.ts'
 import { TAG, type Token } from './token.ts'
 
 const URI_PUNCTUATION = new Set([...";/?:@&=+$,.!~*'()[]%"].map(character => character.charCodeAt(0)))
@@ -9,10 +9,10 @@ const URI_PUNCTUATION = new Set([...";/?:@&=+$,.!~*'()[]%"].map(character => cha
 export function scanTagHandle(s: Scanner, directive: boolean): string {
   const start = s.pos
   if (codeAt(s, start) === EXCLAMATION) s.pos++
-  else scanError(s, "did not find expected '!'")
-  while (isWord(codeAt(s, s.pos))) s.pos++
+  else reportScanError(s, "did not find expected '!'")
+  while (isWordCharacter(codeAt(s, s.pos))) s.pos++
   if (codeAt(s, s.pos) === EXCLAMATION) s.pos++
-  else if (directive && s.pos !== start + 1) scanError(s, "did not find expected '!'")
+  else if (directive && s.pos !== start + 1) reportScanError(s, "did not find expected '!'")
   return s.text.slice(start, s.pos)
 }
 
@@ -22,7 +22,7 @@ export function scanTagUri(s: Scanner, head: string): string {
   let hasUri = head !== ''
   for (;;) {
     const code = codeAt(s, s.pos)
-    if (!isWord(code) && !URI_PUNCTUATION.has(code)) break
+    if (!isWordCharacter(code) && !URI_PUNCTUATION.has(code)) break
     if (code === PERCENT) uri += scanUriEscape(s)
     else {
       uri += s.text[s.pos]
@@ -30,7 +30,7 @@ export function scanTagUri(s: Scanner, head: string): string {
     }
     hasUri = true
   }
-  if (!hasUri) scanError(s, 'did not find expected tag URI')
+  if (!hasUri) reportScanError(s, 'did not find expected tag URI')
   return uri
 }
 
@@ -52,7 +52,7 @@ function octetAt(s: Scanner): number {
 
 /** Records the error and reads the "%" literally. */
 function brokenEscape(s: Scanner, message: string): string {
-  scanError(s, message)
+  reportScanError(s, message)
   s.pos++
   return '%'
 }
@@ -87,7 +87,7 @@ export function scanTag(s: Scanner): Token {
     s.pos += 2
     suffix = scanTagUri(s, '')
     if (codeAt(s, s.pos) === GREATER) s.pos++
-    else scanError(s, "did not find the expected '>'")
+    else reportScanError(s, "did not find the expected '>'")
   } else {
     handle = scanTagHandle(s, false)
     if (handle.length > 1 && handle.endsWith('!')) suffix = scanTagUri(s, '')
@@ -99,7 +99,7 @@ export function scanTag(s: Scanner): Token {
     }
   }
   if (!isBlankOrEnd(codeAt(s, s.pos))) {
-    scanError(s, 'did not find expected whitespace or line break')
+    reportScanError(s, 'did not find expected whitespace or line break')
     while (!isBlankOrEnd(codeAt(s, s.pos))) s.pos++
   }
   const scanned = makeToken(s, TAG, start, s.pos)

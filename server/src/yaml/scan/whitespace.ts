@@ -1,5 +1,5 @@
-import { HASH, isBlank, isBreak, isBreakOrEnd, SPACE, TAB } from './characters.ts'
-import { atTemplateLine, codeAt, endOfLine, type Scanner, scanError, skipBreak } from './scanner.ts'
+import { HASH, isBreak, isBreakOrEnd, isSpaceOrTab, SPACE, TAB } from './characters.ts'
+import { codeAt, endOfLine, isAtTemplateLine, reportScanError, type Scanner, skipBreak } from './scanner.ts'
 
 /** Records the comment at the current position and stops before the line break. */
 function scanComment(s: Scanner): void {
@@ -22,7 +22,7 @@ export function scanToNextToken(s: Scanner): void {
       code = codeAt(s, s.pos)
     }
     if (!isBreak(code)) {
-      if (!atTemplateLine(s)) return
+      if (!isAtTemplateLine(s)) return
       s.pos++
       continue
     }
@@ -33,10 +33,10 @@ export function scanToNextToken(s: Scanner): void {
 
 /** Skips spaces, a comment and the line break. Nothing else is allowed there. */
 export function finishLine(s: Scanner): void {
-  while (isBlank(codeAt(s, s.pos))) s.pos++
+  while (isSpaceOrTab(codeAt(s, s.pos))) s.pos++
   if (codeAt(s, s.pos) === HASH) scanComment(s)
   if (!isBreakOrEnd(codeAt(s, s.pos))) {
-    scanError(s, 'did not find expected comment or line break')
+    reportScanError(s, 'did not find expected comment or line break')
     s.pos = endOfLine(s, s.pos)
   }
   if (isBreak(codeAt(s, s.pos))) skipBreak(s)

@@ -1,5 +1,5 @@
-import { lastBefore } from '../../base/search.ts'
-import { findParts } from './find-parts.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
+import { findTemplateParts } from './find-parts.ts'
 
 /**
  * The conditions and loops around a place, the outermost first, each as its code without brackets: "if .Values.enabled". An
@@ -17,14 +17,14 @@ const readCode = (part: string): string =>
     .trim()
 
 /** The branch of each offset. `before` is the branch in which the previous document of the file ends. */
-export function branchesIn(text: string, before: Branch): (offset: number) => Branch {
+export function createBranchFinder(text: string, before: Branch): (offset: number) => Branch {
   const open = [...before]
   const changes = [{ start: 0, branch: before }]
-  for (const { kind, start, end } of findParts(text)) {
+  for (const { kind, start, end } of findTemplateParts(text)) {
     if (kind === 'output' || kind === 'silent') continue
     const ended = kind === 'open' ? '' : (open.pop() ?? '')
     if (kind !== 'close') open.push((ended && `${ended}\n`) + readCode(text.slice(start, end)))
     changes.push({ start, branch: open.slice(0, MAX_DEPTH) })
   }
-  return offset => changes[lastBefore(changes, offset)]?.branch ?? before
+  return offset => changes[findLastIndexBefore(changes, offset)]?.branch ?? before
 }

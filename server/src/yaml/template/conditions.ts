@@ -1,4 +1,4 @@
-import { findParts } from './find-parts.ts'
+import { findTemplateParts } from './find-parts.ts'
 import type { TemplatePart } from './part.ts'
 
 /**
@@ -15,7 +15,7 @@ export interface TemplateCondition {
 /** The conditions around a place in the text, starting with the innermost. */
 export function conditionsAround(text: string, offset: number): TemplateCondition[] {
   const open: TemplatePart[][] = []
-  for (const part of findParts(text)) {
+  for (const part of findTemplateParts(text)) {
     if (part.start >= offset) break
     if (part.kind === 'open') open.push([part])
     else if (part.kind === 'close') open.pop()

@@ -1,4 +1,4 @@
-import { findParts } from './find-parts.ts'
+import { findTemplateParts } from './find-parts.ts'
 import type { TemplatePart } from './part.ts'
 
 const DEFINE = /\{\{-?\s*define\s/y
@@ -8,11 +8,11 @@ const MAY_DEFINE = /\{\{-?\s*define\s/
  * The offsets where a definition of Helm starts or ends. Each is a text of its own, which other templates include. Without
  * any other text in between, the end of one is the start of the next.
  */
-export function definitionBounds(text: string): number[] {
+export function findDefinitionBounds(text: string): number[] {
   if (!MAY_DEFINE.test(text)) return []
   const bounds: number[] = []
   const open: TemplatePart[] = []
-  for (const part of findParts(text)) {
+  for (const part of findTemplateParts(text)) {
     if (part.kind === 'open') open.push(part)
     const opening = part.kind === 'close' ? open.pop() : undefined
     if (opening && open.length === 0 && isDefinition(text, opening)) bounds.push(...linesOf(text, opening, part))
@@ -39,7 +39,7 @@ const ELSE_OBJECT =
  * The offsets of each "else" between a role and a binding. They need no "---", because only one of them is written. Objects with
  * the same fields stay one document, so that answers depend on the condition.
  */
-export function alternativeBounds(text: string): number[] {
+export function findAlternativeBounds(text: string): number[] {
   if (!text.includes('{{')) return []
   const bounds = Array.from(text.matchAll(ELSE_OBJECT), ({ index }) => index)
   const bodies = [0, ...bounds].map((from, i) => /^(?:rules|roleRef):/m.exec(text.slice(from, bounds[i]))?.[0])

@@ -112,7 +112,7 @@ function findStart(text: string, from: number): RegExpExecArray | undefined {
 const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|namespace: ["']?[a-z\d-]{0,63}[_<@%#({]/
 
 /** The template parts of a text, in order. Parts that are not closed are text. */
-export function findParts(text: string): TemplatePart[] {
+export function findTemplateParts(text: string): TemplatePart[] {
   const parts: TemplatePart[] = []
   if (!MARKS.test(text)) return parts
   /** The second characters of brackets that are not closed from here on. */

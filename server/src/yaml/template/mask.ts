@@ -109,7 +109,7 @@ const markOf = (part: TemplatePart, ofLines: boolean): string =>
   !ofLines ? PLACEHOLDER : part.kind === 'output' ? OUTPUT_LINE : CONTROL_LINE
 
 /** Replaces each part by marks of the same length. */
-export function maskParts(text: string, parts: readonly TemplatePart[]): Masked {
+export function maskTemplateParts(text: string, parts: readonly TemplatePart[]): Masked {
   const lines: LinePart[] = []
   let masked = ''
   let reached = 0

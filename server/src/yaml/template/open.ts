@@ -1,10 +1,10 @@
-import { lastBefore } from '../../base/search.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
 import { deref } from '../fields.ts'
 import { lineAt } from '../lines.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../placeholder.ts'
 import { type Collection, childrenOf, type Item, isCollection, type Node, type ScalarNode } from '../tree.ts'
 import type { LinePart, Masked } from './mask.ts'
-import { type Regions, regionsOf } from './regions.ts'
+import { pairTemplateRegions, type Regions } from './regions.ts'
 
 type ColumnAt = (offset: number) => number
 
@@ -23,7 +23,7 @@ const isMissing = (node: Node): node is ScalarNode =>
 
 /** Template lines with output in a part of the text. */
 function* linesIn(lines: readonly LinePart[], from: number, limit: number): Generator<LinePart> {
-  for (let i = lastBefore(lines, from - 1) + 1; i < lines.length; i++) {
+  for (let i = findLastIndexBefore(lines, from - 1) + 1; i < lines.length; i++) {
     const line = lines[i] as LinePart
     if (line.start >= limit) return
     yield line
@@ -142,7 +142,7 @@ function openForLines(
 }
 
 /** Marks the collections of a new tree that template parts can extend. `lineStarts` are those of the masked text. */
-export function openCollections(
+export function markOpenCollections(
   root: Node | undefined,
   { text, parts, lines }: Masked,
   lineStarts: readonly number[],
@@ -150,7 +150,7 @@ export function openCollections(
   const top = deref(root)
   if (top === undefined || !isCollection(top)) return
   const columnAt: ColumnAt = offset => offset - (lineStarts[lineAt(lineStarts, offset)] ?? 0)
-  const regions = regionsOf(parts)
+  const regions = pairTemplateRegions(parts)
   const places: CollectionRange[] = []
   const filled = new Set<LinePart>()
   const scalars = new Set<LinePart>()

@@ -1,10 +1,10 @@
 /** The tree of a template has the items of all branches. This finds the lists that the template can really print. */
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { lastBefore } from '../../base/search.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
 import type { Entry, Item } from '../tree.ts'
-import { type Branch, branchesIn } from './branches.ts'
+import { type Branch, createBranchFinder } from './branches.ts'
 import { createExclusionTest } from './exclusion.ts'
-import { findParts } from './find-parts.ts'
+import { findTemplateParts } from './find-parts.ts'
 
 /** An item, or without an index, output of the template that can be any items. */
 interface Piece {
@@ -35,10 +35,10 @@ export function plainItemLists(text: string, { key, value }: Entry): number[][] 
 }
 
 function piecesIn(text: string, from: number, items: readonly Item[]): Piece[] {
-  const branchAt = branchesIn(text, [])
-  const isInItem = (offset: number) => offset < (items[lastBefore(items, offset)]?.end ?? 0)
+  const branchAt = createBranchFinder(text, [])
+  const isInItem = (offset: number) => offset < (items[findLastIndexBefore(items, offset)]?.end ?? 0)
   const end = items.at(-1)?.end ?? from
-  const outputs = findParts(text).filter(
+  const outputs = findTemplateParts(text).filter(
     ({ kind, start }) => kind === 'output' && start >= from && start < end && !isInItem(start),
   )
   return [

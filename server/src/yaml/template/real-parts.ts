@@ -2,16 +2,16 @@
  * kubectl applies valid YAML as it is, also if "{#" in one string or comment and "#}" in another look like a template. So
  * in valid YAML, nothing that looks like a template part may hide other content, and comments alone do not make a template.
  */
-import { lastBefore } from '../../base/search.ts'
-import { readValidText } from '../read-text.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
+import { readValidYaml } from '../read-text.ts'
 import { childrenOf, isCollection, type Node, type Span } from '../tree.ts'
-import { findParts } from './find-parts.ts'
+import { findTemplateParts } from './find-parts.ts'
 import type { TemplatePart } from './part.ts'
 
 /** The template parts of a whole document. None if it is plain YAML. */
-export function findRealParts(text: string): TemplatePart[] {
-  const parts = findParts(text)
-  const plain = parts.length > 0 ? readValidText(text) : undefined
+export function findRealTemplateParts(text: string): TemplatePart[] {
+  const parts = findTemplateParts(text)
+  const plain = parts.length > 0 ? readValidYaml(text) : undefined
   if (!plain) return parts
   const { root, comments } = plain
   const texts = [...leavesOf(root), ...comments].sort((a, b) => a.start - b.start)
@@ -24,11 +24,12 @@ export function findRealParts(text: string): TemplatePart[] {
 function hidesContent({ start, end }: Span, texts: readonly Span[]): boolean {
   const enclosingEnd = endOfLast(texts, start)
   if (enclosingEnd > start) return end > enclosingEnd
-  return lastBefore(texts, end - 1) - lastBefore(texts, start) > 1
+  return findLastIndexBefore(texts, end - 1) - findLastIndexBefore(texts, start) > 1
 }
 
 /** The end of the last span that starts at or before the offset. */
-const endOfLast = (spans: readonly Span[], offset: number): number => spans[lastBefore(spans, offset)]?.end ?? 0
+const endOfLast = (spans: readonly Span[], offset: number): number =>
+  spans[findLastIndexBefore(spans, offset)]?.end ?? 0
 
 /** The scalars and aliases that have a text. */
 function leavesOf(root: Node | undefined): Span[] {

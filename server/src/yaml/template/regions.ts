@@ -1,4 +1,4 @@
-import { lastBefore } from '../../base/search.ts'
+import { findLastIndexBefore } from '../../base/search.ts'
 import type { TemplatePart } from './part.ts'
 
 /** From here on, the text belongs to one branch of a condition or loop, or to none (id 0). */
@@ -17,7 +17,7 @@ export interface Regions {
  * Pairs the parts that start, divide and end conditions and loops. Without its other half, a part extends to the end of
  * the text.
  */
-export function regionsOf(parts: readonly TemplatePart[]): Regions {
+export function pairTemplateRegions(parts: readonly TemplatePart[]): Regions {
   const regions: Region[] = [{ start: 0, id: 0, loop: false }]
   const open: Region[] = []
   let ids = 0
@@ -39,5 +39,5 @@ export function regionsOf(parts: readonly TemplatePart[]): Regions {
       regions.push(region)
     }
   }
-  return { at: offset => regions[Math.max(lastBefore(regions, offset), 0)] as Region }
+  return { at: offset => regions[Math.max(findLastIndexBefore(regions, offset), 0)] as Region }
 }

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { addressesInWords } from '../../../../server/src/analyzers/network-policy/reach/address-words.ts'
 import { reach } from '../../../../server/src/index.ts'
 import { parseCidr } from '../../../../server/src/kubernetes/cidr.ts'
-import { formatRange, rangesOfCidr } from '../../../../server/src/kubernetes/ip-ranges.ts'
+import { formatIpRange, rangesOfCidr } from '../../../../server/src/kubernetes/ip-ranges.ts'
 
 function ranges(cidr: string, except: readonly string[] = []) {
   const [outer, ...placeholders] = [cidr, ...except].map(text => {
@@ -51,7 +51,7 @@ function outside(spec: string) {
 describe('the addresses that a pod may connect to', () => {
   it('are all, where no policy isolates it', () => {
     assert.deepEqual(outside('{ podSelector: {}, policyTypes: [Ingress] }'), [
-      { title: 'any address', ranges: everywhere.map(formatRange), allowed: 'all' },
+      { title: 'any address', ranges: everywhere.map(formatIpRange), allowed: 'all' },
     ])
   })
 
@@ -84,7 +84,7 @@ describe('the addresses that a pod may connect to', () => {
           '0.0.0.0-9.255.255.255',
           '10.1.0.0-10.1.255.255',
           '11.0.0.0-255.255.255.255',
-          formatRange(ranges('::/0')[0] ?? assert.fail()),
+          formatIpRange(ranges('::/0')[0] ?? assert.fail()),
         ],
         allowed: 'none',
       },

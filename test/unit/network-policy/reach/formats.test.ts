@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { formatReach, REACH_FORMATS } from '../../../../server/src/output/connections/formats.ts'
-import { svgOf } from '../../../../server/src/output/connections/svg/svg.ts'
+import { renderReachSvg } from '../../../../server/src/output/connections/svg/svg.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
 
 /** Names that the API server would reject, but that are still read. */
@@ -49,14 +49,14 @@ function assertWellFormed(xml: string): void {
 
 describe('a picture as SVG', () => {
   for (const name of HOSTILE)
-    it(`takes ${JSON.stringify(name)} for a name`, () => assertWellFormed(svgOf(hostile(name))))
+    it(`takes ${JSON.stringify(name)} for a name`, () => assertWellFormed(renderReachSvg(hostile(name))))
 
   it('is well formed whatever the policies are', () => {
-    for (const { texts } of [...scenarioSets(), ...setsOf(OWN)]) assertWellFormed(svgOf(reach(texts)))
+    for (const { texts } of [...scenarioSets(), ...setsOf(OWN)]) assertWellFormed(renderReachSvg(reach(texts)))
   })
 
   it('has a title and a description, and colours for light and dark', () => {
-    const svg = svgOf(hostile('web'))
+    const svg = renderReachSvg(hostile('web'))
     assert.match(svg, /<title id="whichrule-reach-title">Allowed connections<\/title>/)
     assert.match(svg, /<desc id="whichrule-reach-desc">any pod to web\/web: TCP 80, ingress rule 1 of web\/web\./)
     assert.match(svg, /role="img" aria-labelledby="whichrule-reach-title whichrule-reach-desc"/)
@@ -64,7 +64,7 @@ describe('a picture as SVG', () => {
   })
 
   it('leads from lines to rules and from boxes to workloads', () => {
-    const svg = svgOf(hostile('web'), {
+    const svg = renderReachSvg(hostile('web'), {
       nonce: 'once',
       ruleLink: rule => `command:rule?${rule}&"`,
       endLink: end => `command:end?${end}`,
@@ -82,16 +82,18 @@ describe('a picture as SVG', () => {
     const rules = `ingress: [{from: [{${peer('web')}}]}, {from: [{${peer('job')}}], ports: [{port: 1}]}], egress: [{to: [{${peer('db')}}]}]`
     const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p, namespace: shop}, spec: {${peer('api')}, ${rules}}}`
     const texts = [{ uri: 'a.yaml', text: [...['api', 'db', 'job', 'web'].map(pod), policy].join('\n---\n') }]
-    const boxes = svgOf(reach(texts, { workload: 'shop/api' })).matchAll(/class="node( focus)?"><title>shop\/(\w+)/g)
+    const boxes = renderReachSvg(reach(texts, { workload: 'shop/api' })).matchAll(
+      /class="node( focus)?"><title>shop\/(\w+)/g,
+    )
     assert.deepEqual(
       Array.from(boxes, ([, focus = '', name]) => name + focus),
       ['job', 'web', 'api focus', 'db'],
     )
-    assert.doesNotMatch(svgOf(reach(texts)), /node focus/)
+    assert.doesNotMatch(renderReachSvg(reach(texts)), /node focus/)
   })
 
   it('has only the ports on an arrow', () => {
-    const labels = svgOf(hostile('web')).matchAll(/<g class="edge">.*/g)
+    const labels = renderReachSvg(hostile('web')).matchAll(/<g class="edge">.*/g)
     assert.deepEqual(
       Array.from(labels, ([xml]) => xml.match(/[^>]+(?=<\/text>)/g)),
       [['TCP 80']],
@@ -101,7 +103,7 @@ describe('a picture as SVG', () => {
   it('puts no box or label over another', () => {
     for (const { texts } of [...scenarioSets(), ...setsOf(OWN)]) {
       const boxes = [
-        ...svgOf(reach(texts)).matchAll(
+        ...renderReachSvg(reach(texts)).matchAll(
           /class="(?:box|label)" x="([\d.]+)" y="([\d.]+)" width="([\d.]+)" height="([\d.]+)"/g,
         ),
       ]

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { it } from 'vitest'
-import { diagramLayout } from '../../../../server/src/output/connections/svg/layout.ts'
+import { layOutDiagram } from '../../../../server/src/output/connections/svg/layout.ts'
 
 const ROWS = 6
 const row = fc.nat(ROWS - 1)
@@ -13,7 +13,7 @@ it('lines of different sources never meet in a lane, where they would show a con
   const texts = Array.from({ length: ROWS }, () => ['web'])
   fc.assert(
     fc.property(fc.array(arrow), arrows => {
-      const spans = diagramLayout(texts, arrows).arrows.map(({ lane, routes }, i) => {
+      const spans = layOutDiagram(texts, arrows).arrows.map(({ lane, routes }, i) => {
         const heights = routes.flat().map(({ y }) => y)
         return { lane, sources: `${arrows[i]?.sources}`, top: Math.min(...heights), bottom: Math.max(...heights) }
       })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { reachingOf } from '../../../../server/src/output/connections/lists.ts'
+import { createConnectionLists } from '../../../../server/src/output/connections/lists.ts'
 
 const pod = (namespace: string, name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: ${namespace}, labels: {app: ${name}}}\n`
@@ -54,7 +54,7 @@ for (const [when, texts, titles] of rows) {
       texts.map((text, i) => ({ uri: `${i}.yaml`, text })),
       { workload: 's/a' },
     )
-    const { groups, listsFor } = reachingOf(found)
+    const { groups, listsFor } = createConnectionLists(found)
     assert.deepEqual(
       groups.map(group => listsFor(group).isReachedBy.map(list => list.titles)),
       [titles],

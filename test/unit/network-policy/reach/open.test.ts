@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { listNotesOf } from '../../../../server/src/output/connections/picture/notes.ts'
-import { pictureOf } from '../../../../server/src/output/connections/picture/picture.ts'
-import { reasonInWords } from '../../../../server/src/output/connections/words.ts'
+import { reachListNotes } from '../../../../server/src/output/connections/picture/notes.ts'
+import { buildReachPicture } from '../../../../server/src/output/connections/picture/picture.ts'
+import { verdictReasonInWords } from '../../../../server/src/output/connections/words.ts'
 import { admin, cilium, podsWith } from '../../allow/manifests.ts'
 
 const pod = (name: string): string =>
@@ -25,7 +25,7 @@ function answers(documents: string[]) {
     found,
     between: (from: string, to: string) => {
       const verdict = found.verdicts[found.matrix[at(from)]?.[at(to)] ?? -1]
-      return verdict && [verdict.allowed, reasonInWords(found, verdict)]
+      return verdict && [verdict.allowed, verdictReasonInWords(found, verdict)]
     },
   }
 }
@@ -36,7 +36,7 @@ describe('What no NetworkPolicy decides', () => {
     assert.deepEqual(between('db', 'web'), ['depends', 'NetworkPolicy shop/web, which is not evaluated'])
     assert.equal(found.verdicts[found.matrix[1]?.at(-1) ?? -1]?.allowed, 'all')
     assert.ok(found.verdicts.every(({ allowed, ports }) => allowed !== 'depends' || ports.length === 0))
-    const marks = pictureOf(found).nodes.map(({ title, marks }) => [title, marks[0]])
+    const marks = buildReachPicture(found).nodes.map(({ title, marks }) => [title, marks[0]])
     assert.deepEqual(marks, [['shop/db, shop/web', 'depends on NetworkPolicy shop/web']])
   })
 
@@ -80,8 +80,11 @@ describe('Policies of other kinds', () => {
     const { found, between } = under(DENY)
     assert.deepEqual(between('web', 'db'), ['none', 'denied at ingress by ClusterNetworkPolicy guard'])
     assert.deepEqual([found.rules, found.ends.flatMap(end => ('isolated' in end ? end.isolated : []))], [[], []])
-    assert.deepEqual(pictureOf(found).nodes[0]?.marks, ['not isolated', 'restricted by ClusterNetworkPolicy guard'])
-    assert.match(listNotesOf(found).join(), /^1 of 2 workloads accepts/)
+    assert.deepEqual(buildReachPicture(found).nodes[0]?.marks, [
+      'not isolated',
+      'restricted by ClusterNetworkPolicy guard',
+    ])
+    assert.match(reachListNotes(found).join(), /^1 of 2 workloads accepts/)
   })
 
   it('are only named if they deny', () => {

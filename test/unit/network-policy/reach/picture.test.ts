@@ -3,9 +3,9 @@ import { describe, it } from 'vitest'
 import type { Reach } from '../../../../server/src/index.ts'
 import { reach } from '../../../../server/src/index.ts'
 import {
+  buildReachPicture,
   type Picture,
   type PictureLimits,
-  pictureOf,
 } from '../../../../server/src/output/connections/picture/picture.ts'
 import { allowedPortsInWords } from '../../../../server/src/output/connections/words.ts'
 
@@ -131,7 +131,7 @@ const DRAWINGS: Drawing[] = [
 
 describe('the picture has', () => {
   for (const { name, texts, options, lines: expected } of DRAWINGS) {
-    it(name, () => assert.deepEqual(lines(pictureOf(reachOf(texts, options))), expected.sort()))
+    it(name, () => assert.deepEqual(lines(buildReachPicture(reachOf(texts, options))), expected.sort()))
   }
 
   it('marks for what no line says', () => {
@@ -149,7 +149,7 @@ describe('the picture has', () => {
       ),
       policy('s', 'r', 'podSelector: { matchLabels: { app: quiet } }, policyTypes: [Egress]'),
     ]
-    assert.deepEqual(marks(pictureOf(reachOf(texts))), {
+    assert.deepEqual(marks(buildReachPicture(reachOf(texts))), {
       's/host': ['hostNetwork: depends on the plugin'],
       's/open': ['no policy selects it'],
       's/quiet': ['not isolated for ingress', 'no egress allowed'],
@@ -168,7 +168,7 @@ describe('the picture has', () => {
         `podSelector: { matchLabels: { app: ${name} } }, ingress: [{ from: [${app(names[(i + 1) % 12] ?? '')}] }]`,
       ),
     ])
-    const drawn = (limits: PictureLimits) => pictureOf(reachOf(texts), limits)
+    const drawn = (limits: PictureLimits) => buildReachPicture(reachOf(texts), limits)
     assert.equal(drawn({ nodes: 20, edges: 20 }).edges.length, 12)
     assert.deepEqual(drawn({ nodes: 20, edges: 5 }).notes, ['7 connections are not shown, because there are too many.'])
     const few = drawn({ nodes: 5, edges: 20 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { objectsOf } from '../../../../server/src/analyzers/objects.ts'
-import { annotationOf } from '../../../../server/src/analyzers/rbac/sdewan/annotation.ts'
+import { objectsOfDocument } from '../../../../server/src/analyzers/objects.ts'
+import { readBucketAnnotation } from '../../../../server/src/analyzers/rbac/sdewan/annotation.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
 
 /** What the webhook reads, as encoding/json decodes it into map[string][]string; undefined: it skips the annotation. */
@@ -33,9 +33,9 @@ for (const [value, state, grants] of CASES) {
     const text = `apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata:\n  annotations:\n    key: ${value}\n`
     const [document] = parseStream(text).documents
     assert.ok(document)
-    const [object] = objectsOf('role.yaml', document)
+    const [object] = objectsOfDocument('role.yaml', document)
     assert.ok(object)
-    const found = annotationOf(object, 'key')
+    const found = readBucketAnnotation(object, 'key')
     assert.equal(found?.state, state)
     assert.deepEqual(found?.grants && Object.fromEntries(found.grants), grants)
   })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
-import { completionsAt } from '../../../../server/src/features/editor/completion.ts'
+import { completeAtPosition } from '../../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
-import { requestExamplesOf } from '../../../../server/src/features/editor/request-examples.ts'
+import { listRequestExamples } from '../../../../server/src/features/editor/request-examples.ts'
 import { openWorkspace } from '../../../../server/src/features/workspace.ts'
 import { supportedObjects } from '../../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
@@ -46,7 +46,7 @@ function hover(annotation: string): string | undefined {
 function completions(annotation: string): { label: string; text: string }[] {
   const { text, position } = cursorIn(role(annotation))
   const { stream: read, snapshot } = stream(text)
-  return completionsAt('role.yaml', read, position, { snapshot }).map(({ label, range, newText }) => {
+  return completeAtPosition('role.yaml', read, position, { snapshot }).map(({ label, range, newText }) => {
     const line = text.split('\n')[range.start.line] ?? ''
     return { label, text: (line.slice(0, range.start.character) + newText + line.slice(range.end.character)).trim() }
   })
@@ -129,7 +129,9 @@ describe('the completion of a label permission', () => {
     [' {sdewan-b‸}', `'{"ipsecsites": ["my-bucket"],"mwan3rules": ["my-bucket"]}'`],
   ])('starts with the resources of the role, and has no problem: %j', (typed, value) => {
     const { text, position } = cursorIn(role('').replace(`\n    ${LINE}`, typed))
-    const found = completionsAt('role.yaml', parseStream(text), position).find(({ label }) => LINE.startsWith(label))
+    const found = completeAtPosition('role.yaml', parseStream(text), position).find(({ label }) =>
+      LINE.startsWith(label),
+    )
     assert.equal(found?.newText, LINE + value)
     assert.match(found.snippet ?? '', /"ipsecsites": \["\$\{1:my-bucket\}"\]/)
     const after = openWorkspace([{ uri: 'role.yaml', text: chosen(text, found, found.newText) }])
@@ -172,7 +174,7 @@ describe('the completion of a label permission', () => {
 
 test('the example request of a role writes a bucket that its annotation allows', () => {
   const text = role(`'{"ipsec*": ["team-*"]}'`).replace('[create', '[get, create')
-  const [example] = requestExamplesOf(parseStream(text).documents.flatMap(one => supportedObjects('role.yaml', one)))
+  const [example] = listRequestExamples(parseStream(text).documents.flatMap(one => supportedObjects('role.yaml', one)))
   assert.match(example ?? '', /^create ipsecsites\S+ -n edge -l sdewan-bucket-type=team-example --as /)
 })
 

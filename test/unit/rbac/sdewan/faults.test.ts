@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { findFaults } from '../../../../server/src/analyzers/rbac/sdewan/faults/find-faults.ts'
+import { findJsonFaults } from '../../../../server/src/analyzers/rbac/sdewan/faults/find-faults.ts'
 import { applyEdits } from '../../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../../server/src/yaml/parse-document.ts'
 
@@ -55,7 +55,7 @@ for (const [text, types, corrected] of CASES) {
   test(`${JSON.stringify(text)} has ${types}`, () => {
     const [problem] = parseDocument(text, { format: 'json' }).problems
     assert.ok(problem)
-    const faults = findFaults(text, problem)
+    const faults = findJsonFaults(text, problem)
     assert.equal(faults.map(({ type }) => type).join(', '), types)
     const edits = faults.flatMap(fault => fault.edits)
     assert.equal(edits.length === 0 ? undefined : applyEdits(text, edits), corrected)
@@ -77,7 +77,7 @@ function mendedStepByStep(text: string): string {
   for (let rounds = 0; rounds < 20; rounds++) {
     const [problem] = parseDocument(current, { format: 'json' }).problems
     if (!problem) return current
-    const [fault] = findFaults(current, problem)
+    const [fault] = findJsonFaults(current, problem)
     current = applyEdits(current, fault?.edits ?? [])
   }
   return current
@@ -96,7 +96,7 @@ test('a string has faults only if it is not valid JSON, and the fixes make it va
       const [problem] = parseDocument(text, { format: 'json' }).problems
       assert.equal(problem === undefined, isJson(text), JSON.stringify(text))
       if (!problem) return
-      const faults = findFaults(text, problem)
+      const faults = findJsonFaults(text, problem)
       assert.ok(faults.length > 0)
       if (faults.every(({ edits }) => edits.length > 0)) assert.ok(isJson(mendedStepByStep(text)), JSON.stringify(text))
     }),
@@ -114,6 +114,6 @@ test('deep and long texts are no trouble', () => {
   ]) {
     const [problem] = parseDocument(text, { format: 'json' }).problems
     assert.ok(problem)
-    assert.ok(findFaults(text, problem).length > 0)
+    assert.ok(findJsonFaults(text, problem).length > 0)
   }
 })

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { objectsOf } from '../../../../server/src/analyzers/objects.ts'
-import { annotationOf } from '../../../../server/src/analyzers/rbac/sdewan/annotation.ts'
+import { objectsOfDocument } from '../../../../server/src/analyzers/objects.ts'
+import { readBucketAnnotation } from '../../../../server/src/analyzers/rbac/sdewan/annotation.ts'
 import { resourcesMatchingKeys } from '../../../../server/src/analyzers/rbac/sdewan/keys.ts'
 import { SDEWAN } from '../../../../server/src/analyzers/rbac/sdewan/names.ts'
-import { editText } from '../../../../server/src/features/fix/apply-fixes.ts'
+import { createEditedText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import type { Problem } from '../../../../server/src/index.ts'
 import { check } from '../../../../server/src/index.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
@@ -84,8 +84,8 @@ const json = fc
 /** What the webhook makes of a role; undefined: it skips the annotation. */
 function reach(text: string): { resources: string[]; entries: ReadonlyMap<string, readonly string[]> } | undefined {
   const [document] = parseStream(text).documents
-  const [object] = document ? objectsOf('role.yaml', document) : []
-  const grants = object && annotationOf(object, SDEWAN.annotation)?.grants
+  const [object] = document ? objectsOfDocument('role.yaml', document) : []
+  const grants = object && readBucketAnnotation(object, SDEWAN.annotation)?.grants
   return grants && { resources: resourcesMatchingKeys([...grants.keys()], SDEWAN), entries: grants }
 }
 
@@ -94,7 +94,7 @@ const checked = (text: string): Problem[] => check([{ uri: 'role.yaml', text }])
 const isFatal = ({ severity, message }: Problem): boolean => severity === 'error' && !message.endsWith('is not a list.')
 
 function applied(text: string, edits: Problem['fixes'][number]['edits']): string {
-  const edited = editText(text)
+  const edited = createEditedText(text)
   edited.add(edits)
   return edited.result()
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { guardedRoleExample } from '../../../../server/src/analyzers/rbac/sdewan/examples.ts'
-import { editText } from '../../../../server/src/features/fix/apply-fixes.ts'
+import { createEditedText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import { check, type Problem } from '../../../../server/src/index.ts'
 import { sampleOf } from '../../../amount.ts'
 
@@ -40,7 +40,7 @@ const keyProblems = (text: string): Problem[] =>
 function fixed(text: string): string {
   const [problem, ...others] = keyProblems(text)
   assert.deepEqual(others, [])
-  const edited = editText(text)
+  const edited = createEditedText(text)
   edited.add(problem?.fixes[0]?.edits ?? assert.fail(`no fix: ${problem?.message}\n${text}`))
   assert.deepEqual(keyProblems(edited.result()), [])
   return edited.result()

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { suggestFor } from '../../../../server/src/analyzers/rbac/sdewan/keys.ts'
+import { suggestBucketKeys } from '../../../../server/src/analyzers/rbac/sdewan/keys.ts'
 import { SDEWAN } from '../../../../server/src/analyzers/rbac/sdewan/names.ts'
 
 test('Groups of other pattern languages become separate keys', () => {
-  assert.deepEqual(suggestFor('{firewallrules,mwan3(rules|policies)}', SDEWAN), [
+  assert.deepEqual(suggestBucketKeys('{firewallrules,mwan3(rules|policies)}', SDEWAN), [
     'firewallrules',
     'mwan3rules',
     'mwan3policies',
   ])
-  assert.deepEqual(suggestFor('cnf(nats|[rx]outes)', SDEWAN), ['cnfnats', 'cnfroutes'])
+  assert.deepEqual(suggestBucketKeys('cnf(nats|[rx]outes)', SDEWAN), ['cnfnats', 'cnfroutes'])
 })
 
 test('A key with many groups, which together have 2^45 alternatives, is read at once', () => {
-  assert.deepEqual(suggestFor('[ab]'.repeat(45), SDEWAN), [])
+  assert.deepEqual(suggestBucketKeys('[ab]'.repeat(45), SDEWAN), [])
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { matches } from '../../../../server/src/analyzers/rbac/sdewan/pattern.ts'
+import { matchesBucketPattern } from '../../../../server/src/analyzers/rbac/sdewan/pattern.ts'
 
 const CASES: [pattern: string, text: string, fits: boolean][] = [
   ['mwan3rules', 'mwan3rules', true],
@@ -27,7 +27,7 @@ const CASES: [pattern: string, text: string, fits: boolean][] = [
 
 for (const [pattern, text, fits] of CASES) {
   test(`${JSON.stringify(pattern)} ${fits ? 'matches' : 'does not match'} ${JSON.stringify(text)}`, () => {
-    assert.equal(matches(pattern, text), fits)
+    assert.equal(matchesBucketPattern(pattern, text), fits)
   })
 }
 
@@ -43,13 +43,13 @@ test('patterns match what the recursion of the webhook matches', () => {
   const word = (runes: string[], maxLength: number) => fc.array(fc.constantFrom(...runes), { maxLength })
   fc.assert(
     fc.property(word(['a', 'b', '*', '?', 'ü'], 8), word(['a', 'b', 'ü', '😀'], 8), (pattern, text) => {
-      assert.equal(matches(pattern.join(''), text.join('')), original(pattern, text))
+      assert.equal(matchesBucketPattern(pattern.join(''), text.join('')), original(pattern, text))
     }),
     { numRuns: 2000 },
   )
 })
 
 test('a pattern of many stars is matched without trying every way', () => {
-  assert.equal(matches(`${'a*'.repeat(500)}b`, 'a'.repeat(500)), false)
-  assert.equal(matches(`${'*a'.repeat(500)}`, 'a'.repeat(500)), true)
+  assert.equal(matchesBucketPattern(`${'a*'.repeat(500)}b`, 'a'.repeat(500)), false)
+  assert.equal(matchesBucketPattern(`${'*a'.repeat(500)}`, 'a'.repeat(500)), true)
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { editText } from '../../../../server/src/features/fix/apply-fixes.ts'
+import { createEditedText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import { check } from '../../../../server/src/index.ts'
 
 /** «» surround the underlined part; `fixed` is the annotation after the preferred fix. */
@@ -120,7 +120,7 @@ for (const { it, rule, annotation, path, fixed } of places) {
       assert.ok(first)
       assert.ok(first.path.endsWith(key + (path ?? '')), first.path)
       if (fixed === undefined) return
-      const edited = editText(text)
+      const edited = createEditedText(text)
       edited.add(first.fixes.find(({ preferred }) => preferred)?.edits ?? [])
       assert.equal(edited.result(), wrap(role(fixed)))
     })

@@ -1,14 +1,14 @@
-import { resourceFault } from '../../../kubernetes/resource-fault.ts'
-import { isBuiltInGroup, resourceIn } from '../../../kubernetes/resources.ts'
+import { findResourceFault } from '../../../kubernetes/resource-fault.ts'
+import { findResourceInGroup, isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { correctItemFix } from '../../lists.ts'
-import { defineListCheck, plainName, type ResourceList } from '../access-lists.ts'
-import { servedGroups } from '../dead-groups.ts'
-import { type DeadPattern, deadPattern } from '../dead-pattern.ts'
+import { defineListCheck, type ResourceList, withoutSubresource } from '../access-lists.ts'
+import { servedGroupsOfList } from '../dead-groups.ts'
+import { type DeadPattern, diagnoseDeadPattern } from '../dead-pattern.ts'
 
-export const deadResourcePattern = defineListCheck({
+export const deadResourcePatternCheck = defineListCheck({
   messages: {
     empty: 'An empty string is not a resource and {matches} nothing.',
     blank: '"{item}" {matches} nothing: the space is part of the name.',
@@ -26,7 +26,9 @@ export const deadResourcePattern = defineListCheck({
       list.resources.forEach((item, index) => {
         // An item that could not be read is also empty.
         const dead =
-          hasPlaceholder(item) || (item === '' && list.groups.length === 0) ? undefined : deadPattern(item, live)
+          hasPlaceholder(item) || (item === '' && list.groups.length === 0)
+            ? undefined
+            : diagnoseDeadPattern(item, live)
         if (!dead) return
         const path = [...list.path, 'resources']
         if (grants && dead.why === 'depth' && list.groups.some(group => group !== '*' && !isBuiltInGroup(group))) return
@@ -50,8 +52,8 @@ export const deadResourcePattern = defineListCheck({
 
 /** "namespaces/log/extra" is not repaired by "namespaces/log". */
 function canExist(list: ResourceList, item: string, version: Minor): boolean {
-  const groups = servedGroups(list, version)
-  return groups.length === 0 || groups.some(group => !resourceFault(group, item, version))
+  const groups = servedGroupsOfList(list, version)
+  return groups.length === 0 || groups.some(group => !findResourceFault(group, item, version))
 }
 
 /** Whether the fix only writes what is there already. */
@@ -60,8 +62,8 @@ const isSafe = ({ why, instead }: DeadPattern): boolean =>
 
 /** The resource's subresources that support a verb of the list. */
 function subresourcesFor({ groups, resources, verbs }: ResourceList, index: number): string[] {
-  const name = plainName(resources[index] ?? '')
-  const resource = groups.map(group => resourceIn(group, name)).find(apiResource => apiResource !== undefined)
+  const name = withoutSubresource(resources[index] ?? '')
+  const resource = groups.map(group => findResourceInGroup(group, name)).find(apiResource => apiResource !== undefined)
   return [...(resource?.subresources.values() ?? [])]
     .filter(
       subresource =>

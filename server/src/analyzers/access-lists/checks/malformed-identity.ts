@@ -1,8 +1,8 @@
 import { atValue } from '../../../yaml/path.ts'
 import { defineListCheck } from '../access-lists.ts'
-import { identityMistake } from '../identities.ts'
+import { findIdentityMistake } from '../identities.ts'
 
-export const malformedIdentity = defineListCheck({
+export const malformedIdentityCheck = defineListCheck({
   messages: {
     'group-in-users': 'This {matches} nothing: "{name}" is a group, not a user. Move it to userGroups.',
     'user-in-groups': 'This {matches} nothing: "{name}" is a user, not a group. Move it to "users".',
@@ -14,7 +14,7 @@ export const malformedIdentity = defineListCheck({
   },
   check({ identities }, { report }) {
     for (const { path, list, name, changeTo } of identities) {
-      const mistake = identityMistake(list, name)
+      const mistake = findIdentityMistake(list, name)
       if (!mistake) continue
       const suggestion = 'suggestion' in mistake ? mistake.suggestion : undefined
       const form = 'form' in mistake ? mistake.form : ''

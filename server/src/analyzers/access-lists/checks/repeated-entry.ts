@@ -1,10 +1,10 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { removeItem } from '../../lists.ts'
+import { removeListItem } from '../../lists.ts'
 import { defineListCheck, type Repeatable } from '../access-lists.ts'
 
-export const repeatedEntry = defineListCheck({
+export const repeatedEntryCheck = defineListCheck({
   tags: ['unnecessary'],
   messages: {
     text: '"{item}" is already in this list and has no effect here.',
@@ -33,7 +33,7 @@ export const repeatedEntry = defineListCheck({
             {
               title,
               preferred: by === undefined,
-              changes: repeats.flatMap(repetition => removeItem({ path, items }, repetition.index)),
+              changes: repeats.flatMap(repetition => removeListItem({ path, items }, repetition.index)),
             },
           ],
         })

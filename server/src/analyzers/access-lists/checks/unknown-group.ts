@@ -1,10 +1,10 @@
-import { valueOfGroup } from '../../../kubernetes/api-groups.ts'
-import { groupWithoutResources } from '../../../kubernetes/well-known.ts'
+import { formatGroupValue } from '../../../kubernetes/api-groups.ts'
+import { describeRequestlessGroup } from '../../../kubernetes/well-known.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineListCheck } from '../access-lists.ts'
-import { deadGroups, groupFixes } from '../dead-groups.ts'
+import { deadGroupFixes, findDeadGroups } from '../dead-groups.ts'
 
-export const unknownGroup = defineListCheck({
+export const unknownGroupCheck = defineListCheck({
   messages: {
     suggestion: 'There is no API group "{group}", so this {matches} nothing. Did you mean "{suggestion}"?',
     core: 'There is no API group "{group}", so this {matches} nothing. Use "" for the core group.',
@@ -17,17 +17,17 @@ export const unknownGroup = defineListCheck({
       '"{group}" has no effect: groups are named without a version, and {suggestion} is already listed.',
   },
   check(_, { report, memo }) {
-    for (const deadGroup of memo(deadGroups)) {
+    for (const deadGroup of memo(findDeadGroups)) {
       const { why, suggestion, list, index, group } = deadGroup
       const at = atValue(list.groupPath(index))
-      const fixes = groupFixes(deadGroup)
+      const fixes = deadGroupFixes(deadGroup)
       if (why === 'versioned') {
-        const value = suggestion === undefined ? '' : valueOfGroup(suggestion)
+        const value = suggestion === undefined ? '' : formatGroupValue(suggestion)
         if (deadGroup.isListed)
           report('versioned-listed', at, { group, suggestion: value }, { fixes, severity: 'hint' })
         else report('versioned', at, { group, use: value && `: use ${value}` }, { fixes })
       } else if (why === 'pattern') report('pattern', at, { group })
-      else if (why === 'without-resources') report(why, at, { group, what: groupWithoutResources(group) ?? '' })
+      else if (why === 'without-resources') report(why, at, { group, what: describeRequestlessGroup(group) ?? '' })
       else if (suggestion === undefined) report('unclear', at, { group })
       else if (deadGroup.isListed) report('listed', at, { group, suggestion }, { fixes, severity: 'hint' })
       else report(suggestion === '' ? 'core' : 'suggestion', at, { group, suggestion }, { fixes })

@@ -1,14 +1,14 @@
-import { capital } from '../../../base/wording.ts'
-import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
-import { resourceFault } from '../../../kubernetes/resource-fault.ts'
+import { capitalize } from '../../../base/wording.ts'
+import { apiGroupInWords } from '../../../kubernetes/api-groups.ts'
+import { findResourceFault } from '../../../kubernetes/resource-fault.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { correctItemFix } from '../../lists.ts'
-import { joined } from '../../quoting.ts'
-import { defineListCheck, plainName, type ResourceList, subresourceOf } from '../access-lists.ts'
-import { faultyItems } from '../faulty-items.ts'
+import { joinShortList } from '../../quoting.ts'
+import { defineListCheck, type ResourceList, subresourceOf, withoutSubresource } from '../access-lists.ts'
+import { findFaultyResources } from '../faulty-items.ts'
 
-export const unknownResource = defineListCheck({
+export const unknownResourceCheck = defineListCheck({
   messages: {
     word: '"{item}" {matches} nothing: resources are named by their lowercase plural. Use "{suggestion}".',
     'no-word': '"{item}" {matches} nothing: "{plural}" has no subresource "{subresource}".',
@@ -20,7 +20,7 @@ export const unknownResource = defineListCheck({
     'upper-case': '"{item}" {matches} nothing: resources are named by their lowercase plural.',
   },
   check({ grants }, { report, memo, version }) {
-    for (const { item, fault, list, index } of memo(faultyItems)) {
+    for (const { item, fault, list, index } of memo(findFaultyResources)) {
       // kube-rbac-proxy can be told to check any name, and OpenShift uses this one.
       if (grants && item === 'namespace/metrics') continue
       const path = [...list.path, 'resources']
@@ -32,7 +32,12 @@ export const unknownResource = defineListCheck({
         list.groups.length === 1 && list.groups.every(group => list.isCovered?.(group, name))
       switch (fault.fault) {
         case 'word': {
-          const data = { item, suggestion, plural: plainName(suggestion), subresource: subresourceOf(suggestion) }
+          const data = {
+            item,
+            suggestion,
+            plural: withoutSubresource(suggestion),
+            subresource: subresourceOf(suggestion),
+          }
           report(isRight ? 'word' : 'no-word', at, data, {
             fixes,
             severity: isGranted(suggestion) ? 'hint' : 'warning',
@@ -66,10 +71,10 @@ export const unknownResource = defineListCheck({
 
 /** "The core group has", "Group "apps" and group "batch" have" */
 function haveGroups({ groups }: ResourceList): string {
-  const names = joined(groups, 'and', nameOfGroup)
-  return `${capital(names)} ${groups.length > 1 ? 'have' : 'has'}`
+  const names = joinShortList(groups, 'and', apiGroupInWords)
+  return `${capitalize(names)} ${groups.length > 1 ? 'have' : 'has'}`
 }
 
 /** For "namespace/healthz" the plural has no such subresource either. */
 const isServed = ({ groups }: ResourceList, suggestion: string, version: Minor): boolean =>
-  groups.some(group => !resourceFault(group, suggestion, version))
+  groups.some(group => !findResourceFault(group, suggestion, version))

@@ -1,10 +1,10 @@
 import { quotedAnd } from '../../../base/wording.ts'
-import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
+import { apiGroupInWords } from '../../../kubernetes/api-groups.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineListCheck } from '../access-lists.ts'
-import { faultyItems, itemsByList } from '../faulty-items.ts'
+import { findFaultyResources, groupFaultsByList } from '../faulty-items.ts'
 
-export const wrongGroup = defineListCheck({
+export const wrongGroupCheck = defineListCheck({
   messages: {
     all: 'This {list} {matches} nothing: {suggestion} {is} in {right}, not in {group}.',
     item: '"{item}" {matches} nothing here: it is in {right}, not in {group}.',
@@ -12,7 +12,7 @@ export const wrongGroup = defineListCheck({
     word: '"{item}" {matches} nothing. Did you mean {suggestion} in {right}?',
   },
   check(_, { report, memo }) {
-    for (const items of itemsByList(memo(faultyItems), 'wrong-group')) {
+    for (const items of groupFaultsByList(memo(findFaultyResources), 'wrong-group')) {
       const [first] = items
       const { list } = first
       const fixes = list.moveTo(
@@ -32,8 +32,8 @@ export const wrongGroup = defineListCheck({
           item,
           suggestion: quotedAnd(suggestion),
           is: suggestion.length > 1 ? 'are' : 'is',
-          right: nameOfGroup(fault.group),
-          group: list.groups.map(nameOfGroup).join(' or '),
+          right: apiGroupInWords(fault.group),
+          group: list.groups.map(apiGroupInWords).join(' or '),
         }
         const message = isWhole ? 'all' : item !== fault.suggestion ? 'word' : list.isGroupGiven ? 'item' : 'missing'
         const at = atValue(isWhole ? list.groupPath(0) : [...list.path, 'resources', index])

@@ -1,17 +1,23 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import { listAnd } from '../../../base/wording.ts'
-import { groupGoneAt, isBuiltInGroup, isExtraGroup, resourcesInGroup, servedAt } from '../../../kubernetes/resources.ts'
+import {
+  groupRemovedIn,
+  isBuiltInGroup,
+  isExtraGroup,
+  isServedAt,
+  resourcesInGroup,
+} from '../../../kubernetes/resources.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
-import { groupWithoutResources, isOpenGroup, suggestGroup } from '../../../kubernetes/well-known.ts'
+import { describeRequestlessGroup, isOpenGroup, suggestApiGroup } from '../../../kubernetes/well-known.ts'
 import type { ValueSuggestion } from '../../editing.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 import type { ListForm } from '../access-lists.ts'
 
 /** The resources of an API group in a version. */
-export function groupHover(group: string, version: Minor, form: ListForm): string {
-  const title = group === '' ? `${code('""')} · the core group (/api/v1)` : `${code(group)} · API group`
-  return paragraphs(title, contentsInWords(group, version, form))
+export function apiGroupHover(group: string, version: Minor, form: ListForm): string {
+  const title = group === '' ? `${inlineCode('""')} · the core group (/api/v1)` : `${inlineCode(group)} · API group`
+  return joinParagraphs(title, contentsInWords(group, version, form))
 }
 
 function contentsInWords(group: string, version: Minor, { anyGroupSince }: ListForm): string {
@@ -19,43 +25,43 @@ function contentsInWords(group: string, version: Minor, { anyGroupSince }: ListF
     const since = anyGroupSince > 0 ? ` Kubernetes versions before ${formatMinor(anyGroupSince)} reject it.` : ''
     return `All API groups, including those of custom resources.${since}`
   }
-  const gone = groupGoneAt(group)
+  const gone = groupRemovedIn(group)
   if (gone !== undefined && gone <= version) {
     return `This group was removed in Kubernetes ${formatMinor(gone)}.${movedInWords(group)}`
   }
   const first = group === '' ? 'Only this group: `""` does not mean all groups. ' : ''
   if (isBuiltInGroup(group) || isExtraGroup(group)) return `${first}${resourcesInWords(group, version)}`
   if (isOpenGroup(group)) return 'Its resources are created dynamically.'
-  const what = groupWithoutResources(group)
+  const what = describeRequestlessGroup(group)
   if (what !== undefined) return `There are no requests for this group: ${escapeMarkdown(what)}.`
   if (group.includes('/')) return 'There is no such group: leave out the version.'
-  const suggestion = suggestGroup(group)
+  const suggestion = suggestApiGroup(group)
   if (suggestion !== undefined)
-    return `There is no such group. Did you mean ${code(suggestion === '' ? '""' : suggestion)}?`
+    return `There is no such group. Did you mean ${inlineCode(suggestion === '' ? '""' : suggestion)}?`
   return "Compared literally with the request's group, which has no version."
 }
 
 /** `resources` are those that the group was looked up for. */
-export function groupSuggestion(
+export function apiGroupSuggestion(
   value: string,
   version: Minor,
   form: ListForm,
   resources: readonly string[] = [],
 ): ValueSuggestion {
-  const has = resources.length > 0 ? [`has ${formatShortList(resources, identity)}`] : []
+  const has = resources.length > 0 ? [`has ${formatShortList(resources, unquoted)}`] : []
   const custom = has.length === 0 && !isBuiltInGroup(value) ? ['custom resources'] : []
   const words = value === '*' ? ['any group'] : [...(value === '' ? ['the core group'] : custom), ...has]
   return {
     value,
     ...(words.length > 0 && { detail: words.join(', ') }),
-    documentation: () => groupHover(value, version, form),
+    documentation: () => apiGroupHover(value, version, form),
   }
 }
 
 function resourcesInWords(group: string, version: Minor): string {
   const names = resourcesInGroup(group)
-    .filter(resource => servedAt(resource, version))
-    .map(({ resource }) => code(resource))
+    .filter(resource => isServedAt(resource, version))
+    .map(({ resource }) => inlineCode(resource))
   if (names.length === 0) return 'Not available in this Kubernetes version.'
   const more = names.length > DISPLAY_LIMITS.items ? ` and ${names.length - DISPLAY_LIMITS.items} more` : ''
   return `Resources: ${names.slice(0, DISPLAY_LIMITS.items).join(', ')}${more}.`
@@ -63,9 +69,10 @@ function resourcesInWords(group: string, version: Minor): string {
 
 function movedInWords(group: string): string {
   const groups = new Set(resourcesInGroup(group).flatMap(({ movedTo }) => (movedTo ? [movedTo.group] : [])))
-  const names = [...groups].map(group => (group === '' ? 'the core group' : code(group)))
+  const names = [...groups].map(group => (group === '' ? 'the core group' : inlineCode(group)))
   return groups.size === 0 ? '' : ` Its resources are now in ${listAnd(names)}.`
 }
 
 /** For a sentence. */
-export const groupInWords = (group: string): string => (group === '' ? 'the core group' : `group ${code(group)}`)
+export const apiGroupInMarkdown = (group: string): string =>
+  group === '' ? 'the core group' : `group ${inlineCode(group)}`

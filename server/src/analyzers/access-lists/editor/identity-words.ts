@@ -1,11 +1,11 @@
-import { code, escapeMarkdown } from '../../../base/markdown.ts'
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { escapeMarkdown, inlineCode } from '../../../base/markdown.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import {
+  findWellKnownGroup,
+  findWellKnownUser,
   type WellKnownName,
-  wellKnownGroup,
   wellKnownGroups,
   wellKnownServiceAccounts,
-  wellKnownUser,
   wellKnownUsers,
 } from '../../../kubernetes/well-known.ts'
 import type { ValueSuggestion } from '../../editing.ts'
@@ -15,23 +15,25 @@ const BOOTSTRAP = 'system:bootstrap:'
 const ACCOUNTS = 'system:serviceaccounts:'
 
 /** Describes a user that Kubernetes defines; undefined for any other user. */
-export function userInWords(name: string): string | undefined {
-  const known = wellKnownUser(name)
+export function wellKnownUserInWords(name: string): string | undefined {
+  const known = findWellKnownUser(name)
   if (known) return wellKnown(known)
-  const account = serviceAccountOf(name)
+  const account = parseServiceAccountUser(name)
   if (account) {
-    return `Service account ${code(account.name)} in namespace ${code(account.namespace)}. Groups: ${code('system:serviceaccounts')}, ${code(ACCOUNTS + account.namespace)} and ${code('system:authenticated')}.`
+    return `Service account ${inlineCode(account.name)} in namespace ${inlineCode(account.namespace)}. Groups: ${inlineCode('system:serviceaccounts')}, ${inlineCode(ACCOUNTS + account.namespace)} and ${inlineCode('system:authenticated')}.`
   }
   if (isNamed(name, NODE))
-    return `The kubelet of node ${code(name.slice(NODE.length))}, in group ${code('system:nodes')}.`
-  return isNamed(name, BOOTSTRAP) ? `A bootstrap token, in group ${code('system:bootstrappers')}.` : undefined
+    return `The kubelet of node ${inlineCode(name.slice(NODE.length))}, in group ${inlineCode('system:nodes')}.`
+  return isNamed(name, BOOTSTRAP) ? `A bootstrap token, in group ${inlineCode('system:bootstrappers')}.` : undefined
 }
 
 /** Describes the members of a group that Kubernetes defines. */
-export function membersInWords(name: string): string | undefined {
-  const known = wellKnownGroup(name)
+export function groupMembersInWords(name: string): string | undefined {
+  const known = findWellKnownGroup(name)
   if (known) return wellKnown(known)
-  return isNamed(name, ACCOUNTS) ? `All service accounts in namespace ${code(name.slice(ACCOUNTS.length))}.` : undefined
+  return isNamed(name, ACCOUNTS)
+    ? `All service accounts in namespace ${inlineCode(name.slice(ACCOUNTS.length))}.`
+    : undefined
 }
 
 const isNamed = (name: string, prefix: string): boolean =>
@@ -44,7 +46,7 @@ function wellKnown({ what, since, removed, vendor }: WellKnownName): string {
 }
 
 /** The users of Kubernetes and its controllers, then those of cloud providers and distributions. */
-export const knownUsers = (): ValueSuggestion[] => suggestions([...wellKnownUsers, ...wellKnownServiceAccounts])
+export const userSuggestions = (): ValueSuggestion[] => suggestions([...wellKnownUsers, ...wellKnownServiceAccounts])
 
 /** The same for groups. */
 export const userGroupSuggestions = (): ValueSuggestion[] => suggestions(wellKnownGroups)

@@ -1,53 +1,66 @@
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { capital, listAnd } from '../../../base/wording.ts'
-import { type ApiResource, resourceIn, type Subresource, servedAt, servedNamed } from '../../../kubernetes/resources.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { capitalize, listAnd } from '../../../base/wording.ts'
+import {
+  type ApiResource,
+  findResourceInGroup,
+  isServedAt,
+  type Subresource,
+  servedResourcesNamed,
+} from '../../../kubernetes/resources.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
-import { virtualResource } from '../../../kubernetes/well-known.ts'
+import { findVirtualResource } from '../../../kubernetes/well-known.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ListForm } from '../access-lists.ts'
-import { groupInWords } from './group-hover.ts'
+import { apiGroupInMarkdown } from './group-hover.ts'
 
 /** What an item of `resources` matches in these groups. */
 export function resourceHover(text: string, groups: readonly string[], form: ListForm, version: Minor): string {
   const [name = '', subresource] = text.split('/')
   const owners = groupsInWords(groups)
-  if (text === '*') return paragraphs(`${code('*')} · pattern`, `All resources and subresources of ${owners}.`)
+  if (text === '*')
+    return joinParagraphs(`${inlineCode('*')} · pattern`, `All resources and subresources of ${owners}.`)
   if (!form.live.test(text)) return deadInWords(text, name, form)
   if (name === '*') {
-    const what = `The subresource ${code(subresource ?? '')} of every resource of ${owners}, but not the resources themselves.`
-    return paragraphs(`${code(text)} · pattern`, what)
+    const what = `The subresource ${inlineCode(subresource ?? '')} of every resource of ${owners}, but not the resources themselves.`
+    return joinParagraphs(`${inlineCode(text)} · pattern`, what)
   }
   const [resource] = groups.flatMap(group =>
-    group === '*' ? servedNamed(name, version) : (resourceIn(group, name) ?? []),
+    group === '*' ? servedResourcesNamed(name, version) : (findResourceInGroup(group, name) ?? []),
   )
-  if (!resource) return paragraphs(`${code(text)} · resource`, unknownInWords(text, name, groups, version))
+  if (!resource) return joinParagraphs(`${inlineCode(text)} · resource`, unknownInWords(text, name, groups, version))
   if (subresource === undefined) return resourceInWords(resource, form, version)
   if (subresource !== '*') return subresourceInWords(resource, subresource, form, version)
   const subresourceList = subresourcesInWords(resource, version) || 'it has none'
-  return paragraphs(`${code(text)} · pattern`, `${code(name)} itself and all of its subresources: ${subresourceList}.`)
+  return joinParagraphs(
+    `${inlineCode(text)} · pattern`,
+    `${inlineCode(name)} itself and all of its subresources: ${subresourceList}.`,
+  )
 }
 
 const groupsInWords = (groups: readonly string[]): string =>
-  groups.includes('*') ? 'any group' : listAnd(groups.map(groupInWords)) || 'no group'
+  groups.includes('*') ? 'any group' : listAnd(groups.map(apiGroupInMarkdown)) || 'no group'
 
 /** Whether "pods/*" is a pattern. */
 const hasWholeResource = ({ live }: ListForm): boolean => live.test('pods/*')
 
 function deadInWords(text: string, name: string, form: ListForm): string {
-  if (!text.includes('*')) return paragraphs(`${code(text)} · resource`, 'Matches no request.')
+  if (!text.includes('*')) return joinParagraphs(`${inlineCode(text)} · resource`, 'Matches no request.')
   const places = hasWholeResource(form)
     ? 'alone, before a subresource (`*/scale`) or after a resource (`pods/*`).'
-    : `alone or before a subresource (\`*/scale\`).${name.includes('*') ? '' : ` List each subresource of ${code(name)}.`}`
-  return paragraphs(`${code(text)} · not a wildcard`, `Matches no request: ${code('*')} is a wildcard only ${places}`)
+    : `alone or before a subresource (\`*/scale\`).${name.includes('*') ? '' : ` List each subresource of ${inlineCode(name)}.`}`
+  return joinParagraphs(
+    `${inlineCode(text)} · not a wildcard`,
+    `Matches no request: ${inlineCode('*')} is a wildcard only ${places}`,
+  )
 }
 
 function resourceInWords(resource: ApiResource, form: ListForm, version: Minor): string {
   const { kind, namespaced, verbs, group } = resource
   const owner = group === '' ? 'core group' : group
   const subresources = subresourcesInWords(resource, version)
-  const wildcardHint = hasWholeResource(form) ? `, or use ${code(`${resource.resource}/*`)}` : ''
-  return paragraphs(
-    `${code(resource.resource)} · ${kind} (${escapeMarkdown(owner)}), ${namespaced ? 'namespaced' : 'cluster-scoped'}`,
+  const wildcardHint = hasWholeResource(form) ? `, or use ${inlineCode(`${resource.resource}/*`)}` : ''
+  return joinParagraphs(
+    `${inlineCode(resource.resource)} · ${kind} (${escapeMarkdown(owner)}), ${namespaced ? 'namespaced' : 'cluster-scoped'}`,
     `Verbs: ${verbs.join(', ')}.`,
     subresources &&
       (subresources.includes(', ')
@@ -61,11 +74,11 @@ function resourceInWords(resource: ApiResource, form: ListForm, version: Minor):
 function subresourceInWords(resource: ApiResource, name: string, form: ListForm, version: Minor): string {
   const full = `${resource.resource}/${name}`
   const subresource = resource.subresources.get(name)
-  const title = `${code(full)} · subresource of ${resource.resource}`
-  if (!subresource) return paragraphs(title, virtualInWords(resource.group, full) ?? 'Not a known subresource.')
-  return paragraphs(
+  const title = `${inlineCode(full)} · subresource of ${resource.resource}`
+  if (!subresource) return joinParagraphs(title, virtualInWords(resource.group, full) ?? 'Not a known subresource.')
+  return joinParagraphs(
     title,
-    `Verbs: ${subresource.verbs.join(', ')}. Does not include ${code(resource.resource)} itself.`,
+    `Verbs: ${subresource.verbs.join(', ')}. Does not include ${inlineCode(resource.resource)} itself.`,
     streamInWords(subresource, form),
     timesInWords(subresource, version),
   )
@@ -82,14 +95,14 @@ function streamInWords({ connect, name }: Subresource, { grants }: ListForm): st
 /** "pods/attach, pods/exec, …" in this version. */
 const subresourcesInWords = ({ resource, subresources }: ApiResource, version: Minor): string =>
   [...subresources.values()]
-    .filter(subresource => servedAt(subresource, version))
-    .map(({ name }) => code(`${resource}/${name}`))
+    .filter(subresource => isServedAt(subresource, version))
+    .map(({ name }) => inlineCode(`${resource}/${name}`))
     .join(', ')
 
 /** Some objects are served in two groups, and a request is for only one of them. */
 function alsoInWords({ alsoIn }: ApiResource): string | undefined {
   if (alsoIn.length === 0) return undefined
-  const others = alsoIn.map(({ group, resource }) => `${code(resource)} of ${groupInWords(group)}`)
+  const others = alsoIn.map(({ group, resource }) => `${inlineCode(resource)} of ${apiGroupInMarkdown(group)}`)
   return `Does not include ${others.join(' and ')}, where the same objects are also served.`
 }
 
@@ -100,13 +113,13 @@ function timesInWords({ introduced, removed, movedTo, replacedBy }: Times, versi
   const until =
     removed === undefined ? '' : `${removed <= version ? 'removed in' : 'will be removed in'} ${formatMinor(removed)}`
   const served = [since, until].filter(Boolean).join(', ')
-  const now = movedTo ? `Now ${code(movedTo.resource)} of ${groupInWords(movedTo.group)}.` : ''
+  const now = movedTo ? `Now ${inlineCode(movedTo.resource)} of ${apiGroupInMarkdown(movedTo.group)}.` : ''
   const instead = replacedBy ? `Replacement: ${escapeMarkdown(replacedBy.text)}.` : ''
-  return [served && `${capital(served)}.`, now, instead].filter(Boolean).join(' ')
+  return [served && `${capitalize(served)}.`, now, instead].filter(Boolean).join(' ')
 }
 
 function virtualInWords(group: string, name: string): string | undefined {
-  const definition = virtualResource(group, name)
+  const definition = findVirtualResource(group, name)
   return (
     definition &&
     `${escapeMarkdown(definition.what)}. Verbs: ${definition.verbs.join(', ')}. Used only in authorization, not listed by discovery.`
@@ -120,20 +133,20 @@ function unknownInWords(text: string, name: string, groups: readonly string[], v
     const virtual = virtualInWords(group, text)
     if (virtual !== undefined) return virtual
   }
-  const elsewhere = servedNamed(name, version).map(({ group }) => groupInWords(group))
+  const elsewhere = servedResourcesNamed(name, version).map(({ group }) => apiGroupInMarkdown(group))
   return elsewhere.length > 0
     ? `Not in ${groupsInWords(groups)}. It is in ${listAnd(elsewhere)}.`
     : 'Compared literally with the lowercase plural in the request URL.'
 }
 
 /** What an item of `resourceNames` matches. */
-export function nameHover(name: string): string {
+export function resourceNameHover(name: string): string {
   if (name === '') {
     const requests = 'most list and watch requests, and create requests for objects'
-    return paragraphs(`${code('""')} · no name`, `Requests without an object name: ${requests}.`)
+    return joinParagraphs(`${inlineCode('""')} · no name`, `Requests without an object name: ${requests}.`)
   }
   const rest = name.includes('*')
     ? 'Compared literally: "*" is not a wildcard here.'
     : 'Requests with this name in the URL, and list or watch requests that select it by metadata.name. Requests that create an object or delete a collection have no name in the URL.'
-  return paragraphs(`${code(name)} · object name`, rest)
+  return joinParagraphs(`${inlineCode(name)} · object name`, rest)
 }

@@ -1,4 +1,4 @@
-import { type ApiResource, servedAt } from '../../../kubernetes/resources.ts'
+import { type ApiResource, isServedAt } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { ValueSuggestion } from '../../editing.ts'
 import type { ListForm } from '../access-lists.ts'
@@ -11,7 +11,7 @@ const COMMON: ReadonlySet<string> = new Set(['pods', 'services', 'configmaps', '
 const isCommon = ({ resource }: ApiResource): number => Number(COMMON.has(resource))
 
 /** Each resource, followed by its subresources and the pattern for all of them. */
-export const resourceWords = (
+export const resourceSuggestions = (
   resources: readonly ApiResource[],
   { live }: ListForm,
   version: Minor,
@@ -30,7 +30,7 @@ export const resourceWords = (
     })
 
 /** Patterns for subresources that several resources have, and for everything. */
-export function patternWords(resources: readonly ApiResource[], version: Minor): SuggestedValue[] {
+export function resourcePatternSuggestions(resources: readonly ApiResource[], version: Minor): SuggestedValue[] {
   const names = resources.flatMap(resource => subresourcesOf(resource, version))
   const several = new Set(names.filter((name, i) => names.indexOf(name) !== i))
   return [
@@ -40,4 +40,4 @@ export function patternWords(resources: readonly ApiResource[], version: Minor):
 }
 
 const subresourcesOf = ({ subresources }: ApiResource, version: Minor): string[] =>
-  [...subresources.values()].filter(subresource => servedAt(subresource, version)).map(({ name }) => name)
+  [...subresources.values()].filter(subresource => isServedAt(subresource, version)).map(({ name }) => name)

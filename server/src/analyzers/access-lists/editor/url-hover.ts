@@ -1,29 +1,29 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { type Minor, minorOf } from '../../../kubernetes/version.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { type Minor, minorOfVersion } from '../../../kubernetes/version.ts'
 import { nonResourceURLs, type WellKnownUrl } from '../../../kubernetes/well-known.ts'
 import type { ValueSuggestion } from '../../editing.ts'
-import { pathMatches, urlPrefix, urlReach } from '../url-patterns.ts'
+import { computeUrlReach, urlPatternMatches, urlPatternPrefix } from '../url-patterns.ts'
 
 /** What an entry in nonResourceURLs matches, and what kube-apiserver serves there. */
 export function urlHover(url: string, version: Minor): string {
-  return paragraphs(`${code(url)} · ${formInWords(url)}`, matchedInWords(url), servedInWords(url, version))
+  return joinParagraphs(`${inlineCode(url)} · ${formInWords(url)}`, matchedInWords(url), servedInWords(url, version))
 }
 
 function formInWords(url: string): string {
   if (url === '*') return 'any URL'
-  return urlPrefix(url) === undefined ? 'URL path' : 'URL path prefix'
+  return urlPatternPrefix(url) === undefined ? 'URL path' : 'URL path prefix'
 }
 
 function matchedInWords(url: string): string {
-  const reach = urlReach(url)
+  const reach = computeUrlReach(url)
   if (reach.kind === 'resources') {
     return 'This is the path of a resource request, which is matched by `resources`, not by URL.'
   }
   if (url === '*') return `All non-resource requests. ${NO_RESOURCES}`
-  const prefix = urlPrefix(url)
+  const prefix = urlPatternPrefix(url)
   if (prefix === undefined) return 'Only this path, not the paths below it. Query strings are ignored.'
-  const below = `Every path that starts with ${code(prefix)}${beyondSegment(prefix)}.`
+  const below = `Every path that starts with ${inlineCode(prefix)}${beyondSegment(prefix)}.`
   return /^\/apis?(?:$|\/)/.test(prefix) || '/apis'.startsWith(prefix) ? `${below} ${NO_RESOURCES}` : below
 }
 
@@ -32,19 +32,21 @@ const NO_RESOURCES =
 
 /** A prefix does not have to end at a slash. */
 const beyondSegment = (prefix: string): string =>
-  prefix.endsWith('/') || prefix === '' ? '' : `, including ${code(`${prefix}/x`)} and ${code(`${prefix}x`)}`
+  prefix.endsWith('/') || prefix === ''
+    ? ''
+    : `, including ${inlineCode(`${prefix}/x`)} and ${inlineCode(`${prefix}x`)}`
 
 function servedInWords(url: string, version: Minor): string | undefined {
   const served = nonResourceURLs.filter(known => isServed(known, version))
-  if (urlPrefix(url) === undefined) {
+  if (urlPatternPrefix(url) === undefined) {
     const exact = served.find(({ path }) => path === url)
     return exact && `Served by kube-apiserver: ${escapeMarkdown(exact.what)}${sinceOf(exact)}.`
   }
-  const matched = served.filter(({ path, ruleForm }) => !ruleForm && pathMatches(url, path))
+  const matched = served.filter(({ path, ruleForm }) => !ruleForm && urlPatternMatches(url, path))
   if (matched.length === 0) return undefined
   const lines = matched
     .slice(0, DISPLAY_LIMITS.items)
-    .map(known => `- ${code(known.path)}: ${escapeMarkdown(known.what)}${sinceOf(known)}`)
+    .map(known => `- ${inlineCode(known.path)}: ${escapeMarkdown(known.what)}${sinceOf(known)}`)
   const more = matched.length > DISPLAY_LIMITS.items ? [`- and ${matched.length - DISPLAY_LIMITS.items} more`] : []
   return ['Served by kube-apiserver:', ...lines, ...more].join('\n')
 }
@@ -53,8 +55,8 @@ const sinceOf = ({ since }: WellKnownUrl): string => (since === undefined ? '' :
 
 const isServed = ({ since, removed, notKubeApiserver, path }: WellKnownUrl, version: Minor): boolean =>
   !notKubeApiserver &&
-  (since === undefined || minorOf(since) <= version) &&
-  (removed === undefined || minorOf(removed) > version) &&
+  (since === undefined || minorOfVersion(since) <= version) &&
+  (removed === undefined || minorOfVersion(removed) > version) &&
   (path === '/' || !path.endsWith('/'))
 
 /** `first`, then the paths that kube-apiserver serves. */

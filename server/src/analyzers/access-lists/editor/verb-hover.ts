@@ -1,4 +1,4 @@
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import { suggestVerb } from '../../../kubernetes/well-known.ts'
 import type { ValueSuggestion } from '../../editing.ts'
 import type { RequestKind } from '../access-lists.ts'
@@ -65,7 +65,7 @@ const URL_VERBS: Readonly<Record<string, VerbWords>> = {
 }
 
 /** The verbs of a kind of requests, in the usual order. */
-export const verbsOf = (requests: RequestKind): string[] => [
+export const verbsOfRequestKind = (requests: RequestKind): string[] => [
   ...(requests === 'url' ? [] : Object.keys(RESOURCE_VERBS).filter(verb => verb !== LEGACY)),
   ...(requests === 'resource' ? [] : Object.keys(URL_VERBS)),
 ]
@@ -73,8 +73,8 @@ export const verbsOf = (requests: RequestKind): string[] => [
 /** `own` is the meaning of other verbs, which only this kind of object supports. */
 export function verbHover(verb: string, requests: RequestKind, specialMeaning?: string): string {
   const [ofResources, ofUrls] = wordsFor(verb, requests)
-  return paragraphs(
-    `${code(verb)} · verb`,
+  return joinParagraphs(
+    `${inlineCode(verb)} · verb`,
     ofResources && verbInWords(ofResources, requests === 'both' ? 'For resources: ' : ''),
     ofUrls && verbInWords(ofUrls, requests === 'both' ? 'For other URLs: ' : ''),
     ofResources || ofUrls ? undefined : (specialMeaning ?? unknownInWords(verb, requests)),
@@ -96,7 +96,7 @@ const verbInWords = ({ http, what, kubectl }: VerbWords, scope: string): string 
 
 function unknownInWords(verb: string, requests: RequestKind): string {
   const word = verb.toLowerCase()
-  if (word !== verb && verbsOf(requests).includes(word)) {
+  if (word !== verb && verbsOfRequestKind(requests).includes(word)) {
     return `No request has this verb: verbs are case-sensitive. Use ${word}.`
   }
   const suggestion = suggestVerb(verb)

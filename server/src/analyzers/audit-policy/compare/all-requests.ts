@@ -1,13 +1,13 @@
 import { ANONYMOUS, AUTHENTICATED, impliedGroups, isImpliedGroup } from '../../../kubernetes/identities.ts'
-import { longRunning } from '../../../kubernetes/long-running.ts'
+import { isLongRunning } from '../../../kubernetes/long-running.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { urlPrefix } from '../../access-lists/url-patterns.ts'
+import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
 import { AGGREGATED_GROUPS } from '../evaluate/evaluate.ts'
-import { listedIn, type MatchBox, type Part, type RequestKind } from './boxes.ts'
+import { listBoxValues, type MatchBox, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 
 /** Every request that kube-apiserver can make of an HTTP method and a URL. */
-export const allRequests = (kind: RequestKind): RequestSpace => ({
+export const createFullRequestSpace = (kind: RequestKind): RequestSpace => ({
   start: {
     ...{ user: undefined, groups: [], verb: '', resourceRequest: kind === 'resource', path: '' },
     ...{ apiGroup: '', apiVersion: '', resource: '', subresource: '', namespace: '', name: '' },
@@ -16,7 +16,7 @@ export const allRequests = (kind: RequestKind): RequestSpace => ({
     kind === 'url'
       ? ['user', 'groups', 'path', 'verb']
       : ['user', 'groups', 'apiGroup', 'resource', 'subresource', 'verb', 'namespace', 'name'],
-  choices: (part, state) => choicesOf(part, state),
+  choices: (part, state) => generateRequestChoices(part, state),
   contains(part, request) {
     if (part === 'verb') return (request.resourceRequest ? VERBS : METHODS).includes(request.verb)
     if (part === 'path') return request.path.startsWith('/')
@@ -24,9 +24,9 @@ export const allRequests = (kind: RequestKind): RequestSpace => ({
   },
   keyOf: request =>
     [
-      ...[request.user === undefined, longRunning(request), request.resourceRequest && request.verb],
+      ...[request.user === undefined, isLongRunning(request), request.resourceRequest && request.verb],
       ...[AGGREGATED_GROUPS.has(request.apiGroup), request.subresource === ''],
-      isNamespace(request) && `${request.namespace} ${NAMESPACE_SUBRESOURCES.includes(request.subresource)}`,
+      isNamespaceRequest(request) && `${request.namespace} ${NAMESPACE_SUBRESOURCES.includes(request.subresource)}`,
     ].join(),
 })
 
@@ -39,7 +39,7 @@ const METHODS = ['get', 'post', 'put', 'patch', 'delete', 'head', 'options']
 /** Any other word after the name of a Namespace is a resource in it. */
 const NAMESPACE_SUBRESOURCES = ['', 'status', 'finalize']
 
-export const isNamespace = ({ apiGroup, resource }: RequestAttributes): boolean =>
+export const isNamespaceRequest = ({ apiGroup, resource }: RequestAttributes): boolean =>
   apiGroup === '' && resource === 'namespaces'
 
 /** NewRequestInfo of k8s.io/apiserver pkg/endpoints/request: without a name, get is list and delete is deletecollection. */
@@ -49,7 +49,7 @@ function hasUrl(request: RequestAttributes): boolean {
   const isCollection =
     subresource === '' && (name === '' || verb === 'list' || (verb === 'watch' && namespace !== name))
   if (
-    isNamespace(request) &&
+    isNamespaceRequest(request) &&
     (namespace !== (isCollection ? '' : name) || !NAMESPACE_SUBRESOURCES.includes(subresource))
   )
     return false
@@ -58,7 +58,7 @@ function hasUrl(request: RequestAttributes): boolean {
 }
 
 /** The request with each of the `preferred` values of a part, and then with one value of each class. */
-export function* choicesOf(part: Part, state: SearchState, preferred: readonly string[] = []) {
+export function* generateRequestChoices(part: Part, state: SearchState, preferred: readonly string[] = []) {
   const { request } = state
   if (part === 'groups') return yield* withGroups(state)
   const choose = (value: string) =>
@@ -72,7 +72,7 @@ export function* choicesOf(part: Part, state: SearchState, preferred: readonly s
 
 /** The values that the boxes list, those for which other events are logged, and one that represents all others. */
 function valuesOf(part: Exclude<Part, 'groups'>, boxes: readonly MatchBox[], request: RequestAttributes): string[] {
-  const listed = listedIn(boxes, part)
+  const listed = listBoxValues(boxes, part)
   const taken = new Set(listed)
   const unlistedLike = (example: string) => unlisted(example, taken)
   switch (part) {
@@ -87,11 +87,15 @@ function valuesOf(part: Exclude<Part, 'groups'>, boxes: readonly MatchBox[], req
     case 'verb':
       return request.resourceRequest ? VERBS : METHODS
     case 'namespace':
-      return [...listed, unlistedLike('elsewhere'), ...(isNamespace(request) ? ['', ...listedIn(boxes, 'name')] : [])]
+      return [
+        ...listed,
+        unlistedLike('elsewhere'),
+        ...(isNamespaceRequest(request) ? ['', ...listBoxValues(boxes, 'name')] : []),
+      ]
     case 'name':
       return ['', ...listed, unlistedLike('other'), request.namespace]
     case 'path':
-      return [...listed, '/*', '/debug/pprof/*'].flatMap(url => pathsOf(url, taken))
+      return [...listed, '/*', '/debug/pprof/*'].flatMap(url => samplePathsOfPattern(url, taken))
   }
 }
 
@@ -103,8 +107,8 @@ function unlisted(example: string, taken: ReadonlySet<string>): string {
 }
 
 /** Paths that a pattern matches. The last one represents those below a prefix that no rule lists. */
-export function pathsOf(url: string, taken: ReadonlySet<string> = new Set()): string[] {
-  const prefix = urlPrefix(url)
+export function samplePathsOfPattern(url: string, taken: ReadonlySet<string> = new Set()): string[] {
+  const prefix = urlPatternPrefix(url)
   if (prefix === undefined) return [url]
   const known = prefix.endsWith('/') ? [`${prefix}status`, prefix] : [prefix, `${prefix}/status`]
   return [...known, `${prefix}x`, unlisted(`${prefix}~`, taken)]
@@ -112,7 +116,9 @@ export function pathsOf(url: string, taken: ReadonlySet<string> = new Set()): st
 
 /** One user of each kind that is in groups because of its name. */
 function usersWithGroups(boxes: readonly MatchBox[]): string[] {
-  const namespaces = listedIn(boxes, 'groups').flatMap(group => /^system:serviceaccounts:(.+)$/.exec(group)?.[1] ?? [])
+  const namespaces = listBoxValues(boxes, 'groups').flatMap(
+    group => /^system:serviceaccounts:(.+)$/.exec(group)?.[1] ?? [],
+  )
   const accounts = [...namespaces, unlisted('shop', new Set(namespaces))]
   return [
     ...accounts.map(name => `system:serviceaccount:${name}:default`),
@@ -133,8 +139,8 @@ function* withGroups({ request, alive, wanted }: SearchState): Generator<Request
     const withUser = boxes.filter(({ user }) => user)
     // A group that follows from a name only gets other users if a rule names both.
     const groups = [
-      ...listedIn(boxes, 'groups').filter(group => !isImpliedGroup(group)),
-      ...listedIn(withUser, 'groups'),
+      ...listBoxValues(boxes, 'groups').filter(group => !isImpliedGroup(group)),
+      ...listBoxValues(withUser, 'groups'),
     ]
     return [...new Set(groups)].filter(group => !request.groups.includes(group))
   }

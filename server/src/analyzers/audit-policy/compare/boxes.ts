@@ -1,7 +1,7 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { pathMatches } from '../../access-lists/url-patterns.ts'
-import { resourceCoverage } from '../cover/resources-cover.ts'
+import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
+import { parseResourceCoverage } from '../cover/resources-cover.ts'
 import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 
@@ -19,7 +19,7 @@ export interface MatchBox extends Conditions {
 }
 
 /** The boxes that can match requests of one kind, in the order of the rules. */
-export const boxesOf = (rules: readonly AuditRule[], kind: RequestKind, version: Minor): MatchBox[] =>
+export const buildMatchBoxes = (rules: readonly AuditRule[], kind: RequestKind, version: Minor): MatchBox[] =>
   rules.flatMap((rule): MatchBox[] => {
     if (kind === 'url' ? isResourceRule(rule) : isUrlRule(rule)) return []
     const box = { rule, user: setOf(rule.users), groups: setOf(rule.userGroups), verb: setOf(rule.verbs) }
@@ -36,7 +36,7 @@ function targetsOf({ group, resources, resourceNames }: GroupResources, version:
   const apiGroup = group === '*' && version >= ANY_GROUP_SINCE ? undefined : new Set([group])
   if (resources.length === 0) return [{ apiGroup }]
   const name = setOf(resourceNames)
-  return resources.flatMap(resourceCoverage).map(form => ({
+  return resources.flatMap(parseResourceCoverage).map(form => ({
     apiGroup,
     name,
     resource: 'resource' in form ? new Set([form.resource]) : undefined,
@@ -45,15 +45,15 @@ function targetsOf({ group, resources, resourceNames }: GroupResources, version:
 }
 
 /** Whether one part of the request is in the box. */
-export function matchesPart(box: MatchBox, part: Part, request: RequestAttributes): boolean {
+export function boxMatchesPart(box: MatchBox, part: Part, request: RequestAttributes): boolean {
   const values = box[part]
   if (values === undefined) return true
   if (part === 'groups') return request.groups.some(group => values.has(group))
-  if (part === 'path') return [...values].some(url => pathMatches(url, request.path))
+  if (part === 'path') return [...values].some(url => urlPatternMatches(url, request.path))
   const value = request[part]
   return value !== undefined && values.has(value)
 }
 
 /** The values that the boxes name for a part. The boxes of a rule share their sets. */
-export const listedIn = (boxes: readonly MatchBox[], part: Part): string[] =>
+export const listBoxValues = (boxes: readonly MatchBox[], part: Part): string[] =>
   [...new Set(boxes.map(box => box[part]))].flatMap(values => [...(values ?? [])])

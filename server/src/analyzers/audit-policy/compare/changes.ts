@@ -1,15 +1,15 @@
 import type { AuditOutcome } from '../../../api/explanation.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { operations } from '../coverage/operations.ts'
-import { ruleMatches } from '../evaluate/conditions.ts'
-import { outcomeFor, ruleOutcome } from '../evaluate/evaluate.ts'
+import { listAuditOperations } from '../coverage/operations.ts'
+import { auditRuleMatches } from '../evaluate/conditions.ts'
+import { buildAuditOutcome, outcomeOfAuditRule } from '../evaluate/evaluate.ts'
 import { LEVELS, STAGES } from '../levels.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
-import { allRequests } from './all-requests.ts'
-import { boxesOf } from './boxes.ts'
-import { commonRequests } from './common-requests.ts'
-import { distinctRequests, type RequestVisitor } from './distinct-requests.ts'
+import { createFullRequestSpace } from './all-requests.ts'
+import { buildMatchBoxes } from './boxes.ts'
+import { createCommonRequestSpace } from './common-requests.ts'
+import { type RequestVisitor, visitDistinctRequests } from './distinct-requests.ts'
 
 /** A request that two policies record differently. */
 export interface OutcomeChange {
@@ -28,7 +28,11 @@ const KINDS = ['resource', 'url'] as const
  * One request for each pair of rules that record requests differently. [] proves that every request is recorded in the
  * same way. undefined if the policies are too different to decide.
  */
-export function outcomeChanges(before: AuditPolicy, after: AuditPolicy, version: Minor): OutcomeChange[] | undefined {
+export function findOutcomeChanges(
+  before: AuditPolicy,
+  after: AuditPolicy,
+  version: Minor,
+): OutcomeChange[] | undefined {
   const policies = [before, after] as const
   const changed = changedRules(policies)
   const changes = new Map<string, OutcomeChange>()
@@ -40,14 +44,18 @@ export function outcomeChanges(before: AuditPolicy, after: AuditPolicy, version:
     },
   }
   const isComplete = KINDS.every(kind => {
-    const boxes = policies.map(({ rules }) => boxesOf(rules, kind, version))
-    return distinctRequests(boxes, allRequests(kind), visitor)
+    const boxes = policies.map(({ rules }) => buildMatchBoxes(rules, kind, version))
+    return visitDistinctRequests(boxes, createFullRequestSpace(kind), visitor)
   })
   return isComplete ? [...changes.values()] : undefined
 }
 
 /** The same changes for people: lost events first, and with an operation that matters or a common request if there is one. */
-export function withExamples(changes: readonly OutcomeChange[], policies: Policies, version: Minor): OutcomeChange[] {
+export function withTypicalExamples(
+  changes: readonly OutcomeChange[],
+  policies: Policies,
+  version: Minor,
+): OutcomeChange[] {
   const open = new Map(changes.map(change => [pairOf(change), change]))
   const typicalChanges: OutcomeChange[] = []
   const changed = changedRules(policies)
@@ -62,13 +70,13 @@ export function withExamples(changes: readonly OutcomeChange[], policies: Polici
       wanted = rulesOfOpen()
     },
   }
-  for (const { request } of operations().flatMap(({ requests }) => requests)) {
-    const rules = policies.map(policy => policy.rules.find(rule => ruleMatches(rule, request, version)))
+  for (const { request } of listAuditOperations().flatMap(({ requests }) => requests)) {
+    const rules = policies.map(policy => policy.rules.find(rule => auditRuleMatches(rule, request, version)))
     visitor.visit(request, rules)
   }
   for (const kind of KINDS) {
-    const boxes = policies.map(({ rules }) => boxesOf(rules, kind, version))
-    distinctRequests(boxes, commonRequests(kind, version), visitor)
+    const boxes = policies.map(({ rules }) => buildMatchBoxes(rules, kind, version))
+    visitDistinctRequests(boxes, createCommonRequestSpace(kind, version), visitor)
   }
   return [...typicalChanges, ...open.values()].sort((a, b) => lossOf(b) - lossOf(a))
 }
@@ -79,7 +87,7 @@ export function withExamples(changes: readonly OutcomeChange[], policies: Polici
  */
 function changedRules([before, after]: Policies): ReadonlySet<AuditRule | undefined> {
   const textsOf = (policy: AuditPolicy) =>
-    policy.rules.map(rule => JSON.stringify([policy.omitStages, policy.omitManagedFields, serializeRule(rule)]))
+    policy.rules.map(rule => JSON.stringify([policy.omitStages, policy.omitManagedFields, serializeAuditRule(rule)]))
   const [old, now] = [textsOf(before), textsOf(after)]
   const changed = new Set<AuditRule | undefined>([...before.rules, ...after.rules])
   let next = 0
@@ -93,7 +101,7 @@ function changedRules([before, after]: Policies): ReadonlySet<AuditRule | undefi
   return changed
 }
 
-export const serializeRule = (rule: AuditRule): string =>
+export const serializeAuditRule = (rule: AuditRule): string =>
   JSON.stringify([
     ...[rule.level, rule.users, rule.userGroups, rule.verbs, rule.namespaces, rule.nonResourceURLs],
     ...[rule.omitStages, rule.omitManagedFields, rule.incomplete],
@@ -105,7 +113,7 @@ function changeOf(
   request: RequestAttributes,
   rules: readonly (AuditRule | undefined)[],
 ): OutcomeChange | undefined {
-  const recorded = (i: 0 | 1) => outcomeFor(ruleOutcome(policies[i], rules[i]), request)
+  const recorded = (i: 0 | 1) => buildAuditOutcome(outcomeOfAuditRule(policies[i], rules[i]), request)
   const change = { request, rules, before: recorded(0), after: recorded(1) }
   return isSameRecord(change) ? undefined : change
 }
@@ -116,7 +124,7 @@ const lossOf = ({ before, after }: OutcomeChange): number =>
   after.events?.length === 0 ? 2 : Math.sign(LEVELS.indexOf(before.level) - LEVELS.indexOf(after.level))
 
 /** What the levels of a change do not show. */
-export function changeDetail({ before, after }: OutcomeChange): string | undefined {
+export function describeOutcomeDetail({ before, after }: OutcomeChange): string | undefined {
   if (after.level !== 'None' && after.events?.length === 0) return 'no event, because all stages are omitted'
   if (before.level !== after.level) return undefined
   const stages = STAGES.flatMap(stage => {

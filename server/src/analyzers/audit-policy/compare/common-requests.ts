@@ -1,25 +1,39 @@
 /** Which requests are good examples: those that clients send, the best known first. */
 import { ANONYMOUS } from '../../../kubernetes/identities.ts'
-import { isBuiltInGroup, resourceIn, resourcesInGroup, servedAt } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup, isBuiltInGroup, isServedAt, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { allRequests, choicesOf, isNamespace, pathsOf } from './all-requests.ts'
-import { listedIn, type Part, type RequestKind } from './boxes.ts'
+import {
+  createFullRequestSpace,
+  generateRequestChoices,
+  isNamespaceRequest,
+  samplePathsOfPattern,
+} from './all-requests.ts'
+import { listBoxValues, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 import { NO_NAMES, type OwnNames } from './own-names.ts'
 
-export function commonRequests(kind: RequestKind, version: Minor, clusterNames: OwnNames = NO_NAMES): RequestSpace {
-  const fullSpace = allRequests(kind)
+export function createCommonRequestSpace(
+  kind: RequestKind,
+  version: Minor,
+  clusterNames: OwnNames = NO_NAMES,
+): RequestSpace {
+  const fullSpace = createFullRequestSpace(kind)
   return {
     ...fullSpace,
     choices: (part, state) =>
-      choicesOf(part, state, [...ownValues(part, state), ...common(part, state, version, clusterNames)]),
+      generateRequestChoices(part, state, [...ownValues(part, state), ...common(part, state, version, clusterNames)]),
     contains: (part, request) => fullSpace.contains(part, request) && isPlain(part, request) && isSent(part, request),
     keyOf: request => {
       const { apiGroup, resource, subresource, verb, namespace } = request
-      return [fullSpace.keyOf(request), apiGroup, resource, subresource, verb, isNamespace(request) && namespace].join(
-        ' ',
-      )
+      return [
+        fullSpace.keyOf(request),
+        apiGroup,
+        resource,
+        subresource,
+        verb,
+        isNamespaceRequest(request) && namespace,
+      ].join(' ')
     },
   }
 }
@@ -27,8 +41,8 @@ export function commonRequests(kind: RequestKind, version: Minor, clusterNames: 
 /** A rule's own values come first, in its order. */
 function ownValues(part: Part, { wanted }: SearchState): string[] {
   if (wanted.some(box => box[part] === undefined)) return []
-  const listed = listedIn(wanted, part)
-  return part === 'path' ? listed.flatMap(url => (/^\/?\*+$/.test(url) ? [] : pathsOf(url))) : listed
+  const listed = listBoxValues(wanted, part)
+  return part === 'path' ? listed.flatMap(url => (/^\/?\*+$/.test(url) ? [] : samplePathsOfPattern(url))) : listed
 }
 
 function common(
@@ -45,23 +59,23 @@ function common(
       return GROUPS
     case 'resource': {
       const served = resourcesInGroup(apiGroup).flatMap(apiResource =>
-        servedAt(apiResource, version) ? [apiResource.resource] : [],
+        isServedAt(apiResource, version) ? [apiResource.resource] : [],
       )
       return served.length === 0 ? ['widgets'] : [...RESOURCES.filter(name => served.includes(name)), ...served]
     }
     case 'subresource': {
-      const subresources = [...(resourceIn(apiGroup, resource)?.subresources.values() ?? [])]
-      return ['', ...subresources.flatMap(subresource => (servedAt(subresource, version) ? [subresource.name] : []))]
+      const subresources = [...(findResourceInGroup(apiGroup, resource)?.subresources.values() ?? [])]
+      return ['', ...subresources.flatMap(subresource => (isServedAt(subresource, version) ? [subresource.name] : []))]
     }
     case 'namespace':
       return [
         ...clusterNames.namespaces,
         ...NAMESPACES,
-        ...(isNamespace(request) ? listedIn(alive.flat(), 'name') : []),
+        ...(isNamespaceRequest(request) ? listBoxValues(alive.flat(), 'name') : []),
         '',
       ]
     case 'name':
-      if (isNamespace(request)) return [namespace]
+      if (isNamespaceRequest(request)) return [namespace]
       return verb === 'list' || verb === 'watch' ? [''] : [NAMES.get(resource) ?? 'web']
     default:
       return part === 'path' ? PATHS : []
@@ -92,7 +106,7 @@ const isPlainValue = (value: string | undefined): boolean => value !== undefined
 function isSent(part: Part, request: RequestAttributes): boolean {
   const { apiGroup, resource, subresource, verb, namespace, name } = request
   if (!request.resourceRequest) return true
-  const known = resourceIn(apiGroup, resource)
+  const known = findResourceInGroup(apiGroup, resource)
   const target = subresource === '' ? known : known?.subresources.get(subresource)
   const isList = subresource === '' && (verb === 'list' || verb === 'watch')
   const isNameless = subresource === '' && (verb === 'create' || verb === 'deletecollection')
@@ -104,10 +118,10 @@ function isSent(part: Part, request: RequestAttributes): boolean {
       return target?.verbs?.includes(verb) ?? verb !== ''
     case 'namespace':
       // A Namespace is in the namespace of its name.
-      if (isNamespace(request)) return (namespace === '') === (isList || isNameless)
+      if (isNamespaceRequest(request)) return (namespace === '') === (isList || isNameless)
       return known?.namespaced === false ? namespace === '' : namespace !== '' || isList
     case 'name':
-      if (isNamespace(request) && namespace !== '') return name === namespace
+      if (isNamespaceRequest(request) && namespace !== '') return name === namespace
       return name !== '' || isList || isNameless
     default:
       return true

@@ -1,20 +1,20 @@
 /** What two versions of one audit policy log differently. A version without the policy logs nothing. */
 import type { AuditChange } from '../../../api/diff.ts'
 import type { AuditOutcome } from '../../../api/explanation.ts'
-import { forVersions, type Suspect, VERSIONS } from '../../../objects/changes.ts'
+import { mapVersions, type Suspect, VERSIONS } from '../../../objects/changes.ts'
 import { toApiRequest } from '../../../request/normalize.ts'
 import type { Compared, DiffDraft } from '../../diff.ts'
-import { recordingOf } from '../../recordings.ts'
+import { toRecording } from '../../recordings.ts'
 import { FILLED_IN } from '../../truth.ts'
-import { exactRule } from '../exact-rule.ts'
+import { buildExactAuditRule } from '../exact-rule.ts'
 import { LEVELS } from '../levels.ts'
-import { acceptedPolicy } from '../loading/accepted.ts'
+import { readAcceptedAuditPolicy } from '../loading/accepted.ts'
 import type { AuditPolicy } from '../model.ts'
-import { readPolicy } from '../read.ts'
-import { changeDetail, type OutcomeChange, outcomeChanges, withExamples } from './changes.ts'
+import { readAuditPolicy } from '../read.ts'
+import { describeOutcomeDetail, findOutcomeChanges, type OutcomeChange, withTypicalExamples } from './changes.ts'
 
-export function auditChanges({ changes, except, ...compared }: Compared): DiffDraft {
-  const objects = forVersions(version => compared[version].objects[0])
+export function diffAuditPolicies({ changes, except, ...compared }: Compared): DiffDraft {
+  const objects = mapVersions(version => compared[version].objects[0])
   const version = objects.after ? 'after' : 'before'
   const [object, minor] = [objects[version], compared[version].context.version]
   const isTemplate = VERSIONS.some(side => objects[side]?.document.template)
@@ -24,16 +24,18 @@ export function auditChanges({ changes, except, ...compared }: Compared): DiffDr
   const gap = (reason: string) => ({ notCompared: [{ reason, cause: changes.causes([whole])[0] }] })
   const template = isTemplate && gap('the template code of an audit policy')
   const [before, after] = VERSIONS.map(side =>
-    objects[side] ? acceptedPolicy(objects[side], minor) : readPolicy({ ...object.root, entries: [] }, NO_FILE),
+    objects[side]
+      ? readAcceptedAuditPolicy(objects[side], minor)
+      : readAuditPolicy({ ...object.root, entries: [] }, NO_FILE),
   )
   if (!before || !after) return template || gap(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
   // No rule matches only failed logins, so these cannot be left out.
   const excepted = except.flatMap(request =>
-    'verb' in request && request.user !== null ? exactRule(request, 'None') : [],
+    'verb' in request && request.user !== null ? buildExactAuditRule(request, 'None') : [],
   )
   const masked = (policy: AuditPolicy) => ({ ...policy, rules: [...excepted, ...policy.rules] })
   const policies = [masked(before), masked(after)] as const
-  const differences = outcomeChanges(...policies, minor)
+  const differences = findOutcomeChanges(...policies, minor)
   if (!differences) return gap('an audit policy that is too different to find all requests that are logged differently')
   const suspects = (paths: readonly (Suspect['path'] | undefined)[]) =>
     VERSIONS.flatMap((side, i) =>
@@ -42,12 +44,12 @@ export function auditChanges({ changes, except, ...compared }: Compared): DiffDr
   const settings = ['omitStages', 'omitManagedFields'].flatMap(key =>
     suspects([before, after].map(policy => [...policy.path, key])).reverse(),
   )
-  const audit = withExamples(differences, policies, minor).map(change => {
+  const audit = withTypicalExamples(differences, policies, minor).map(change => {
     const [first = whole, ...others] = suspects(change.rules.map(rule => rule?.path)).reverse()
-    const detail = changeDetail(change)
+    const detail = describeOutcomeDetail(change)
     return {
       request: toApiRequest(change.request),
-      ...forVersions(side => recordingOf(change[side])),
+      ...mapVersions(side => toRecording(change[side])),
       logs: directionOf(change),
       ...(detail && { detail }),
       ...(isTemplate && { dependsOn: [FILLED_IN.on] }),

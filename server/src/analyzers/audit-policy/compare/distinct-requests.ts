@@ -7,7 +7,7 @@
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { AuditRule } from '../model.ts'
-import { type MatchBox, matchesPart, type Part } from './boxes.ts'
+import { boxMatchesPart, type MatchBox, type Part } from './boxes.ts'
 
 /** A request of which the first parts are chosen. */
 export interface SearchState {
@@ -44,7 +44,7 @@ const CHOICE = 15
  * Visits the first request of each class that the policies distinguish, if a wanted rule decides it in one of them.
  * Returns false if there are too many classes to visit all of them.
  */
-export function distinctRequests(
+export function visitDistinctRequests(
   policies: readonly (readonly MatchBox[])[],
   space: RequestSpace,
   { isWanted, visit }: RequestVisitor,
@@ -65,7 +65,7 @@ export function distinctRequests(
     }
     for (const next of space.choices(part, { request, alive, wanted })) {
       if (comparisons > INPUT_LIMITS.auditComparisons) return false
-      const isOfInterest = wanted.some(box => matchesPart(box, part, next) && isWantedBox(box))
+      const isOfInterest = wanted.some(box => boxMatchesPart(box, part, next) && isWantedBox(box))
       comparisons += CHOICE + (isOfInterest ? alive.reduce((sum, { length }) => sum + length, 0) : wanted.length)
       if (!isOfInterest || !space.contains(part, next)) continue
       const left = alive.map(boxes => remainingBoxes(boxes, part, later, next))
@@ -86,7 +86,7 @@ export function distinctRequests(
 function remainingBoxes(boxes: readonly MatchBox[], part: Part, later: readonly Part[], request: RequestAttributes) {
   const left: MatchBox[] = []
   for (const box of boxes) {
-    if (!matchesPart(box, part, request)) continue
+    if (!boxMatchesPart(box, part, request)) continue
     left.push(box)
     if (later.every(laterPart => box[laterPart] === undefined)) break
   }

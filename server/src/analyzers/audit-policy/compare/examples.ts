@@ -2,12 +2,12 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { ANONYMOUS } from '../../../kubernetes/identities.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
-import { isUncertain } from '../evaluate/answer.ts'
-import { groupMatches, isUrlRule, resourceMatches } from '../evaluate/conditions.ts'
+import { hasTemplatedConditions } from '../evaluate/answer.ts'
+import { apiGroupMatches, isUrlRule, resourcePatternMatches } from '../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
-import { boxesOf, type MatchBox, matchesPart } from './boxes.ts'
-import { commonRequests } from './common-requests.ts'
-import { distinctRequests, type RequestSpace } from './distinct-requests.ts'
+import { boxMatchesPart, buildMatchBoxes, type MatchBox } from './boxes.ts'
+import { createCommonRequestSpace } from './common-requests.ts'
+import { type RequestSpace, visitDistinctRequests } from './distinct-requests.ts'
 import type { OwnNames } from './own-names.ts'
 
 /** One request for each rule that certainly decides one. */
@@ -21,7 +21,7 @@ interface Examples {
  * The most common request for which rule `ruleIndex` (0-based) decides. There is none if the rule never applies, only
  * applies to requests that no client sends, or depends on a template.
  */
-export function exampleFor(
+export function findRuleExample(
   policy: AuditPolicy,
   ruleIndex: number,
   version: Minor,
@@ -29,17 +29,21 @@ export function exampleFor(
 ): { request?: ApiRequest; isComplete: boolean } {
   const rule = policy.rules[ruleIndex]
   const rules = policy.rules.slice(0, ruleIndex + 1)
-  if (rule === undefined || policy.incomplete || rules.some(isUncertain)) return { isComplete: true }
-  const resources = commonRequests('resource', version, clusterNames)
+  if (rule === undefined || policy.incomplete || rules.some(hasTemplatedConditions)) return { isComplete: true }
+  const resources = createCommonRequestSpace('resource', version, clusterNames)
   // Unless the rule names subresources, any plain resource is a better example than pods/attach.
   const namesSubresource = rule.resources.some(entry => entry.resources.some(pattern => pattern.includes('/')))
   const plain: RequestSpace = {
     ...resources,
     contains: (part, request) => request.subresource === '' && resources.contains(part, request),
   }
-  for (const space of [...(namesSubresource ? [] : [plain]), resources, commonRequests('url', version, clusterNames)]) {
+  for (const space of [
+    ...(namesSubresource ? [] : [plain]),
+    resources,
+    createCommonRequestSpace('url', version, clusterNames),
+  ]) {
     const kind = space.start.resourceRequest ? 'resource' : 'url'
-    const boxes = boxesOf(rules, kind, version)
+    const boxes = buildMatchBoxes(rules, kind, version)
     const { requests, isComplete } = findExamples(boxes, space, new Set([rule]))
     const request = requests.get(rule)
     if (request) return { request: toApiRequest(request), isComplete: true }
@@ -54,7 +58,7 @@ type Action = Pick<RequestAttributes, (typeof ACTION)[number]>
 const ACTION = ['apiGroup', 'resource', 'subresource', 'verb'] as const
 
 /** Requests of authenticated users for one action. The rules that are not `asked` can still match them first. */
-export function examplesOfAction(
+export function findActionExamples(
   policy: AuditPolicy,
   action: Action,
   version: Minor,
@@ -62,7 +66,7 @@ export function examplesOfAction(
 ): Examples {
   const rules = policy.incomplete ? [] : policy.rules.filter(rule => mayMatchTarget(rule, action, version))
   const last = rules.findLastIndex(rule => asked.has(rule))
-  const common = commonRequests('resource', version)
+  const common = createCommonRequestSpace('resource', version)
   const start = { ...common.start, ...action }
   const space: RequestSpace = {
     ...common,
@@ -70,25 +74,25 @@ export function examplesOfAction(
     parts: ['user', 'groups', 'namespace', 'name'],
     contains: (part, request) => request.user !== ANONYMOUS && common.contains(part, request),
   }
-  const boxes = boxesOf(rules.slice(0, last + 1), 'resource', version)
-  const ofAction = boxes.filter(box => ACTION.every(part => matchesPart(box, part, start)))
+  const boxes = buildMatchBoxes(rules.slice(0, last + 1), 'resource', version)
+  const ofAction = boxes.filter(box => ACTION.every(part => boxMatchesPart(box, part, start)))
   return findExamples(ofAction, space, asked)
 }
 
 /** This runs after each key press, and most rules are about other resources. They need no boxes. */
 function mayMatchTarget(rule: AuditRule, { apiGroup, resource, subresource }: Action, version: Minor): boolean {
   if (rule.resources.length === 0) return !isUrlRule(rule)
-  const mayMatch = (pattern: string) => resourceMatches(pattern, resource, subresource)
+  const mayMatch = (pattern: string) => resourcePatternMatches(pattern, resource, subresource)
   return rule.resources.some(
     ({ group, resources }) =>
-      groupMatches(group, apiGroup, version) && (resources.length === 0 || resources.some(mayMatch)),
+      apiGroupMatches(group, apiGroup, version) && (resources.length === 0 || resources.some(mayMatch)),
   )
 }
 
 function findExamples(boxes: readonly MatchBox[], space: RequestSpace, asked: ReadonlySet<AuditRule>): Examples {
   const requests = new Map<AuditRule, RequestAttributes>()
   const isWanted = (rule: AuditRule) => asked.has(rule) && !requests.has(rule)
-  const isComplete = distinctRequests([boxes], space, {
+  const isComplete = visitDistinctRequests([boxes], space, {
     isWanted,
     visit: (request, [rule]) => rule && requests.set(rule, request),
   })

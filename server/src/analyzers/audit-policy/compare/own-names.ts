@@ -11,7 +11,7 @@ export interface OwnNames {
 export const NO_NAMES: OwnNames = { users: [], namespaces: [] }
 
 /** Without those of Kubernetes itself, because users rarely ask about them. */
-export function ownNamesIn({ access, workloads, namespaces }: ManifestCluster): OwnNames {
+export function collectUsersAndNamespaces({ access, workloads, namespaces }: ManifestCluster): OwnNames {
   const users = access.flatMap(accessObject => ('users' in accessObject ? accessObject.users : []))
   const places = [...[...workloads, ...access].map(({ namespace }) => namespace), ...namespaces.keys()]
   return {

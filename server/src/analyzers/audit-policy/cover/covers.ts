@@ -1,10 +1,10 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { urlPrefix } from '../../access-lists/url-patterns.ts'
+import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
 import { isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 import { resourcesCover } from './resources-cover.ts'
-import { verbsOfRule } from './verbs-of.ts'
+import { verbsOfAuditRule } from './verbs-of.ts'
 
 /**
  * Whether `a` also matches every request that `b` matches. True only if that is certain, whatever a template may fill
@@ -14,8 +14,8 @@ export function auditRuleCovers(a: AuditRule, b: AuditRule, version: Minor): boo
   if (a.incomplete) return false
   if (isBare(a)) return true
   if (b.incomplete || !textsCover(a.users, b.users) || !textsCover(a.userGroups, b.userGroups)) return false
-  const resourceVerbs = isUrlRule(b) ? [] : verbsOfRule('resource', b)
-  const urlVerbs = isResourceRule(b) ? [] : verbsOfRule('url', b)
+  const resourceVerbs = isUrlRule(b) ? [] : verbsOfAuditRule('resource', b)
+  const urlVerbs = isResourceRule(b) ? [] : verbsOfAuditRule('url', b)
   if (hasNoVerbs(resourceVerbs) && hasNoVerbs(urlVerbs)) return false
   return (
     (hasNoVerbs(resourceVerbs) || (verbsCover(a, resourceVerbs) && coversResources(a, b, version))) &&
@@ -28,7 +28,7 @@ const isBare = (rule: AuditRule): boolean =>
   rule.users.length + rule.userGroups.length + rule.verbs.length + rule.nonResourceURLs.length === 0 &&
   !isResourceRule(rule)
 
-type Verbs = ReturnType<typeof verbsOfRule>
+type Verbs = ReturnType<typeof verbsOfAuditRule>
 
 const hasNoVerbs = (verbs: Verbs): boolean => verbs !== 'any' && verbs.length === 0
 
@@ -59,18 +59,18 @@ function textsCover(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /** Whether each path that an entry of `b` matches is matched by one of `a`. */
-const urlsCover = (a: readonly string[], b: readonly string[]): boolean => b.every(coveredBy(a))
+const urlsCover = (a: readonly string[], b: readonly string[]): boolean => b.every(createUrlCoverageTest(a))
 
 /** The same for one entry after the other, in time that does not grow with `a`. */
-export function coveredBy(a: readonly string[]): (url: string) => boolean {
+export function createUrlCoverageTest(a: readonly string[]): (url: string) => boolean {
   const paths = new Set(a)
-  const prefixes = new Set(a.flatMap(url => urlPrefix(url) ?? []))
+  const prefixes = new Set(a.flatMap(url => urlPatternPrefix(url) ?? []))
   const lengths = [...new Set([...prefixes].map(prefix => prefix.length))]
   const hasPrefixOf = (text: string) =>
     lengths.some(length => length <= text.length && prefixes.has(text.slice(0, length)))
   return url => {
     if (hasPlaceholder(url)) return prefixes.has('')
-    const prefix = urlPrefix(url)
+    const prefix = urlPatternPrefix(url)
     return prefix === undefined ? paths.has(url) || hasPrefixOf(url) : hasPrefixOf(prefix)
   }
 }

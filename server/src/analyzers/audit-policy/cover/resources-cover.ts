@@ -30,7 +30,7 @@ function coveredPatterns(entry: GroupResources, unknown: ResourceCoverage[]): Co
   const { group, resources, resourceNames } = entry
   if (resources.length === 0) return [{ group, reach: EVERYTHING, names: [] }]
   return resources.flatMap(pattern =>
-    (hasPlaceholder(pattern) ? unknown : resourceCoverage(pattern)).map(reach => ({
+    (hasPlaceholder(pattern) ? unknown : parseResourceCoverage(pattern)).map(reach => ({
       group,
       reach,
       names: resourceNames,
@@ -89,7 +89,7 @@ type ResourceCoverage =
 /**
  * The part of ruleMatchesResource (checker.go) that compares strings, for resources as URLs have them: without a slash.
  */
-export function resourceCoverage(pattern: string): ResourceCoverage[] {
+export function parseResourceCoverage(pattern: string): ResourceCoverage[] {
   if (pattern === '*') return [{ form: 'everything' }]
   const [resource = '', subresource, ...more] = pattern.split('/')
   if (subresource === undefined) return [{ form: 'exact', resource, subresource: '' }]

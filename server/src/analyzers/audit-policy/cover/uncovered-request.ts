@@ -1,10 +1,10 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { urlPrefix } from '../../access-lists/url-patterns.ts'
-import { groupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
+import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
+import { apiGroupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
-import { resourceCoverage } from './resources-cover.ts'
-import { verbsOfRule } from './verbs-of.ts'
+import { parseResourceCoverage } from './resources-cover.ts'
+import { verbsOfAuditRule } from './verbs-of.ts'
 
 /** A value that no policy lists, so that few other rules match. */
 const UNHEARD_OF = 'unheard-of'
@@ -13,7 +13,7 @@ const UNHEARD_OF = 'unheard-of'
  * A request that the rule matches and that few other rules are likely to match; undefined if no request matches the
  * rule, for example because no request has its verbs.
  */
-export function uncoveredRequest(rule: AuditRule, version: Minor): RequestAttributes | undefined {
+export function buildRareRequest(rule: AuditRule, version: Minor): RequestAttributes | undefined {
   const resourceRequest = !isUrlRule(rule) && (isResourceRule(rule) || rareVerb(rule, 'url') === undefined)
   const verb = rareVerb(rule, resourceRequest ? 'resource' : 'url')
   if (verb === undefined) return undefined
@@ -36,7 +36,7 @@ export function uncoveredRequest(rule: AuditRule, version: Minor): RequestAttrib
 
 /** A rule without verbs is covered only by rules that also match the rarest verb. */
 function rareVerb(rule: AuditRule, kind: 'resource' | 'url'): string | undefined {
-  const verbs = verbsOfRule(kind, rule)
+  const verbs = verbsOfAuditRule(kind, rule)
   if (verbs === 'any') return UNHEARD_OF
   return rule.verbs.length === 0 ? 'proxy' : verbs[0]
 }
@@ -44,7 +44,7 @@ function rareVerb(rule: AuditRule, kind: 'resource' | 'url'): string | undefined
 type KnownAttributes = Partial<RequestAttributes>
 
 function urlTarget({ nonResourceURLs: [url] }: AuditRule): KnownAttributes {
-  const prefix = url === undefined ? '/' : urlPrefix(url)
+  const prefix = url === undefined ? '/' : urlPatternPrefix(url)
   return { path: prefix === undefined ? url : prefix + UNHEARD_OF }
 }
 
@@ -61,10 +61,10 @@ function resourceTarget(rule: AuditRule, version: Minor): KnownAttributes | unde
 }
 
 function entryTarget({ group, resources, resourceNames }: GroupResources, version: Minor): KnownAttributes | undefined {
-  const [reach] = resources.length === 0 ? resourceCoverage('*') : resources.flatMap(resourceCoverage)
+  const [reach] = resources.length === 0 ? parseResourceCoverage('*') : resources.flatMap(parseResourceCoverage)
   if (reach === undefined) return undefined
   return {
-    apiGroup: groupMatches(group, UNHEARD_OF, version) ? UNHEARD_OF : group,
+    apiGroup: apiGroupMatches(group, UNHEARD_OF, version) ? UNHEARD_OF : group,
     resource: 'resource' in reach ? reach.resource : UNHEARD_OF,
     subresource: 'subresource' in reach ? reach.subresource : UNHEARD_OF,
     name: (resources.length > 0 ? resourceNames[0] : undefined) ?? UNHEARD_OF,

@@ -22,11 +22,11 @@ const RESOURCE_VERBS: readonly string[] = [
 const URL_VERB = /^[-!#$%&'*+.^_`|~0-9a-z]+$/
 
 /** The verbs of a rule that resource or non-resource requests can have; 'any' if they are unlimited or unknown. */
-export function verbsOfRule(kind: 'resource' | 'url', rule: AuditRule): readonly string[] | 'any' {
+export function verbsOfAuditRule(kind: 'resource' | 'url', rule: AuditRule): readonly string[] | 'any' {
   if (rule.verbs.length === 0) return kind === 'resource' ? RESOURCE_VERBS : 'any'
-  const isSuggested = (verb: string) => hasPlaceholder(verb) || isCarried(kind, verb)
+  const isSuggested = (verb: string) => hasPlaceholder(verb) || canRequestHaveVerb(kind, verb)
   return rule.verbs.every(isSuggested) ? rule.verbs : rule.verbs.filter(isSuggested)
 }
 
-export const isCarried = (kind: 'resource' | 'url', verb: string): boolean =>
+export const canRequestHaveVerb = (kind: 'resource' | 'url', verb: string): boolean =>
   kind === 'resource' ? RESOURCE_VERBS.includes(verb) : URL_VERB.test(verb)

@@ -1,4 +1,4 @@
-import { resourceIn } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup } from '../../../kubernetes/resources.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 
 /** Other verbs with the same effect. Server-side apply is a patch that also creates an object. */
@@ -15,9 +15,9 @@ const isCreatedByUpdate = ({ apiGroup, resource }: RequestAttributes): boolean =
   apiGroup === 'rbac.authorization.k8s.io' || (apiGroup === '' && resource === 'services')
 
 /** The other requests that do what `action` does: "patch pods example -n shop" for "create pods -n shop". */
-export function equivalentActions(action: string, request: RequestAttributes): string[] {
+export function listEquivalentActions(action: string, request: RequestAttributes): string[] {
   const { verb, apiGroup, resource, subresource, namespace, name } = request
-  const known = resourceIn(apiGroup, resource)
+  const known = findResourceInGroup(apiGroup, resource)
   const served = (subresource === '' ? known : known?.subresources.get(subresource))?.verbs ?? []
   // To create a subresource, such as exec or token, is a call and stores nothing.
   if (verb === 'create' && subresource !== '') return []

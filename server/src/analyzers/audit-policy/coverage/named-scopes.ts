@@ -1,7 +1,13 @@
 import { memoizeByObject, once } from '../../../base/memoize.ts'
-import { type IdentityList, identityMistake } from '../../access-lists/identities.ts'
+import { findIdentityMistake, type IdentityList } from '../../access-lists/identities.ts'
 import type { AuditRule } from '../model.ts'
-import { type Operation, operations, type TypicalRequest, typicalRequest, withEquivalents } from './operations.ts'
+import {
+  listAuditOperations,
+  listEquivalentRequests,
+  type Operation,
+  parseTypicalRequest,
+  type TypicalRequest,
+} from './operations.ts'
 
 /** A sender and a namespace that a rule with level None names. The typical requests only have a few of both. */
 export interface NamedScope {
@@ -19,9 +25,9 @@ export const isAdministrator = (name = ''): boolean =>
 
 /** Kubernetes reserves "system:" for its components. Wildcards and misspelled system names have their own problems. */
 const isAssignable = (list: IdentityList, name: string): boolean =>
-  /^(?!system:)\w[\w@.:/-]*$/.test(name) && !identityMistake(list, name)
+  /^(?!system:)\w[\w@.:/-]*$/.test(name) && !findIdentityMistake(list, name)
 
-export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedScope[] =>
+export const findNamedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedScope[] =>
   rules
     .filter(({ level, nonResourceURLs }) => level === 'None' && nonResourceURLs.length === 0)
     .flatMap(rule => {
@@ -37,8 +43,8 @@ export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedS
 
 /** What a person does with resources in the operations, and the words around the namespace. */
 const actionsOfPerson = once(() =>
-  operations().flatMap(operation =>
-    withEquivalents(operation)
+  listAuditOperations().flatMap(operation =>
+    listEquivalentRequests(operation)
       .filter(({ sender, request }) => sender === 'person' && request.resource)
       .map(({ action, request }) => ({ operation, action, request, words: action.split(/(?<=-n )\S+/) })),
   ),
@@ -53,8 +59,11 @@ const actionsInOneNamespace = once(() =>
 )
 
 /** These actions with the sender and the namespace of the scope. Only the sender is parsed: a file can have thousands. */
-export function requestsIn({ flags, namespace }: NamedScope): { operation: Operation; request: TypicalRequest }[] {
-  const [sample] = typicalRequest('list pods', 'person', flags)
+export function listScopeRequests({
+  flags,
+  namespace,
+}: NamedScope): { operation: Operation; request: TypicalRequest }[] {
+  const [sample] = parseTypicalRequest('list pods', 'person', flags)
   if (!sample) return []
   const { user, groups } = sample.request
   return (namespace ? actionsInOneNamespace() : actionsOfPerson()).map(typicalAction => {

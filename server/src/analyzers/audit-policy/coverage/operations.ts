@@ -1,7 +1,7 @@
 import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
-import { equivalentActions } from './equivalent-actions.ts'
+import { listEquivalentActions } from './equivalent-actions.ts'
 import rows from './operations.json' with { type: 'json' }
 
 /** Something that people search for in an audit log, with typical requests. */
@@ -39,19 +39,19 @@ const SENDERS = {
 }
 
 /** The operations, from the CIS benchmark (3.2.2), the audit rules of Falco, and experience. */
-export const operations = once((): readonly Operation[] =>
+export const listAuditOperations = once((): readonly Operation[] =>
   (rows as readonly OperationRow[]).map(({ requests, ...operation }) => ({
     ...operation,
     requests: requests.flatMap(({ action, senders }) =>
-      senders.flatMap(sender => typicalRequest(action, sender as SenderType)),
+      senders.flatMap(sender => parseTypicalRequest(action, sender as SenderType)),
     ),
   })),
 )
 
 /** The typical requests, and then those that have the same effect with another verb. */
-export const withEquivalents = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
+export const listEquivalentRequests = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
   const derived = requests.flatMap(({ action, sender, request }) =>
-    equivalentActions(action, request).flatMap(equivalentAction => typicalRequest(equivalentAction, sender)),
+    listEquivalentActions(action, request).flatMap(equivalentAction => parseTypicalRequest(equivalentAction, sender)),
   )
   const keyOf = ({ sender, request: { verb, resource, subresource, namespace, path } }: TypicalRequest) =>
     [sender, verb, resource, subresource, namespace, resource ? '' : path].join()
@@ -65,21 +65,21 @@ export const withEquivalents = memoizeByObject(({ requests }: Operation): Typica
 })
 
 /** All these actions by the other authenticated senders, and in the other namespace. Policies often treat these differently. */
-export const variationsOf = memoizeByObject((operation: Operation): TypicalRequest[] => {
-  const actions = withEquivalents(operation)
+export const listOperationVariations = memoizeByObject((operation: Operation): TypicalRequest[] => {
+  const actions = listEquivalentRequests(operation)
     .filter(({ sender }) => AUTHENTICATED.includes(sender))
     .map(({ action }) => action)
   const moved = actions.map(action =>
     action.replace(/-n (shop|kube-system)/, (_, name) => (name === 'shop' ? '-n kube-system' : '-n shop')),
   )
   return [...new Set([...actions, ...moved])].flatMap(action =>
-    AUTHENTICATED.flatMap(sender => typicalRequest(action, sender)),
+    AUTHENTICATED.flatMap(sender => parseTypicalRequest(action, sender)),
   )
 })
 
 const AUTHENTICATED: readonly SenderType[] = ['person', 'admin', 'workload']
 
-export function typicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
+export function parseTypicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
   const user = action.includes(' /') ? flags.replace('--as', 'as') : flags
   const text = `${action} ${user}`
   const request = mainRequest(parseRequest(text))

@@ -3,12 +3,12 @@ import { memoizeByObject, once } from '../../../base/memoize.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { normalizeRequest } from '../../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
-import { isUncertain } from '../evaluate/answer.ts'
-import { CONDITIONS, ruleMatches, senderMatches } from '../evaluate/conditions.ts'
-import { compileRules, type RuleOutcome, ruleOutcome } from '../evaluate/evaluate.ts'
+import { hasTemplatedConditions } from '../evaluate/answer.ts'
+import { auditRuleMatches, CONDITIONS, senderMatches } from '../evaluate/conditions.ts'
+import { compileAuditRules, outcomeOfAuditRule, type RuleOutcome } from '../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
-import { namedScopes, requestsIn } from './named-scopes.ts'
-import { type Operation, operations, type TypicalRequest, withEquivalents } from './operations.ts'
+import { findNamedScopes, listScopeRequests } from './named-scopes.ts'
+import { listAuditOperations, listEquivalentRequests, type Operation, type TypicalRequest } from './operations.ts'
 
 export interface RecordedOperation {
   operation: Operation
@@ -17,12 +17,14 @@ export interface RecordedOperation {
 }
 
 const allRequests = once(() =>
-  operations().flatMap(operation => withEquivalents(operation).map(request => ({ operation, request }))),
+  listAuditOperations().flatMap(operation =>
+    listEquivalentRequests(operation).map(request => ({ operation, request })),
+  ),
 )
 
 /** What the policy records of each request of the operations. */
 function recordedOperations(policy: AuditPolicy, version: Minor): RecordedOperation[] {
-  const evaluate = compileRules(policy, version)
+  const evaluate = compileAuditRules(policy, version)
   return allRequests().map(({ operation, request }) => ({ operation, request, outcome: evaluate(request.request) }))
 }
 
@@ -37,7 +39,7 @@ const isMistaken = (rule: AuditRule | undefined, last: number): boolean =>
   (rule.level !== 'None' || rule.losesCondition === true || (rule.index < last && isCatchAll(rule)))
 
 /** The important requests of which the policy records nothing, by the rule that decides. */
-export function blindSpots(policy: AuditPolicy, version: Minor) {
+export function findBlindSpots(policy: AuditPolicy, version: Minor) {
   const logsAll = policy.rules.some(isCatchAll) && policy.rules.every(({ level }) => level !== 'None')
   const missing = (logsAll ? [] : recordedOperations(policy, version)).filter(
     ({ operation, outcome: { level, ruleIndex } }) =>
@@ -50,12 +52,12 @@ export function blindSpots(policy: AuditPolicy, version: Minor) {
 }
 
 /** What rules drop of the operations for the people and in the namespaces that they name. */
-export function droppedInScopes(policy: AuditPolicy, version: Minor) {
-  return namedScopes(policy.rules).map(scope => {
+export function findDroppedInScopes(policy: AuditPolicy, version: Minor) {
+  return findNamedScopes(policy.rules).map(scope => {
     const { rule } = scope
-    const outcome = ruleOutcome(policy, rule)
+    const outcome = outcomeOfAuditRule(policy, rule)
     const matching = isCertain(policy, outcome)
-      ? requestsIn(scope).filter(({ request }) => ruleMatches(rule, request.request, version))
+      ? listScopeRequests(scope).filter(({ request }) => auditRuleMatches(rule, request.request, version))
       : []
     // Most earlier rules are for other senders or namespaces, so they are not compared with each request.
     const [sample] = matching
@@ -68,13 +70,13 @@ export function droppedInScopes(policy: AuditPolicy, version: Minor) {
         (earlierRule.namespaces.length === 0 || earlierRule.namespaces.some(name => namespaces.has(name))),
     )
     const dropped = matching.filter(
-      ({ request }) => !rivals.some(rival => ruleMatches(rival, request.request, version)),
+      ({ request }) => !rivals.some(rival => auditRuleMatches(rival, request.request, version)),
     )
     return { ...scope, dropped: dropped.map((scopeRequest): RecordedOperation => ({ ...scopeRequest, outcome })) }
   })
 }
 
-const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(isUncertain))
+const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(hasTemplatedConditions))
 
 /** A rule that a template writes may match before. */
 function isCertain({ rules }: AuditPolicy, { ruleIndex }: RuleOutcome): boolean {
@@ -99,8 +101,8 @@ const systemChanges = once(() =>
 )
 
 /** Rules that drop changes by components of the cluster, with one example for each. */
-export function droppedSystemChanges(policy: AuditPolicy, version: Minor) {
-  const evaluate = compileRules(policy, version)
+export function findDroppedSystemChanges(policy: AuditPolicy, version: Minor) {
+  const evaluate = compileAuditRules(policy, version)
   const dropped = systemChanges().flatMap(change => {
     const outcome = evaluate(change.request)
     const rule = isCertain(policy, outcome) ? policy.rules[outcome.ruleIndex] : undefined

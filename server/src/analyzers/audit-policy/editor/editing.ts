@@ -2,30 +2,30 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { CAVEATS, isLevelOpen } from '../../audit-caveats.ts'
+import { CAVEATS, isAuditLevelUncertain } from '../../audit-caveats.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Outline, Template } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
-import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
-import { exampleFor } from '../compare/examples.ts'
-import { ownNamesIn } from '../compare/own-names.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { findRuleExample } from '../compare/examples.ts'
+import { collectUsersAndNamespaces } from '../compare/own-names.ts'
 import type { AuditRule } from '../model.ts'
-import { hover } from './hover.ts'
-import { policyOf } from './policy-of.ts'
-import { values } from './values.ts'
+import { auditPolicyHover } from './hover.ts'
+import { auditPolicyOfObject } from './policy-of.ts'
+import { suggestAuditPolicyValues } from './values.ts'
 
 /** Shown at the end of a line: "Metadata · rule 2 of 9". A dependency on template values comes first. */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'audit-policy') return explanation.reason().text
   const { outcome, object } = explanation
-  const policy = policyOf(object)
+  const policy = auditPolicyOfObject(object)
   const count = policy.rules.length
   const rule = policy.rules[outcome.ruleIndex]
   const outcomeText = rule
     ? `${levelInWords(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
     : 'not logged · no rule matches'
   if (outcome.dependsOn.includes(CAVEATS.rejected)) return `rejected policy; otherwise ${outcomeText}`
-  if (isLevelOpen(outcome)) return `depends; otherwise ${outcomeText}`
+  if (isAuditLevelUncertain(outcome)) return `depends; otherwise ${outcomeText}`
   return policy.incomplete ? `${outcomeText}, as written` : outcomeText
 }
 
@@ -34,9 +34,9 @@ const levelInWords = (written: string, level: string): string => (written === le
 
 /** An example request for each of the first rules that a request can reach. */
 function examples(object: KubernetesObject, { version, deployed }: CheckContext): ApiRequest[] {
-  const policy = policyOf(object, DISPLAY_LIMITS.items)
-  const clusterNames = deployed?.().cluster.memo(ownNamesIn)
-  return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, clusterNames).request ?? [])
+  const policy = auditPolicyOfObject(object, DISPLAY_LIMITS.items)
+  const clusterNames = deployed?.().cluster.memo(collectUsersAndNamespaces)
+  return policy.rules.flatMap(({ index }) => findRuleExample(policy, index, version, clusterNames).request ?? [])
 }
 
 /**
@@ -44,7 +44,7 @@ function examples(object: KubernetesObject, { version, deployed }: CheckContext)
  * configmaps".
  */
 const outline = (object: KubernetesObject): Outline[] =>
-  policyOf(object).rules.map(rule => ({
+  auditPolicyOfObject(object).rules.map(rule => ({
     name: [`${rule.index + 1}`, rule.level === '' ? 'no level' : quoteIfNeeded(rule.level), ...conditions(rule)].join(
       ' · ',
     ),
@@ -58,7 +58,7 @@ function conditions(rule: AuditRule): string[] {
   const who = [...users, ...userGroups]
   const parts = [
     formatShortList(verbs),
-    formatShortList(resources.flatMap(resourceNames), identity),
+    formatShortList(resources.flatMap(resourceNames), unquoted),
     formatShortList(nonResourceURLs),
     namespaces.length > 0 ? `in ${formatShortList(namespaces)}` : '',
     who.length > 0 ? `by ${formatShortList(who)}` : '',
@@ -106,9 +106,9 @@ rules:
 
 /** The editor features for audit policies. */
 export const editing: Partial<Editing> = {
-  hover,
+  hover: auditPolicyHover,
   outline,
-  values,
+  values: suggestAuditPolicyValues,
   snippets: () => SNIPPETS,
   templates: [TEMPLATE],
   questions: () => [{ title: 'Which operations does this policy record?', page: 'coverage' }],

@@ -1,4 +1,4 @@
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { formatRequest } from '../../../request/format-request.ts'
@@ -7,27 +7,27 @@ import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { Spot } from '../../../yaml/spot.ts'
-import { groupHover } from '../../access-lists/editor/group-hover.ts'
-import { nameHover, resourceHover } from '../../access-lists/editor/resource-hover.ts'
+import { apiGroupHover } from '../../access-lists/editor/group-hover.ts'
+import { resourceHover, resourceNameHover } from '../../access-lists/editor/resource-hover.ts'
 import { urlHover } from '../../access-lists/editor/url-hover.ts'
 import type { CheckContext } from '../../context.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
-import { exampleFor } from '../compare/examples.ts'
-import { firstCoveringRule } from '../cover/first-covering.ts'
-import { uncoveredRequest } from '../cover/uncovered-request.ts'
-import { isUncertain } from '../evaluate/answer.ts'
-import { levelOf } from '../evaluate/evaluate.ts'
+import { findRuleExample } from '../compare/examples.ts'
+import { findFirstCoveringRule } from '../cover/first-covering.ts'
+import { buildRareRequest } from '../cover/uncovered-request.ts'
+import { hasTemplatedConditions } from '../evaluate/answer.ts'
+import { levelOfAuditRule } from '../evaluate/evaluate.ts'
 import { LEVEL_WORDS } from '../levels.ts'
 import { POLICY_FORM } from '../lists.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
-import { policyOf, ruleOf } from './policy-of.ts'
-import { recordedInWords } from './recorded.ts'
-import { type RuleField, type RulePlace, rulePlace } from './rule-field.ts'
-import { identityHover, namespaceHover, verbOfRuleHover } from './value-hover.ts'
-import { ruleInWords } from './words.ts'
+import { auditPolicyOfObject, readAuditRuleAt } from './policy-of.ts'
+import { ruleLoggingInWords } from './recorded.ts'
+import { findAuditRulePlace, type RuleField, type RulePlace } from './rule-field.ts'
+import { auditIdentityHover, auditNamespaceHover, auditVerbHover } from './value-hover.ts'
+import { auditRuleInWords } from './words.ts'
 
 /** Details about the text under the pointer, in addition to the description of the field. */
-export function hover(
+export function auditPolicyHover(
   object: KubernetesObject,
   { path, part }: Omit<Spot, 'span'>,
   { version }: CheckContext,
@@ -35,14 +35,14 @@ export function hover(
   const [field, index, ...rest] = path.slice(object.path.length)
   if (index === undefined) return field === 'kind' || field === 'apiVersion' ? POLICY_HOVER : undefined
   if (field !== 'rules' || typeof index !== 'number') return undefined
-  const rule = ruleOf(object, index)
+  const rule = readAuditRuleAt(object, index)
   if (rule === undefined) return undefined
   if (rest[0] === 'level' || (part === 'dash' && rest.length === 0)) {
-    const level = part === 'value' ? levelOf(rule) : undefined
-    const words = ruleHover(policyOf(object, index + 1), index, version)
-    return paragraphs(words, level && `${code(level)}: ${LEVEL_WORDS[level]}`)
+    const level = part === 'value' ? levelOfAuditRule(rule) : undefined
+    const words = ruleHover(auditPolicyOfObject(object, index + 1), index, version)
+    return joinParagraphs(words, level && `${inlineCode(level)}: ${LEVEL_WORDS[level]}`)
   }
-  const place = rulePlace(rule, rest)
+  const place = findAuditRulePlace(rule, rest)
   const text = part === 'value' && place ? writtenValueAt(object, path) : undefined
   return place && text !== undefined ? HOVERS[place.field]?.(text, place, version) : undefined
 }
@@ -58,14 +58,14 @@ function writtenValueAt({ document }: KubernetesObject, path: Path): string | un
 type ValueHover = (text: string, place: RulePlace, version: Minor) => string | undefined
 
 const HOVERS: Partial<Record<RuleField, ValueHover>> = {
-  users: name => identityHover(name, 'user'),
-  userGroups: name => identityHover(name, 'group'),
-  verbs: (verb, { rule }) => verbOfRuleHover(verb, rule),
-  namespaces: namespaceHover,
+  users: name => auditIdentityHover(name, 'user'),
+  userGroups: name => auditIdentityHover(name, 'group'),
+  verbs: (verb, { rule }) => auditVerbHover(verb, rule),
+  namespaces: auditNamespaceHover,
   nonResourceURLs: (url, _, version) => urlHover(url, version),
-  group: (group, _, version) => groupHover(group, version, POLICY_FORM),
+  group: (group, _, version) => apiGroupHover(group, version, POLICY_FORM),
   resources: (pattern, { entry }, version) => entry && resourceHover(pattern, [entry.group], POLICY_FORM, version),
-  resourceNames: nameHover,
+  resourceNames: resourceNameHover,
 }
 
 const HOSTS: readonly [string, string][] = [
@@ -76,10 +76,10 @@ const HOSTS: readonly [string, string][] = [
 ]
 
 /** What a policy is and how it takes effect, because many people look for it in the cluster. */
-const POLICY_HOVER = paragraphs(
+const POLICY_HOVER = joinParagraphs(
   '**Policy** of audit.k8s.io/v1',
-  `Not a cluster object, so ${code('kubectl apply')} does not work. kube-apiserver reads the file once, at startup, from ${code('--audit-policy-file')}. It must be on each control plane node and mounted into the kube-apiserver Pod. Changes need a restart.`,
-  `Events go to the file in ${code('--audit-log-path')} or the webhook in ${code('--audit-webhook-config-file')}. Without either, nothing is logged.`,
+  `Not a cluster object, so ${inlineCode('kubectl apply')} does not work. kube-apiserver reads the file once, at startup, from ${inlineCode('--audit-policy-file')}. It must be on each control plane node and mounted into the kube-apiserver Pod. Changes need a restart.`,
+  `Events go to the file in ${inlineCode('--audit-log-path')} or the webhook in ${inlineCode('--audit-webhook-config-file')}. Without either, nothing is logged.`,
   HOSTS.map(([host, how]) => `- **${host}**: ${how}`).join('\n'),
 )
 
@@ -87,10 +87,10 @@ const POLICY_HOVER = paragraphs(
 function ruleHover(policy: AuditPolicy, index: number, version: Minor): string | undefined {
   const rule = policy.rules[index]
   if (rule === undefined) return undefined
-  return paragraphs(
+  return joinParagraphs(
     `**${ruleTitle(rule)}**`,
-    escapeMarkdown(`${sentence(ruleInWords(rule, version))}.`),
-    paragraphs(escapeMarkdown(recordedInWords(policy, rule)), reachInWords(policy, rule, version)),
+    escapeMarkdown(`${sentence(auditRuleInWords(rule, version))}.`),
+    joinParagraphs(escapeMarkdown(ruleLoggingInWords(policy, rule)), reachInWords(policy, rule, version)),
   )
 }
 
@@ -103,11 +103,11 @@ const sentence = (text: string): string => text.replace(/^every /, 'Every ')
 
 /** An example, or why there is none; undefined if it depends on a template or an unreadable part. */
 function reachInWords(policy: AuditPolicy, rule: AuditRule, version: Minor): string | undefined {
-  if (policy.incomplete || isUncertain(rule) || levelOf(rule) === undefined) return undefined
-  const { request, isComplete } = exampleFor(policy, rule.index, version)
-  if (request) return `Example: ${code(formatRequest(request))}`
-  if (uncoveredRequest(rule, version) === undefined) return 'No request matches this rule.'
-  const by = firstCoveringRule(policy, rule, version)
+  if (policy.incomplete || hasTemplatedConditions(rule) || levelOfAuditRule(rule) === undefined) return undefined
+  const { request, isComplete } = findRuleExample(policy, rule.index, version)
+  if (request) return `Example: ${inlineCode(formatRequest(request))}`
+  if (buildRareRequest(rule, version) === undefined) return 'No request matches this rule.'
+  const by = findFirstCoveringRule(policy, rule, version)
   if (by !== undefined) return `This rule never applies: rule ${by + 1} matches all of its requests first.`
   return isComplete ? 'No common request reaches this rule.' : 'The policy is too large to find an example.'
 }

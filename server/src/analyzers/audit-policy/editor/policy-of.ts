@@ -1,17 +1,17 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
-import { readPolicy, readRule } from '../read.ts'
+import { readAuditPolicy, readAuditRule } from '../read.ts'
 
 /**
  * The policy as far as it is readable; partial if something may be missing. `most` limits it to the first rules: a rule
  * depends only on those before it.
  */
-export const policyOf = (object: KubernetesObject, most?: number): AuditPolicy =>
+export const auditPolicyOfObject = (object: KubernetesObject, most?: number): AuditPolicy =>
   most === undefined ? object.memo(readRules) : readRules(object, most)
 
 const readRules = ({ root, path, index, document }: KubernetesObject, most?: number): AuditPolicy =>
-  readPolicy(root, {
+  readAuditPolicy(root, {
     path,
     document: index,
     kindLeftOut: false,
@@ -20,7 +20,7 @@ const readRules = ({ root, path, index, document }: KubernetesObject, most?: num
   })
 
 /** Reads one rule without the others. */
-export function ruleOf({ root, path }: KubernetesObject, index: number): AuditRule | undefined {
+export function readAuditRuleAt({ root, path }: KubernetesObject, index: number): AuditRule | undefined {
   const node = nodeAt(root, ['rules', index])
-  return node && readRule(node, index, [...path, 'rules', index])
+  return node && readAuditRule(node, index, [...path, 'rules', index])
 }

@@ -1,15 +1,15 @@
 import type { AuditStage } from '../../../api/explanation.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { joined } from '../../quoting.ts'
+import { joinShortList } from '../../quoting.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
-import { levelOf } from '../evaluate/evaluate.ts'
+import { levelOfAuditRule } from '../evaluate/evaluate.ts'
 import { STAGES } from '../levels.ts'
-import { longRunningShare } from '../lint/stages/long-running-share.ts'
+import { computeLongRunningShare } from '../lint/stages/long-running-share.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 /** The events and bodies that are logged for the requests of a rule. "" if a template fills in the level. */
-export function recordedInWords(policy: AuditPolicy, rule: AuditRule): string {
-  const level = levelOf(rule)
+export function ruleLoggingInWords(policy: AuditPolicy, rule: AuditRule): string {
+  const level = levelOfAuditRule(rule)
   if (level === undefined) return hasPlaceholder(rule.level) ? '' : `kube-apiserver rejects ${rejected(rule)}.`
   if (level === 'None') return 'Nothing is logged for these requests.'
   const omitted = [...policy.omitStages, ...rule.omitStages]
@@ -24,7 +24,7 @@ const rejected = ({ level }: AuditRule): string =>
 
 /** Requests are regular or long-running; only the latter have the stage ResponseStarted. */
 function eventsInWords(stages: readonly AuditStage[], rule: AuditRule): string {
-  const share = longRunningShare(rule)
+  const share = computeLongRunningShare(rule)
   const ordinary = stages.filter(stage => stage !== 'ResponseStarted')
   if (share === 'none' || (share === 'some' && ordinary.length === stages.length)) return writes(ordinary)
   if (share === 'all') return `${writes(stages)} (long-running requests)`
@@ -33,22 +33,22 @@ function eventsInWords(stages: readonly AuditStage[], rule: AuditRule): string {
 
 function longRunningInWords(rule: AuditRule): string {
   if (isUrlRule(rule)) return 'profiles'
-  const streams = longRunningShare({ ...rule, verbs: ['get'] }) !== 'none'
+  const streams = computeLongRunningShare({ ...rule, verbs: ['get'] }) !== 'none'
   if (rule.verbs.length > 0 && !rule.verbs.includes('watch')) return 'streams'
   return streams ? 'watches and streams' : 'watches'
 }
 
 function writes(stages: readonly AuditStage[]): string {
   if (stages.length === 0) return 'Logs no events, because their stages are omitted'
-  return `Logs ${stages.length === 1 ? '1 event' : `${stages.length} events`} per request: ${joined(stages, 'and')}`
+  return `Logs ${stages.length === 1 ? '1 event' : `${stages.length} events`} per request: ${joinShortList(stages, 'and')}`
 }
 
 function bodiesInWords(policy: AuditPolicy, rule: AuditRule): string {
-  const level = levelOf(rule)
+  const level = levelOfAuditRule(rule)
   if (level === 'Metadata') return 'Bodies are not logged'
   if (isUrlRule(rule) && level === 'Request') return 'Non-resource requests have no request body'
   if (isUrlRule(rule)) return 'Only discovery (/api, /apis) and failed requests are logged with a response body'
-  if (longRunningShare(rule) === 'all') return 'Streams are logged without bodies'
+  if (computeLongRunningShare(rule) === 'all') return 'Streams are logged without bodies'
   const bodies = level === 'Request' ? 'The request body is logged' : 'The request and response bodies are logged'
   return (rule.omitManagedFields ?? policy.omitManagedFields ?? false) ? `${bodies}, without managed fields` : bodies
 }

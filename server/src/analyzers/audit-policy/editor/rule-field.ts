@@ -1,4 +1,4 @@
-import { type SchemaOf, schemaAt, struct } from '../../../objects/schema-terms.ts'
+import { type SchemaOf, schemaAt, structSchema } from '../../../objects/schema-terms.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 import { entryFields, ruleFields } from '../schema.ts'
@@ -18,11 +18,11 @@ export interface RulePlace {
   entry: GroupResources | undefined
 }
 
-const RULE = struct('', ruleFields)
-const ENTRY = struct('', entryFields)
+const RULE = structSchema('', ruleFields)
+const ENTRY = structSchema('', entryFields)
 
 /** The string at a path in the rule: "verbs[0]", "resources[1].group"; undefined for anything else. */
-export function rulePlace(rule: AuditRule, [name, at, inner]: Path): RulePlace | undefined {
+export function findAuditRulePlace(rule: AuditRule, [name, at, inner]: Path): RulePlace | undefined {
   const entry = name === 'resources' && typeof at === 'number' ? rule.resources[at] : undefined
   const field = entry ? inner : name
   if (typeof field !== 'string') return undefined

@@ -1,9 +1,9 @@
-import { code, paragraphs } from '../../../base/markdown.ts'
-import { membersInWords, userInWords } from '../../access-lists/editor/identity-words.ts'
+import { inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { groupMembersInWords, wellKnownUserInWords } from '../../access-lists/editor/identity-words.ts'
 import { verbHover } from '../../access-lists/editor/verb-hover.ts'
-import { groupOfPattern } from '../../access-lists/identities.ts'
-import { isSent } from '../../access-lists/verb-mistakes.ts'
-import { requestKind } from '../lint/verbs.ts'
+import { suggestGroupForPattern } from '../../access-lists/identities.ts'
+import { isRequestVerb } from '../../access-lists/verb-mistakes.ts'
+import { requestKindOfAuditRule } from '../lint/verbs.ts'
 import type { AuditRule } from '../model.ts'
 
 const KNOWN: ReadonlyMap<string, string> = new Map([
@@ -13,36 +13,36 @@ const KNOWN: ReadonlyMap<string, string> = new Map([
   ['kube-node-lease', 'The Leases that kubelets renew every ten seconds as heartbeats.'],
 ])
 
-export function namespaceHover(name: string): string {
+export function auditNamespaceHover(name: string): string {
   if (name === '') {
-    return paragraphs(
-      `${code('""')} · no namespace`,
+    return joinParagraphs(
+      `${inlineCode('""')} · no namespace`,
       'Requests without a namespace: those for cluster-scoped resources such as nodes, and list, watch or deletecollection for all namespaces.',
     )
   }
   const rest = name.includes('*')
     ? 'Compared literally: "*" is not a wildcard here.'
     : 'Requests in this namespace, and requests for the Namespace object itself. Does not match a list over all namespaces.'
-  return paragraphs(`${code(name)} · namespace`, KNOWN.get(name), rest)
+  return joinParagraphs(`${inlineCode(name)} · namespace`, KNOWN.get(name), rest)
 }
 
 /** Audit rules are compared with the authenticated user, never with the impersonated one. */
-export function identityHover(name: string, sort: 'user' | 'group'): string {
-  const known = sort === 'user' ? userInWords(name) : membersInWords(name)
-  return paragraphs(`${code(name)} · ${sort}`, known ?? literalInWords(name))
+export function auditIdentityHover(name: string, sort: 'user' | 'group'): string {
+  const known = sort === 'user' ? wellKnownUserInWords(name) : groupMembersInWords(name)
+  return joinParagraphs(`${inlineCode(name)} · ${sort}`, known ?? literalInWords(name))
 }
 
 function literalInWords(name: string): string {
-  const group = name.includes('*') ? groupOfPattern(name) : undefined
-  const instead = group === undefined ? '' : ` Use the group ${code(group)} instead.`
+  const group = name.includes('*') ? suggestGroupForPattern(name) : undefined
+  const instead = group === undefined ? '' : ` Use the group ${inlineCode(group)} instead.`
   if (name.includes('*')) return `Compared literally: "*" is not a wildcard here.${instead}`
   return 'Compared literally with the authenticated user. With `--as`, that is the user who sends the request.'
 }
 
 /** The verb of requests whose HTTP method has no API verb is empty, and there are rare methods without a description. */
-export function verbOfRuleHover(verb: string, rule: AuditRule): string {
-  const requests = requestKind(rule)
-  const rare = isSent(verb, requests) ? '' : undefined
+export function auditVerbHover(verb: string, rule: AuditRule): string {
+  const requests = requestKindOfAuditRule(rule)
+  const rare = isRequestVerb(verb, requests) ? '' : undefined
   const specialMeaning = verb === '' ? 'Requests whose HTTP method has no API verb, such as OPTIONS.' : rare
   return verbHover(verb, requests, specialMeaning)
 }

@@ -1,27 +1,27 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { resourceIn } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import { urlPrefix } from '../../access-lists/url-patterns.ts'
-import { identity, joined, quoteIfNeeded } from '../../quoting.ts'
-import { isUncertain } from '../evaluate/answer.ts'
-import { groupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
+import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
+import { joinShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { hasTemplatedConditions } from '../evaluate/answer.ts'
+import { apiGroupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 
 /**
  * What a rule matches, as part of a sentence: "get, list and watch on pods/log (core) in any namespace, by anyone in
  * group dev". Ignores the rules before it.
  */
-export function ruleInWords(rule: AuditRule, version: Minor): string {
+export function auditRuleInWords(rule: AuditRule, version: Minor): string {
   const what = `${verbsInWords(rule)}${targetInWords(rule, version)}`
   const who = usersInWords(rule)
-  const template = isUncertain(rule) ? ', apart from what template values change' : ''
+  const template = hasTemplatedConditions(rule) ? ', apart from what template values change' : ''
   return `${what}${who === '' ? '' : `, by ${who}`}${template}`
 }
 
 /** Up to seven verbs are listed in full, because people usually write them out. */
 function verbsInWords({ verbs }: AuditRule): string {
   if (verbs.length === 0) return 'every request'
-  if (verbs.length < 5 || verbs.length > 7) return joined(verbs, 'and')
+  if (verbs.length < 5 || verbs.length > 7) return joinShortList(verbs, 'and')
   const words = verbs.map(quoteIfNeeded)
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 }
@@ -56,23 +56,23 @@ function groupsInWords(entries: readonly GroupResources[], version: Minor): stri
   })
   const [first, ...others] = groups
   const alone = others.length === 0 && entries.every(({ group }) => group !== '' && !isAnyGroup(group, version))
-  return alone ? `group ${first}` : joined(groups, 'and', identity)
+  return alone ? `group ${first}` : joinShortList(groups, 'and', unquoted)
 }
 
-const isAnyGroup = (group: string, version: Minor): boolean => group === '*' && groupMatches(group, '', version)
+const isAnyGroup = (group: string, version: Minor): boolean => group === '*' && apiGroupMatches(group, '', version)
 
 function urlsInWords(urls: readonly string[]): string {
   if (urls.includes('*')) return 'any non-resource URL'
-  const paths = urls.filter(url => urlPrefix(url) === undefined).map(quoteIfNeeded)
-  const prefixes = urls.flatMap(url => urlPrefix(url) ?? [])
-  const below = prefixes.length > 0 ? [`any URL that starts with ${joined(prefixes, 'or')}`] : []
-  return joined([...paths, ...below], 'and', identity)
+  const paths = urls.filter(url => urlPatternPrefix(url) === undefined).map(quoteIfNeeded)
+  const prefixes = urls.flatMap(url => urlPatternPrefix(url) ?? [])
+  const below = prefixes.length > 0 ? [`any URL that starts with ${joinShortList(prefixes, 'or')}`] : []
+  return joinShortList([...paths, ...below], 'and', unquoted)
 }
 
 /** "pods and pods/log (core)", "secrets (core) named db", "anything (core) named db" */
 function entryInWords({ group, resources, resourceNames }: GroupResources, version: Minor): string {
-  const names = resourceNames.length > 0 ? ` named ${joined(resourceNames, 'or', nameInWords)}` : ''
-  const what = resources.includes('*') ? 'anything' : joined(resources, 'and', patternInWords)
+  const names = resourceNames.length > 0 ? ` named ${joinShortList(resourceNames, 'or', nameInWords)}` : ''
+  const what = resources.includes('*') ? 'anything' : joinShortList(resources, 'and', patternInWords)
   const owner = group === '' ? 'core' : isAnyGroup(group, version) ? 'any group' : quoteIfNeeded(group)
   return `${what} (${owner})${names}`
 }
@@ -94,12 +94,12 @@ function namespacesInWords({ namespaces, resources }: AuditRule): string {
   if (namespaces.length === 0) return isClusterScoped(resources) ? '' : 'in any namespace'
   const named = namespaces.filter(namespace => namespace !== '')
   const outside = namespaces.includes('') ? ['without a namespace'] : []
-  return joined([...(named.length > 0 ? [`in ${joined(named, 'or')}`] : []), ...outside], 'or', identity)
+  return joinShortList([...(named.length > 0 ? [`in ${joinShortList(named, 'or')}`] : []), ...outside], 'or', unquoted)
 }
 
 function isClusterScoped(entries: readonly GroupResources[]): boolean {
   const namespacedFlags = entries.flatMap(({ group, resources }) =>
-    resources.map(resource => resourceIn(group, resource.split('/', 1)[0] ?? '')?.namespaced ?? true),
+    resources.map(resource => findResourceInGroup(group, resource.split('/', 1)[0] ?? '')?.namespaced ?? true),
   )
   return (
     namespacedFlags.length > 0 &&
@@ -109,8 +109,8 @@ function isClusterScoped(entries: readonly GroupResources[]): boolean {
 }
 
 function usersInWords({ users, userGroups }: AuditRule): string {
-  const named = joined(users, 'or')
+  const named = joinShortList(users, 'or')
   if (userGroups.length === 0) return named
-  const groups = `in ${userGroups.length > 1 ? 'one of the groups' : 'group'} ${joined(userGroups, 'and')}`
+  const groups = `in ${userGroups.length > 1 ? 'one of the groups' : 'group'} ${joinShortList(userGroups, 'and')}`
   return users.length === 0 ? `anyone ${groups}` : `${named} if ${groups}`
 }

@@ -3,19 +3,19 @@ import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { AuditRule } from '../model.ts'
-import { CONDITIONS, type ConditionName, type RuleCondition, ruleMatches } from './conditions.ts'
+import { auditRuleMatches, CONDITIONS, type ConditionName, type RuleCondition } from './conditions.ts'
 
 /** Whether a rule matches a request, as far as the file shows. */
-export function ruleAnswer(rule: AuditRule, request: RequestAttributes, version: Minor): Truth {
+export function evaluateAuditRule(rule: AuditRule, request: RequestAttributes, version: Minor): Truth {
   if (rule.incomplete) return IF_FILLED_IN
-  if (ruleMatches(rule, request, version)) return true
-  return CONDITIONS.some(condition => conditionAnswer(condition, rule, request, version) === false)
+  if (auditRuleMatches(rule, request, version)) return true
+  return CONDITIONS.some(condition => evaluateAuditCondition(condition, rule, request, version) === false)
     ? false
     : IF_FILLED_IN
 }
 
 /** Whether one condition matches; if it matches without the template values, it also matches with them. */
-export function conditionAnswer(
+export function evaluateAuditCondition(
   condition: RuleCondition,
   rule: AuditRule,
   request: RequestAttributes,
@@ -23,7 +23,7 @@ export function conditionAnswer(
 ): Truth {
   if (condition.holds(rule, request, version)) return true
   if (cannotHold(condition.name, request)) return false
-  return conditionValues(rule, condition.name).some(hasPlaceholder) ? IF_FILLED_IN : false
+  return listConditionValues(rule, condition.name).some(hasPlaceholder) ? IF_FILLED_IN : false
 }
 
 /** No value could make the condition match: there is no user, or the condition is for the other kind of request. */
@@ -39,12 +39,12 @@ export function isScopeMismatch(name: ConditionName, request: RequestAttributes)
 }
 
 /** Every string of the rule that a condition compares. */
-export function conditionValues(rule: AuditRule, name: ConditionName): readonly string[] {
+export function listConditionValues(rule: AuditRule, name: ConditionName): readonly string[] {
   if (name !== 'resources') return rule[name]
   return rule.resources.flatMap(entry => [entry.group, ...entry.resources, ...entry.resourceNames])
 }
 
 /** What the rule matches depends on template values. */
-export function isUncertain(rule: AuditRule): boolean {
-  return rule.incomplete || CONDITIONS.some(({ name }) => conditionValues(rule, name).some(hasPlaceholder))
+export function hasTemplatedConditions(rule: AuditRule): boolean {
+  return rule.incomplete || CONDITIONS.some(({ name }) => listConditionValues(rule, name).some(hasPlaceholder))
 }

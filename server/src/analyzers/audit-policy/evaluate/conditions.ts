@@ -1,6 +1,6 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { pathMatches } from '../../access-lists/url-patterns.ts'
+import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 
 /**
@@ -30,7 +30,7 @@ export const CONDITIONS: readonly RuleCondition[] = [
 ]
 
 /** ruleMatches of checker.go. A value that a template fills in matches nothing here: see answer.ts. */
-export function ruleMatches(rule: AuditRule, request: RequestAttributes, version: Minor): boolean {
+export function auditRuleMatches(rule: AuditRule, request: RequestAttributes, version: Minor): boolean {
   return (
     senderMatches(rule, request) &&
     verbsHold(rule, request) &&
@@ -80,22 +80,22 @@ function namespacesHold(rule: AuditRule, request: RequestAttributes): boolean {
 /** Second half of ruleMatchesResource. */
 function resourcesHold(rule: AuditRule, request: RequestAttributes, version: Minor): boolean {
   if (rule.resources.length === 0) return true
-  return request.resourceRequest && rule.resources.some(entry => entryMatches(entry, request, version))
+  return request.resourceRequest && rule.resources.some(entry => resourceEntryMatches(entry, request, version))
 }
 
 /** An entry without resources matches its whole group, and its resourceNames are ignored. */
-export function entryMatches(entry: GroupResources, request: RequestAttributes, version: Minor): boolean {
-  if (!groupMatches(entry.group, request.apiGroup, version)) return false
+export function resourceEntryMatches(entry: GroupResources, request: RequestAttributes, version: Minor): boolean {
+  if (!apiGroupMatches(entry.group, request.apiGroup, version)) return false
   if (entry.resources.length === 0) return true
-  if (!nameMatches(entry, request.name)) return false
-  return entry.resources.some(pattern => resourceMatches(pattern, request.resource, request.subresource))
+  if (!resourceNameMatches(entry, request.name)) return false
+  return entry.resources.some(pattern => resourcePatternMatches(pattern, request.resource, request.subresource))
 }
 
-export function groupMatches(group: string, apiGroup: string, version: Minor): boolean {
+export function apiGroupMatches(group: string, apiGroup: string, version: Minor): boolean {
   return group === apiGroup || (group === '*' && version >= ANY_GROUP_SINCE)
 }
 
-export function nameMatches(entry: GroupResources, name: string): boolean {
+export function resourceNameMatches(entry: GroupResources, name: string): boolean {
   return entry.resourceNames.length === 0 || entry.resourceNames.includes(name)
 }
 
@@ -103,8 +103,8 @@ export function nameMatches(entry: GroupResources, name: string): boolean {
  * A star alone, "pods", "pods/log", a subresource after a star and a slash, and "pods/*", which also matches pods
  * itself.
  */
-export function resourceMatches(pattern: string, resource: string, subresource: string): boolean {
-  if (pattern === '*' || pattern === combinedResource(resource, subresource)) return true
+export function resourcePatternMatches(pattern: string, resource: string, subresource: string): boolean {
+  if (pattern === '*' || pattern === formatAuditResource(resource, subresource)) return true
   if (subresource !== '' && pattern.startsWith('*/') && pattern.slice(2) === subresource) return true
   return pattern.endsWith('/*') && pattern.slice(0, -2) === resource
 }
@@ -113,12 +113,12 @@ export function resourceMatches(pattern: string, resource: string, subresource: 
 export const LIVE_PATTERN = /^(?:\*|(?:\*|[A-Za-z0-9._-]+)\/[A-Za-z0-9._-]+|[A-Za-z0-9._-]+(?:\/\*)?)$/
 
 /** "pods", or "pods/log" with a subresource. */
-export function combinedResource(resource: string, subresource: string): string {
+export function formatAuditResource(resource: string, subresource: string): string {
   return subresource === '' ? resource : `${resource}/${subresource}`
 }
 
 /** ruleMatchesNonResource */
 function nonResourceURLsHold(rule: AuditRule, request: RequestAttributes): boolean {
   if (!isUrlRule(rule)) return true
-  return !request.resourceRequest && rule.nonResourceURLs.some(url => pathMatches(url, request.path))
+  return !request.resourceRequest && rule.nonResourceURLs.some(url => urlPatternMatches(url, request.path))
 }

@@ -1,29 +1,29 @@
 import type { AuditEvent, AuditLevel, AuditOutcome, AuditStage } from '../../../api/explanation.ts'
 import type { ApiRequest } from '../../../api/request.ts'
 import { memoize } from '../../../base/memoize.ts'
-import { LONG_RUNNING_SUBRESOURCES, longRunning } from '../../../kubernetes/long-running.ts'
+import { isLongRunning, LONG_RUNNING_SUBRESOURCES } from '../../../kubernetes/long-running.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { LEVELS, STAGES } from '../levels.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
-import { ruleMatches } from './conditions.ts'
+import { auditRuleMatches } from './conditions.ts'
 
 /** What kube-apiserver does with a request. */
 export type Evaluate = (request: ApiRequest) => AuditOutcome
 
 /** Values that a template fills in match nothing here; explainPolicy shows what depends on them. */
-export function compile(policy: AuditPolicy, version: Minor): Evaluate {
-  const decide = compileRules(policy, version)
+export function compileAuditPolicy(policy: AuditPolicy, version: Minor): Evaluate {
+  const decide = compileAuditRules(policy, version)
   return request => {
     const attributes = normalizeRequest(request)
-    return outcomeFor(decide(attributes), attributes)
+    return buildAuditOutcome(decide(attributes), attributes)
   }
 }
 
 /** The same without the events, which is much faster. Requests that match the same rule share their outcome. */
-export function compileRules(policy: AuditPolicy, version: Minor): (request: RequestAttributes) => RuleOutcome {
-  const outcomeOf = memoize((rule: AuditRule | undefined) => ruleOutcome(policy, rule))
-  return request => outcomeOf(policy.rules.find(rule => ruleMatches(rule, request, version)))
+export function compileAuditRules(policy: AuditPolicy, version: Minor): (request: RequestAttributes) => RuleOutcome {
+  const outcomeOf = memoize((rule: AuditRule | undefined) => outcomeOfAuditRule(policy, rule))
+  return request => outcomeOf(policy.rules.find(rule => auditRuleMatches(rule, request, version)))
 }
 
 /** The part of an outcome that depends only on the matching rule. */
@@ -34,9 +34,9 @@ export type RuleOutcome = Omit<AuditOutcome, 'events' | 'dependsOn'>
  * those of the policy and the rule together, and omitManagedFields of the rule overrides that of the policy. Without a
  * rule nothing is logged, but the outcome still has the two settings of the policy.
  */
-export function ruleOutcome(policy: AuditPolicy, rule: AuditRule | undefined): RuleOutcome {
+export function outcomeOfAuditRule(policy: AuditPolicy, rule: AuditRule | undefined): RuleOutcome {
   return {
-    level: levelOf(rule) ?? 'None',
+    level: levelOfAuditRule(rule) ?? 'None',
     ruleIndex: rule?.index ?? -1,
     omitStages: STAGES.filter(stage => policy.omitStages.includes(stage) || rule?.omitStages.includes(stage)),
     omitManagedFields: rule?.omitManagedFields ?? policy.omitManagedFields ?? false,
@@ -44,13 +44,13 @@ export function ruleOutcome(policy: AuditPolicy, rule: AuditRule | undefined): R
 }
 
 /** undefined for an unknown level, with which kube-apiserver rejects the policy. */
-export const levelOf = (rule: AuditRule | undefined): AuditLevel | undefined =>
+export const levelOfAuditRule = (rule: AuditRule | undefined): AuditLevel | undefined =>
   LEVELS.find(level => level === rule?.level)
 
 /** The outcome of one request, which shares no lists with other outcomes. */
-export function outcomeFor(outcome: RuleOutcome, request: RequestAttributes): AuditOutcome {
+export function buildAuditOutcome(outcome: RuleOutcome, request: RequestAttributes): AuditOutcome {
   const { level, ruleIndex, omitStages, omitManagedFields } = outcome
-  const events = eventsOf(level, omitStages, request)
+  const events = listAuditEvents(level, omitStages, request)
   return { level, ruleIndex, omitStages: [...omitStages], omitManagedFields, events, dependsOn: [] }
 }
 
@@ -104,14 +104,18 @@ function bodiesOf(request: RequestAttributes): Bodies {
  */
 function stagesOf(request: RequestAttributes): readonly AuditStage[] {
   if (request.user === undefined) return ['ResponseStarted']
-  if (longRunning(request)) return ['RequestReceived', 'ResponseStarted', 'ResponseComplete']
+  if (isLongRunning(request)) return ['RequestReceived', 'ResponseStarted', 'ResponseComplete']
   return ['RequestReceived', 'ResponseComplete']
 }
 
 /**
  * The events of a request, in order. Only the last one has bodies, because they are known when the request is complete.
  */
-export function eventsOf(level: AuditLevel, omitStages: readonly string[], request: RequestAttributes): AuditEvent[] {
+export function listAuditEvents(
+  level: AuditLevel,
+  omitStages: readonly string[],
+  request: RequestAttributes,
+): AuditEvent[] {
   if (level === 'None') return []
   const bodies = level === 'Metadata' ? NO_BODIES : bodiesOf(request)
   const stages = stagesOf(request)

@@ -4,7 +4,7 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import type { RecordedOperation } from '../coverage/recorded.ts'
-import { compile } from '../evaluate/evaluate.ts'
+import { compileAuditPolicy } from '../evaluate/evaluate.ts'
 import type { AuditPolicy } from '../model.ts'
 
 /** kubectl sends get for these, and create before Kubernetes 1.31. */
@@ -17,9 +17,9 @@ function betterKnownVerb({ verb, subresource }: RequestAttributes): string | und
 }
 
 /** Adds verbs to the rules that log the same with another verb, if that is enough to log all of these requests. */
-export function addMissedVerbs(policy: AuditPolicy, missing: readonly RecordedOperation[], version: Minor): FixPlan[] {
+export function missedVerbFixes(policy: AuditPolicy, missing: readonly RecordedOperation[], version: Minor): FixPlan[] {
   if (!missing.every(({ request }) => betterKnownVerb(request.request))) return []
-  const evaluate = compile(policy, version)
+  const evaluate = compileAuditPolicy(policy, version)
   const additions = missing.flatMap(({ request: { request }, outcome }) => {
     const verb = betterKnownVerb(request)
     const { level, ruleIndex } = verb === undefined ? outcome : evaluate(toApiRequest({ ...request, verb }))

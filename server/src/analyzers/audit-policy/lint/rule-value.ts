@@ -4,7 +4,7 @@ import type { AuditRule } from '../model.ts'
 import { entryFields, ruleFields } from '../schema.ts'
 
 /** The YAML value of a rule, with its fields in the usual order; undefined if a template fills in a part. */
-export function ruleValue(rule: AuditRule): { [key: string]: Json } | undefined {
+export function auditRuleToJson(rule: AuditRule): { [key: string]: Json } | undefined {
   const resources = rule.resources.map(entry => fieldsSet(entry, entryFields))
   const value = fieldsSet({ ...rule, resources }, ruleFields)
   return rule.incomplete || hasPlaceholder(JSON.stringify(value)) ? undefined : value

@@ -1,11 +1,11 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { RequestKind } from '../../access-lists/access-lists.ts'
-import { isSent, type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
+import { diagnoseVerbMistake, isRequestVerb, type VerbMistake } from '../../access-lists/verb-mistakes.ts'
 import { isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 
 /** The kind of requests that the conditions of a rule can match. */
-export function requestKind(rule: AuditRule): RequestKind {
+export function requestKindOfAuditRule(rule: AuditRule): RequestKind {
   if (isResourceRule(rule)) return 'resource'
   return isUrlRule(rule) ? 'url' : 'both'
 }
@@ -23,16 +23,16 @@ export interface UnsentVerb extends VerbMistake {
 }
 
 /** The verbs of a rule that no request of its kind has, found one by one: a list can have more than anyone reports. */
-export function* unsentVerbs(rule: AuditRule): Generator<UnsentVerb> {
-  const kind = requestKind(rule)
-  const isVoid = (verb: string) => !hasPlaceholder(verb) && !isSent(verb, kind)
+export function* findUnsentVerbs(rule: AuditRule): Generator<UnsentVerb> {
+  const kind = requestKindOfAuditRule(rule)
+  const isVoid = (verb: string) => !hasPlaceholder(verb) && !isRequestVerb(verb, kind)
   if (!rule.verbs.some(isVoid)) return
   const dead = !rule.incomplete && rule.verbs.every(isVoid)
   const listed = new Set(rule.verbs)
   const taken = new Set<string>()
   for (const [index, verb] of rule.verbs.entries()) {
     if (!isVoid(verb)) continue
-    const mistake = verbMistake(verb, kind)
+    const mistake = diagnoseVerbMistake(verb, kind)
     const instead = mistake.verbs.filter(word => !listed.has(word))
     const repeats = instead.some(word => taken.has(word))
     for (const word of instead) taken.add(word)

@@ -14,7 +14,10 @@ const EVERY: Record<RemovableCondition, string> = {
 }
 
 /** What a rule matches without one of its lists, and whether that is exactly what a "*" in the list means. */
-export function withoutCondition(rule: AuditRule, list: RemovableCondition): { matches: string; isSuggested: boolean } {
+export function describeRuleWithoutCondition(
+  rule: AuditRule,
+  list: RemovableCondition,
+): { matches: string; isSuggested: boolean } {
   if (!isBesideOthers(rule, list)) return { matches: 'every request', isSuggested: false }
   // Without "namespaces" the rule also matches non-resource requests, unless it has "resources".
   if (list === 'namespaces' && rule.resources.length === 0)

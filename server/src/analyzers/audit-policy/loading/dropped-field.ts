@@ -1,4 +1,4 @@
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
 import type { Change, FixPlan } from '../../../yaml/change.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
@@ -7,7 +7,7 @@ import { atKey, formatPath, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import type { Finding } from '../../finding.ts'
-import { fittingRename } from '../../validation/rename-field.ts'
+import { adaptRenameFix } from '../../validation/rename-field.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
 import { entryFields, policyFields, ruleFields } from '../schema.ts'
 
@@ -45,7 +45,7 @@ const WIDER: Record<string, string> = {
  * A key that the lenient decoder of kube-apiserver ignores (k8s.io/apiserver/pkg/audit/policy/reader.go, 1.26 and later
  * with a warning): what the rule matches without it, and where the key belongs.
  */
-export function droppedField(root: MappingNode, policy: AuditPolicy, path: Path): Finding {
+export function droppedFieldFinding(root: MappingNode, policy: AuditPolicy, path: Path): Finding {
   const key = String(path.at(-1))
   const owner = ownerOf(policy, path)
   const suggestion = meaning(owner, key)
@@ -105,7 +105,7 @@ function meaning(owner: Owner, key: string): Meaning {
 
 function pick(key: string, fields: readonly string[]): string | undefined {
   const synonym = SYNONYMS[key]
-  return synonym && fields.includes(synonym) ? synonym : nearest(key, fields)
+  return synonym && fields.includes(synonym) ? synonym : findNearestWord(key, fields)
 }
 
 /** "" when only the key itself has no effect. */
@@ -147,7 +147,7 @@ function fixesFor(
       preferred: true,
       changes: [{ op: 'rename', path, to: field }],
     }
-    return [...fittingRename(rename, written, FIELDS[owner.in]?.[field]), removal(path)]
+    return [...adaptRenameFix(rename, written, FIELDS[owner.in]?.[field]), removal(path)]
   }
   if (owner.in !== 'entry') return [removal(path)]
   const { rule } = owner

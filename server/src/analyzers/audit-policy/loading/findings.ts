@@ -1,22 +1,22 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { deref, type Fields, fieldsOf } from '../../../yaml/fields.ts'
-import { locatorOf } from '../../../yaml/locate.ts'
+import { createNodeLocator } from '../../../yaml/locate.ts'
 import { atKey, formatPath } from '../../../yaml/path.ts'
 import { type Finding, MAX_FINDINGS } from '../../finding.ts'
-import { decodeFinding } from '../../validation/decode-finding.ts'
-import { duplicateFinding } from '../../validation/duplicate-finding.ts'
+import { wrongTypeFinding } from '../../validation/decode-finding.ts'
+import { duplicateKeyFinding } from '../../validation/duplicate-finding.ts'
 import type { StructureProblem } from '../../validation/structure.ts'
 import type { AuditPolicy } from '../model.ts'
 import { policyFields } from '../schema.ts'
-import { droppedField } from './dropped-field.ts'
-import { emptyFinding, headerFinding, missingKindFinding } from './header.ts'
-import { levelFixes } from './level-fixes.ts'
-import { toRejectionFinding } from './rejections.ts'
+import { droppedFieldFinding } from './dropped-field.ts'
+import { auditHeaderFinding, emptyPolicyFinding, missingKindFinding } from './header.ts'
+import { invalidLevelFixes } from './level-fixes.ts'
+import { auditErrorToFinding } from './rejections.ts'
 import type { FileValidation } from './validate-file.ts'
 
 /** The problems that kube-apiserver has with a policy, one finding for each cause. */
-export function findingsOf(object: KubernetesObject, analysis: FileValidation): Finding[] {
+export function auditPolicyFindings(object: KubernetesObject, analysis: FileValidation): Finding[] {
   const { policy, header, kindGiven, rulesGiven, structure, errors } = analysis
   const empty = policy.rules.length === 0 && !policy.incomplete
   const wrongTypes = new Set<string>()
@@ -27,12 +27,12 @@ export function findingsOf(object: KubernetesObject, analysis: FileValidation): 
     ...errors
       .filter(({ at }) => wrongTypes.size === 0 || !wrongTypes.has(formatPath(at.path)))
       .slice(0, MAX_FINDINGS)
-      .map(toRejectionFinding),
+      .map(auditErrorToFinding),
   ]
   return [
-    ...(header ? [headerFinding(header, object.path, kindGiven)] : []),
+    ...(header ? [auditHeaderFinding(header, object.path, kindGiven)] : []),
     ...readable(object, ofValues),
-    ...(empty ? [emptyFinding(object.path, rulesGiven)] : []),
+    ...(empty ? [emptyPolicyFinding(object.path, rulesGiven)] : []),
     ...(policy.kindLeftOut && !policy.incomplete ? [missingKindFinding(object.path)] : []),
   ]
 }
@@ -45,18 +45,18 @@ function structureFinding(
 ): Finding {
   switch (problem.type) {
     case 'Decode': {
-      const finding = decodeFinding(object, problem, 'file')
+      const finding = wrongTypeFinding(object, problem, 'file')
       const isLevel = problem.path.length === 3 && problem.path[0] === 'rules' && problem.path[2] === 'level'
       // Quotes would not help: the text is not a level.
-      return isLevel ? { ...finding, fixes: levelFixes(problem.node, finding.at.path) } : finding
+      return isLevel ? { ...finding, fixes: invalidLevelFixes(problem.node, finding.at.path) } : finding
     }
     case 'UnknownField':
       return (
         (problem.path.length === 1 && wrappedRules(policy, top, String(problem.path[0]))) ||
-        droppedField(object.root, policy, problem.path)
+        droppedFieldFinding(object.root, policy, problem.path)
       )
     case 'DuplicateField':
-      return duplicateFinding(object, problem, { fatal: false })
+      return duplicateKeyFinding(object, problem, { fatal: false })
   }
 }
 
@@ -64,7 +64,7 @@ function structureFinding(
 function readable({ document, toRange }: KubernetesObject, findings: Finding[]): Finding[] {
   if (document.problems.length === 0) return findings
   const broken = new Set(document.problems.map(problem => toRange(problem).start.line))
-  const locator = locatorOf(document.root)
+  const locator = createNodeLocator(document.root)
   return findings.filter(({ at }) => !broken.has(toRange(locator.spanOf(at)).start.line))
 }
 

@@ -24,7 +24,7 @@ export interface TypeHeader {
 }
 
 /** null, "" and values that are not strings count as missing (the wrong type is reported separately). */
-export function headerOf(root: MappingNode): TypeHeader {
+export function readTypeHeader(root: MappingNode): TypeHeader {
   const fields = fieldsOf(root)
   const read = (key: string) => {
     const node = deref(fields.get(key)?.value)
@@ -34,7 +34,7 @@ export function headerOf(root: MappingNode): TypeHeader {
 }
 
 /** The first problem of the header, in the order in which kube-apiserver checks it. */
-export function headerFault({ apiVersion, kind }: TypeHeader, version: Minor): HeaderFault | undefined {
+export function findAuditHeaderFault({ apiVersion, kind }: TypeHeader, version: Minor): HeaderFault | undefined {
   const internal = apiVersion === 'audit.k8s.io/' || apiVersion === 'audit.k8s.io/__internal'
   const isServed = apiVersion === API_VERSION || (version < V1_ONLY && isBeta(apiVersion))
   if (apiVersion !== undefined && !isServed && !internal) {
@@ -46,7 +46,7 @@ export function headerFault({ apiVersion, kind }: TypeHeader, version: Minor): H
 }
 
 /** `path` leads to the object in its document. */
-export function headerFinding(fault: HeaderFault, path: Path, kindGiven: boolean): Finding {
+export function auditHeaderFinding(fault: HeaderFault, path: Path, kindGiven: boolean): Finding {
   switch (fault.fault) {
     case 'apiVersion-missing':
       return {
@@ -85,7 +85,7 @@ export function headerFinding(fault: HeaderFault, path: Path, kindGiven: boolean
 }
 
 /** A policy without rules: the last check of kube-apiserver. */
-export const emptyFinding = (path: Path, rulesGiven: boolean): Finding => ({
+export const emptyPolicyFinding = (path: Path, rulesGiven: boolean): Finding => ({
   rule: 'apiserver/required',
   severity: 'error',
   message:

@@ -1,26 +1,26 @@
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { deref } from '../../../yaml/fields.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Node } from '../../../yaml/tree.ts'
-import { correctItemFix, isListed, removeItem, type TextList } from '../../lists.ts'
+import { correctItemFix, isListed, removeListItem, type TextList } from '../../lists.ts'
 import { LEVELS, STAGES } from '../levels.ts'
 
 /** Words for "do not log"; most of them are false in YAML. */
 const NOT_RECORDED = new Set(['off', 'no', 'n', 'false', '0', 'never', 'nothing', 'disabled'])
 
 /** Levels and stages resemble each other, so a word is compared with both: RequestResponse is not a typo of a stage. */
-export function levelOrStage(word: string): { level?: string; stage?: string } {
-  const suggestion = nearest(word.trim(), [...LEVELS, ...STAGES])
+export function suggestLevelOrStage(word: string): { level?: string; stage?: string } {
+  const suggestion = findNearestWord(word.trim(), [...LEVELS, ...STAGES])
   if (suggestion === undefined) return {}
   return LEVELS.some(level => level === suggestion) ? { level: suggestion } : { stage: suggestion }
 }
 
 /** For an invalid item of omitStages: the intended stage, or every stage that is not listed as a choice. */
-export function stageFixes(list: TextList, index: number): FixPlan[] {
+export function invalidStageFixes(list: TextList, index: number): FixPlan[] {
   const word = list.items[index] ?? ''
-  const { level, stage } = levelOrStage(word)
-  if (level) return [{ title: `Remove "${word}"`, changes: removeItem(list, index) }]
+  const { level, stage } = suggestLevelOrStage(word)
+  if (level) return [{ title: `Remove "${word}"`, changes: removeListItem(list, index) }]
   if (stage) return correctItemFix(list, index, [stage])
   return STAGES.filter(validStage => !isListed(list, validStage))
     .flatMap(validStage => correctItemFix(list, index, [validStage]))
@@ -28,12 +28,12 @@ export function stageFixes(list: TextList, index: number): FixPlan[] {
 }
 
 /** For an invalid level at `path`: the intended level, or every level as a choice. */
-export function levelFixes(written: string | Node | undefined, path: Path): FixPlan[] {
+export function invalidLevelFixes(written: string | Node | undefined, path: Path): FixPlan[] {
   const node = typeof written === 'string' ? undefined : deref(written)
   const text = typeof written === 'string' ? written : node?.type === 'scalar' ? node.text : undefined
   if (text === undefined) return []
   const word = text.trim()
-  const suggestion = NOT_RECORDED.has(word.toLowerCase()) ? 'None' : levelOrStage(word).level
+  const suggestion = NOT_RECORDED.has(word.toLowerCase()) ? 'None' : suggestLevelOrStage(word).level
   const set = (level: string, preferred: boolean): FixPlan => ({
     title: `Change to "${level}"`,
     preferred,

@@ -4,9 +4,9 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { YamlDocument } from '../../../yaml/document.ts'
 import { formatPath } from '../../../yaml/path.ts'
 import type { StructureProblem } from '../../validation/structure.ts'
-import { compile } from '../evaluate/evaluate.ts'
-import { headerFinding } from './header.ts'
-import { type FileValidation, validateFile } from './validate-file.ts'
+import { compileAuditPolicy } from '../evaluate/evaluate.ts'
+import { auditHeaderFinding } from './header.ts'
+import { type FileValidation, validateAuditPolicyFile } from './validate-file.ts'
 
 type Loaded = Omit<AuditPolicyFile, 'problems'>
 
@@ -14,18 +14,22 @@ type Loaded = Omit<AuditPolicyFile, 'problems'>
  * The result of k8s.io/apiserver/pkg/audit/policy/reader.go for the first document: decoding, then the version, then
  * validation, then whether there are rules. `object` is undefined if the document is not a mapping.
  */
-export function load(document: YamlDocument, object: KubernetesObject | undefined, version: Minor): Loaded {
+export function loadAuditPolicyDocument(
+  document: YamlDocument,
+  object: KubernetesObject | undefined,
+  version: Minor,
+): Loaded {
   const [syntax] = document.problems
   if (syntax) return rejected('decode', [{ path: '', message: `failed decoding: ${syntax.message}` }])
   if (!object)
     return isFileEmpty(document) ? unknownVersion([]) : rejected('decode', [{ path: '', message: NOT_A_MAPPING }])
-  const analysis = validateFile(object, version)
+  const analysis = validateAuditPolicyFile(object, version)
   const warnings = version >= 26 ? strictWarnings(object, analysis) : []
   return decodeRejection(analysis) ?? laterRejection(analysis, warnings) ?? accepted(analysis, warnings, version)
 }
 
 /** The first reason why kube-apiserver does not start with a policy, in a few words: "invalid omitStages[0]". */
-export function rejectionOf({ document }: KubernetesObject, analysis: FileValidation): string | undefined {
+export function describeAuditRejection({ document }: KubernetesObject, analysis: FileValidation): string | undefined {
   // Errors in the text of a template can be gone when it is rendered.
   if (document.problems.length > 0) return document.template ? undefined : 'syntax error'
   const { header, structure, errors, policy } = analysis
@@ -56,7 +60,7 @@ function unknownVersion(warnings: string[]): Loaded {
 
 /** Wrong types, and a header with an unknown type; without apiVersion, the internal type is decoded. */
 function decodeRejection({ header, structure, policy }: FileValidation): Loaded | undefined {
-  const finding = header && headerFinding(header, policy.path, true)
+  const finding = header && auditHeaderFinding(header, policy.path, true)
   if (finding?.apiServer?.stage === 'decode') {
     return rejected('decode', [
       { path: '', message: `failed decoding: ${finding.apiServer.message ?? finding.message}` },
@@ -83,7 +87,7 @@ const accepted = ({ policy }: FileValidation, warnings: string[], version: Minor
   errors: [],
   warnings,
   rules: policy.rules.length,
-  evaluate: compile(policy, version),
+  evaluate: compileAuditPolicy(policy, version),
 })
 
 /** One warning for all duplicate keys in YAML, one for each in JSON, then one for each unknown field. */

@@ -3,19 +3,19 @@ import { nearestGroup } from '../../../kubernetes/api-groups.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { urlReach } from '../../access-lists/url-patterns.ts'
+import { computeUrlReach } from '../../access-lists/url-patterns.ts'
 import type { Finding } from '../../finding.ts'
 import { ANY_GROUP_SINCE } from '../evaluate/conditions.ts'
 import { LEVELS, STAGES } from '../levels.ts'
 import { resourceUrlFixes } from '../lint/urls/resource-urls.ts'
 import type { AuditPolicy } from '../model.ts'
 import type { AuditPolicyError } from '../validate.ts'
-import { levelFixes, levelOrStage, stageFixes } from './level-fixes.ts'
+import { invalidLevelFixes, invalidStageFixes, suggestLevelOrStage } from './level-fixes.ts'
 
 const REFUSED = 'kube-apiserver rejects the file'
 
 /** The message and the fixes for an error of the validation. */
-export function toRejectionFinding(error: AuditPolicyError): Finding {
+export function auditErrorToFinding(error: AuditPolicyError): Finding {
   return {
     rule: RULES[error.type] ?? 'apiserver/invalid',
     severity: 'error',
@@ -27,7 +27,7 @@ export function toRejectionFinding(error: AuditPolicyError): Finding {
 }
 
 /** The first group "*", which older versions reject. */
-export function rejectedBefore({ rules }: AuditPolicy, version: Minor): Finding[] {
+export function wildcardGroupFindings({ rules }: AuditPolicy, version: Minor): Finding[] {
   if (version < ANY_GROUP_SINCE) return []
   const entry = rules.flatMap(({ resources }) => resources).find(({ group }) => group === '*')
   if (!entry) return []
@@ -46,12 +46,12 @@ function messageOf(error: AuditPolicyError): string {
     case 'level-missing':
       return `${REFUSED}: rule ${error.rule.index + 1} has no level. Use ${listOr(LEVELS)}.`
     case 'level-unknown': {
-      const { stage } = levelOrStage(error.level)
+      const { stage } = suggestLevelOrStage(error.level)
       const cause = stage ? `"${stage}" is a stage, not a level` : `"${error.level}" is not a level`
       return `${REFUSED}: ${cause}. Use ${listOr(LEVELS)}.`
     }
     case 'stage-unknown': {
-      const { level } = levelOrStage(error.stage)
+      const { level } = suggestLevelOrStage(error.stage)
       return level
         ? `${REFUSED}: "${level}" is a level, not a stage. Remove it here, and set "level" in each rule.`
         : `${REFUSED}: "${error.stage}" is not a stage. Use ${listOr(STAGES)}.`
@@ -59,7 +59,7 @@ function messageOf(error: AuditPolicyError): string {
     case 'url-without-slash':
       return `${REFUSED}: the path "${error.url}" must start with "/" or be "*".`
     case 'url-star-inside':
-      return urlReach(error.url).kind === 'urls'
+      return computeUrlReach(error.url).kind === 'urls'
         ? `${REFUSED}: "*" is allowed only at the end of "${error.url}".`
         : `${REFUSED}: "*" is allowed only at the end of a URL. Match these requests with "resources" instead.`
     case 'group-invalid':
@@ -93,13 +93,13 @@ function fixesFor(error: AuditPolicyError): FixPlan[] {
         },
       ]
     case 'level-unknown':
-      return levelFixes(error.level, path)
+      return invalidLevelFixes(error.level, path)
     case 'stage-unknown':
-      return stageFixes({ path: path.slice(0, -1), items: error.stages }, error.index)
+      return invalidStageFixes({ path: path.slice(0, -1), items: error.stages }, error.index)
     case 'url-without-slash':
       return [set(withSlash(error.url), true)]
     case 'url-star-inside': {
-      const reach = urlReach(error.url)
+      const reach = computeUrlReach(error.url)
       if (reach.kind !== 'urls') return resourceUrlFixes(error.rule, error.index, reach)
       return [set(error.url.slice(0, error.url.indexOf('*') + 1), false)]
     }

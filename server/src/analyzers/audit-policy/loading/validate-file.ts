@@ -2,12 +2,12 @@ import { Policy } from '../../../generated/validators.js'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { fieldsOf } from '../../../yaml/fields.ts'
-import { schemaOf } from '../../schemas.ts'
-import { type StructureProblem, structureProblems } from '../../validation/structure.ts'
+import { schemaOfKind } from '../../schemas.ts'
+import { findStructureProblems, type StructureProblem } from '../../validation/structure.ts'
 import type { AuditPolicy } from '../model.ts'
-import { readPolicy } from '../read.ts'
-import { type AuditPolicyError, validatePolicy } from '../validate.ts'
-import { type HeaderFault, headerFault, headerOf } from './header.ts'
+import { readAuditPolicy } from '../read.ts'
+import { type AuditPolicyError, validateAuditPolicy } from '../validate.ts'
+import { findAuditHeaderFault, type HeaderFault, readTypeHeader } from './header.ts'
 
 /** Everything that kube-apiserver checks when it loads a policy. `load.ts` decides which of it is reported. */
 export interface FileValidation {
@@ -19,13 +19,13 @@ export interface FileValidation {
   errors: AuditPolicyError[]
 }
 
-export function validateFile(object: KubernetesObject, version: Minor): FileValidation {
+export function validateAuditPolicyFile(object: KubernetesObject, version: Minor): FileValidation {
   const { root } = object
-  const structure = structureProblems(root, Policy, schemaOf('audit-policy', version))
+  const structure = findStructureProblems(root, Policy, schemaOfKind('audit-policy', version))
   const wrongTypes = structure.filter(problem => problem.type === 'Decode')
-  const header = headerOf(root)
+  const header = readTypeHeader(root)
   const headerDecodes = !wrongTypes.some(({ path }) => path[0] === 'apiVersion' || path[0] === 'kind')
-  const policy = readPolicy(root, {
+  const policy = readAuditPolicy(root, {
     path: object.path,
     // A policy embedded in another object is a file of its own.
     document: isFile(object) && MARKED.test(object.document.text) ? object.index : 0,
@@ -35,11 +35,11 @@ export function validateFile(object: KubernetesObject, version: Minor): FileVali
   })
   return {
     policy,
-    header: headerDecodes && !object.implied ? headerFault(header, version) : undefined,
+    header: headerDecodes && !object.implied ? findAuditHeaderFault(header, version) : undefined,
     kindGiven: header.kind !== undefined,
     rulesGiven: fieldsOf(root).get('rules') !== undefined,
     structure,
-    errors: validatePolicy(policy, version),
+    errors: validateAuditPolicy(policy, version),
   }
 }
 

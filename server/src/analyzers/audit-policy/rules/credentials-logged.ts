@@ -1,11 +1,11 @@
 import { listAnd } from '../../../base/wording.ts'
 import { formatRequest } from '../../../request/format-request.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
 import type { RelatedPath } from '../../finding.ts'
 import { defineRule } from '../../rule.ts'
-import { isCertain, leakFixes } from '../lint/credentials/credential-fixes.ts'
-import { credentialLeaks, type Leak } from '../lint/credentials/credential-leaks.ts'
+import { credentialLeakFixes, isCertainLeak } from '../lint/credentials/credential-fixes.ts'
+import { findCredentialLeaks, type Leak } from '../lint/credentials/credential-leaks.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -18,7 +18,7 @@ export default defineRule<AuditPolicy>()({
       'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. In a template, rules after text that it fills in; each of up to 64 branches is checked on its own. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
     fixes:
       'Sets the level to Metadata if the rule covers nothing else. Otherwise adds what is missing to an earlier rule that keeps such bodies out of the log, moves a later rule up, or inserts a new one. ConfigMaps are never included automatically.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: RequestResponse
 verbs: ["create", "update", "patch"]
 resources:
@@ -26,7 +26,7 @@ resources:
     resources: ["secrets"]`,
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: Metadata
 resources:
   - group: ""
@@ -45,21 +45,21 @@ verbs: ["create", "update", "patch", "delete"]`,
   },
   check(policy, { report, version }) {
     const policies = policy.incomplete ? (policy.plainBranches ?? []) : [policy]
-    const searches = policies.map(branch => ({ branch, ...credentialLeaks(branch, version) }))
+    const searches = policies.map(branch => ({ branch, ...findCredentialLeaks(branch, version) }))
     if (searches.some(({ isComplete }) => !isComplete))
       report('unchecked', atKey([...policy.path, 'rules']), {}, { severity: 'information' })
     const reported = new Set<AuditRule>()
     for (const { branch, leaks } of searches) {
-      const main = leaks.find(ofRule => ofRule.some(isCertain)) ?? leaks[0] ?? []
-      const [lead, ...more] = [...main.filter(isCertain), ...main.filter(leak => !isCertain(leak))]
+      const main = leaks.find(ofRule => ofRule.some(isCertainLeak)) ?? leaks[0] ?? []
+      const [lead, ...more] = [...main.filter(isCertainLeak), ...main.filter(leak => !isCertainLeak(leak))]
       if (!lead || reported.has(lead.rule)) continue
       reported.add(lead.rule)
       const others = more.length === 0 ? '' : `, as do the bodies of ${namesOf(more)}`
       const data = { request: formatRequest(lead.request), what: lead.credential.what, others }
       report(lead.part, levelOf(lead), data, {
-        severity: isCertain(lead) ? 'warning' : 'information',
+        severity: isCertainLeak(lead) ? 'warning' : 'information',
         related: leaks.flatMap(ofRule => (ofRule === main ? [] : alsoLogged(ofRule))),
-        fixes: leakFixes(policy.incomplete ? withoutLaterRules(branch, leaks) : branch, leaks),
+        fixes: credentialLeakFixes(policy.incomplete ? withoutLaterRules(branch, leaks) : branch, leaks),
       })
     }
   },

@@ -1,11 +1,11 @@
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { policyExample } from '../../access-lists/examples.ts'
-import { urlReaches } from '../../access-lists/url-patterns.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
+import { createUrlReachCache } from '../../access-lists/url-patterns.ts'
 import { defineRule } from '../../rule.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
 import { resourceUrlFixes } from '../lint/urls/resource-urls.ts'
-import { changeUrl, isLoadable, surprisingUrls } from '../lint/urls/url-surprises.ts'
+import { changeUrlFix, findSurprisingUrls, isValidAuditUrl } from '../lint/urls/url-surprises.ts'
 import type { AuditPolicy } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -17,13 +17,13 @@ export default defineRule<AuditPolicy>()({
     why: 'A request below /api/VERSION/ or /apis/GROUP/VERSION/ is a resource request. It is matched by "resources" and "namespaces", never by URL. Other requests are compared by their path, without the query string. Such an entry matches nothing, and a rule without other entries is never used.',
     ignores: 'Patterns that match discovery requests: /api*, /api/v1, /apis/*, /apis/apps/v1.',
     fixes: 'Replaces the URL with the resource, or removes the entry if the list has others. Removes the query string.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: None
 nonResourceURLs: ["/api/v1/events*"]`,
       'level: None\nnonResourceURLs: ["/readyz?verbose"]',
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: None
 resources:
   - group: ""
@@ -39,15 +39,15 @@ resources:
       '"{url}" matches only "{path}" itself: the requests below it are resource requests, which are matched by "resources", not by URL.',
   },
   check(policy, { report, memo }) {
-    for (const { list, index, surprise } of memo(surprisingUrls)) {
+    for (const { list, index, surprise } of memo(findSurprisingUrls)) {
       if (surprise.what !== 'query') continue
       const data = { url: list.items[index] ?? '', instead: surprise.instead }
-      report('query', atValue([...list.path, index]), data, { fixes: [changeUrl(list, index, surprise.instead)] })
+      report('query', atValue([...list.path, index]), data, { fixes: [changeUrlFix(list, index, surprise.instead)] })
     }
-    const reachOf = memo(urlReaches)
+    const reachOf = memo(createUrlReachCache)
     for (const rule of policy.rules.filter(isUrlRule)) {
       rule.nonResourceURLs.forEach((url, index) => {
-        if (hasPlaceholder(url) || !isLoadable(url)) return
+        if (hasPlaceholder(url) || !isValidAuditUrl(url)) return
         const reach = reachOf(url)
         if (reach.kind === 'urls') return
         const data = { url, path: reach.kind === 'resources-below' ? reach.path : '' }

@@ -1,5 +1,5 @@
 import { atKey } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import type { AuditPolicy } from '../model.ts'
 
@@ -24,7 +24,7 @@ rules:
     users: ["system:kube-proxy"]
   - level: Metadata
 `,
-    good: policyExample(
+    good: auditPolicyExample(
       `level: None
 users: ["system:kube-proxy"]`,
       'level: Metadata',

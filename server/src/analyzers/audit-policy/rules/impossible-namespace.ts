@@ -1,10 +1,10 @@
 import { listAnd } from '../../../base/wording.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
-import { isBuiltInGroup, resourceIn, resourcesInGroup } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup, isBuiltInGroup, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { policyExample } from '../../access-lists/examples.ts'
-import { replaceItem } from '../../lists.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
+import { replaceListItem } from '../../lists.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
 
@@ -30,7 +30,7 @@ const invalidName = defineCheck<AuditPolicy>()({
           { namespace, effect },
           {
             fixes: isName
-              ? [{ title: `Change to "${suggestion}"`, changes: replaceItem(list, index, [suggestion]) }]
+              ? [{ title: `Change to "${suggestion}"`, changes: replaceListItem(list, index, [suggestion]) }]
               : [],
           },
         )
@@ -97,7 +97,7 @@ function clusterScoped({ group, resources }: GroupResources): number[] | 'all' {
 function isClusterScoped(group: string, pattern: string): boolean {
   const [resource = ''] = pattern.split('/')
   if (group === '' && resource === 'namespaces') return false
-  return resourceIn(group, resource)?.namespaced === false
+  return findResourceInGroup(group, resource)?.namespaced === false
 }
 
 const NODES = 'level: Request\nresources:\n  - group: ""\n    resources: ["nodes"]'
@@ -113,12 +113,12 @@ export default defineRule<AuditPolicy>()({
       'Entries that a template fills in; entries with "*" (see audit/literal-wildcard); Namespaces themselves, whose requests have their own name as namespace. If a rule for cluster-scoped resources also covers namespaced ones, the severity is information.',
     fixes:
       'Corrects the name, removes "namespaces", or adds "" to it. These make the rule match more, so none is applied automatically.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       'level: None\nnamespaces: ["Staging"]',
       `${NODES}\nnamespaces: ["kube-system"]`,
       'level: Metadata',
     ),
-    good: policyExample('level: None\nnamespaces: ["staging"]', NODES, 'level: Metadata'),
+    good: auditPolicyExample('level: None\nnamespaces: ["staging"]', NODES, 'level: Metadata'),
   },
   checks: [invalidName, clusterScopedResource],
 })

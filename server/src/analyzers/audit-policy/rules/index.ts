@@ -1,4 +1,4 @@
-import { byId, type Rule } from '../../rule.ts'
+import { compareRulesById, type Rule } from '../../rule.ts'
 import type { AuditPolicy } from '../model.ts'
 import blindSpot from './blind-spot/rule.ts'
 import credentialsLogged from './credentials-logged.ts'
@@ -37,4 +37,4 @@ export const rules: readonly Rule<AuditPolicy>[] = [
   urlPrefix,
   verbNeverSent,
   wholeCoreGroup,
-].sort(byId)
+].sort(compareRulesById)

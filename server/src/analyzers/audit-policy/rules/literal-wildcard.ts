@@ -1,11 +1,11 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { policyExample } from '../../access-lists/examples.ts'
-import { groupOfPattern } from '../../access-lists/identities.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
+import { suggestGroupForPattern } from '../../access-lists/identities.ts'
 import { defineRule } from '../../rule.ts'
 import { correctIdentityFix } from '../lint/identities/identity-fixes.ts'
-import { withoutCondition } from '../lint/without-condition.ts'
+import { describeRuleWithoutCondition } from '../lint/without-condition.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 /** What the entries of each list are compared with. */
@@ -26,12 +26,12 @@ export default defineRule<AuditPolicy>()({
     ignores: '"*" in resources and nonResourceURLs, where it is a wildcard.',
     fixes:
       'Removes the list if an entry is just "*" (not automatically at level None, or if the rule would match more than intended). For all nodes, or all service accounts of the cluster or a namespace, uses their group.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: None
 users: ["system:serviceaccount:kube-system:*"]`,
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: None
 userGroups: ["system:serviceaccounts:kube-system"]`,
       'level: Metadata',
@@ -47,7 +47,7 @@ userGroups: ["system:serviceaccounts:kube-system"]`,
       items.forEach((entry, index) => {
         if (!hasStar(entry)) return
         const path = [...owner.path, list]
-        const group = isIdentity(list) && entry !== '*' ? groupOfPattern(entry) : undefined
+        const group = isIdentity(list) && entry !== '*' ? suggestGroupForPattern(entry) : undefined
         const message = entry === '*' ? 'all' : group ? 'group' : 'pattern'
         const data = { entry, list, what: COMPARED[list], group: group ?? '' }
         report(message, atValue([...path, index]), data, {
@@ -87,7 +87,7 @@ function* listsWithStars({ rules }: AuditPolicy): Generator<ComparedList> {
 const hasStar = (entry: string): boolean => entry.includes('*') && !hasPlaceholder(entry)
 
 function withoutList(rule: AuditRule, list: ListName, path: Path, isAlone: boolean): FixPlan {
-  const { matches, isSuggested } = withoutCondition(rule, list)
+  const { matches, isSuggested } = describeRuleWithoutCondition(rule, list)
   const title = `Remove "${list}" (the rule then matches ${matches})`
   return { title, preferred: isAlone && isSuggested, changes: [{ op: 'remove', path }] }
 }

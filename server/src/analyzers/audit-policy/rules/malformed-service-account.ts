@@ -1,7 +1,7 @@
-import { malformedIdentity } from '../../access-lists/checks/malformed-identity.ts'
-import { policyExample } from '../../access-lists/examples.ts'
+import { malformedIdentityCheck } from '../../access-lists/checks/malformed-identity.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { listsOf } from '../lists.ts'
+import { accessListsOfAuditPolicy } from '../lists.ts'
 import type { AuditPolicy } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -14,16 +14,16 @@ export default defineRule<AuditPolicy>()({
     ignores: "Names that do not start like a system name, because the cluster's authenticators may assign them.",
     fixes:
       'Corrects the name, or moves the entry to the right list. A request has to match both lists, so an entry that shares its list with others gets its own rule.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       'level: None\nusers: ["system:serviceaccounts:kube-system:replicaset-controller"]',
       'level: None\nusers: ["system:nodes"]\nverbs: ["get"]',
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       'level: None\nusers: ["system:serviceaccount:kube-system:replicaset-controller"]',
       'level: None\nuserGroups: ["system:nodes"]\nverbs: ["get"]',
       'level: Metadata',
     ),
   },
-  checks: [malformedIdentity('audit', listsOf)],
+  checks: [malformedIdentityCheck('audit', accessListsOfAuditPolicy)],
 })

@@ -1,8 +1,8 @@
 import { atValue } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { lostOutcomes } from '../lint/stages/lost-outcomes.ts'
-import { writeStage } from '../lint/stages/stages.ts'
+import { findLostOutcomes } from '../lint/stages/lost-outcomes.ts'
+import { removeOmittedStageFix } from '../lint/stages/stages.ts'
 import type { AuditPolicy } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -20,7 +20,7 @@ omitStages: [ResponseStarted, ResponseComplete]
 rules:
   - level: Metadata
 `,
-    good: policyExample('level: Metadata'),
+    good: auditPolicyExample('level: Metadata'),
   },
   messages: {
     lost: 'Regular requests are logged only when they arrive: without ResponseComplete, events have no response code and no body.',
@@ -29,9 +29,9 @@ rules:
       'No regular request is logged: RequestReceived and ResponseComplete are both omitted. Keep ResponseComplete.',
   },
   check(policy, { report, memo }) {
-    for (const { owner, at, nothingLeft } of memo(lostOutcomes)) {
+    for (const { owner, at, nothingLeft } of memo(findLostOutcomes)) {
       const message = !nothingLeft ? 'lost' : owner === policy ? 'policy' : 'rule'
-      report(message, atValue(at), {}, { fixes: [writeStage(owner, 'ResponseComplete', true)] })
+      report(message, atValue(at), {}, { fixes: [removeOmittedStageFix(owner, 'ResponseComplete', true)] })
     }
   },
 })

@@ -1,11 +1,11 @@
 import { listAnd } from '../../../base/wording.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
-import { ruleOutcome } from '../evaluate/evaluate.ts'
-import { isLogged } from '../lint/stages/stages.ts'
+import { outcomeOfAuditRule } from '../evaluate/evaluate.ts'
+import { isLoggingRule } from '../lint/stages/stages.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -23,7 +23,7 @@ kind: Policy
 rules:
   - level: Metadata
 `,
-    good: policyExample('level: Metadata'),
+    good: auditPolicyExample('level: Metadata'),
   },
   messages: {
     all: 'Each request is logged twice, when it arrives and when it completes. To log it once, add "omitStages: [RequestReceived]" at the top.',
@@ -31,7 +31,7 @@ rules:
   },
   check(policy, { report }) {
     if (policy.incomplete || policy.isPart || policy.isStrict || policy.omitStages.includes('RequestReceived')) return
-    const logged = policy.rules.filter(isLogged)
+    const logged = policy.rules.filter(isLoggingRule)
     const twice = logged.filter(rule => isTwice(policy, rule))
     const [first] = twice
     if (!first || twice.some(logsPatchBodies)) return
@@ -62,7 +62,7 @@ function omitEverywhere(policy: AuditPolicy): FixPlan {
 }
 
 const isTwice = (policy: AuditPolicy, rule: AuditRule): boolean => {
-  const { omitStages } = ruleOutcome(policy, rule)
+  const { omitStages } = outcomeOfAuditRule(policy, rule)
   return !omitStages.includes('RequestReceived') && !omitStages.includes('ResponseComplete')
 }
 

@@ -2,8 +2,8 @@ import { quotedOr } from '../../../base/wording.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { policyExample } from '../../access-lists/examples.ts'
-import { areOnlyObjects, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
+import { hasOnlyPlainResources, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
 import { defineRule } from '../../rule.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
 
@@ -18,7 +18,7 @@ export default defineRule<AuditPolicy>()({
       'Entries that contain "", which matches requests without a name; subresources, whose create requests have a name; rules without verbs. If the rule has other verbs too, the severity is information for create and deletecollection, and hint for list and watch.',
     fixes:
       'Removes resourceNames, or adds "" to it. Both make the rule match more, so neither is applied automatically.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: Request
 verbs: ["create"]
 resources:
@@ -27,7 +27,7 @@ resources:
     resourceNames: ["web"]`,
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: Request
 verbs: ["update", "patch"]
 resources:
@@ -72,7 +72,7 @@ function finding(verbs: number, never: string[], rarely: string[]) {
 function isNamedOnly({ resources, resourceNames }: GroupResources): boolean {
   const names =
     resourceNames.length > 0 && !resourceNames.some(name => name === '' || name.includes('*') || hasPlaceholder(name))
-  return resources.length > 0 && areOnlyObjects(resources) && names
+  return resources.length > 0 && hasOnlyPlainResources(resources) && names
 }
 
 function fixes({ path }: GroupResources): FixPlan[] {

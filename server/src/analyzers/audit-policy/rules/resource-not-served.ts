@@ -1,15 +1,15 @@
-import { groupAbsence } from '../../../kubernetes/api-groups.ts'
+import { findGroupAbsence } from '../../../kubernetes/api-groups.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Change, FixPlan } from '../../../yaml/change.ts'
 import { atValue, type Path } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
-import { faultyItems, itemsByList, unservedTime } from '../../access-lists/faulty-items.ts'
-import { joined, quoteValue } from '../../quoting.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
+import { describeUnservedTime, findFaultyResources, groupFaultsByList } from '../../access-lists/faulty-items.ts'
+import { joinShortList, quoteValue } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { newHomeInWords, replaceRemoved } from '../lint/resources/removed.ts'
-import { ruleGroups } from '../lint/resources/rule-groups.ts'
-import { type SurprisingUrl, surprisingUrls } from '../lint/urls/url-surprises.ts'
-import { listsOf } from '../lists.ts'
+import { removedResourceFixes, resourceMoveInWords } from '../lint/resources/removed.ts'
+import { createRuleGroupsCache } from '../lint/resources/rule-groups.ts'
+import { findSurprisingUrls, type SurprisingUrl } from '../lint/urls/url-surprises.ts'
+import { accessListsOfAuditPolicy } from '../lists.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -22,14 +22,14 @@ export default defineRule<AuditPolicy>()({
     why: 'No request for it can succeed in this version, so the entry has no effect. If a resource moved, rules must name its new group to keep matching it; copied policies often still name the old one.',
     ignores: 'Alpha and beta resources count as served. All entries that can be removed are one problem.',
     fixes: 'Changes the group to the one that the resource moved to, or removes what no longer exists.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: RequestResponse
 resources:
   - group: extensions
     resources: ["ingresses"]`,
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: RequestResponse
 resources:
   - group: networking.k8s.io
@@ -45,37 +45,37 @@ resources:
     comes: 'Before Kubernetes {minor} "{item}" matches nothing: it does not exist yet.',
   },
   check(_policy, { report, version, memo }) {
-    const groupsOf = ruleGroups(version)
-    const lists = memo(listsOf)
-    const leftovers = removedUrls(memo(surprisingUrls))
+    const groupsOf = createRuleGroupsCache(version)
+    const lists = memo(accessListsOfAuditPolicy)
+    const leftovers = removedUrls(memo(findSurprisingUrls))
     for (const { rule, entry, groups } of lists.resources) {
       const [group] = groups
-      const absence = group === undefined ? undefined : groupAbsence(group, version)
+      const absence = group === undefined ? undefined : findGroupAbsence(group, version)
       if (group === undefined || !absence) continue
       const path = [...entry.path, 'group']
       if ('comes' in absence) {
         report('group-comes', atValue(path), { group, minor: formatMinor(absence.comes) })
         continue
       }
-      const fixes = replaceRemoved(groupsOf(rule), entry, undefined, version)
+      const fixes = removedResourceFixes(groupsOf(rule), entry, undefined, version)
       if (isRemoval(fixes)) {
         leftovers.push({ rule, path, names: [group], changes: changesOf(fixes) })
         continue
       }
-      const data = { group, minor: formatMinor(absence.gone), moved: newHomeInWords(entry, version) }
+      const data = { group, minor: formatMinor(absence.gone), moved: resourceMoveInWords(entry, version) }
       report('group-gone', atValue(path), data, { fixes })
     }
-    for (const items of itemsByList(lists.memo(faultyItems), 'not-served')) {
+    for (const items of groupFaultsByList(lists.memo(findFaultyResources), 'not-served')) {
       const { rule, entry } = items[0].list
       const pathOf = (index: number) => [...entry.path, 'resources', index]
-      const unserved = items.map(({ index, item, fault }) => ({ index, item, ...unservedTime(fault, version) }))
+      const unserved = items.map(({ index, item, fault }) => ({ index, item, ...describeUnservedTime(fault, version) }))
       for (const { index, item, minor } of unserved.filter(({ when }) => when === 'comes'))
         report('comes', atValue(pathOf(index)), { item, minor: formatMinor(minor) })
       const gone = unserved.filter(({ when }) => when === 'gone')
       const [first] = gone
       if (!first) continue
       const indexes = gone.map(({ index }) => index)
-      const fixes = replaceRemoved(groupsOf(rule), entry, indexes, version)
+      const fixes = removedResourceFixes(groupsOf(rule), entry, indexes, version)
       if (isRemoval(fixes)) {
         const names = gone.map(({ item }) => item)
         leftovers.push({ rule, path: pathOf(first.index), names, changes: changesOf(fixes) })
@@ -91,7 +91,7 @@ resources:
     const names = [...new Set(leftovers.flatMap(({ names }) => names))]
     const [have, them] = names.length > 1 ? ['have', 'them'] : ['has', 'it']
     const changes = leftovers.flatMap(({ changes }) => changes)
-    const data = { names: joined(names, 'and', quoteValue), have, them, minor: formatMinor(version) }
+    const data = { names: joinShortList(names, 'and', quoteValue), have, them, minor: formatMinor(version) }
     const fixes = changes.length > 0 ? [{ title: `Remove ${them} (no effect)`, preferred: true, changes }] : []
     report('leftovers', atValue(first.path), data, { tags: ['unnecessary'], fixes })
   },

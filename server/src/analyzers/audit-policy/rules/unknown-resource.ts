@@ -1,10 +1,10 @@
-import { deadResourcePattern } from '../../access-lists/checks/dead-resource-pattern.ts'
-import { unknownGroup } from '../../access-lists/checks/unknown-group.ts'
-import { unknownResource } from '../../access-lists/checks/unknown-resource.ts'
-import { wrongGroup } from '../../access-lists/checks/wrong-group.ts'
-import { entryExample } from '../../access-lists/examples.ts'
+import { deadResourcePatternCheck } from '../../access-lists/checks/dead-resource-pattern.ts'
+import { unknownGroupCheck } from '../../access-lists/checks/unknown-group.ts'
+import { unknownResourceCheck } from '../../access-lists/checks/unknown-resource.ts'
+import { wrongGroupCheck } from '../../access-lists/checks/wrong-group.ts'
+import { auditResourcesExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { listsOf } from '../lists.ts'
+import { accessListsOfAuditPolicy } from '../lists.ts'
 import type { AuditPolicy } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -17,12 +17,14 @@ export default defineRule<AuditPolicy>()({
     ignores:
       'Groups of custom resources, except for uppercase letters and typos in well-known ones; names that only roles use (nodes/metrics, "…/finalizers").',
     fixes: 'Changes it to the intended group, name or pattern, or moves the resource to an entry for its group.',
-    bad: entryExample(['group: ""\nresources: ["Service", "deployments"]', 'group: rbac']),
-    good: entryExample([
+    bad: auditResourcesExample(['group: ""\nresources: ["Service", "deployments"]', 'group: rbac']),
+    good: auditResourcesExample([
       'group: ""\nresources: ["services"]',
       'group: apps\nresources: ["deployments"]',
       'group: rbac.authorization.k8s.io',
     ]),
   },
-  checks: [deadResourcePattern, unknownGroup, unknownResource, wrongGroup].map(check => check('audit', listsOf)),
+  checks: [deadResourcePatternCheck, unknownGroupCheck, unknownResourceCheck, wrongGroupCheck].map(check =>
+    check('audit', accessListsOfAuditPolicy),
+  ),
 })

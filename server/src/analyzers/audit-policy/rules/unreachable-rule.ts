@@ -1,12 +1,12 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { numbersOf } from '../../../base/wording.ts'
+import { formatIndexRanges } from '../../../base/wording.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { auditRuleCovers } from '../cover/covers.ts'
-import { firstCovering } from '../cover/first-covering.ts'
+import { mapFirstCoveringRules } from '../cover/first-covering.ts'
 import { STAGES } from '../levels.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
@@ -20,14 +20,14 @@ export default defineRule<AuditPolicy>()({
       'Rules whose requests are matched by several earlier rules together, and policies that a template can add rules to. At the rules that never apply, the severity is hint.',
     fixes:
       'Removes the rules that never apply, or moves them before the rule that hides them. Only the author knows which one is right.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       'level: Metadata',
       `level: None
 resources:
   - group: ""
     resources: ["events"]`,
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: None
 resources:
   - group: ""
@@ -42,7 +42,7 @@ resources:
   },
   check(policy, { report, version }) {
     if (policy.incomplete) return
-    const covering = firstCovering(policy, version)
+    const covering = mapFirstCoveringRules(policy, version)
     for (const [first, indices] of groupBy(covering.keys(), index => covering.get(index))) {
       const by = policy.rules[first ?? -1]
       const dead = indices.flatMap(index => policy.rules[index] ?? [])
@@ -55,7 +55,7 @@ resources:
       report(
         dead.length === 1 ? 'one' : 'many',
         atEntry(by.path),
-        { rules: numbersOf(dead.map(({ index }) => index)) },
+        { rules: formatIndexRanges(dead.map(({ index }) => index)) },
         { fixes },
       )
       for (const rule of dead) {
@@ -85,7 +85,7 @@ function hidesOthers(
   version: Minor,
 ): boolean {
   const rules = Array.from(new Set([...moved, ...dead]), (rule, index) => ({ ...rule, index }))
-  return [...firstCovering({ ...policy, rules }, version).values()].some(first => first < moved.size)
+  return [...mapFirstCoveringRules({ ...policy, rules }, version).values()].some(first => first < moved.size)
 }
 
 const removal = (dead: readonly AuditRule[], by: AuditRule): FixPlan => ({
@@ -101,7 +101,7 @@ const moveBefore = (rules: readonly AuditRule[], { index }: AuditRule): FixPlan 
 })
 
 const named = (rules: readonly AuditRule[]): string =>
-  `${rules.length === 1 ? 'rule' : 'rules'} ${numbersOf(rules.map(({ index }) => index))}`
+  `${rules.length === 1 ? 'rule' : 'rules'} ${formatIndexRanges(rules.map(({ index }) => index))}`
 
 const recordsSame = (a: AuditRule, b: AuditRule): boolean =>
   a.level === b.level &&

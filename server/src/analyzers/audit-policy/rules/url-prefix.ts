@@ -1,9 +1,9 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
-import { removeItem, type TextList } from '../../lists.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
+import { removeListItem, type TextList } from '../../lists.ts'
 import { defineRule } from '../../rule.ts'
-import { changeUrl, surprisingUrls, type UrlSurprise } from '../lint/urls/url-surprises.ts'
+import { changeUrlFix, findSurprisingUrls, type UrlSurprise } from '../lint/urls/url-surprises.ts'
 import type { AuditPolicy } from '../model.ts'
 
 /** audit/resource-not-served reports paths that no longer exist, and audit/dead-url query strings. */
@@ -21,12 +21,12 @@ export default defineRule<AuditPolicy>()({
       'Paths that do not resemble one that kube-apiserver serves, because an extension may serve them. Lists that contain both forms, such as "/api" and "/api/*".',
     fixes:
       'Changes the entry to the intended path or pattern, and removes an entry that another one covers. A change that makes a rule at level None match more is not applied automatically.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: None
 nonResourceURLs: ["/healthz/*", "/metrcs"]`,
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: None
 nonResourceURLs: ["/healthz*", "/metrics"]`,
       'level: Metadata',
@@ -41,7 +41,7 @@ nonResourceURLs: ["/healthz*", "/metrics"]`,
     misspelt: 'kube-apiserver serves nothing at "{url}". Did you mean "{path}"?',
   },
   check(_policy, { report, memo }) {
-    for (const { list, index, surprise } of memo(surprisingUrls)) {
+    for (const { list, index, surprise } of memo(findSurprisingUrls)) {
       if (surprise.what === 'gone' || surprise.what === 'query') continue
       const data = { url: list.items[index] ?? '', ...dataOf(surprise, list) }
       report(surprise.what, atValue([...list.path, index]), data, {
@@ -58,7 +58,7 @@ function dataOf(surprise: Reported, { items }: TextList): Record<string, string>
 
 function fixes(surprise: Reported, list: TextList, index: number): FixPlan[] {
   const url = list.items[index]
-  if ('instead' in surprise) return [changeUrl(list, index, surprise.instead)]
+  if ('instead' in surprise) return [changeUrlFix(list, index, surprise.instead)]
   if (list.items.length === 1) return []
-  return [{ title: `Remove "${url}" (no effect)`, preferred: true, changes: removeItem(list, index) }]
+  return [{ title: `Remove "${url}" (no effect)`, preferred: true, changes: removeListItem(list, index) }]
 }

@@ -1,11 +1,11 @@
 import { quotedAnd, quotedOr } from '../../../base/wording.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
-import { replaceItem } from '../../lists.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
+import { replaceListItem } from '../../lists.ts'
 import { defineRule } from '../../rule.ts'
-import { requestKind, type UnsentVerb, unsentVerbs } from '../lint/verbs.ts'
-import { withoutCondition } from '../lint/without-condition.ts'
+import { findUnsentVerbs, requestKindOfAuditRule, type UnsentVerb } from '../lint/verbs.ts'
+import { describeRuleWithoutCondition } from '../lint/without-condition.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -19,7 +19,7 @@ export default defineRule<AuditPolicy>()({
       'The verb "proxy" of the old proxy paths. The severity is information for post and put in a rule for both kinds of requests, and for list or create next to an HTTP method in a rule for URLs.',
     fixes:
       'Changes it to the verbs that requests have, or removes "verbs" if "*" meant all of them (not automatically at level None, or if no condition would be left).',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: Request
 verbs: ["POST", "apply"]
 resources:
@@ -28,7 +28,7 @@ resources:
       'level: None\nverbs: ["list"]\nnonResourceURLs: ["/healthz*"]',
       'level: Metadata',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: Request
 verbs: ["create", "patch"]
 resources:
@@ -60,11 +60,11 @@ resources:
           { verb, suggestion: quotedOr([instead]) },
           {
             severity: 'information',
-            fixes: [{ title: `Change to "${instead}"`, changes: replaceItem(list, index, [instead]) }],
+            fixes: [{ title: `Change to "${instead}"`, changes: replaceListItem(list, index, [instead]) }],
           },
         )
       }
-      for (const unsentVerb of unsentVerbs(rule)) {
+      for (const unsentVerb of findUnsentVerbs(rule)) {
         const { index, verb, why, verbs, on, dead } = unsentVerb
         const effect = dead ? 'this rule matches nothing' : 'this entry matches nothing'
         report(
@@ -85,7 +85,7 @@ const VERB_OF_METHOD: ReadonlyMap<string, string> = new Map([
 
 /** HTTP methods in a rule for both kinds of requests, each with the equivalent verb for resources. */
 function methodsForObjects(rule: AuditRule): [number, string, string][] {
-  if (rule.incomplete || requestKind(rule) !== 'both') return []
+  if (rule.incomplete || requestKindOfAuditRule(rule) !== 'both') return []
   const methodVerbs = rule.verbs.flatMap((verb, index): [number, string, string][] => {
     const instead = VERB_OF_METHOD.get(verb)
     return instead === undefined ? [] : [[index, verb, instead]]
@@ -97,7 +97,7 @@ function methodsForObjects(rule: AuditRule): [number, string, string][] {
 function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dead }: UnsentVerb): FixPlan[] {
   const list = { path: [...rule.path, 'verbs'], items: rule.verbs }
   if (why === 'wildcard') {
-    const { matches, isSuggested } = withoutCondition(rule, 'verbs')
+    const { matches, isSuggested } = describeRuleWithoutCondition(rule, 'verbs')
     const title = `Remove "verbs" (the rule then matches ${matches})`
     const preferred = rule.verbs.length === 1 && isSuggested
     return [{ title, preferred, changes: [{ op: 'remove', path: list.path }] }]
@@ -106,5 +106,5 @@ function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dea
   const request = why === 'object-verb' ? 'non-resource request' : 'request'
   const title = instead.length > 0 ? `Change to ${quotedAnd(instead)}` : `Remove "${verb}" (no ${request} has it)`
   // If two fixes write the same verb, only the first is preferred; the other is computed again after it.
-  return [{ title, preferred: !repeats, changes: replaceItem(list, index, instead) }]
+  return [{ title, preferred: !repeats, changes: replaceListItem(list, index, instead) }]
 }

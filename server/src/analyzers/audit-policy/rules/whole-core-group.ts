@@ -1,6 +1,6 @@
 import { listAnd } from '../../../base/wording.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { policyExample } from '../../access-lists/examples.ts'
+import { auditPolicyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import type { AuditPolicy } from '../model.ts'
 
@@ -12,14 +12,14 @@ export default defineRule<AuditPolicy>()({
     why: 'A missing group means the core group, and missing resources mean all of them. The empty entry therefore covers pods, secrets, configmaps, nodes and everything else in the core group, and nothing outside it. It is easily mistaken for "everything" or "nothing".',
     ignores: 'Entries with a group and no resources, which select a whole group; entries with resources and no group.',
     fixes: 'Writes out what it means: group: "".',
-    bad: policyExample(
+    bad: auditPolicyExample(
       `level: Metadata
 verbs: [create, update, patch, delete]
 resources:
   - {}`,
       'level: None',
     ),
-    good: policyExample(
+    good: auditPolicyExample(
       `level: Metadata
 verbs: [create, update, patch, delete]
 resources:

@@ -1,24 +1,28 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { pathMatches } from '../../access-lists/url-patterns.ts'
-import { conditionAnswer, isScopeMismatch } from '../evaluate/answer.ts'
+import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
+import { evaluateAuditCondition, isScopeMismatch } from '../evaluate/answer.ts'
 import {
   CONDITIONS,
   type ConditionName,
-  combinedResource,
-  entryMatches,
-  resourceMatches,
+  formatAuditResource,
+  resourceEntryMatches,
+  resourcePatternMatches,
 } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 import type { ConditionResult, FailureCause, Matched } from './condition-result.ts'
-import { resourcesFailure } from './resources-failure.ts'
+import { findResourcesFailure } from './resources-failure.ts'
 
 /** The result of each condition of the rule, in the order of ruleMatches (checker.go). */
-export function evaluateConditions(rule: AuditRule, request: RequestAttributes, version: Minor): ConditionResult[] {
+export function evaluateAuditConditions(
+  rule: AuditRule,
+  request: RequestAttributes,
+  version: Minor,
+): ConditionResult[] {
   return CONDITIONS.filter(condition => condition.given(rule)).map((condition): ConditionResult => {
     const { name } = condition
-    const answer = conditionAnswer(condition, rule, request, version)
+    const answer = evaluateAuditCondition(condition, rule, request, version)
     if (answer === true) return { condition: name, answer, ...matchOf(name, rule, request, version) }
     return { condition: name, answer, ...failureOf(name, rule, request, version) }
   })
@@ -34,15 +38,15 @@ function matchOf(name: ConditionName, rule: AuditRule, request: RequestAttribute
 
 function textMatches(name: Exclude<ConditionName, 'resources'>, text: string, request: RequestAttributes): boolean {
   if (name === 'userGroups') return request.groups.includes(text)
-  if (name === 'nonResourceURLs') return pathMatches(text, request.path)
+  if (name === 'nonResourceURLs') return urlPatternMatches(text, request.path)
   return text === had(name, request)
 }
 
 function resourceMatch(rule: AuditRule, request: RequestAttributes, version: Minor): PlacedMatch {
   const { resource, subresource, name } = request
-  const entry = rule.resources.find(resourceEntry => entryMatches(resourceEntry, request, version))
+  const entry = rule.resources.find(resourceEntry => resourceEntryMatches(resourceEntry, request, version))
   if (entry === undefined) return { at: [...rule.path, 'resources'], matched: { text: '' } }
-  const index = entry.resources.findIndex(pattern => resourceMatches(pattern, resource, subresource))
+  const index = entry.resources.findIndex(pattern => resourcePatternMatches(pattern, resource, subresource))
   const matched = {
     entry,
     pattern: entry.resources[index],
@@ -59,7 +63,7 @@ function failureOf(
 ): { at: Path; cause: FailureCause } {
   const at = [...rule.path, name]
   if (isScopeMismatch(name, request)) return { at, cause: scopeCause(request) }
-  if (name === 'resources') return resourcesFailure(rule, request, version)
+  if (name === 'resources') return findResourcesFailure(rule, request, version)
   const wanted = rule[name]
   if (name === 'userGroups' || name === 'users') {
     if (request.user === undefined) return { at, cause: { type: 'no-user', wanted } }
@@ -69,7 +73,7 @@ function failureOf(
 }
 
 function scopeCause({ resourceRequest, resource, subresource, path }: RequestAttributes): FailureCause {
-  if (resourceRequest) return { type: 'a-resource-request', had: combinedResource(resource, subresource) }
+  if (resourceRequest) return { type: 'a-resource-request', had: formatAuditResource(resource, subresource) }
   return { type: 'not-a-resource-request', had: path }
 }
 

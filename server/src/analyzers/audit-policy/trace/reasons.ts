@@ -1,18 +1,18 @@
-import { formatShortList, groupInWords, joined, quoteIfNeeded } from '../../quoting.ts'
+import { formatApiGroup, formatShortList, joinShortList, quoteIfNeeded } from '../../quoting.ts'
 import { hasConditions } from '../../truth.ts'
 import type { Failed, Matched, MatchedCondition } from './condition-result.ts'
 
 /** "verbs: get is not among create, update" */
-export function failureInWords(failed: Failed): string {
-  return `${failureLabel(failed)}: ${causeInWords(failed)}`
+export function conditionFailureInWords(failed: Failed): string {
+  return `${failedConditionLabel(failed)}: ${failureCauseInWords(failed)}`
 }
 
 /** The field whose condition failed. */
-export const failureLabel = ({ condition, cause }: Failed): string =>
+export const failedConditionLabel = ({ condition, cause }: Failed): string =>
   cause.type === 'name' ? 'resourceNames' : condition
 
 /** "get is not among create, update" */
-export function causeInWords({ answer, cause, condition }: Failed): string {
+export function failureCauseInWords({ answer, cause, condition }: Failed): string {
   if (hasConditions(answer)) return 'depends on template values'
   switch (cause.type) {
     case 'no-user':
@@ -22,9 +22,9 @@ export function causeInWords({ answer, cause, condition }: Failed): string {
     case 'a-resource-request':
       return 'this is a resource request'
     case 'none-listed':
-      return `only for members of ${joined(cause.wanted, 'or')}`
+      return `only for members of ${joinShortList(cause.wanted, 'or')}`
     case 'group':
-      return `group ${notIn(cause.had, cause.wanted, groupInWords)}`
+      return `group ${notIn(cause.had, cause.wanted, formatApiGroup)}`
     case 'resource':
       return cause.near
         ? `${formatShortList(cause.wanted)} does not include ${quoteIfNeeded(cause.had)}`
@@ -34,7 +34,7 @@ export function causeInWords({ answer, cause, condition }: Failed): string {
         ? `${cause.why}, expected ${formatShortList(cause.wanted)}`
         : notIn(cause.had, cause.wanted)
     case 'not-listed':
-      if (condition === 'users') return `only for ${joined(cause.wanted, 'and')}`
+      if (condition === 'users') return `only for ${joinShortList(cause.wanted, 'and')}`
       if (condition === 'namespaces' && cause.had === '')
         return `no namespace, expected ${formatShortList(cause.wanted)}`
       return notIn(cause.had, cause.wanted)
@@ -46,7 +46,7 @@ function notIn(had: string, wanted: readonly string[], inWords = quoteIfNeeded):
 }
 
 /** The part of the rule that matched: "dev", "pods/log (core)". */
-export const matchInWords = ({ matched }: MatchedCondition): string => matchedInWords(matched)
+export const conditionMatchInWords = ({ matched }: MatchedCondition): string => matchedInWords(matched)
 
 function matchedInWords(matched: Matched): string {
   if ('text' in matched) return quoteIfNeeded(matched.text)

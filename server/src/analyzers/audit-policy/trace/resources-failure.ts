@@ -1,15 +1,20 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { namelessInWords, type RequestAttributes } from '../../../request/normalize.ts'
+import { namelessRequestInWords, type RequestAttributes } from '../../../request/normalize.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { combinedResource, groupMatches, nameMatches, resourceMatches } from '../evaluate/conditions.ts'
+import {
+  apiGroupMatches,
+  formatAuditResource,
+  resourceNameMatches,
+  resourcePatternMatches,
+} from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 import type { FailureCause } from './condition-result.ts'
 
 type ConditionFailure = { at: Path; cause: FailureCause }
 
 /** Why no entry of `resources` matches, by the closest entry. Call it only if none matches. */
-export function resourcesFailure(rule: AuditRule, request: RequestAttributes, version: Minor): ConditionFailure {
-  const ofGroup = rule.resources.filter(entry => groupMatches(entry.group, request.apiGroup, version))
+export function findResourcesFailure(rule: AuditRule, request: RequestAttributes, version: Minor): ConditionFailure {
+  const ofGroup = rule.resources.filter(entry => apiGroupMatches(entry.group, request.apiGroup, version))
   return (
     first(ofGroup, entry => nameFailure(entry, request)) ??
     first(ofGroup, entry => subresourceFailure(entry, request)) ??
@@ -30,16 +35,16 @@ function first(
 }
 
 function coversRequestedResource({ resources }: GroupResources, { resource, subresource }: RequestAttributes): boolean {
-  return resources.some(pattern => resourceMatches(pattern, resource, subresource))
+  return resources.some(pattern => resourcePatternMatches(pattern, resource, subresource))
 }
 
 function nameFailure(entry: GroupResources, request: RequestAttributes): ConditionFailure | undefined {
-  if (nameMatches(entry, request.name) || !coversRequestedResource(entry, request)) return undefined
+  if (resourceNameMatches(entry, request.name) || !coversRequestedResource(entry, request)) return undefined
   const cause: FailureCause = {
     type: 'name',
     wanted: entry.resourceNames,
     had: request.name,
-    why: namelessInWords(request),
+    why: namelessRequestInWords(request),
   }
   return { at: [...entry.path, 'resourceNames'], cause }
 }
@@ -50,7 +55,7 @@ function subresourceFailure(entry: GroupResources, request: RequestAttributes): 
   const index = entry.resources.findIndex(pattern => pattern === resource || pattern.startsWith(`${resource}/`))
   const pattern = entry.resources[index]
   if (pattern === undefined) return undefined
-  const had = combinedResource(resource, subresource)
+  const had = formatAuditResource(resource, subresource)
   const cause: FailureCause = { type: 'resource', wanted: [pattern], had, near: true }
   return { at: [...entry.path, 'resources', index], cause }
 }
@@ -59,7 +64,7 @@ function subresourceFailure(entry: GroupResources, request: RequestAttributes): 
 function groupFailure(entry: GroupResources, request: RequestAttributes): ConditionFailure | undefined {
   const { resource, subresource, apiGroup } = request
   const named = entry.resources.some(
-    pattern => !pattern.startsWith('*') && resourceMatches(pattern, resource, subresource),
+    pattern => !pattern.startsWith('*') && resourcePatternMatches(pattern, resource, subresource),
   )
   if (!named) return undefined
   const cause: FailureCause = { type: 'group', wanted: [entry.group], had: apiGroup, near: true }
@@ -69,7 +74,7 @@ function groupFailure(entry: GroupResources, request: RequestAttributes): Condit
 function notListed(rule: AuditRule, ofGroup: readonly GroupResources[], request: RequestAttributes): ConditionFailure {
   const [entry, ...others] = ofGroup
   const wanted = ofGroup.flatMap(({ resources }) => resources)
-  const had = combinedResource(request.resource, request.subresource)
+  const had = formatAuditResource(request.resource, request.subresource)
   const at = entry && others.length === 0 ? [...entry.path, 'resources'] : [...rule.path, 'resources']
   return { at, cause: { type: 'resource', wanted, had, near: false } }
 }

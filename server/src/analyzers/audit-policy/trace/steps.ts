@@ -2,27 +2,27 @@ import type { AuditOutcome } from '../../../api/explanation.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { spanOf } from '../../../yaml/locate.ts'
+import { spanOfPlace } from '../../../yaml/locate.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { StepDraft } from '../../explanation.ts'
-import { stepResult } from '../../explanation.ts'
+import { truthToStepResult } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { hasConditions } from '../../truth.ts'
-import { isScopeMismatch, ruleAnswer } from '../evaluate/answer.ts'
-import { levelOf } from '../evaluate/evaluate.ts'
+import { evaluateAuditRule, isScopeMismatch } from '../evaluate/answer.ts'
+import { levelOfAuditRule } from '../evaluate/evaluate.ts'
 import { LEVELS } from '../levels.ts'
 import type { AuditRule } from '../model.ts'
 import type { ConditionResult, Failed } from './condition-result.ts'
-import { evaluateConditions } from './conditions.ts'
-import { causeInWords, failureInWords, failureLabel, matchInWords } from './reasons.ts'
-import { eventsInWords } from './writes.ts'
+import { evaluateAuditConditions } from './conditions.ts'
+import { conditionFailureInWords, conditionMatchInWords, failedConditionLabel, failureCauseInWords } from './reasons.ts'
+import { auditEventsInWords } from './writes.ts'
 
 /** The step of a rule that does not match, or may not match. Its place is the condition that fails. */
-export function otherStep(rule: AuditRule, request: RequestAttributes, version: Minor): StepDraft {
+export function buildUnmatchedRuleStep(rule: AuditRule, request: RequestAttributes, version: Minor): StepDraft {
   const label = ruleLabel(rule)
-  const answer = ruleAnswer(rule, request, version)
-  const evaluations = evaluateConditions(rule, request, version)
+  const answer = evaluateAuditRule(rule, request, version)
+  const evaluations = evaluateAuditConditions(rule, request, version)
   const failures = evaluations.filter(isFailed)
   const failed = failures.find(failure => failure.answer === false) ?? failures[0]
   if (failed === undefined || (hasConditions(answer) && rule.incomplete)) {
@@ -37,8 +37,8 @@ export function otherStep(rule: AuditRule, request: RequestAttributes, version: 
   const step: StepDraft = {
     role: 'rule',
     label,
-    result: stepResult(answer),
-    reason: failureInWords(failed),
+    result: truthToStepResult(answer),
+    reason: conditionFailureInWords(failed),
     at: atValue(failed.at),
   }
   if (!isNearMiss(failures, evaluations, request)) return step
@@ -47,14 +47,14 @@ export function otherStep(rule: AuditRule, request: RequestAttributes, version: 
 }
 
 /** The step of the rule that decides: why each condition matches, and what is logged. */
-export function matchStep(
+export function buildDecidingRuleStep(
   rule: AuditRule,
   outcome: AuditOutcome,
   request: RequestAttributes,
   version: Minor,
 ): StepDraft {
-  const conditions = evaluateConditions(rule, request, version).map(conditionStep)
-  const written = levelOf(rule) === undefined ? [] : [writesStep(rule, outcome, request, version)]
+  const conditions = evaluateAuditConditions(rule, request, version).map(conditionStep)
+  const written = levelOfAuditRule(rule) === undefined ? [] : [writesStep(rule, outcome, request, version)]
   return {
     role: 'rule',
     label: ruleLabel(rule),
@@ -71,14 +71,14 @@ function levelInWords({ level }: AuditRule): string {
 }
 
 /** One step for all rules after the one that decides. Its range extends from the first to the last of them. */
-export function unreachedSteps(rules: readonly AuditRule[], { document }: KubernetesObject): StepDraft[] {
+export function buildUnreachedRuleSteps(rules: readonly AuditRule[], { document }: KubernetesObject): StepDraft[] {
   const [first] = rules
   const last = rules.at(-1)
   if (first === undefined || last === undefined) return []
   const until = last.index - first.index > 1 ? 'to' : 'and'
   const label = first === last ? ruleLabel(first) : `rules ${first.index + 1} ${until} ${last.index + 1}`
-  const { start } = spanOf(document.root, atEntry(first.path))
-  const { end } = spanOf(document.root, atEntry(last.path))
+  const { start } = spanOfPlace(document.root, atEntry(first.path))
+  const { end } = spanOfPlace(document.root, atEntry(last.path))
   // With aliases, the last rule can be above the first.
   const at = start < end ? { ...atEntry(first.path), span: { start, end } } : atEntry(first.path)
   return [{ role: 'rule', label, result: 'not-reached', reason: 'not reached', at }]
@@ -87,17 +87,17 @@ export function unreachedSteps(rules: readonly AuditRule[], { document }: Kubern
 const ruleLabel = (rule: AuditRule): string => `rule ${rule.index + 1}`
 
 function writesStep(rule: AuditRule, outcome: AuditOutcome, request: RequestAttributes, version: Minor): StepDraft {
-  const reason = outcome.level === 'None' ? 'nothing' : eventsInWords(outcome, request, version)
+  const reason = outcome.level === 'None' ? 'nothing' : auditEventsInWords(outcome, request, version)
   return { label: 'writes', result: 'match', reason, at: atValue([...rule.path, 'level']) }
 }
 
 function conditionStep(evaluation: ConditionResult): StepDraft {
   const at = atValue(evaluation.at)
   if (isFailed(evaluation)) {
-    const result = stepResult(evaluation.answer)
-    return { label: failureLabel(evaluation), result, reason: causeInWords(evaluation), at }
+    const result = truthToStepResult(evaluation.answer)
+    return { label: failedConditionLabel(evaluation), result, reason: failureCauseInWords(evaluation), at }
   }
-  return { label: evaluation.condition, result: 'match', reason: matchInWords(evaluation), at }
+  return { label: evaluation.condition, result: 'match', reason: conditionMatchInWords(evaluation), at }
 }
 
 const isFailed = (evaluation: ConditionResult): evaluation is Failed => evaluation.answer !== true

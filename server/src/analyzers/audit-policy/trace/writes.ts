@@ -6,7 +6,7 @@ import type { RequestAttributes } from '../../../request/normalize.ts'
 const losesYamlPatches = (version: Minor): boolean => version < 37
 
 /** "RequestReceived, ResponseComplete; request body in ResponseComplete if it succeeds" */
-export function eventsInWords(
+export function auditEventsInWords(
   { level, events = [] }: AuditOutcome,
   { user, verb }: RequestAttributes,
   version: Minor,

@@ -3,10 +3,10 @@ import { isSameObject, type KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { type AreTogether, areInOneFile } from '../../context.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
-import { driverName } from '../driver-of.ts'
+import { readDriverName } from '../driver-of.ts'
 import { readDriver } from '../read.ts'
-import { type Plugin, type Plugins, pluginsIn } from './plugins.ts'
-import { type DriverUse, driverUses } from './uses.ts'
+import { indexCsiPlugins, type Plugin, type Plugins } from './plugins.ts'
+import { type DriverUse, indexDriverUses } from './uses.ts'
 
 /** What else is in the files; computed once for all CSIDrivers. */
 export interface DriverContext {
@@ -21,13 +21,13 @@ export interface DriverContext {
   objects: readonly KubernetesObject[]
 }
 
-export function driverContextOf({ cluster, objects }: DeployedObjects): DriverContext {
+export function createDriverContext({ cluster, objects }: DeployedObjects): DriverContext {
   return {
     cluster,
-    drivers: new Set(objects.map(driverName)),
-    inlineDrivers: new Set(objects.filter(maySupportInline).map(driverName)),
-    uses: cluster.memo(driverUses),
-    plugins: cluster.memo(pluginsIn),
+    drivers: new Set(objects.map(readDriverName)),
+    inlineDrivers: new Set(objects.filter(maySupportInline).map(readDriverName)),
+    uses: cluster.memo(indexDriverUses),
+    plugins: cluster.memo(indexCsiPlugins),
     objects,
   }
 }
@@ -41,12 +41,12 @@ function maySupportInline({ root, path }: KubernetesObject): boolean {
  * Workloads that run the driver: those that contain its name, or else those with a registrar in the same file or, failing
  * that, deployment, if there is no other CSIDriver in it.
  */
-export function pluginsOf(
+export function findDriverPlugins(
   object: KubernetesObject,
   { plugins, objects }: DriverContext,
   areTogether: AreTogether = areInOneFile,
 ): readonly Plugin[] {
-  const name = driverName(object)
+  const name = readDriverName(object)
   const named = hasPlaceholder(name) || name === '' ? [] : plugins.of(name)
   const registrarsWith = (isNear: AreTogether): Plugin[] => {
     const near = plugins.registrars.filter(({ workload }) => isNear(object, workload.object))

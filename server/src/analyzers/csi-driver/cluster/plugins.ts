@@ -1,5 +1,5 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { type Container, type PlacedText, type PodTexts, podTexts } from '../../../cluster/read-containers.ts'
+import { type Container, type PlacedText, type PodTexts, readPodTexts } from '../../../cluster/read-containers.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -21,12 +21,12 @@ export interface Plugins {
   registrars: readonly Plugin[]
 }
 
-export function pluginsIn({ workloads }: ManifestCluster): Plugins {
+export function indexCsiPlugins({ workloads }: ManifestCluster): Plugins {
   const byName = new Map<string, Plugin[]>()
   const registered = new Set<string>()
   const registrars: Plugin[] = []
   for (const workload of workloads) {
-    const texts = podTexts(workload)
+    const texts = readPodTexts(workload)
     for (const { text, path } of placedTexts(texts)) {
       if (hasPlaceholder(text)) continue
       const directory = directoryIn(text)

@@ -1,5 +1,5 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { podStorage } from '../../../cluster/read-pod-storage.ts'
+import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atValue, type Path, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -19,7 +19,7 @@ export interface DriverUse {
 }
 
 /** Inline volumes of pods, PersistentVolumes and StorageClasses, by driver. */
-export function driverUses(cluster: ManifestCluster): ReadonlyMap<string, DriverUse[]> {
+export function indexDriverUses(cluster: ManifestCluster): ReadonlyMap<string, DriverUse[]> {
   const uses = new Map<string, DriverUse[]>()
   for (const use of [...inlineUses(cluster), ...storageUses(cluster)]) {
     if (use.driver === '' || hasPlaceholder(use.driver)) continue
@@ -33,7 +33,7 @@ export function driverUses(cluster: ManifestCluster): ReadonlyMap<string, Driver
 const inlineUses = ({ workloads }: ManifestCluster): DriverUse[] =>
   workloads.flatMap(workload => {
     const { object, kind, namespace, name } = workload
-    return podStorage(workload).volumes.flatMap((volume): DriverUse[] => {
+    return readPodStorage(workload).volumes.flatMap((volume): DriverUse[] => {
       if (volume.source !== 'csi') return []
       const path = [...volume.path, 'csi']
       return [

@@ -3,21 +3,21 @@ import type { Mount } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { podStorage } from '../../../cluster/read-pod-storage.ts'
+import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import { NEWEST } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Hint, Outline } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
-import { formatShortList, identity, joined, quoteIfNeeded } from '../../quoting.ts'
-import { type DriverOf, driverName, driverOf } from '../driver-of.ts'
+import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { type DriverOf, readDriverName, readDriverWithDefaults } from '../driver-of.ts'
 import { resolveMount } from '../explain/resolve.ts'
-import { fieldPath } from '../model.ts'
-import { lifetimeOf } from '../served.ts'
-import { hover } from './hover.ts'
+import { driverFieldPath } from '../model.ts'
+import { tokenLifetimeSeconds } from '../served.ts'
+import { csiDriverHover } from './hover.ts'
 import { TEMPLATES } from './templates.ts'
-import { values } from './values.ts'
+import { suggestDriverValues } from './values.ts'
 
 /** The initial content of new fields, by schema path. The lines are inserted below the key. */
 const SNIPPETS: Readonly<Record<string, string>> = {
@@ -29,9 +29,9 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 export const editing: Partial<Editing> = {
   summary,
   forms: ['mount'],
-  hover,
+  hover: csiDriverHover,
   outline,
-  values,
+  values: suggestDriverValues,
   snippets: () => SNIPPETS,
   templates: TEMPLATES,
   examples,
@@ -61,7 +61,7 @@ const hasTokens = (values: Record<string, PublishValue> = {}): boolean =>
 /** The mounts of the volumes in the files, by driver; for `cluster.memo`. Versions do not change the driver of a volume. */
 function mountsByDriver(cluster: ManifestCluster) {
   const driverMounts = cluster.workloads.flatMap(workload =>
-    podStorage(workload).volumes.flatMap(({ source, name }) => {
+    readPodStorage(workload).volumes.flatMap(({ source, name }) => {
       if (source === 'other') return []
       const mount: Mount = { pod: { namespace: workload.namespace, name: workload.name }, volume: { name } }
       const facts = resolveMount(mount, { cluster, version: NEWEST, gates: {} })
@@ -72,7 +72,7 @@ function mountsByDriver(cluster: ManifestCluster) {
 }
 
 const mountsOf = (object: KubernetesObject, { deployed }: CheckContext): Mount[] =>
-  (deployed?.().cluster.memo(mountsByDriver).get(driverName(object)) ?? []).map(({ mount }) => mount)
+  (deployed?.().cluster.memo(mountsByDriver).get(readDriverName(object)) ?? []).map(({ mount }) => mount)
 
 function examples(object: KubernetesObject, context: CheckContext): Mount[] {
   return mountsOf(object, context).slice(0, DISPLAY_LIMITS.items)
@@ -80,14 +80,14 @@ function examples(object: KubernetesObject, context: CheckContext): Mount[] {
 
 function summary(object: KubernetesObject, context: CheckContext): string | undefined {
   const names = [...new Set(mountsOf(object, context).map(({ pod }) => pod.name))]
-  if (names.length > 0) return `Used by ${joined(names, 'and')}`
-  const { driver, stored } = driverOf(object, context)
-  return driver.incomplete ? undefined : `For ${joined(stored.volumeLifecycleModes, 'and')} volumes`
+  if (names.length > 0) return `Used by ${joinShortList(names, 'and')}`
+  const { driver, stored } = readDriverWithDefaults(object, context)
+  return driver.incomplete ? undefined : `For ${joinShortList(stored.volumeLifecycleModes, 'and')} volumes`
 }
 
 /** What an empty audience means, and which fields are dropped. */
 function hints(object: KubernetesObject, context: CheckContext): Hint[] {
-  const { driver, cleared } = driverOf(object, context)
+  const { driver, cleared } = readDriverWithDefaults(object, context)
   return [
     ...driver.tokenRequests
       .filter(({ audience, incomplete: open }) => audience === '' || (audience === undefined && !open))
@@ -98,7 +98,7 @@ function hints(object: KubernetesObject, context: CheckContext): Hint[] {
     ...[...cleared]
       .filter(field => driver.given.has(field))
       .map(field => ({
-        at: atKey(fieldPath(driver, field)),
+        at: atKey(driverFieldPath(driver, field)),
         label: 'dropped',
         tooltip: 'The API server removes this field.',
       })),
@@ -107,9 +107,9 @@ function hints(object: KubernetesObject, context: CheckContext): Hint[] {
 
 /** The fields that are set, each with its value: "tokenRequests" (vault, sts · in secrets). */
 function outline(object: KubernetesObject, context: CheckContext): Outline[] {
-  const resolvedDriver = driverOf(object, context)
+  const resolvedDriver = readDriverWithDefaults(object, context)
   return [...resolvedDriver.driver.given].map((field): Outline => {
-    const path = fieldPath(resolvedDriver.driver, field)
+    const path = driverFieldPath(resolvedDriver.driver, field)
     const detail = detailOf(field, resolvedDriver)
     return {
       name: field,
@@ -124,7 +124,7 @@ function outline(object: KubernetesObject, context: CheckContext): Outline[] {
 function detailOf(field: string, { driver, stored }: DriverOf): string | undefined {
   if (field === 'tokenRequests')
     return stored.serviceAccountTokenInSecrets === true ? 'in secrets' : 'in volume_context'
-  if (field === 'volumeLifecycleModes') return formatShortList(driver.volumeLifecycleModes, identity)
+  if (field === 'volumeLifecycleModes') return formatShortList(driver.volumeLifecycleModes, unquoted)
   const value = (driver as unknown as Record<string, unknown>)[field]
   return value === undefined ? undefined : quoteIfNeeded(String(value))
 }
@@ -133,7 +133,7 @@ const requestsOf = ({ driver }: DriverOf): Outline[] =>
   driver.tokenRequests.map(request => ({
     name:
       request.audience === undefined || request.audience === '' ? 'the API server' : quoteIfNeeded(request.audience),
-    detail: `${lifetimeOf(request)} seconds`,
+    detail: `${tokenLifetimeSeconds(request)} seconds`,
     at: atEntry(request.path),
     selection: atEntry(request.path),
     children: [],

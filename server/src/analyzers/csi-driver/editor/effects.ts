@@ -1,7 +1,7 @@
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
-import { joined } from '../../quoting.ts'
+import { joinShortList } from '../../quoting.ts'
 import type { DriverOf } from '../driver-of.ts'
-import { lifetimeOf } from '../served.ts'
+import { tokenLifetimeSeconds } from '../served.ts'
 
 /** The effect of each part of a CSIDriver when a volume is mounted, in the order of a mount. */
 export interface Effect {
@@ -10,7 +10,7 @@ export interface Effect {
   words: string
 }
 
-export function effectsOf({ stored }: DriverOf, version: Minor): Effect[] {
+export function listDriverEffects({ stored }: DriverOf, version: Minor): Effect[] {
   const modes = stored.volumeLifecycleModes
   const hasClaims = modes.includes('Persistent')
   return [
@@ -55,9 +55,9 @@ function tokensInWords({ stored }: Stored, version: Minor): string {
   if (tokenRequests.length === 0) return 'The driver gets no pod tokens.'
   const audiences = tokenRequests.map(request => {
     const name = request.audience === '' ? 'the API server' : request.audience
-    return `${name} (${lifetimeOf(request)} seconds)`
+    return `${name} (${tokenLifetimeSeconds(request)} seconds)`
   })
-  const who = `The driver gets tokens of the pod's service account for ${joined(audiences, 'and', text => text)}`
+  const who = `The driver gets tokens of the pod's service account for ${joinShortList(audiences, 'and', text => text)}`
   if (inSecrets !== true) return `${who}, in volume_context.`
   const rest = version < 38 ? `; kubelets before ${READS_SWITCH} still pass them in volume_context` : ''
   return `${who}, in secrets${rest}.`

@@ -1,20 +1,20 @@
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { schemaAt } from '../../../objects/schema-terms.ts'
 import type { Spot } from '../../../yaml/spot.ts'
 import type { CheckContext } from '../../context.ts'
-import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
-import { fieldDocs } from '../../schema-docs.ts'
-import { schemaOf } from '../../schemas.ts'
-import { driverContextOf, pluginsOf } from '../cluster/driver-context.ts'
-import { driverName, driverOf } from '../driver-of.ts'
-import { lifetimeOf } from '../served.ts'
-import { isImmutable } from '../validate-changes.ts'
-import { effectsOf } from './effects.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { formatFieldDocs } from '../../schema-docs.ts'
+import { schemaOfKind } from '../../schemas.ts'
+import { createDriverContext, findDriverPlugins } from '../cluster/driver-context.ts'
+import { readDriverName, readDriverWithDefaults } from '../driver-of.ts'
+import { tokenLifetimeSeconds } from '../served.ts'
+import { isImmutableDriverField } from '../validate-changes.ts'
+import { listDriverEffects } from './effects.ts'
 
 /** What hover shows in addition to the field's description in the schema. */
-export function hover(
+export function csiDriverHover(
   object: KubernetesObject,
   { path, part }: Omit<Spot, 'span'>,
   context: CheckContext,
@@ -33,12 +33,12 @@ const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'm
 
 /** What the whole CSIDriver does. */
 function driverHover(object: KubernetesObject, context: CheckContext): string {
-  const resolvedDriver = driverOf(object, context)
+  const resolvedDriver = readDriverWithDefaults(object, context)
   const { name } = resolvedDriver.driver.metadata
   const title = `**CSIDriver${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`
-  const effects = effectsOf(resolvedDriver, context.version).map(({ words }) => `- ${escapeMarkdown(words)}`)
+  const effects = listDriverEffects(resolvedDriver, context.version).map(({ words }) => `- ${escapeMarkdown(words)}`)
   const open = object.document.template ? 'A template may add or change fields' : 'Part of it cannot be read'
-  return paragraphs(
+  return joinParagraphs(
     title,
     effects.join('\n'),
     escapeMarkdown(aroundInWords(object, context)),
@@ -48,13 +48,13 @@ function driverHover(object: KubernetesObject, context: CheckContext): string {
 
 function fieldHover(object: KubernetesObject, field: string, context: CheckContext): string | undefined {
   const { version } = context
-  const schema = schemaAt(schemaOf('csi-driver', version), ['spec', field])
+  const schema = schemaAt(schemaOfKind('csi-driver', version), ['spec', field])
   if (!schema) return undefined
-  const resolvedDriver = driverOf(object, context)
-  const effect = effectsOf(resolvedDriver, version).find(({ fields }) => fields.includes(field))
+  const resolvedDriver = readDriverWithDefaults(object, context)
+  const effect = listDriverEffects(resolvedDriver, version).find(({ fields }) => fields.includes(field))
   const isCleared = resolvedDriver.cleared.has(field) && resolvedDriver.driver.given.has(field)
-  return paragraphs(
-    fieldDocs(field, schema),
+  return joinParagraphs(
+    formatFieldDocs(field, schema),
     isCleared ? `Here: kube-apiserver ${formatMinor(version)} drops it, because its feature gate is off.` : '',
     effect && !isCleared ? `Here: ${escapeMarkdown(effect.words)}` : '',
     changeInWords(field, version),
@@ -63,7 +63,7 @@ function fieldHover(object: KubernetesObject, field: string, context: CheckConte
 
 /** The schema says which fields are immutable. */
 const changeInWords = (field: string, version: Minor): string =>
-  isImmutable(field, version) ? 'To change it, delete and recreate the object.' : ''
+  isImmutableDriverField(field, version) ? 'To change it, delete and recreate the object.' : ''
 
 function tokenHover(
   object: KubernetesObject,
@@ -71,20 +71,20 @@ function tokenHover(
   field: string | number | undefined,
   context: CheckContext,
 ): string | undefined {
-  const { driver, stored } = driverOf(object, context)
+  const { driver, stored } = readDriverWithDefaults(object, context)
   const request = driver.tokenRequests[index]
   if (!request || request.incomplete) return undefined
   const { audience = '' } = request
-  const who = audience === '' ? 'the API server' : code(audience)
-  const seconds = lifetimeOf(request)
+  const who = audience === '' ? 'the API server' : inlineCode(audience)
+  const seconds = tokenLifetimeSeconds(request)
   const way = stored.serviceAccountTokenInSecrets === true ? 'secrets' : 'volume_context'
   const schema =
     typeof field === 'string'
-      ? schemaAt(schemaOf('csi-driver', context.version), ['spec', 'tokenRequests', 0, field])
+      ? schemaAt(schemaOfKind('csi-driver', context.version), ['spec', 'tokenRequests', 0, field])
       : undefined
-  return paragraphs(
-    schema && fieldDocs(String(field), schema),
-    `A token for ${who}, valid for ${seconds} seconds (${minutes(seconds)}), passed in ${code(way)}: ${code(`{"${audience}": {"token": …, "expirationTimestamp": …}}`)}`,
+  return joinParagraphs(
+    schema && formatFieldDocs(String(field), schema),
+    `A token for ${who}, valid for ${seconds} seconds (${minutes(seconds)}), passed in ${inlineCode(way)}: ${inlineCode(`{"${audience}": {"token": …, "expirationTimestamp": …}}`)}`,
   )
 }
 
@@ -98,13 +98,13 @@ const counted = (count: number, unit: string): string => `${count} ${unit}${coun
 
 /** "In these files: run by DaemonSet vault-csi-node; used by Pod shop/web." "" if nothing is known. */
 function aroundInWords(object: KubernetesObject, { deployed }: CheckContext): string {
-  const clusterContext = deployed?.().memo(driverContextOf)
+  const clusterContext = deployed?.().memo(createDriverContext)
   if (!clusterContext) return ''
-  const run = pluginsOf(object, clusterContext).map(({ workload }) => `${workload.kind} ${workload.name}`)
-  const used = (clusterContext.uses.get(driverName(object)) ?? []).map(({ title }) => title)
+  const run = findDriverPlugins(object, clusterContext).map(({ workload }) => `${workload.kind} ${workload.name}`)
+  const used = (clusterContext.uses.get(readDriverName(object)) ?? []).map(({ title }) => title)
   const parts = [
-    ...(run.length > 0 ? [`run by ${formatShortList([...new Set(run)], identity)}`] : []),
-    ...(used.length > 0 ? [`used by ${formatShortList([...new Set(used)], identity)}`] : []),
+    ...(run.length > 0 ? [`run by ${formatShortList([...new Set(run)], unquoted)}`] : []),
+    ...(used.length > 0 ? [`used by ${formatShortList([...new Set(used)], unquoted)}`] : []),
   ]
   return parts.length > 0 ? `In these files: ${parts.join('; ')}.` : ''
 }

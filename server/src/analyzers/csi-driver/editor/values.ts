@@ -1,10 +1,10 @@
 import type { CheckContext } from '../../context.ts'
 import type { Editing, ValueSuggestion } from '../../editing.ts'
-import { driverContextOf } from '../cluster/driver-context.ts'
+import { createDriverContext } from '../cluster/driver-context.ts'
 import { DEFAULT_TOKEN, SHORTEST_TOKEN } from '../words.ts'
 
 /** Suggested values for a field of the CSIDriver. */
-export const values: Editing['values'] = (object, { path, mark }, context) => {
+export const suggestDriverValues: Editing['values'] = (object, { path, mark }, context) => {
   const relativePath = path.slice(object.path.length)
   const place = relativePath.filter(step => typeof step === 'string').join('.')
   switch (place) {
@@ -22,7 +22,7 @@ export const values: Editing['values'] = (object, { path, mark }, context) => {
 
 /** Drivers that the files use, but that have no CSIDriver. */
 function names(mark: string, { deployed }: CheckContext): ValueSuggestion[] {
-  const clusterContext = deployed?.().memo(driverContextOf)
+  const clusterContext = deployed?.().memo(createDriverContext)
   if (!clusterContext) return []
   const { drivers, uses, plugins } = clusterContext
   const used = [...uses].map(([value, [use]]): ValueSuggestion => ({ value, ...(use && { detail: use.title }) }))

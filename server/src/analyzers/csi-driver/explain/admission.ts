@@ -1,8 +1,8 @@
 import type { ApiServerVerdict } from '../../../api/problem.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { type Analysis, analyze } from '../analyze.ts'
-import { type StoredDriver, storedDriver } from '../served.ts'
-import { droppedFields } from '../stored.ts'
+import { type Analysis, analyzeDriver } from '../analyze.ts'
+import { type StoredDriver, toStoredDriver } from '../served.ts'
+import { listDroppedDriverFields } from '../stored.ts'
 import type { Versions } from './facts.ts'
 
 /** What the API server of the mount's cluster does when the CSIDriver is created. */
@@ -34,7 +34,7 @@ export function admitDriver(
   object: KubernetesObject,
   { apiserver, apiserverGates, fieldValidation }: Versions,
 ): AdmissionResult {
-  const analysis = analyze(object, { version: apiserver, gates: apiserverGates })
+  const analysis = analyzeDriver(object, { version: apiserver, gates: apiserverGates })
   const { verdicts, model, serving } = analysis
   const errors = errorsOf(verdicts, fieldValidation)
   const { incomplete } = model
@@ -44,7 +44,7 @@ export function admitDriver(
     errors,
     dropped: droppedBy(analysis),
     warnings: warningsOf(verdicts, fieldValidation),
-    stored: storedDriver(model, serving),
+    stored: toStoredDriver(model, serving),
     incomplete,
   }
 }
@@ -65,7 +65,7 @@ const STAGES: readonly ApiServerVerdict['stage'][] = ['yaml', 'discovery', 'deco
 
 function droppedBy({ verdicts, model, serving }: Analysis): string[] {
   const unknown = verdicts.flatMap(({ type, path }) => (type === 'UnknownField' ? [path] : []))
-  return [...unknown, ...droppedFields(model, serving).map(field => `spec.${field}`)]
+  return [...unknown, ...listDroppedDriverFields(model, serving).map(field => `spec.${field}`)]
 }
 
 function warningsOf(verdicts: readonly ApiServerVerdict[], validation: Validation): string[] {

@@ -1,16 +1,16 @@
 import type { Mount } from '../../../api/request.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { EXAMPLES } from '../../../request/problem.ts'
 import type { CheckContext } from '../../context.ts'
 import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
-import { driverOf } from '../driver-of.ts'
+import { readDriverWithDefaults } from '../driver-of.ts'
 import type { MountFacts, Unresolved } from './facts.ts'
-import { givenFacts } from './given.ts'
+import { mountFactsOfRequest } from './given.ts'
 
 /** The mount of a pod without any settings. Its volume is PVC-backed, unless the driver only supports inline volumes. */
-export function assumedFacts(
+export function assumeMountFacts(
   mount: Mount,
   drivers: ReadonlyMap<string, readonly KubernetesObject[]>,
   context: CheckContext,
@@ -18,20 +18,20 @@ export function assumedFacts(
   const { driver = '' } = mount.volume
   const object = drivers.get(driver)?.at(-1)
   if (!object) return missingDriver(driver, [...drivers.keys()])
-  const facts = givenFacts(mount, context.version, context.gates)
-  const inline = !driverOf(object, context).stored.volumeLifecycleModes.includes('Persistent')
+  const facts = mountFactsOfRequest(mount, context.version, context.gates)
+  const inline = !readDriverWithDefaults(object, context).stored.volumeLifecycleModes.includes('Persistent')
   return { ...facts, volume: { ...facts.volume, inline, dynamic: !inline }, selinux: mount.node?.selinux }
 }
 
 function missingDriver(driver: string, names: readonly string[]): Unresolved {
-  const suggestion = nearest(driver, names)
+  const suggestion = findNearestWord(driver, names)
   const advice =
     suggestion === undefined ? `For a pod, enter "${EXAMPLES.mount}".` : `Did you mean ${quoteIfNeeded(suggestion)}?`
   const missing = `CSIDriver ${quoteIfNeeded(driver)}`
   return { problem: `There is no ${missing} in these files. ${advice}`, missing }
 }
 
-export function withAssumedPod(answer: ExplanationDraft, { volume }: MountFacts): ExplanationDraft {
+export function withAssumedPodRemark(answer: ExplanationDraft, { volume }: MountFacts): ExplanationDraft {
   const note = `No pod was given, so this is the answer for one with ${volume.inline ? 'an inline' : 'a PVC-backed'} volume and no fsGroup`
   return { ...answer, reason: () => withRemarks(answer.reason(), note) }
 }

@@ -1,23 +1,23 @@
 import type { Mount, Request } from '../../../api/request.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { createObject, type KubernetesObject } from '../../../objects/object.ts'
+import { createKubernetesObject, type KubernetesObject } from '../../../objects/object.ts'
 import { parseDocument } from '../../../yaml/parse-document.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { driversByName } from '../driver-of.ts'
 import { admitDriver, NOTHING_TAKEN } from './admission.ts'
-import { assumedFacts, withAssumedPod } from './assumed-pod.ts'
+import { assumeMountFacts, withAssumedPodRemark } from './assumed-pod.ts'
 import type { MountFacts } from './facts.ts'
-import { givenFacts, isGiven } from './given.ts'
-import { outcomeOf } from './outcome.ts'
-import { preview } from './preview.ts'
+import { isVolumeFullySpecified, mountFactsOfRequest } from './given.ts'
+import { toMountOutcome } from './outcome.ts'
+import { previewMount } from './preview.ts'
 import { resolveMount } from './resolve.ts'
-import { traceOf } from './trace/trace.ts'
-import { reasonOf, unresolved } from './trace/verdict.ts'
-import { versionTable } from './versions.ts'
+import { buildMountTrace } from './trace/trace.ts'
+import { buildMountReason, explainUnresolvedMount } from './trace/verdict.ts'
+import { buildMountVersionTable } from './versions.ts'
 
 /** Explains mounts, one at a time. A complete mount request is explained even without any CSIDriver. */
-export function mountExplainer(
+export function createMountExplainer(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
 ): (request: Request) => Task<ExplanationDraft[]> {
@@ -25,12 +25,13 @@ export function mountExplainer(
   const isEmpty = objects.length === 0 && context.cluster.workloads.length === 0
   return function* (request) {
     if (!isMountRequest(request)) return []
-    if (isGiven(request)) return yield* explanationsOf(givenFacts(request, context.version, context.gates), drivers)
+    if (isVolumeFullySpecified(request))
+      return yield* explanationsOf(mountFactsOfRequest(request, context.version, context.gates), drivers)
     if (isEmpty) return []
-    const resolved = request.isPodAssumed ? assumedFacts(request, drivers, context) : resolveMount(request, context)
-    if ('problem' in resolved) return [unresolved(resolved, objects[0] ?? missingDriver(), context.cluster)]
+    const resolved = request.isPodAssumed ? assumeMountFacts(request, drivers, context) : resolveMount(request, context)
+    if ('problem' in resolved) return [explainUnresolvedMount(resolved, objects[0] ?? missingDriver(), context.cluster)]
     const answers = yield* explanationsOf(resolved, drivers)
-    return request.isPodAssumed ? answers.map(answer => withAssumedPod(answer, resolved)) : answers
+    return request.isPodAssumed ? answers.map(answer => withAssumedPodRemark(answer, resolved)) : answers
   }
 }
 
@@ -47,25 +48,25 @@ function explanationsOf(
 
 function explanationOf(facts: MountFacts, object: KubernetesObject | undefined): ExplanationDraft {
   const taken = object ? admitDriver(object, facts.versions) : { ...NOTHING_TAKEN, stored: undefined }
-  const mountPreview = taken.accepted ? preview(taken.stored, facts) : undefined
-  const table = versionTable(object, facts)
+  const mountPreview = taken.accepted ? previewMount(taken.stored, facts) : undefined
+  const table = buildMountVersionTable(object, facts)
   const shown = { object, facts, taken, preview: mountPreview, table }
   return {
     kind: 'csi-driver',
     object: object ?? facts.volume.at?.object ?? missingDriver(),
-    reason: () => reasonOf(shown),
+    reason: () => buildMountReason(shown),
     outcome: {
-      ...outcomeOf(taken, mountPreview, facts),
+      ...toMountOutcome(taken, mountPreview, facts),
       versions: table.map(({ apiserver, kubelet, says }) => ({ apiserver, kubelet, says })),
     },
-    trace: () => traceOf(shown),
+    trace: () => buildMountTrace(shown),
   }
 }
 
 /** A placeholder for a CSIDriver that is not in the files. */
 function missingDriver(): KubernetesObject {
   const document = parseDocument('')
-  return createObject({
+  return createKubernetesObject({
     uri: '',
     index: 0,
     outer: document,

@@ -4,7 +4,7 @@ import type { Place } from '../../../yaml/path.ts'
 import type { Condition } from '../../truth.ts'
 
 /** A fact about a running driver, which no file shows: "the driver has VOLUME_MOUNT_GROUP". */
-export const whether = (fact: string): Condition => ({ on: `whether ${fact}`, holds: () => fact })
+export const createRuntimeCondition = (fact: string): Condition => ({ on: `whether ${fact}`, holds: () => fact })
 
 /** Everything except the CSIDriver that decides how a volume is mounted. undefined: unknown. */
 export interface MountFacts {

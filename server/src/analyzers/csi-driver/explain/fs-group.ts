@@ -1,8 +1,8 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { Truth } from '../../truth.ts'
 import type { StoredDriver } from '../served.ts'
-import { type MountFacts, whether } from './facts.ts'
-import { capabilityOf } from './lifecycle.ts'
+import { createRuntimeCondition, type MountFacts } from './facts.ts'
+import { evaluateDriverCapability } from './lifecycle.ts'
 
 /** Whether the kubelet or the driver applies the pod's fsGroup. */
 export interface FsGroup {
@@ -30,16 +30,16 @@ export type FsGroupReason =
 const COUNTS_ONCE_POD: Minor = 32
 
 /** supportsFSGroup of csi_mounter.go; without a CSIDriver the default policy applies. */
-export function fsGroupOf(driver: StoredDriver | undefined, facts: MountFacts): FsGroup {
+export function resolveFsGroup(driver: StoredDriver | undefined, facts: MountFacts): FsGroup {
   const { pod, volume } = facts
   if (volume.isBlock) return { by: 'none', why: 'block', ...CERTAIN }
   if (pod.fsGroup === undefined) return { by: 'none', why: 'no-group', ...CERTAIN }
-  const capability = capabilityOf('VOLUME_MOUNT_GROUP', facts)
+  const capability = evaluateDriverCapability('VOLUME_MOUNT_GROUP', facts)
   if (capability === true) return { by: 'driver', why: 'capability', ...CERTAIN }
   const why = byPolicy(driver?.fsGroupPolicy ?? 'ReadWriteOnceWithFSType', facts)
   const unlessFsType = why === 'no-fs-type' &&
     volume.dynamic &&
-    isOnce(facts) && [whether('the external-provisioner sets an fsType')]
+    isOnce(facts) && [createRuntimeCondition('the external-provisioner sets an fsType')]
   return { by: DOES.has(why) ? 'kubelet' : 'none', why, unlessDriver: capability, unlessFsType }
 }
 

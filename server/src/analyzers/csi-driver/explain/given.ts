@@ -1,21 +1,31 @@
 import type { Mount } from '../../../api/request.ts'
 import { type Minor, parseVersionRange } from '../../../kubernetes/version.ts'
-import { isFields, textIn, textMapIn, textsIn } from '../../../request/document/value.ts'
+import {
+  isRequestMapping,
+  readTextField,
+  readTextListField,
+  readTextMapField,
+} from '../../../request/document/value.ts'
 import type { MountFacts, PodFacts, Versions, VolumeFacts } from './facts.ts'
 
 /** The request describes the volume completely, so that the files are not needed. */
-export const isGiven = ({ volume }: Mount): boolean => volume.type !== undefined && volume.driver !== undefined
+export const isVolumeFullySpecified = ({ volume }: Mount): boolean =>
+  volume.type !== undefined && volume.driver !== undefined
 
-export const givenFacts = (mount: Mount, version: Minor, gates: Versions['apiserverGates']): MountFacts => ({
+export const mountFactsOfRequest = (mount: Mount, version: Minor, gates: Versions['apiserverGates']): MountFacts => ({
   pod: podOf(mount),
   volume: volumeOf(mount),
-  versions: versionsOf(mount, version, gates),
+  versions: resolveMountVersions(mount, version, gates),
   selinux: mount.node?.selinux ?? false,
   capabilities: mount.driverCapabilities && new Set(mount.driverCapabilities),
 })
 
 /** The versions and feature gates of the request, or else those of the options. */
-export function versionsOf({ cluster = {} }: Mount, version: Minor, gates: Versions['apiserverGates']): Versions {
+export function resolveMountVersions(
+  { cluster = {} }: Mount,
+  version: Minor,
+  gates: Versions['apiserverGates'],
+): Versions {
   const apiserver = minorIn(cluster.apiserver) ?? version
   return {
     apiserver,
@@ -42,26 +52,26 @@ function podOf({ pod }: Mount): PodFacts {
 }
 
 function volumeOf({ volume }: Mount): VolumeFacts {
-  const text = (key: string): string | undefined => textIn(volume, key) || undefined
+  const text = (key: string): string | undefined => readTextField(volume, key) || undefined
   return {
     driver: volume.driver ?? '',
     name: volume.name,
     inline: volume.type === 'ephemeral',
     pvName: text('pvName'),
     handle: text('volumeHandle'),
-    fsType: textIn(volume, 'fsType'),
-    accessModes: textsIn(volume, 'accessModes'),
+    fsType: readTextField(volume, 'fsType'),
+    accessModes: readTextListField(volume, 'accessModes'),
     isBlock: volume.volumeMode === 'Block',
     readOnly: volume.readOnly === true,
     attributes: mapIn(volume, 'volumeAttributes'),
-    mountOptions: textsIn(volume, 'mountOptions'),
+    mountOptions: readTextListField(volume, 'mountOptions'),
     secret: secretOf(volume.nodePublishSecret),
     dynamic: false,
   }
 }
 
 const mapIn = (fields: Readonly<Record<string, unknown>>, key: string): ReadonlyMap<string, string> =>
-  new Map(Object.entries(textMapIn(fields, key) ?? {}))
+  new Map(Object.entries(readTextMapField(fields, key) ?? {}))
 
 const secretOf = (value: unknown): VolumeFacts['secret'] =>
-  isFields(value) ? { name: textIn(value, 'name'), data: mapIn(value, 'data') } : undefined
+  isRequestMapping(value) ? { name: readTextField(value, 'name'), data: mapIn(value, 'data') } : undefined

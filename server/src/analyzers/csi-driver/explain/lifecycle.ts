@@ -1,6 +1,6 @@
 import type { Truth } from '../../truth.ts'
 import type { StoredDriver } from '../served.ts'
-import { type MountFacts, whether } from './facts.ts'
+import { createRuntimeCondition, type MountFacts } from './facts.ts'
 
 export interface Lifecycle {
   mode: 'Ephemeral' | 'Persistent'
@@ -9,7 +9,7 @@ export interface Lifecycle {
 }
 
 /** csi_plugin.go of the kubelet: without a CSIDriver only Persistent is supported; raw block volumes are not checked. */
-export function lifecycleOf(driver: StoredDriver | undefined, { volume }: MountFacts): Lifecycle {
+export function checkVolumeLifecycle(driver: StoredDriver | undefined, { volume }: MountFacts): Lifecycle {
   const mode = volume.inline ? 'Ephemeral' : 'Persistent'
   if (volume.isBlock) return { mode, error: undefined }
   if (!driver)
@@ -31,14 +31,14 @@ export interface Attachment {
 }
 
 /** Inline volumes are never attached, regardless of attachRequired. */
-export function attachmentOf(driver: StoredDriver | undefined, facts: MountFacts): Attachment {
+export function resolveAttachment(driver: StoredDriver | undefined, facts: MountFacts): Attachment {
   if (facts.volume.inline) return { volumeAttachment: false, controllerPublish: false, why: 'inline' }
   const isRequired = driver?.attachRequired ?? true
   const why = driver ? (isRequired ? 'required' : 'not-required') : 'no-driver'
-  const publishes = isRequired ? capabilityOf('PUBLISH_UNPUBLISH_VOLUME', facts) : false
+  const publishes = isRequired ? evaluateDriverCapability('PUBLISH_UNPUBLISH_VOLUME', facts) : false
   return { volumeAttachment: isRequired, controllerPublish: publishes, why }
 }
 
 /** A driver reports its capabilities when it runs, so only the request can name them. */
-export const capabilityOf = (capability: string, { capabilities }: MountFacts): Truth =>
-  capabilities?.has(capability) ?? [whether(`the driver has ${capability}`)]
+export const evaluateDriverCapability = (capability: string, { capabilities }: MountFacts): Truth =>
+  capabilities?.has(capability) ?? [createRuntimeCondition(`the driver has ${capability}`)]

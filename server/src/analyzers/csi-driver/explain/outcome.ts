@@ -6,11 +6,11 @@ import type { MountFacts } from './facts.ts'
 import type { FsGroup } from './fs-group.ts'
 import type { Mounted, Preview } from './preview.ts'
 import type { PublishKey } from './publish-parameters.ts'
-import { fsGroupReason, seLinuxReason } from './reasons.ts'
+import { fsGroupReasonInWords, seLinuxReasonInWords } from './reasons.ts'
 import type { SeLinux } from './selinux.ts'
 
 /** The public form of a preview. */
-export function outcomeOf(
+export function toMountOutcome(
   taken: Omit<AdmissionResult, 'stored'>,
   preview: Preview | undefined,
   facts: MountFacts,
@@ -66,12 +66,12 @@ const orDepends = (truth: Truth): boolean | 'depends' => (hasConditions(truth) ?
 
 const fsGroupOutcome = (fsGroup: FsGroup): PublishedVolume['fsGroup'] => ({
   by: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by,
-  reason: fsGroupReason(fsGroup),
+  reason: fsGroupReasonInWords(fsGroup),
 })
 
 const seLinuxOutcome = ({ option, why }: SeLinux) => ({
   mountOption: why === 'node-unknown' ? 'depends' : (option ?? null),
-  reason: seLinuxReason(why),
+  reason: seLinuxReasonInWords(why),
 })
 
 const valuesOf = (keys: readonly PublishKey[]): Record<string, PublishValue> =>

@@ -3,10 +3,16 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { Truth } from '../../truth.ts'
 import type { StoredDriver } from '../served.ts'
 import type { MountFacts } from './facts.ts'
-import { type FsGroup, fsGroupOf } from './fs-group.ts'
-import { type Attachment, attachmentOf, capabilityOf, type Lifecycle, lifecycleOf } from './lifecycle.ts'
-import { handoverOf, type PublishParameters } from './publish-parameters.ts'
-import { type SeLinux, seLinuxOf } from './selinux.ts'
+import { type FsGroup, resolveFsGroup } from './fs-group.ts'
+import {
+  type Attachment,
+  checkVolumeLifecycle,
+  evaluateDriverCapability,
+  type Lifecycle,
+  resolveAttachment,
+} from './lifecycle.ts'
+import { buildPublishParameters, type PublishParameters } from './publish-parameters.ts'
+import { resolveSeLinuxMount, type SeLinux } from './selinux.ts'
 
 /** What the driver gets for a volume, and what else Kubernetes does for it. */
 export interface Preview {
@@ -30,19 +36,19 @@ export interface Mounted {
 }
 
 /** `driver`: as the API server stores it; undefined: there is no CSIDriver of that name. */
-export function preview(driver: StoredDriver | undefined, facts: MountFacts): Preview {
-  const lifecycle = lifecycleOf(driver, facts)
+export function previewMount(driver: StoredDriver | undefined, facts: MountFacts): Preview {
+  const lifecycle = checkVolumeLifecycle(driver, facts)
   if (lifecycle.error !== undefined) return { lifecycle, mounted: undefined }
   const { volume } = facts
-  const selinux = seLinuxOf(driver, facts)
+  const selinux = resolveSeLinuxMount(driver, facts)
   const options = volume.isBlock || volume.inline ? [] : volume.mountOptions
   const mounted: Mounted = {
-    attachment: attachmentOf(driver, facts),
-    stage: volume.inline ? false : capabilityOf('STAGE_UNSTAGE_VOLUME', facts),
+    attachment: resolveAttachment(driver, facts),
+    stage: volume.inline ? false : evaluateDriverCapability('STAGE_UNSTAGE_VOLUME', facts),
     volumeId: volumeId(facts),
     targetPath: targetPath(facts),
-    handover: handoverOf(driver, facts),
-    fsGroup: fsGroupOf(driver, facts),
+    handover: buildPublishParameters(driver, facts),
+    fsGroup: resolveFsGroup(driver, facts),
     selinux,
     mountFlags: [...options, ...(selinux.option === undefined ? [] : [selinux.option])],
     readOnly: volume.readOnly,

@@ -1,5 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { lifetimeOf, type StoredDriver } from '../served.ts'
+import { type StoredDriver, tokenLifetimeSeconds } from '../served.ts'
 import type { MountFacts } from './facts.ts'
 
 /** For each audience, how many seconds its token is valid. */
@@ -41,7 +41,7 @@ export const POD_INFO_KEYS: readonly string[] = [
 const READS_IN_SECRETS: Minor = 35
 
 /** Attributes, then pod info, then tokens: later ones overwrite earlier ones (csi_mounter.go, csi_block.go). */
-export function handoverOf(driver: StoredDriver | undefined, facts: MountFacts): PublishParameters {
+export function buildPublishParameters(driver: StoredDriver | undefined, facts: MountFacts): PublishParameters {
   const { volume } = facts
   const context = new Map<string, PublishKey>()
   const secrets = new Map<string, PublishKey>()
@@ -73,7 +73,7 @@ const podInfo = ({ pod, volume }: MountFacts): [string, string][] => [
 function tokensOf(driver: StoredDriver | undefined, { volume, versions }: MountFacts): PublishParameters['tokens'] {
   if (!driver || driver.tokenRequests.length === 0 || volume.isBlock) return undefined
   const { serviceAccountTokenInSecrets: value } = driver
-  const tokens = new Map(driver.tokenRequests.map(request => [request.audience, lifetimeOf(request)]))
+  const tokens = new Map(driver.tokenRequests.map(request => [request.audience, tokenLifetimeSeconds(request)]))
   if (value === true && versions.kubelet >= READS_IN_SECRETS) return { tokens, way: 'secrets', why: 'in-secrets' }
   const why = value === true ? 'old-kubelet' : value === false ? 'off' : 'unset'
   return { tokens, way: 'volume_context', why }

@@ -1,6 +1,6 @@
 import type { PodVolume } from '../../../cluster/pod-storage.ts'
 import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../../cluster/storage.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
@@ -8,7 +8,7 @@ import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
 type ClaimedVolume = Exclude<PodVolume, { source: 'csi' | 'other' }>
 
 /** A PVC-backed volume: the PersistentVolume bound to the claim, or what its class creates. `at`: in the pod. */
-export function claimedVolume(
+export function resolveClaimedVolume(
   volume: ClaimedVolume,
   pod: { namespace: string; name: string },
   at: PlacedAt,
@@ -101,7 +101,7 @@ const classOf = ({ className }: ClaimSpec, { classes }: Storage): StorageClass |
     : classes.find(storageClass => storageClass.name === className)
 
 function missingClaim(claim: string, { claims }: Storage): string {
-  const near = nearest(
+  const near = findNearestWord(
     claim,
     claims.map(({ namespace, name }) => `${namespace}/${name}`),
   )
@@ -114,7 +114,7 @@ function missingClass(claim: string, { className }: ClaimSpec, { classes }: Stor
     return `Claim ${quoteIfNeeded(claim)} has no storage class, and these files have no default StorageClass.`
   if (className === '')
     return `Claim ${quoteIfNeeded(claim)} has storageClassName "", and these files have no PersistentVolume bound to it.`
-  const near = nearest(
+  const near = findNearestWord(
     className,
     classes.map(({ name }) => name),
   )

@@ -1,25 +1,25 @@
 import type { Mount } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { workloadAt } from '../../../cluster/find-workload.ts'
+import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
 import type { PodStorage, PodVolume } from '../../../cluster/pod-storage.ts'
-import { podStorage } from '../../../cluster/read-pod-storage.ts'
+import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import type { ExplainContext } from '../../context.ts'
 import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
 import type { MountFacts, PlacedAt, PodFacts, Unresolved, VolumeFacts } from './facts.ts'
-import { versionsOf } from './given.ts'
-import { claimedVolume } from './resolve-claim.ts'
+import { resolveMountVersions } from './given.ts'
+import { resolveClaimedVolume } from './resolve-claim.ts'
 
 /** Finds the pod and the volume of a mount in the files; what is not there stays unknown. */
 export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainContext): MountFacts | Unresolved {
   const { namespace, name } = mount.pod
-  const pod = workloadAt(cluster.workloadsIn(namespace), name)
+  const pod = findWorkloadOfPod(cluster.workloadsIn(namespace), name)
   if (!pod)
     return { problem: missingPod(namespace, name, cluster), missing: `pod ${quoteIfNeeded(`${namespace}/${name}`)}` }
-  const storage = podStorage(pod.workload)
+  const storage = readPodStorage(pod.workload)
   const volume = storage.volumes.find(podVolume => podVolume.name === mount.volume.name)
   if (!volume) return missingVolume(mount, storage)
   const named = pod.isWholeWorkload ? { ...mount, pod: { ...mount.pod, name: podOf(pod.workload) } } : mount
@@ -28,7 +28,7 @@ export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainC
   return {
     pod: podFacts(named, storage),
     volume: facts,
-    versions: versionsOf(mount, version, gates),
+    versions: resolveMountVersions(mount, version, gates),
     selinux: mount.node?.selinux,
     capabilities: mount.driverCapabilities && new Set(mount.driverCapabilities),
   }
@@ -37,17 +37,17 @@ export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainC
 /** The name of a workload's pod: the first one for a StatefulSet, a placeholder for others, as theirs are generated. */
 function podOf({ kind, name, object }: Workload): string {
   if (kind !== 'StatefulSet') return '<pod name>'
-  const ordinals = readerOf(object.root, object.path).struct('spec')?.struct('ordinals')
+  const ordinals = createReader(object.root, object.path).struct('spec')?.struct('ordinals')
   return `${name}-${ordinals?.integer('start') ?? 0}`
 }
 
 function missingPod(namespace: string, name: string, cluster: ManifestCluster): string {
   const asked = `${namespace}/${name}`
   const names = cluster.workloads.map(podTitle)
-  const near = nearest(asked, names) ?? names.find(title => title.endsWith(`/${name}`))
+  const near = findNearestWord(asked, names) ?? names.find(title => title.endsWith(`/${name}`))
   if (near !== undefined)
     return `There is no pod ${quoteIfNeeded(asked)} in these files. Did you mean ${quoteIfNeeded(near)}?`
-  const withVolumes = cluster.workloads.filter(workload => podStorage(workload).volumes.length > 0).map(podTitle)
+  const withVolumes = cluster.workloads.filter(workload => readPodStorage(workload).volumes.length > 0).map(podTitle)
   const rest = withVolumes.length > 0 ? ` Pods with volumes: ${formatShortList(withVolumes)}.` : ''
   return `There is no pod ${quoteIfNeeded(asked)} in these files.${rest}`
 }
@@ -56,7 +56,7 @@ const podTitle = ({ namespace, name }: Workload): string => `${namespace}/${name
 
 function missingVolume({ volume }: Mount, { workload, volumes, path }: PodStorage): Unresolved {
   const names = volumes.map(({ name }) => name)
-  const near = nearest(volume.name, names)
+  const near = findNearestWord(volume.name, names)
   const rest =
     near !== undefined
       ? `Did you mean ${quoteIfNeeded(near)}?`
@@ -99,7 +99,7 @@ function volumeFacts(
       at,
     }
   }
-  return claimedVolume(volume, pod, at, cluster.storage)
+  return resolveClaimedVolume(volume, pod, at, cluster.storage)
 }
 
 const inlineFacts = (volume: Extract<PodVolume, { source: 'csi' }>, at: PlacedAt): VolumeFacts => ({

@@ -1,4 +1,4 @@
-import { isEnabled } from '../../../kubernetes/feature-gates.ts'
+import { isGateEnabled } from '../../../kubernetes/feature-gates.ts'
 import type { StoredDriver } from '../served.ts'
 import type { MountFacts } from './facts.ts'
 
@@ -23,7 +23,7 @@ export type SeLinuxReason =
   | 'access-modes'
 
 /** GetMountSELinuxSupport of pkg/volume/util/selinux.go and what the kubelet adds (KEP-1710). */
-export function seLinuxOf(driver: StoredDriver | undefined, facts: MountFacts): SeLinux {
+export function resolveSeLinuxMount(driver: StoredDriver | undefined, facts: MountFacts): SeLinux {
   const why = reasonOf(driver, facts)
   if (why !== 'mounted') return { option: undefined, why }
   return { option: `context="${labelOf(facts.pod.seLinuxOptions ?? new Map())}"`, why }
@@ -34,13 +34,13 @@ function reasonOf(driver: StoredDriver | undefined, { pod, volume, versions, sel
   if (volume.isBlock) return 'block'
   if (selinux === false) return 'node-off'
   if (volume.inline) return 'inline'
-  if (!isEnabled('SELinuxMountReadWriteOncePod', kubelet, kubeletGates)) return 'gate-off'
+  if (!isGateEnabled('SELinuxMountReadWriteOncePod', kubelet, kubeletGates)) return 'gate-off'
   if (driver?.seLinuxMount !== true) return 'driver'
   if (!pod.seLinuxOptions || pod.seLinuxOptions.size === 0) return 'no-label'
-  const knowsPolicy = isEnabled('SELinuxChangePolicy', kubelet, kubeletGates)
+  const knowsPolicy = isGateEnabled('SELinuxChangePolicy', kubelet, kubeletGates)
   if (knowsPolicy && pod.seLinuxChangePolicy === 'Recursive') return 'recursive'
   const isOncePod = volume.accessModes.length === 1 && volume.accessModes[0] === 'ReadWriteOncePod'
-  if (!isOncePod && !isEnabled('SELinuxMount', kubelet, kubeletGates)) return 'access-modes'
+  if (!isOncePod && !isGateEnabled('SELinuxMount', kubelet, kubeletGates)) return 'access-modes'
   return selinux === undefined ? 'node-unknown' : 'mounted'
 }
 

@@ -2,7 +2,7 @@ import { formatMinor, type Minor, NEWEST, OLDEST, type VersionRange } from '../.
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type AdmissionResult, admitDriver } from './admission.ts'
 import type { MountFacts } from './facts.ts'
-import { preview } from './preview.ts'
+import { previewMount } from './preview.ts'
 
 /** What is different in a mount with these versions of API server and kubelet. */
 export interface VersionRow {
@@ -17,7 +17,7 @@ export interface VersionRow {
 const SKEW = 3
 
 /** Empty if the answer is the same for all supported versions. `object`: the CSIDriver. */
-export function versionTable(object: KubernetesObject | undefined, facts: MountFacts): VersionRow[] {
+export function buildMountVersionTable(object: KubernetesObject | undefined, facts: MountFacts): VersionRow[] {
   const answers = answersOf(object, facts)
   const says = (apiserver: Minor, kubelet: Minor): string => answers.get(apiserver)?.get(kubelet) ?? ''
   const servers = spans((a, b) => minors(OLDEST, a).every(kubelet => says(a, kubelet) === says(b, kubelet)))
@@ -64,7 +64,7 @@ function aspectsOf(taken: AdmissionResult | undefined, facts: MountFacts): strin
   const names = (taken?.dropped ?? []).map(path => path.replace('spec.', '')).sort()
   const dropped = names.length > 0 ? `${names.join(', ')} ${names.length > 1 ? 'are' : 'is'} dropped` : ''
   const api = taken?.accepted === false ? 'the CSIDriver is rejected' : dropped
-  const mounted = taken?.accepted === false ? undefined : preview(taken?.stored, facts).mounted
+  const mounted = taken?.accepted === false ? undefined : previewMount(taken?.stored, facts).mounted
   if (!mounted) return [api, 'not mounted', '', '', '']
   const { tokens } = mounted.handover
   return [

@@ -1,15 +1,15 @@
-import { podTexts } from '../../../cluster/read-containers.ts'
+import { readPodTexts } from '../../../cluster/read-containers.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { fieldOrSpecPlace, isUnset, modesOf } from '../advice-parts.ts'
-import { pluginsOf } from '../cluster/driver-context.ts'
+import { fieldOrSpecPlace, isDriverFieldUnset, lifecycleModesOfDriver } from '../advice-parts.ts'
+import { findDriverPlugins } from '../cluster/driver-context.ts'
 import type { Plugin } from '../cluster/plugins.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
-import { setting } from '../model.ts'
+import { setDriverField } from '../model.ts'
 
 const controller = (sidecar: string): string => `---
 apiVersion: apps/v1
@@ -59,9 +59,9 @@ export default defineRule<DriverRuleContext>()({
   },
   check({ object, driver, areTogether, clusterContext, serving }, { report }) {
     const { attachRequired } = driver
-    if (attachRequired !== true && !isUnset(driver, 'attachRequired')) return
-    if (!clusterContext || !modesOf(driver)?.includes('Persistent')) return
-    const plugins = pluginsOf(object, clusterContext, areTogether)
+    if (attachRequired !== true && !isDriverFieldUnset(driver, 'attachRequired')) return
+    if (!clusterContext || !lifecycleModesOfDriver(driver)?.includes('Persistent')) return
+    const plugins = findDriverPlugins(object, clusterContext, areTogether)
     const controller = plugins.find(isController)
     if (!controller || controller.workload.incomplete || plugins.some(({ workload }) => mayAttach(workload))) return
     if (clusterContext.cluster.workloadsIn(controller.workload.namespace).some(mayAttach)) return
@@ -72,7 +72,7 @@ export default defineRule<DriverRuleContext>()({
     // kube-apiserver rejects this change in an existing object.
     const fixes = serving.old
       ? []
-      : [{ title: 'Set attachRequired to false', changes: [setting(driver, 'attachRequired', false)] }]
+      : [{ title: 'Set attachRequired to false', changes: [setDriverField(driver, 'attachRequired', false)] }]
     report(
       'none',
       fieldOrSpecPlace(driver, 'attachRequired'),
@@ -93,4 +93,4 @@ const isController = ({ workload, texts }: Plugin): boolean =>
 
 /** An image that a template fills in may be the attacher. */
 const mayAttach = (workload: Workload): boolean =>
-  podTexts(workload).containers.some(({ image }) => ATTACHER_IMAGE.test(image) || hasPlaceholder(image))
+  readPodTexts(workload).containers.some(({ image }) => ATTACHER_IMAGE.test(image) || hasPlaceholder(image))

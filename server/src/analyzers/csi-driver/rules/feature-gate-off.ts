@@ -2,12 +2,12 @@ import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { guardsOf } from '../advice-parts.ts'
+import { findFieldTemplateGuards } from '../advice-parts.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
-import { fieldPath } from '../model.ts'
+import { driverFieldPath } from '../model.ts'
 import { specFields } from '../schema.ts'
-import { droppedFields } from '../stored.ts'
+import { listDroppedDriverFields } from '../stored.ts'
 
 export default defineRule<DriverRuleContext>()({
   id: 'csi/feature-gate-off',
@@ -26,10 +26,10 @@ export default defineRule<DriverRuleContext>()({
   },
   check(target, { report, version }) {
     const { driver, serving } = target
-    for (const field of droppedFields(driver, serving)) {
+    for (const field of listDroppedDriverFields(driver, serving)) {
       const { 'x-gate': gate, default: unset }: Schema = specFields[field]
-      if (!gate || driver[field] === unset || guardsOf(target, field).length > 0) continue
-      report('dropped', atEntry(fieldPath(driver, field)), { gate, version: formatMinor(version) })
+      if (!gate || driver[field] === unset || findFieldTemplateGuards(target, field).length > 0) continue
+      report('dropped', atEntry(driverFieldPath(driver, field)), { gate, version: formatMinor(version) })
     }
   },
 })

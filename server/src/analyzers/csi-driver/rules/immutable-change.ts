@@ -1,10 +1,10 @@
 import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { defineRule } from '../../rule.ts'
-import { rejectionOf } from '../../validation/rejection.ts'
+import { fieldErrorToVerdict } from '../../validation/rejection.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import type { ImmutableField } from '../faults.ts'
-import { type CsiDriver, fieldPath, specPath } from '../model.ts'
+import { type CsiDriver, driverFieldPath, driverSpecPath } from '../model.ts'
 import { MUTABLE_SINCE } from '../validate-changes.ts'
 
 /** The file after the change. */
@@ -43,7 +43,7 @@ export default defineRule<DriverRuleContext>()({
       const since = SINCE[field]
       const fixes = [{ title: `Keep ${field} as it was`, changes: [asBefore(field, driver, old)] }]
       const data = { field, before, since: since ?? '' }
-      report(since ? 'sometime' : 'changed', at, data, { fixes, apiServer: rejectionOf(error) })
+      report(since ? 'sometime' : 'changed', at, data, { fixes, apiServer: fieldErrorToVerdict(error) })
     }
   },
 })
@@ -55,9 +55,9 @@ const SINCE: Partial<Record<ImmutableField, string>> = {
 
 /** A field that was unset before is removed again. */
 function asBefore(field: ImmutableField, driver: CsiDriver, old: CsiDriver): Change {
-  const path = fieldPath(driver, field)
+  const path = driverFieldPath(driver, field)
   const value = old[field]
   if (value === undefined || !old.given.has(field)) return { op: 'remove', path }
   if (driver.given.has(field)) return { op: 'set', path, value }
-  return { op: 'insert', path: specPath(driver), key: field, value }
+  return { op: 'insert', path: driverSpecPath(driver), key: field, value }
 }

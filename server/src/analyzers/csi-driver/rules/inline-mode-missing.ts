@@ -1,5 +1,5 @@
 import { defineRule } from '../../rule.ts'
-import { addMode, fieldOrSpecPlace, modesOf } from '../advice-parts.ts'
+import { addLifecycleMode, fieldOrSpecPlace, lifecycleModesOfDriver } from '../advice-parts.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 
@@ -44,7 +44,7 @@ export default defineRule<DriverRuleContext>()({
       '{title} never starts: it has an inline volume, which this driver does not support. Use a PersistentVolumeClaim, or add the mode Ephemeral.',
   },
   check({ driver, clusterContext, serving }, { report }) {
-    const modes = modesOf(driver)
+    const modes = lifecycleModesOfDriver(driver)
     if (!modes || modes.includes('Ephemeral') || !clusterContext) return
     if (clusterContext.inlineDrivers.has(driver.metadata.name)) return
     const uses = (clusterContext.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
@@ -56,7 +56,9 @@ export default defineRule<DriverRuleContext>()({
       message: 'An inline volume of this driver.',
     }))
     // kube-apiserver rejects this change in an existing object.
-    const fixes = serving.old ? [] : [{ title: 'Add the mode Ephemeral', changes: [addMode(driver, 'Ephemeral')] }]
+    const fixes = serving.old
+      ? []
+      : [{ title: 'Add the mode Ephemeral', changes: [addLifecycleMode(driver, 'Ephemeral')] }]
     report('missing', fieldOrSpecPlace(driver, 'volumeLifecycleModes'), { title: first.title }, { related, fixes })
   },
 })

@@ -1,5 +1,5 @@
 import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
@@ -41,7 +41,7 @@ export default defineRule<DriverRuleContext>()({
     const others = [...uses.keys(), ...plugins.registered].filter(
       otherName => !drivers.has(otherName) && isDns1123Subdomain(otherName),
     )
-    const suggestion = nearest(name, others)
+    const suggestion = findNearestWord(name, others)
     if (suggestion === undefined) return
     const [use] = uses.get(suggestion) ?? []
     const [plugin] = plugins.of(suggestion)

@@ -1,11 +1,11 @@
-import { type AccessRule, rolesOf } from '../../../cluster/access.ts'
+import { type AccessRule, findRolesOfAccount } from '../../../cluster/access.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { pluginsOf } from '../cluster/driver-context.ts'
+import { findDriverPlugins } from '../cluster/driver-context.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, examplePlugin, TOKEN_SPEC } from '../example.ts'
-import { fieldPath } from '../model.ts'
+import { driverFieldPath } from '../model.ts'
 
 const role = (resource: string, verb: string): string => `---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -53,16 +53,19 @@ export default defineRule<DriverRuleContext>()({
   },
   check({ object, driver, areTogether, clusterContext }, { report }) {
     if (driver.tokenRequests.length === 0 || !clusterContext) return
-    for (const { workload, texts } of pluginsOf(object, clusterContext, areTogether)) {
+    for (const { workload, texts } of findDriverPlugins(object, clusterContext, areTogether)) {
       if (workload.kind !== 'DaemonSet') continue
       const account = `${workload.namespace}/${texts.serviceAccountName}`
-      for (const { rules, kind, name, object: roleObject } of rolesOf(account, clusterContext.cluster.access)) {
+      for (const { rules, kind, name, object: roleObject } of findRolesOfAccount(
+        account,
+        clusterContext.cluster.access,
+      )) {
         const rule = rules.find(makesTokens)
         if (!rule) continue
         const related = [{ at: atEntry(rule.path), object: roleObject, message: 'The rule that grants it.' }]
         report(
           'allowed',
-          atKey(fieldPath(driver, 'tokenRequests')),
+          atKey(driverFieldPath(driver, 'tokenRequests')),
           { account: quoteIfNeeded(account), role: `${kind} ${quoteIfNeeded(name)}` },
           { related },
         )

@@ -1,7 +1,7 @@
 import { atKey, atValue } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { isOff } from '../advice-parts.ts'
+import { isDriverFieldOff } from '../advice-parts.ts'
 import type { DriverUse } from '../cluster/uses.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
@@ -74,7 +74,7 @@ function messageFor(key: string, driver: CsiDriver, kept: CsiDriver): 'lost' | '
   }
   if (!POD_INFO.has(key)) return 'forgedAlways'
   if (driver.podInfoOnMount === true) return 'lost'
-  return isOff(driver, 'podInfoOnMount') ? 'forged' : undefined
+  return isDriverFieldOff(driver, 'podInfoOnMount') ? 'forged' : undefined
 }
 
 const POD_INFO: ReadonlySet<string> = new Set(POD_INFO_KEYS)

@@ -1,6 +1,6 @@
 import { withPrereleases } from '../../../kubernetes/helm-prerelease.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { findParts } from '../../../yaml/template/find-parts.ts'
+import { findTemplateParts } from '../../../yaml/template/find-parts.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
@@ -36,7 +36,7 @@ export default defineRule<DriverRuleContext>()({
     const { document, path } = object
     if (!document.template) return
     const variables = new Set<string>()
-    for (const { start, end } of findParts(document.text)) {
+    for (const { start, end } of findTemplateParts(document.text)) {
       const part = document.text.slice(start, end)
       if (!part.includes('.KubeVersion') && !part.match(VARIABLE)?.some(name => variables.has(name))) continue
       const assigned = ASSIGNMENT.exec(part)?.[1]

@@ -1,16 +1,16 @@
-import { podSpecOf } from '../../../cluster/read-pod-storage.ts'
+import { readPodSpec } from '../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { toValue } from '../../../yaml/value.ts'
+import { nodeToValue } from '../../../yaml/value.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { fieldOrSpecPlace, guardsOf } from '../advice-parts.ts'
-import { pluginsOf } from '../cluster/driver-context.ts'
+import { fieldOrSpecPlace, findFieldTemplateGuards } from '../advice-parts.ts'
+import { findDriverPlugins } from '../cluster/driver-context.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, examplePlugin, TOKEN_SPEC } from '../example.ts'
-import { specPath } from '../model.ts'
+import { driverSpecPath } from '../model.ts'
 
 const FIELD = 'serviceAccountTokenInSecrets'
 
@@ -33,8 +33,8 @@ export default defineRule<DriverRuleContext>()({
   check(target, { report }) {
     const { kept, serving, clusterContext, object, areTogether } = target
     if (kept.serviceAccountTokenInSecrets !== true || serving.old?.serviceAccountTokenInSecrets === true) return
-    if (!clusterContext || guardsOf(target, FIELD).length > 0) return
-    const plugins = pluginsOf(object, clusterContext, areTogether).filter(
+    if (!clusterContext || findFieldTemplateGuards(target, FIELD).length > 0) return
+    const plugins = findDriverPlugins(object, clusterContext, areTogether).filter(
       ({ workload }) =>
         workload.kind === 'DaemonSet' && areTogether(object, workload.object) && arrives(workload, target),
     )
@@ -46,7 +46,7 @@ export default defineRule<DriverRuleContext>()({
       { at: atEntry(workload.object.path), object: workload.object, message: "The driver's DaemonSet." },
       { at: atValue(path), object: workload.object, message: 'This identifies the driver.' },
     ]
-    const at = kept.given.has(FIELD) ? fieldOrSpecPlace(kept, FIELD) : atEntry(specPath(kept))
+    const at = kept.given.has(FIELD) ? fieldOrSpecPlace(kept, FIELD) : atEntry(driverSpecPath(kept))
     report('both', at, { name: quoteIfNeeded(workload.name || '(no name)') }, { related })
   },
 })
@@ -63,6 +63,7 @@ function arrives({ object }: Workload, { before, serving, object: driver }: Driv
 }
 
 const isForWindows = (workload: Workload): boolean =>
-  podSpecOf(workload).textMap('nodeSelector').get('kubernetes.io/os') === 'windows'
+  readPodSpec(workload).textMap('nodeSelector').get('kubernetes.io/os') === 'windows'
 
-const templateOf = ({ root }: KubernetesObject): string => JSON.stringify(toValue(nodeAt(root, ['spec', 'template'])))
+const templateOf = ({ root }: KubernetesObject): string =>
+  JSON.stringify(nodeToValue(nodeAt(root, ['spec', 'template'])))

@@ -1,15 +1,15 @@
-import { meetsConstraint } from '../../../kubernetes/helm-constraint.ts'
+import { minorMeetsConstraint } from '../../../kubernetes/helm-constraint.ts'
 import { formatMinor, type Minor, OLDEST } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
-import { locatorOf } from '../../../yaml/locate.ts'
+import { createNodeLocator } from '../../../yaml/locate.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { guardsOf } from '../advice-parts.ts'
+import { findFieldTemplateGuards } from '../advice-parts.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
-import { unknownVerdict } from '../header.ts'
-import { fieldPath } from '../model.ts'
+import { unknownSpecFieldVerdict } from '../header.ts'
+import { driverFieldPath } from '../model.ts'
 
 const HEAD = `apiVersion: storage.k8s.io/v1
 kind: CSIDriver
@@ -48,14 +48,14 @@ export default defineRule<DriverRuleContext>()({
   },
   check(target, { report }) {
     const { tooNew, driver, object } = target
-    const path = fieldPath(driver, FIELD)
+    const path = driverFieldPath(driver, FIELD)
     if (tooNew.includes(FIELD)) {
       const fixes = [{ title: `Remove ${FIELD}`, changes: [{ op: 'remove', path } as const] }]
-      return report('unknown', atKey(path), {}, { fixes, apiServer: unknownVerdict(FIELD) })
+      return report('unknown', atKey(path), {}, { fixes, apiServer: unknownSpecFieldVerdict(FIELD) })
     }
     const chart = driver.given.has(FIELD) && target.chart?.()
     if (!chart || isGuarded(target)) return
-    const oldest = BEFORE.find(minor => meetsConstraint(minor, chart.kubeVersion))
+    const oldest = BEFORE.find(minor => minorMeetsConstraint(minor, chart.kubeVersion))
     if (oldest === undefined) return
     const { name, kubeVersion } = chart
     const at = atValue([...chart.object.path, 'kubeVersion'])
@@ -70,8 +70,8 @@ const BEFORE: readonly Minor[] = Array.from({ length: 35 - OLDEST }, (_, i) => O
 
 /** The cluster version decides, or a chart value that leaves out this field but keeps the tokens. */
 function isGuarded(target: DriverRuleContext): boolean {
-  const shared = guardsOf(target, 'tokenRequests')
-  return guardsOf(target, FIELD).some(
+  const shared = findFieldTemplateGuards(target, 'tokenRequests')
+  return findFieldTemplateGuards(target, FIELD).some(
     condition => condition.includes('.KubeVersion') || (condition.includes('.Values') && !shared.includes(condition)),
   )
 }
@@ -79,7 +79,7 @@ function isGuarded(target: DriverRuleContext): boolean {
 /** Adds template lines around the field, unless it shares its lines with others in a flow mapping. */
 function guards({ document }: KubernetesObject, path: Path): FixPlan[] {
   const { text, root } = document
-  const { start, end } = locatorOf(root).spanOf(atEntry(path))
+  const { start, end } = createNodeLocator(root).spanOf(atEntry(path))
   const lineStart = text.lastIndexOf('\n', start - 1) + 1
   const newLine = text.includes('\r\n') ? '\r\n' : '\n'
   const next = text.indexOf(newLine, end)

@@ -1,8 +1,8 @@
 import { atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
-import { fieldPath, specPath } from '../model.ts'
-import { canSetInSecrets, driverWarnings } from '../warnings.ts'
+import { driverFieldPath, driverSpecPath } from '../model.ts'
+import { driverWarnings, supportsTokensInSecrets } from '../warnings.ts'
 
 const HEAD = `apiVersion: storage.k8s.io/v1
 kind: CSIDriver
@@ -39,17 +39,17 @@ export default defineRule<DriverRuleContext>()({
   },
   check({ kept, serving, rejected }, { report }) {
     const { tokenRequests, serviceAccountTokenInSecrets: value } = kept
-    if (!canSetInSecrets(serving) || tokenRequests.length === 0 || value === true || rejected) return
+    if (!supportsTokensInSecrets(serving) || tokenRequests.length === 0 || value === true || rejected) return
     if (kept.given.has(FIELD)) {
       if (value !== false) return
-      const path = fieldPath(kept, FIELD)
+      const path = driverFieldPath(kept, FIELD)
       const fix = { title: `Set ${FIELD} to true`, changes: [{ op: 'set', path, value: true } as const] }
       return report('off', atKey(path), {}, { fixes: [fix] })
     }
     if (kept.incomplete) return
-    const insert = { op: 'insert', path: specPath(kept), key: FIELD, value: true } as const
+    const insert = { op: 'insert', path: driverSpecPath(kept), key: FIELD, value: true } as const
     const fixes = [{ title: `Add ${FIELD}: true`, changes: [insert] }]
     const [apiServer] = driverWarnings(kept, serving)
-    report('unset', atKey(fieldPath(kept, 'tokenRequests')), {}, { fixes, ...(apiServer && { apiServer }) })
+    report('unset', atKey(driverFieldPath(kept, 'tokenRequests')), {}, { fixes, ...(apiServer && { apiServer }) })
   },
 })

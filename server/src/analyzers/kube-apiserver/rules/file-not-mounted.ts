@@ -1,18 +1,18 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { LOG_FLAG, LOG_MOUNT, POLICY_FLAG, serverExample } from '../examples.ts'
+import { apiServerExample, LOG_FLAG, LOG_MOUNT, POLICY_FLAG } from '../examples.ts'
 import {
-  fileOf,
-  isBelowFile,
-  isMountedItself,
-  isRead,
-  isWithin,
-  mistakeInPath,
-  mountOf,
+  findMountOfPath,
+  findPathMistake,
+  isBelowMountedFile,
+  isExactMountPath,
+  isFlagFileRead,
+  isWithinFolder,
   pathOnNode,
+  resolveFileFlag,
   type ServerContext,
 } from '../review.ts'
-import { mountFromNode, policyMount, withoutQuotes } from '../setup.ts'
+import { createPolicyMount, mountFromNodeFixes, unquoteFlagFixes } from '../setup.ts'
 
 /** Files that kube-apiserver reads when it starts. */
 const FILES = { 'audit-policy-file': 'audit policy', 'audit-webhook-config-file': 'webhook configuration' } as const
@@ -25,8 +25,8 @@ export default defineRule<ServerContext>()({
     why: 'The flag names a path in the container, not on the node. If nothing is mounted there, kube-apiserver does not start.',
     ignores: 'A webhook configuration without an audit policy: kube-apiserver does not read it.',
     fixes: 'Mounts the file of the node at the same path.',
-    bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [LOG_MOUNT] }),
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
+    bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [LOG_MOUNT] }),
+    good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },
   messages: {
     missing: 'kube-apiserver does not start: nothing is mounted at {path}, so it does not find the {file}.',
@@ -43,29 +43,31 @@ export default defineRule<ServerContext>()({
     const { server } = target
     for (const [name, file] of Object.entries(FILES)) {
       const given = target.flags.given.get(name)
-      if (!given || !isRead(target, name)) continue
-      const mistake = mistakeInPath(given.text)
-      if (mistake) report(mistake, atEntry(given.path), { name }, { fixes: withoutQuotes(server, given) })
-      const flag = fileOf(target, name)
+      if (!given || !isFlagFileRead(target, name)) continue
+      const mistake = findPathMistake(given.text)
+      if (mistake) report(mistake, atEntry(given.path), { name }, { fixes: unquoteFlagFixes(server, given) })
+      const flag = resolveFileFlag(target, name)
       if (!flag) continue
-      const mount = mountOf(flag.value, target)
+      const mount = findMountOfPath(flag.value, target)
       const data = { path: flag.value, file }
-      const added = { ...policyMount(flag.value), ...(name !== 'audit-policy-file' && { name: 'audit-webhook' }) }
-      const fixes = mountFromNode(server, added)
+      const added = { ...createPolicyMount(flag.value), ...(name !== 'audit-policy-file' && { name: 'audit-webhook' }) }
+      const fixes = mountFromNodeFixes(server, added)
       if (!mount) {
         if (!server.incomplete) report('missing', atEntry(flag.path), data, { fixes })
       } else if (mount.source === 'none') {
         if (!server.incomplete) report('volume', atEntry(mount.path))
-      } else if (mount.source === 'folder' && isMountedItself(flag.value, mount)) {
+      } else if (mount.source === 'folder' && isExactMountPath(flag.value, mount)) {
         report('folder', atEntry(mount.path), data, { fixes })
-      } else if (isBelowFile(flag.value, mount)) {
+      } else if (isBelowMountedFile(flag.value, mount)) {
         if (!server.incomplete) report('file', atEntry(mount.path), { file, folder: mount.mountPath })
       } else if (mount.source === 'pod' && !mount.isShared) {
         report('empty', atEntry(mount.path), data, { fixes })
       } else {
         const path = pathOnNode(flag.value, mount)
         const isThere =
-          path === undefined || !server.nodeFiles || server.nodeFiles.some(file => isWithin(path, file.containerPath))
+          path === undefined ||
+          !server.nodeFiles ||
+          server.nodeFiles.some(file => isWithinFolder(path, file.containerPath))
         if (isThere || server.incomplete) continue
         const fix = { title: `Add the ${file} to extraMounts`, changes: [], outer: server.addNodeFile?.(path) }
         report('node', atEntry(mount.isOwn ? flag.path : mount.path), { path, file }, { fixes: [fix] })

@@ -1,9 +1,9 @@
 import type { Change } from '../../../yaml/change.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
 import type { Mount } from '../model.ts'
-import { type ServerContext, trimmed } from '../review.ts'
+import { type ServerContext, trimTrailingSlashes } from '../review.ts'
 
 const kubeadmArguments = defineCheck<ServerContext>()({
   messages: {
@@ -46,7 +46,7 @@ const sameMountPath = defineCheck<ServerContext>()({
     if (server.incomplete) return
     const seen = new Map<string, Mount>()
     for (const mount of server.mounts) {
-      const path = trimmed(mount.mountPath)
+      const path = trimTrailingSlashes(mount.mountPath)
       const first = seen.get(path)
       if (first && !mount.isOwn) {
         const related = first.isOwn ? [] : [{ at: atEntry(first.path), message: 'The first volume at this path' }]
@@ -88,7 +88,7 @@ apiServer:
   extraArgs:
     profiling: "false"
 `,
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
+    good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },
   checks: [kubeadmArguments, sameMountPath, apiVolumes, repeatedLists],
 })

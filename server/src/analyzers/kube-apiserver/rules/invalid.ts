@@ -1,10 +1,10 @@
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
-import { AUDIT_FLAGS, definitionOf, type FlagType } from '../flags.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
+import { AUDIT_FLAGS, type FlagType, findFlagDefinition } from '../flags.ts'
 import type { ServerContext } from '../review.ts'
-import { findRemovedGates, validateFlags } from '../validate.ts'
+import { findRemovedGates, validateAuditFlags } from '../validate.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/invalid',
@@ -14,8 +14,8 @@ export default defineRule<ServerContext>()({
       'An audit flag that does not exist, or with a value that kube-apiserver rejects, and a word that is not a flag.',
     why: 'kube-apiserver does not start. On a control plane with one node, the cluster then has no API until the file on the node is corrected.',
     ignores: 'Flags that are not about auditing, and values for a backend that is switched off: these are not read.',
-    bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: async'] }),
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: batch'] }),
+    bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: async'] }),
+    good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: batch'] }),
   },
   messages: {
     unknown: 'kube-apiserver does not start: it has no flag --{name}.',
@@ -34,15 +34,15 @@ export default defineRule<ServerContext>()({
       apiServer: { type: 'Invalid', path: '', stage, message: error, fatal: true } as const,
     })
     for (const { name, path, text, fault, error } of flags.bad) {
-      const suggestion = fault === 'unknown' ? nearest(name, Object.keys(AUDIT_FLAGS)) : undefined
-      const type = TYPES[definitionOf(name)?.type ?? 'string']
+      const suggestion = fault === 'unknown' ? findNearestWord(name, Object.keys(AUDIT_FLAGS)) : undefined
+      const type = TYPES[findFlagDefinition(name)?.type ?? 'string']
       const message = suggestion === undefined ? fault : 'misspelt'
       report(message, atEntry(path), { name, text, type, suggestion: suggestion ?? '' }, rejected(error, 'decode'))
     }
     for (const [text, path] of findRemovedGates(flags, version))
       report('gate', atEntry(path), { text }, rejected(`unrecognized feature gate: ${text}`, 'validation'))
     if (flags.bad.length > 0) return
-    for (const { flag, problem, error } of validateFlags(flags.given, version)) {
+    for (const { flag, problem, error } of validateAuditFlags(flags.given, version)) {
       const at = atEntry(flags.given.get(flag)?.path ?? server.path)
       report('invalid', at, { name: flag, problem }, rejected(error, 'validation'))
     }

@@ -1,7 +1,7 @@
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck } from '../../rule.ts'
-import { entriesOf } from '../kubeconfig.ts'
+import { listKubeconfigEntries } from '../kubeconfig.ts'
 import type { ServerContext } from '../review.ts'
 
 const HEADER = { apiVersion: 'v1', kind: 'Config' }
@@ -22,7 +22,7 @@ function decodeBase64(text: string): string | undefined {
 const dataOf = (owner: StructReader | undefined, key: string) => decodeBase64(owner?.text(`${key}-data`) ?? '')
 
 /** clientcmd.Load decodes all entries, also those that the current context does not use. */
-export const decoding = defineCheck<ServerContext>()({
+export const kubeconfigDecodingCheck = defineCheck<ServerContext>()({
   messages: {
     header: 'kube-apiserver does not start: the {key} of a kubeconfig has to be {value}.',
     twice: 'kube-apiserver does not start: another {part} has the same name.',
@@ -36,20 +36,20 @@ export const decoding = defineCheck<ServerContext>()({
         report('header', atEntry([...root.path, key]), { key, value })
     for (const part of ['cluster', 'context', 'user']) {
       const names = new Set<string>()
-      for (const entry of entriesOf(root, part)) {
+      for (const entry of listKubeconfigEntries(root, part)) {
         if (names.has(entry.text('name'))) report('twice', atEntry(entry.path), { part })
         names.add(entry.text('name'))
       }
     }
     for (const [part, key] of DATA)
-      for (const entry of entriesOf(root, part))
+      for (const entry of listKubeconfigEntries(root, part))
         if (dataOf(entry.struct(part), key) === undefined)
           report('base64', atKey([...entry.path, part, `${key}-data`]), { key })
   },
 })
 
 /** validateAuthInfo and validateClusterInfo in k8s.io/client-go/tools/clientcmd/validation.go, 1.34. */
-export const credentials = defineCheck<ServerContext>()({
+export const kubeconfigCredentialsCheck = defineCheck<ServerContext>()({
   messages: {
     both: 'kube-apiserver does not start: "{key}" cannot be used together with "{other}". Remove one of them.',
     pem: 'kube-apiserver does not start: {key}-data has no PEM block with a {block}.',

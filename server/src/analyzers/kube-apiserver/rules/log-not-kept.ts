@@ -1,16 +1,16 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { LOG_FLAG, POLICY_FLAG, POLICY_MOUNT, serverExample } from '../examples.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG, POLICY_MOUNT } from '../examples.ts'
 import {
-  fileOf,
-  isBelowFile,
-  isMountedItself,
-  isWithin,
-  mistakeInPath,
-  mountOf,
+  findMountOfPath,
+  findPathMistake,
+  isBelowMountedFile,
+  isExactMountPath,
+  isWithinFolder,
+  resolveFileFlag,
   type ServerContext,
 } from '../review.ts'
-import { logMount, mountFromNode, withoutQuotes } from '../setup.ts'
+import { createLogMount, mountFromNodeFixes, unquoteFlagFixes } from '../setup.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/log-not-kept',
@@ -20,8 +20,8 @@ export default defineRule<ServerContext>()({
     why: 'The log is written into the container. Only a folder that is mounted from the node is still there after the next restart. A single mounted file cannot be renamed, so it grows until the disk is full. With readOnly, kube-apiserver does not start.',
     ignores: 'Standard output, which the container runtime keeps, and an emptyDir that another container reads.',
     fixes: 'Mounts the folder of the node at the same path.',
-    bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [POLICY_MOUNT] }),
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
+    bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [POLICY_MOUNT] }),
+    good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },
   messages: {
     lost: 'The audit log is lost when the pod is replaced: no folder of the node is mounted at {folder}.',
@@ -37,31 +37,31 @@ export default defineRule<ServerContext>()({
   check(target, { report }) {
     const { server } = target
     const given = target.flags.given.get('audit-log-path')
-    if (given && mistakeInPath(given.text) === 'quotes')
-      report('quotes', atEntry(given.path), {}, { fixes: withoutQuotes(server, given) })
-    const log = fileOf(target, 'audit-log-path')
+    if (given && findPathMistake(given.text) === 'quotes')
+      report('quotes', atEntry(given.path), {}, { fixes: unquoteFlagFixes(server, given) })
+    const log = resolveFileFlag(target, 'audit-log-path')
     if (!log) return
-    const mount = mountOf(log.value, target)
+    const mount = findMountOfPath(log.value, target)
     if (log.value.endsWith('/')) return report('slash', atEntry(log.path), {}, { severity: 'error' })
-    const isInMountedFile = mount && !server.incomplete && isBelowFile(log.value, mount)
-    const file = isInMountedFile ? mount.mountPath : fileOf(target, 'audit-policy-file')?.value
-    if (file !== undefined && file !== log.value && isWithin(log.value, file))
+    const isInMountedFile = mount && !server.incomplete && isBelowMountedFile(log.value, mount)
+    const file = isInMountedFile ? mount.mountPath : resolveFileFlag(target, 'audit-policy-file')?.value
+    if (file !== undefined && file !== log.value && isWithinFolder(log.value, file))
       return report('below', atEntry(log.path), { path: file }, { severity: 'error' })
-    const added = logMount(log.value)
-    const fixes = mountFromNode(server, added, log.value)
+    const added = createLogMount(log.value)
+    const fixes = mountFromNodeFixes(server, added, log.value)
     if (!mount) {
       if (!server.incomplete) report('lost', atEntry(log.path), { folder: added.path }, { fixes })
     } else if (mount.source === 'none') {
       if (!server.incomplete) report('volume', atEntry(mount.path), {}, { severity: 'error' })
     } else if (mount.readOnly) {
       // An unknown mount may be nearer to the log.
-      if (server.incomplete && !isMountedItself(added.path, mount)) return
+      if (server.incomplete && !isExactMountPath(added.path, mount)) return
       const changes = [{ op: 'remove' as const, path: [...mount.path, 'readOnly'] }]
       const fixes = mount.isOwn ? [] : [{ title: 'Remove readOnly', changes }]
       report('read-only', atEntry(mount.isOwn ? log.path : mount.path), {}, { severity: 'error', fixes })
     } else if (mount.source === 'pod' && !mount.isShared) report('pod', atEntry(mount.path), {}, { fixes })
-    else if (mount.source === 'folder' && isMountedItself(log.value, mount))
+    else if (mount.source === 'folder' && isExactMountPath(log.value, mount))
       report('folder', atEntry(log.path), {}, { severity: 'error' })
-    else if (isMountedItself(log.value, mount)) report('file', atEntry(mount.path), {}, { fixes })
+    else if (isExactMountPath(log.value, mount)) report('file', atEntry(mount.path), {}, { fixes })
   },
 })

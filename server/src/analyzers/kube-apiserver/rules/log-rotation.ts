@@ -1,12 +1,12 @@
-import { minorOf } from '../../../kubernetes/version.ts'
+import { minorOfVersion } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
-import { fileOf, isSet, type ServerContext, settingOf } from '../review.ts'
-import { setFlag } from '../setup.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
+import { flagValueOrDefault, isServerFlagSet, resolveFileFlag, type ServerContext } from '../review.ts'
+import { setFlagFixes } from '../setup.ts'
 
 /** Since this version, maxsize 0 means that a log file is never replaced. */
-const ZERO_IS_UNLIMITED = minorOf('1.36')
+const ZERO_IS_UNLIMITED = minorOfVersion('1.36')
 
 const fillsDisk = defineCheck<ServerContext>()({
   messages: {
@@ -15,17 +15,17 @@ const fillsDisk = defineCheck<ServerContext>()({
   },
   check(target, { version, report }) {
     const { server } = target
-    const log = fileOf(target, 'audit-log-path')
+    const log = resolveFileFlag(target, 'audit-log-path')
     // A flag that is not readable may limit it.
     if (!log || server.incomplete || target.flags.bad.length > 0) return
-    const isZero = (name: string) => Number(settingOf(target, name, version)) === 0
+    const isZero = (name: string) => Number(flagValueOrDefault(target, name, version)) === 0
     const size = target.flags.given.get('audit-log-maxsize')
     if (size && version >= ZERO_IS_UNLIMITED && isZero(size.name))
-      report('unlimited', atEntry(size.path), {}, { fixes: setFlag(server, size, '100') })
+      report('unlimited', atEntry(size.path), {}, { fixes: setFlagFixes(server, size, '100') })
     if (!isZero('audit-log-maxage') || !isZero('audit-log-maxbackup')) return
     const given = target.flags.given.get('audit-log-maxbackup')
     const changes = server.add({ arguments: { 'audit-log-maxbackup': '10' }, mounts: [] })
-    const fixes = given ? setFlag(server, given, '10') : [{ title: 'Keep ten old log files', changes }]
+    const fixes = given ? setFlagFixes(server, given, '10') : [{ title: 'Keep ten old log files', changes }]
     report('kept', atEntry(log.path), {}, { fixes })
   },
 })
@@ -40,12 +40,13 @@ const keptBriefly = defineCheck<ServerContext>()({
   },
   check(target, { version, report }) {
     const flag = target.flags.given.get('audit-log-maxsize')
-    if (!flag || !fileOf(target, 'audit-log-path') || isSet(target, 'audit-webhook-config-file')) return
-    const backups = Number(settingOf(target, 'audit-log-maxbackup', version))
+    if (!flag || !resolveFileFlag(target, 'audit-log-path') || isServerFlagSet(target, 'audit-webhook-config-file'))
+      return
+    const backups = Number(flagValueOrDefault(target, 'audit-log-maxbackup', version))
     const size = Number(flag.value) * (backups + 1)
     const minutes = Math.round(size / MEGABYTES_PER_MINUTE)
     if (backups > 0 && size > 0 && minutes < 60)
-      report('brief', atEntry(flag.path), { size, minutes }, { fixes: setFlag(target.server, flag, '100') })
+      report('brief', atEntry(flag.path), { size, minutes }, { fixes: setFlagFixes(target.server, flag, '100') })
   },
 })
 
@@ -59,8 +60,8 @@ export default defineRule<ServerContext>()({
     ignores: 'A low limit on a server that also sends the events to a webhook.',
     fixes: 'Keeps ten old files, or sets the size of a file to 100 MB.',
     version: '1.35',
-    bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-maxbackup: "10"'] }),
+    bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
+    good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-maxbackup: "10"'] }),
   },
   checks: [fillsDisk, keptBriefly],
 })

@@ -1,8 +1,8 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
-import { isSet, type ServerContext } from '../review.ts'
-import { addLog, addPolicy } from '../setup.ts'
+import { apiServerExample, LOG_FLAG, POLICY_FLAG } from '../examples.ts'
+import { isServerFlagSet, type ServerContext } from '../review.ts'
+import { addAuditLogFixes, addAuditPolicyFixes } from '../setup.ts'
 
 const BACKENDS = ['audit-log-path', 'audit-webhook-config-file'] as const
 
@@ -13,8 +13,8 @@ export default defineRule<ServerContext>()({
     finds: 'An audit policy without a log or webhook, or a log or webhook without an audit policy.',
     why: 'kube-apiserver starts, reports nothing, and logs nothing. It needs both.',
     fixes: 'Adds the missing flags with their mounts.',
-    bad: serverExample({ flags: [POLICY_FLAG] }),
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
+    bad: apiServerExample({ flags: [POLICY_FLAG] }),
+    good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },
   messages: {
     backend: 'Nothing is logged: there is a policy, but neither --audit-log-path nor --audit-webhook-config-file.',
@@ -23,12 +23,12 @@ export default defineRule<ServerContext>()({
   check(target, { version, report }) {
     const { server, flags } = target
     if (server.incomplete || flags.bad.length > 0) return
-    const backend = BACKENDS.find(name => isSet(target, name))
+    const backend = BACKENDS.find(name => isServerFlagSet(target, name))
     const policy = flags.given.get('audit-policy-file')
     if (backend === undefined && policy && policy.text !== '')
-      report('backend', atEntry(policy.path), {}, { fixes: addLog(target, version) })
+      report('backend', atEntry(policy.path), {}, { fixes: addAuditLogFixes(target, version) })
     const log = backend === undefined ? undefined : flags.given.get(backend)
-    if (log && !isSet(target, 'audit-policy-file'))
-      report('policy', atEntry(log.path), {}, { fixes: addPolicy(target) })
+    if (log && !isServerFlagSet(target, 'audit-policy-file'))
+      report('policy', atEntry(log.path), {}, { fixes: addAuditPolicyFixes(target) })
   },
 })

@@ -2,12 +2,12 @@ import type { StructReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../examples.ts'
-import { entriesOf } from '../kubeconfig.ts'
-import { mountOf, type ServerContext } from '../review.ts'
-import { credentials, decoding } from './kubeconfig-checks.ts'
+import { apiServerExample, POLICY_FLAG, WEBHOOK_FLAG } from '../examples.ts'
+import { listKubeconfigEntries } from '../kubeconfig.ts'
+import { findMountOfPath, type ServerContext } from '../review.ts'
+import { kubeconfigCredentialsCheck, kubeconfigDecodingCheck } from './kubeconfig-checks.ts'
 
-const example = (last: string): string => `${serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}---
+const example = (last: string): string => `${apiServerExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}---
 # webhook.yaml
 apiVersion: v1
 kind: Config
@@ -38,7 +38,7 @@ const connection = defineCheck<ServerContext>()({
     if (!cluster) {
       const [owner, key, part] = context ? [context, 'cluster', 'cluster'] : [root, 'current-context', 'context']
       const at = owner.given(key) ? atEntry([...owner.path, key]) : atKey(context?.path ?? [...root.path, 'contexts'])
-      return report('name', at, { key, part }, { fixes: useOnly(entriesOf(root, part), owner, key) })
+      return report('name', at, { key, part }, { fixes: useOnly(listKubeconfigEntries(root, part), owner, key) })
     }
     const server = cluster.text('server')
     if (server === '' || (!server.includes('://') && /\/./.test(server)) || INVALID_PORT.test(server))
@@ -59,7 +59,8 @@ const connection = defineCheck<ServerContext>()({
       const written = owner?.text(key) ?? ''
       if (!owner || written === '' || written.includes('..')) continue
       const path = written.startsWith('/') ? written : `${folder}/${written}`
-      if (!usedBy.server.incomplete && !mountOf(path, usedBy)) report('file', atEntry([...owner.path, key]), { path })
+      if (!usedBy.server.incomplete && !findMountOfPath(path, usedBy))
+        report('file', atEntry([...owner.path, key]), { path })
     }
   },
 })
@@ -76,7 +77,7 @@ export default defineRule<ServerContext>()({
     bad: example(''),
     good: example('current-context: audit\n'),
   },
-  checks: [decoding, connection, credentials],
+  checks: [kubeconfigDecodingCheck, connection, kubeconfigCredentialsCheck],
 })
 
 const has = (owner: StructReader, key: string): boolean => owner.text(key) + owner.text(`${key}-data`) !== ''

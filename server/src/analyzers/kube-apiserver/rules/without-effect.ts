@@ -2,9 +2,9 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../rule.ts'
-import { BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, serverExample, WAIT_FLAG } from '../examples.ts'
-import { definitionOf } from '../flags.ts'
-import { BACKENDS, isSet, type ServerContext, settingOf } from '../review.ts'
+import { apiServerExample, BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, WAIT_FLAG } from '../examples.ts'
+import { findFlagDefinition } from '../flags.ts'
+import { BACKENDS, flagValueOrDefault, isServerFlagSet, type ServerContext } from '../review.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/without-effect',
@@ -13,8 +13,8 @@ export default defineRule<ServerContext>()({
   docs: {
     finds: 'An audit flag that has no effect, because of another flag or because it is deprecated.',
     why: 'kube-apiserver accepts it and does not use it: options of batches in another mode, options of a backend that is switched off, or the rotation of standard output.',
-    bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-batch-max-size: "10"'] }),
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),
+    bad: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-batch-max-size: "10"'] }),
+    good: apiServerExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),
   },
   messages: {
     unused: '--{name} has no effect {reason}.',
@@ -22,7 +22,7 @@ export default defineRule<ServerContext>()({
   },
   check(target, { version, report }) {
     for (const { name, path } of target.flags.given.values()) {
-      const suggestion = definitionOf(name)?.replacedBy
+      const suggestion = findFlagDefinition(name)?.replacedBy
       const reason = whyUnused(name, target, version)
       if (reason !== undefined) report('unused', atEntry(path), { name, reason }, { tags: ['unnecessary'] })
       else if (suggestion !== undefined)
@@ -36,11 +36,11 @@ const ROTATION = ['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize'
 function whyUnused(name: string, target: ServerContext, version: Minor): string | undefined {
   const [prefix, backend] = Object.entries(BACKENDS).find(([prefix]) => name.startsWith(prefix)) ?? []
   if (prefix === undefined || backend === undefined || name === backend || target.server.incomplete) return undefined
-  if (!isSet(target, backend)) return `without --${backend}`
-  if (ROTATION.includes(name) && settingOf(target, backend, version) === '-') return 'on standard output'
-  const mode = settingOf(target, `${prefix}mode`, version)
+  if (!isServerFlagSet(target, backend)) return `without --${backend}`
+  if (ROTATION.includes(name) && flagValueOrDefault(target, backend, version) === '-') return 'on standard output'
+  const mode = flagValueOrDefault(target, `${prefix}mode`, version)
   const isForBatches = name.startsWith(`${prefix}batch-`) && !name.endsWith('initial-backoff')
   if (isForBatches && mode !== 'batch' && !hasPlaceholder(mode)) return `in mode "${mode}"`
-  const isTruncated = settingOf(target, `${prefix}truncate-enabled`, version) !== 'false'
+  const isTruncated = flagValueOrDefault(target, `${prefix}truncate-enabled`, version) !== 'false'
   return name.startsWith(`${prefix}truncate-max`) && !isTruncated ? `without --${prefix}truncate-enabled` : undefined
 }

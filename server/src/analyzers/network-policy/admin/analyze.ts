@@ -1,46 +1,51 @@
 import { API_VERSIONS } from '../../../cluster/network-policy-kinds.ts'
 import { AdminNetworkPolicy, BaselineAdminNetworkPolicy, ClusterNetworkPolicy } from '../../../generated/validators.js'
-import { hasHostBits, networkText, parseCidr } from '../../../kubernetes/cidr.ts'
+import { formatNetwork, hasHostBits, parseCidr } from '../../../kubernetes/cidr.ts'
 import { subdomainName } from '../../../kubernetes/name-rules.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
-import { isNothing, readerOf } from '../../../objects/struct-reader.ts'
+import { createReader, isUnsetNode } from '../../../objects/struct-reader.ts'
 import { validateObjectMeta } from '../../../objects/validate-object-meta.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Finding } from '../../finding.ts'
-import { schemaOf } from '../../schemas.ts'
-import { headerFindings } from '../../validation/cluster-header.ts'
-import { type CustomRules, constraintFindings, type Part, rejected } from '../../validation/custom-resource.ts'
+import { schemaOfKind } from '../../schemas.ts'
+import { typeHeaderFindings } from '../../validation/cluster-header.ts'
+import {
+  type CustomRules,
+  constraintFindings,
+  type Part,
+  rejectedPartFinding,
+} from '../../validation/custom-resource.ts'
 import { objectMetaFinding } from '../../validation/object-meta-rejections.ts'
-import { outsideOf, structureProblems } from '../../validation/structure.ts'
+import { createDecodableFilter, findStructureProblems } from '../../validation/structure.ts'
 import { structureFindings } from '../../validation/structure-findings.ts'
-import { clearFixes } from '../cidr-words.ts'
-import { misplaced, withPortFix } from './misplaced.ts'
+import { canonicalCidrFixes } from '../cidr-words.ts'
+import { findMisplacedAdminKey, withPortFix } from './misplaced.ts'
 import { adminKindOf } from './schema.ts'
 
 const VALIDATORS = { ClusterNetworkPolicy, AdminNetworkPolicy, BaselineAdminNetworkPolicy }
 
 /** All errors of kubectl and kube-apiserver. The CRDs do not check the content of selectors. */
-export function analyze(object: KubernetesObject, { version }: CheckContext): Finding[] {
+export function analyzeAdminPolicy(object: KubernetesObject, { version }: CheckContext): Finding[] {
   const kind = adminKindOf(object)
-  const schema = schemaOf('network-policy', version, kind)
-  const structure = structureProblems(object.root, VALIDATORS[kind], schema)
+  const schema = schemaOfKind('network-policy', version, kind)
+  const structure = findStructureProblems(object.root, VALIDATORS[kind], schema)
   const isReadable = object.document.problems.length === 0
-  const metadata = readObjectMeta(readerOf(object.root, object.path))
+  const metadata = readObjectMeta(createReader(object.root, object.path))
   const metadataErrors = validateObjectMeta(metadata, { name: subdomainName, namespaced: false, version })
   const invalid = [
     ...metadataErrors.map(error => objectMetaFinding(error, kind)),
     ...constraintFindings(object, schema, RULES),
   ]
   return [
-    ...headerFindings(object, { apiVersion: meantVersion(object), kinds: [kind], former: {} }),
+    ...typeHeaderFindings(object, { apiVersion: meantVersion(object), kinds: [kind], former: {} }),
     ...structure
-      .flatMap(problem => structureFindings(object, problem, schema, misplaced))
+      .flatMap(problem => structureFindings(object, problem, schema, findMisplacedAdminKey))
       .map(finding => withPortFix(object, finding)),
-    ...(isReadable ? invalid.filter(outsideOf(structure, object)) : []),
+    ...(isReadable ? invalid.filter(createDecodableFilter(structure, object)) : []),
   ]
 }
 
@@ -52,16 +57,25 @@ function meantVersion(object: KubernetesObject): string {
 }
 
 /** This version has stricter validations. */
-export const isBeta = (object: KubernetesObject): boolean => meantVersion(object).endsWith('/v1beta1')
+export const isBetaAdminPolicy = (object: KubernetesObject): boolean => meantVersion(object).endsWith('/v1beta1')
 
 function checkNetwork(part: Part, text: string): Finding | false {
   const cidr = parseCidr(text)
   if (!cidr?.strict || cidr.mapped)
-    return rejected(part, 'Invalid', 'must be a range such as 192.0.2.0/24, without leading zeros or "::ffff:".')
-  if (!isBeta(part.object) || !hasHostBits(cidr)) return false
+    return rejectedPartFinding(
+      part,
+      'Invalid',
+      'must be a range such as 192.0.2.0/24, without leading zeros or "::ffff:".',
+    )
+  if (!isBetaAdminPolicy(part.object) || !hasHostBits(cidr)) return false
   // The range and the single address allow different connections, so the author has to choose.
-  const fixes = clearFixes(cidr, part.path).map(fix => ({ ...fix, preferred: false }))
-  return rejected(part, 'Invalid', `must have no host bits. For the range, use ${networkText(cidr)}.`, fixes)
+  const fixes = canonicalCidrFixes(cidr, part.path).map(fix => ({ ...fix, preferred: false }))
+  return rejectedPartFinding(
+    part,
+    'Invalid',
+    `must have no host bits. For the range, use ${formatNetwork(cidr)}.`,
+    fixes,
+  )
 }
 
 const DOMAIN = /^(?:\*\.)?(?:[a-zA-Z\d](?:[-\w]*[a-zA-Z\d])?\.)+[a-zA-Z\d](?:[-\w]*[a-zA-Z\d])?\.?$/
@@ -76,23 +90,24 @@ const CHECKS = new Map<string, (part: Part, text: string) => Finding | false>(
       const fix: FixPlan = { title: 'Change to "default"', changes: [{ op: 'set', path: part.path, value: 'default' }] }
       const isOther = adminKindOf(part.object) === 'BaselineAdminNetworkPolicy' && name !== 'default'
       return (
-        isOther && rejected(part, 'Invalid', 'must be "default", because a cluster has only one such policy.', [fix])
+        isOther &&
+        rejectedPartFinding(part, 'Invalid', 'must be "default", because a cluster has only one such policy.', [fix])
       )
     },
     'networks.[]': checkNetwork,
     'domainNames.[]': (part, text) =>
-      !(isBeta(part.object) ? DOMAIN : ALPHA_DOMAIN).test(text) &&
-      rejected(part, 'Invalid', 'must be a name such as example.com or *.example.com.'),
+      !(isBetaAdminPolicy(part.object) ? DOMAIN : ALPHA_DOMAIN).test(text) &&
+      rejectedPartFinding(part, 'Invalid', 'must be a name such as example.com or *.example.com.'),
     'destinationPort.range': part => {
-      const range = readerOf(part.node, part.path)
+      const range = createReader(part.node, part.path)
       const [start = -Infinity, end = Infinity] = [range.integer('start'), range.integer('end')]
       const isInvalid = start >= end && !range.incomplete()
-      return isInvalid && rejected(part, 'Invalid', 'must start below its end. For one port, use "number".')
+      return isInvalid && rejectedPartFinding(part, 'Invalid', 'must start below its end. For one port, use "number".')
     },
     'egress.[]': part =>
       hasAny(part, ['to'], ['networks', 'nodes', 'domainNames']) &&
       hasAny(part, ['protocols', 'ports'], ['destinationNamedPort', 'namedPort']) &&
-      rejected(
+      rejectedPartFinding(
         part,
         'Invalid',
         'has a named port and a peer other than pods. Only pods have named ports, so use a number.',
@@ -105,7 +120,7 @@ function hasAny({ node, schema }: Part, lists: readonly string[], fields: readon
   return lists.some(key => {
     const list = deref(nodeAt(node, [key]))
     if (list?.type !== 'sequence' || list.open || !schema.properties?.[key]) return false
-    return list.items.some(({ value }) => fields.some(field => readerOf(value, []).given(field)))
+    return list.items.some(({ value }) => fields.some(field => createReader(value, []).given(field)))
   })
 }
 
@@ -119,7 +134,7 @@ const RULES: CustomRules = {
         .map(step => (typeof step === 'number' ? '[]' : step))
         .join('.'),
     )
-    const finding = !isNothing(node) && check?.(part, node.type === 'scalar' ? node.text : '')
+    const finding = !isUnsetNode(node) && check?.(part, node.type === 'scalar' ? node.text : '')
     return finding ? [finding] : []
   },
 }

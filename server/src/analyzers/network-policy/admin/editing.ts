@@ -1,13 +1,13 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { readSelector } from '../../../objects/selectors.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { readLabelSelector } from '../../../objects/selectors.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Editing, Template } from '../../editing.ts'
 import { CONDITION } from '../editor/templates.ts'
 import type { SelectorPlace } from '../editor/values/selectable-objects.ts'
-import { CIDRS, labelKeys, labelSuggestions } from '../editor/values/values.ts'
-import { clusterContextOf } from '../policy-context.ts'
+import { CIDRS, suggestMatchLabelsKeys, suggestSelectorValues } from '../editor/values/values.ts'
+import { createClusterContext } from '../policy-context.ts'
 
 /** snippets/network-policy.json has the same one. */
 const ADMIN_TEMPLATE: Template = {
@@ -49,11 +49,12 @@ const SNIPPETS = Object.fromEntries(SELECTORS.map(selector => [`${selector}.matc
 export const editing: Partial<Editing> = {
   templates: [ADMIN_TEMPLATE],
   snippets: () => SNIPPETS,
-  keys: (object, { path }, { deployed }) => labelKeys(selectorPlace(object, path), deployed?.().memo(clusterContextOf)),
+  keys: (object, { path }, { deployed }) =>
+    suggestMatchLabelsKeys(selectorPlace(object, path), deployed?.().memo(createClusterContext)),
   values: (object, { path }, { deployed }) =>
     path.at(-2) === 'networks'
       ? CIDRS
-      : labelSuggestions(object, path, selectorPlace(object, path), deployed?.().memo(clusterContextOf)),
+      : suggestSelectorValues(object, path, selectorPlace(object, path), deployed?.().memo(createClusterContext)),
 }
 
 function selectorPlace({ document, path: objectPath }: KubernetesObject, path: Path): SelectorPlace | undefined {
@@ -62,6 +63,6 @@ function selectorPlace({ document, path: objectPath }: KubernetesObject, path: P
   )
   if (i < 0 || path[i - 1] === 'nodes') return undefined
   const sibling = [...path.slice(0, i - 1), 'namespaceSelector']
-  const within = readSelector(readerOf(nodeAt(document.root, sibling), sibling))
+  const within = readLabelSelector(createReader(nodeAt(document.root, sibling), sibling))
   return { of: path[i - 1] === 'podSelector' ? 'pods' : 'namespaces', within, rest: path.slice(i) }
 }

@@ -1,6 +1,6 @@
 /** Advice for what is written as in a NetworkPolicy, or as in the other version. */
-import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import type { Change, FixPlan, Json } from '../../../yaml/change.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
@@ -8,9 +8,9 @@ import type { Path } from '../../../yaml/path.ts'
 import type { Node } from '../../../yaml/tree.ts'
 import type { Finding } from '../../finding.ts'
 import type { FindMisplaced, Misplaced } from '../../validation/unknown-field.ts'
-import { inSelector, isFree, valueAt } from '../misplaced.ts'
+import { findMisplacedInSelector, isFieldUnset, jsonAtPath } from '../misplaced.ts'
 
-export const misplaced: FindMisplaced = (object, path) => {
+export const findMisplacedAdminKey: FindMisplaced = (object, path) => {
   const key = String(path.at(-1))
   const parent = String(path.slice(0, -1).findLast(step => typeof step === 'string'))
   if (/^(?:namespaces|nodes|\w+Selector)$/.test(parent)) return inLabelSelector(object, path, key)
@@ -23,7 +23,9 @@ export const misplaced: FindMisplaced = (object, path) => {
 
 function inLabelSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
   const isRemoved = key === 'sameLabels' || key === 'notSameLabels'
-  const misplaced = isRemoved ? { advice: 'It was removed from the API.', fixes: [] } : inSelector(object, path, key)
+  const misplaced = isRemoved
+    ? { advice: 'It was removed from the API.', fixes: [] }
+    : findMisplacedInSelector(object, path, key)
   return misplaced && { ...misplaced, advice: `Other clients drop it, so this selects more. ${misplaced.advice}` }
 }
 
@@ -33,7 +35,7 @@ function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | 
   if (key !== 'namespaceSelector' && key !== 'podSelector') return undefined
   const parent = path.slice(0, -1)
   const at = [...object.path, ...parent]
-  const has = (field: string) => !isFree(object, path, field)
+  const has = (field: string) => !isFieldUnset(object, path, field)
   if (has('pods')) return undefined
   if (!has('podSelector')) {
     const changes: Change[] = [{ op: 'rename', path: [...at, key], to: 'namespaces' }]
@@ -44,7 +46,7 @@ function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | 
   const written = ['namespaceSelector', 'podSelector'].filter(has)
   const value = {
     namespaceSelector: {},
-    ...Object.fromEntries(written.map(field => [field, valueAt(object, [...parent, field])])),
+    ...Object.fromEntries(written.map(field => [field, jsonAtPath(object, [...parent, field])])),
   }
   const fix: FixPlan = {
     title: `Move into "pods"${has('namespaceSelector') ? '' : ' (in all namespaces)'}`,
@@ -54,12 +56,12 @@ function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | 
       { op: 'insert', path: at, key: 'pods', value },
     ],
   }
-  return { advice: 'It belongs in "pods".', fixes: has('namespaces') || canDiffer(object) ? [] : [fix] }
+  return { advice: 'It belongs in "pods".', fixes: has('namespaces') || canDifferFromText(object) ? [] : [fix] }
 }
 
 function toProtocols(object: KubernetesObject, path: Path): FixPlan[] {
   const list = deref(nodeAt(object.root, path))
-  if (list?.type !== 'sequence' || canDiffer(object) || !isFree(object, path, 'protocols')) return []
+  if (list?.type !== 'sequence' || canDifferFromText(object) || !isFieldUnset(object, path, 'protocols')) return []
   const items = list.items.map(({ value }) => toProtocol(value))
   if (!items.every(item => item !== undefined)) return []
   const at = [...object.path, ...path]
@@ -75,7 +77,7 @@ function toProtocols(object: KubernetesObject, path: Path): FixPlan[] {
 
 /** From a port of v1alpha1 or of a NetworkPolicy. */
 function toProtocol(node: Node): Json | undefined {
-  const item = readerOf(node, [])
+  const item = createReader(node, [])
   if (item.given('namedPort')) return { destinationNamedPort: item.text('namedPort') }
   const port = item.struct('portNumber') ?? item.struct('portRange') ?? item
   const [start, end] = [port.integer('port') ?? port.integer('start'), port.integer('end') ?? port.integer('endPort')]

@@ -2,28 +2,28 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
-import { type LabelSelector, readSelector, selects } from '../../../objects/selectors.ts'
-import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { type LabelSelector, readLabelSelector, selectsLabels } from '../../../objects/selectors.ts'
+import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteValue } from '../../quoting.ts'
-import { filledIn, onlyIf } from '../../truth.ts'
+import { dependsOnTemplate, holdsOnlyIf } from '../../truth.ts'
 import {
   type Action,
+  createEmptySelector,
+  createPeer,
   type Direction,
-  everything,
   type NetworkPolicy,
   type NetworkPolicyRule,
   type Peer,
   type PolicyPort,
-  peerOf,
 } from '../model.ts'
 
 type Nodes = ManifestCluster['nodes']
 
 export function readAdminPolicy({ root, path, kind, document }: KubernetesObject, nodes: Nodes): NetworkPolicy {
-  const object = readerOf(root, path)
-  const spec = object.struct('spec') ?? readerOf(undefined, [...path, 'spec'])
-  const subject = spec.struct('subject') ?? readerOf(undefined, [...spec.path, 'subject'])
+  const object = createReader(root, path)
+  const spec = object.struct('spec') ?? createReader(undefined, [...path, 'spec'])
+  const subject = spec.struct('subject') ?? createReader(undefined, [...spec.path, 'subject'])
   const pods = readPods(subject)
   const [ingress = [], egress = []] = (['Ingress', 'Egress'] as const).map(direction =>
     spec.structs(direction.toLowerCase()).map((rule, index) => readRule(rule, direction, index, nodes)),
@@ -34,7 +34,7 @@ export function readAdminPolicy({ root, path, kind, document }: KubernetesObject
   return {
     path,
     metadata: readObjectMeta(object),
-    podSelector: pods?.podSelector ?? everything(subject.path),
+    podSelector: pods?.podSelector ?? createEmptySelector(subject.path),
     podSelectorGiven: true,
     policyTypes: [],
     ingress,
@@ -45,7 +45,7 @@ export function readAdminPolicy({ root, path, kind, document }: KubernetesObject
       tier: isBaseline ? 'Baseline' : 'Admin',
       priority,
       namespaceSelector: pods?.namespaceSelector,
-      when: pods !== undefined || (subject.incomplete() || spec.incomplete() ? filledIn(false) : false),
+      when: pods !== undefined || (subject.incomplete() || spec.incomplete() ? dependsOnTemplate(false) : false),
       isolates: [],
     },
   }
@@ -57,7 +57,7 @@ function readPods(reader: StructReader): Record<'podSelector' | 'namespaceSelect
   const written = pods ?? namespaces
   if (!written) return undefined
   const read = (selector: StructReader | undefined) =>
-    selector ? readSelector(selector) : everything(written.path, pods?.incomplete())
+    selector ? readLabelSelector(selector) : createEmptySelector(written.path, pods?.incomplete())
   return {
     podSelector: read(pods?.struct('podSelector')),
     namespaceSelector: read(pods ? pods.struct('namespaceSelector') : namespaces),
@@ -76,7 +76,7 @@ function readRule(reader: StructReader, direction: Direction, index: number, nod
   return {
     ...{ direction, index, path: reader.path, peers, peersGiven: true, ports, portsGiven: ports.length > 0, open },
     incomplete: open || [...peers, ...ports].some(part => part.incomplete),
-    ...(action ? { action } : { action: 'Deny', when: hasPlaceholder(written) && filledIn(false) }),
+    ...(action ? { action } : { action: 'Deny', when: hasPlaceholder(written) && dependsOnTemplate(false) }),
     ...(name !== '' && { label: `rule ${index + 1} ${quoteValue(name)}` }),
     noMatch: peers.length === 0 && !open ? 'has no peers' : undefined,
   }
@@ -88,26 +88,26 @@ function readPeers(reader: StructReader, index: number, action: Action | undefin
   const [pods, ofNodes] = [readPods(reader), reader.struct('nodes')]
   const networks = reader.texts('networks').map((cidr, i) => {
     const place = at('networks', i)
-    return peerOf({ ...place, ipBlock: { path: place.path, cidr, except: [], incomplete: hasPlaceholder(cidr) } })
+    return createPeer({ ...place, ipBlock: { path: place.path, cidr, except: [], incomplete: hasPlaceholder(cidr) } })
   })
   const domains = reader.texts('domainNames').map((written, i) =>
-    peerOf({
+    createPeer({
       ...at('domainNames', i),
       // The wildcard matches one or more labels.
       target: { type: 'domain', written, pattern: written.startsWith('*.') ? `*${written}` : written },
-      when: action === 'Accept' || onlyIf('the network plugin', `the plugin supports domainNames with ${action}`),
+      when: action === 'Accept' || holdsOnlyIf('the network plugin', `the plugin supports domainNames with ${action}`),
     }),
   )
   const peerBase = { index, path: reader.path, incomplete: reader.incomplete() }
-  if (pods) return [peerOf({ ...peerBase, ...pods })]
-  if (ofNodes) return [peerOf({ ...peerBase, target: nodesTarget(readSelector(ofNodes), nodes) })]
+  if (pods) return [createPeer({ ...peerBase, ...pods })]
+  if (ofNodes) return [createPeer({ ...peerBase, target: nodesTarget(readLabelSelector(ofNodes), nodes) })]
   const listed = [...networks, ...domains]
-  return listed.length === 0 || peerBase.incomplete ? [...listed, peerOf(peerBase)] : listed
+  return listed.length === 0 || peerBase.incomplete ? [...listed, createPeer(peerBase)] : listed
 }
 
 function nodesTarget(selector: LabelSelector, nodes: Nodes): NonNullable<Peer['target']> {
   const isKnown = !selector.incomplete && nodes.some(({ addresses }) => addresses.length > 0)
-  const selected = nodes.filter(({ labels }) => selects(selector, labels))
+  const selected = nodes.filter(({ labels }) => selectsLabels(selector, labels))
   return { type: 'nodes', selector, addresses: isKnown ? selected.flatMap(node => node.addresses) : undefined }
 }
 

@@ -1,45 +1,46 @@
 /** The experimental channel of kubernetes-sigs/network-policy-api: v0.2.0, and v0.1.8 for the two older kinds. */
 
 import { API_VERSIONS } from '../../../cluster/network-policy-kinds.ts'
-import { labelSelector, selectorRequirement } from '../../../objects/label-selector-schema.ts'
+import { labelSelectorSchema, selectorRequirement } from '../../../objects/label-selector-schema.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { objectMeta } from '../../../objects/object-meta-schema.ts'
 import {
-  anyStruct,
-  byServer,
-  constrained,
-  defaulted,
-  enumeration,
-  int32,
-  list,
+  anyStructSchema,
+  enumSchema,
+  int32Schema,
+  listSchema,
   type Schema,
-  struct,
-  text,
+  setByServer,
+  structSchema,
+  textSchema,
+  withConstraints,
+  withDefault,
 } from '../../../objects/schema-terms.ts'
 import { PROTOCOL_WORDS } from '../words.ts'
 
 type Fields = Record<string, Schema>
 
-const union = (description: string, fields: Fields) => constrained({ isUnion: true }, struct(description, fields))
+const union = (description: string, fields: Fields) =>
+  withConstraints({ isUnion: true }, structSchema(description, fields))
 
 const requiring = (required: readonly string[], description: string, fields: Fields) =>
-  constrained({ required }, struct(description, fields))
+  withConstraints({ required }, structSchema(description, fields))
 
 const oneOf = (description: string, values: Record<string, string>) =>
-  constrained({ isEnum: true }, enumeration(description, values))
+  withConstraints({ isEnum: true }, enumSchema(description, values))
 
 const setOf = (description: string, item: Schema) =>
-  constrained({ bounds: [1, 25], isSet: true }, list(description, item))
+  withConstraints({ bounds: [1, 25], isSet: true }, listSchema(description, item))
 
 const selector = (description: string) =>
-  labelSelector(description, constrained({ required: ['key', 'operator'] }, selectorRequirement))
+  labelSelectorSchema(description, withConstraints({ required: ['key', 'operator'] }, selectorRequirement))
 
-const port = (description: string) => constrained({ bounds: [1, 65535] }, int32(description))
+const port = (description: string) => withConstraints({ bounds: [1, 65535] }, int32Schema(description))
 
 const NUMBER = port('A port of the destination pod, not of its Service.')
 const RANGE = { start: port('The first port.'), end: port('The last port, which is included.') }
-const NAMED_PORT = text('The name of a container port of the destination pod. Matches its number and protocol.')
-const PROTOCOL = defaulted('TCP', enumeration('Default: TCP.', PROTOCOL_WORDS))
+const NAMED_PORT = textSchema('The name of a container port of the destination pod. Matches its number and protocol.')
+const PROTOCOL = withDefault('TCP', enumSchema('Default: TCP.', PROTOCOL_WORDS))
 
 const portsOf = (protocol: string) =>
   union(`${protocol} traffic. For all ports, use the range from 1 to 65535.`, {
@@ -83,14 +84,16 @@ const tier = oneOf('Whether the policy is read before or after NetworkPolicies.'
   Baseline: 'Read only if no NetworkPolicy isolates the pod in this direction.',
 })
 
-const priority = constrained(
+const priority = withConstraints(
   { bounds: [0, 1000] },
-  int32('From 0 to 1000. Within a tier, lower numbers are read first. For equal numbers, the order is undefined.'),
+  int32Schema(
+    'From 0 to 1000. Within a tier, lower numbers are read first. For equal numbers, the order is undefined.',
+  ),
 )
 
 const domainNames = setOf(
   'Destinations by DNS name, only for rules that allow traffic. Does not allow DNS itself. Experimental channel only.',
-  text('"example.com", or "*.example.com" for all names below it.'),
+  textSchema('"example.com", or "*.example.com" for all names below it.'),
 )
 
 type Variant = typeof V1ALPHA1 & { description: string; order: Fields; actions: Record<string, string>; peers: Fields }
@@ -139,7 +142,7 @@ const podFields = ({ requiredInPods }: Variant): Fields => ({
 const ADDRESS_FIELDS: Fields = {
   networks: setOf(
     'Ranges of destination addresses, including those of pods and nodes. For an exception, use an earlier rule.',
-    constrained({ bounds: [0, 43] }, text('Address and prefix length: "192.0.2.0/24", "2001:db8::/32".')),
+    withConstraints({ bounds: [0, 43] }, textSchema('Address and prefix length: "192.0.2.0/24", "2001:db8::/32".')),
   ),
   nodes: selector('The addresses of the Nodes with these labels. {} selects all Nodes. Experimental channel only.'),
 }
@@ -147,17 +150,20 @@ const ADDRESS_FIELDS: Fields = {
 function rulesOf(variant: Variant, side: 'from' | 'to', peer: Schema): Schema {
   const { maxItems, portsKey, port, actions } = variant
   const nonEmptyList = (description: string, item: Schema) =>
-    constrained({ bounds: [1, maxItems] }, list(description, item))
+    withConstraints({ bounds: [1, maxItems] }, listSchema(description, item))
   const rule = requiring(['action', side], 'Matches traffic if one of its peers and one of its ports match.', {
-    name: constrained({ bounds: [0, 100] }, text('A name for logs and messages. It does not have to be unique.')),
+    name: withConstraints(
+      { bounds: [0, 100] },
+      textSchema('A name for logs and messages. It does not have to be unique.'),
+    ),
     action: oneOf('What happens to the traffic that the rule matches.', actions),
     [side]: nonEmptyList(`The ${side === 'from' ? 'sources' : 'destinations'}. Any matching peer is enough.`, peer),
     [portsKey]: nonEmptyList('Missing: all ports and protocols. Any match is enough.', port),
   })
   const traffic = `Rules for traffic ${side === 'from' ? 'to' : 'from'} the subject.`
-  return constrained(
+  return withConstraints(
     { bounds: [0, maxItems] },
-    list(`${traffic} The first match decides. Without a match, the policy has no effect.`, rule),
+    listSchema(`${traffic} The first match decides. Without a match, the policy has no effect.`, rule),
   )
 }
 
@@ -166,8 +172,8 @@ function schemaFor(kind: AdminKind, variant: Variant): Schema {
   const source = union('Either "namespaces" or "pods". No peer matches traffic from outside the cluster.', pods)
   const destination = union('A destination, with exactly one field.', { ...pods, ...ADDRESS_FIELDS, ...variant.peers })
   return requiring(['spec'], variant.description, {
-    apiVersion: text(API_VERSIONS[kind].join(' or ')),
-    kind: text(kind),
+    apiVersion: textSchema(API_VERSIONS[kind].join(' or ')),
+    kind: textSchema(kind),
     metadata: objectMeta,
     spec: requiring([...Object.keys(variant.order), 'subject'], 'The selected pods, and the rules for their traffic.', {
       ...variant.order,
@@ -178,7 +184,7 @@ function schemaFor(kind: AdminKind, variant: Variant): Schema {
       ingress: rulesOf(variant, 'from', source),
       egress: rulesOf(variant, 'to', destination),
     }),
-    status: byServer(anyStruct('The conditions of the policy; set by the network plugin.')),
+    status: setByServer(anyStructSchema('The conditions of the policy; set by the network plugin.')),
   })
 }
 

@@ -1,10 +1,10 @@
-import { defineSupport, type Storage } from '../../analyzer.ts'
-import { anyChange } from '../../corrections.ts'
+import { defineObjectSupport, type Storage } from '../../analyzer.ts'
+import { treatAnyChangeAsRisk } from '../../corrections.ts'
 import { defineRule } from '../../rule.ts'
-import { storedCustomResource } from '../../validation/custom-resource.ts'
-import { type PolicyContext, policyContextOf } from '../policy-context.ts'
+import { toStoredCustomResource } from '../../validation/custom-resource.ts'
+import { createPolicyContext, type PolicyContext } from '../policy-context.ts'
 import dnsBlocked from '../rules/dns-blocked/rule.ts'
-import { analyze } from './analyze.ts'
+import { analyzeAdminPolicy } from './analyze.ts'
 import { editing } from './editing.ts'
 import { readAdminPolicy } from './read.ts'
 import dnsDenied from './rules/dns-denied.ts'
@@ -17,17 +17,17 @@ import { adminKindOf, adminSchemas } from './schema.ts'
 const rules = [ruleCovered, samePriority, unusable, defineRule<PolicyContext>()({ ...dnsBlocked, checks: [dnsDenied] })]
 
 /** ClusterNetworkPolicy, AdminNetworkPolicy and BaselineAdminNetworkPolicy. */
-export const admin = defineSupport<PolicyContext>({
+export const admin = defineObjectSupport<PolicyContext>({
   rules,
   editing,
   read: (object, context) => ({
-    model: policyContextOf(object, readAdminPolicy(object, []), context),
-    findings: analyze(object, context),
+    model: createPolicyContext(object, readAdminPolicy(object, []), context),
+    findings: analyzeAdminPolicy(object, context),
   }),
-  risks: (before, after) => anyChange(before.object, after.object),
+  risks: (before, after) => treatAnyChangeAsRisk(before.object, after.object),
 })
 
 export const storeAdminPolicy: Storage['applyDefaults'] = (object, context) =>
-  analyze(object, context).some(({ apiServer }) => apiServer?.fatal)
+  analyzeAdminPolicy(object, context).some(({ apiServer }) => apiServer?.fatal)
     ? undefined
-    : storedCustomResource(object, adminSchemas[adminKindOf(object)])
+    : toStoredCustomResource(object, adminSchemas[adminKindOf(object)])

@@ -1,30 +1,34 @@
 /** A policy selects its pods by their labels. If no file shows them, the user has to give them in the request. */
 import { listAnd } from '../../../base/wording.ts'
-import { titleIn } from '../../../objects/applied-to.ts'
+import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { SIDES, selectPolicies, type TrafficSide } from '../evaluate/selection.ts'
 import { formatLabels } from '../explain/resolve-ends.ts'
-import { formatPort, type NeededConnection } from './needed.ts'
+import { formatNeededPort, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
-import { denyingSides, ENDS } from './sides.ts'
+import { ENDS, findDenyingSides } from './sides.ts'
 
 /** The advice for the ends without known labels whose policies deny the connection, or do so with the suggested labels. */
 export function whySubjectIsUnknown(needed: NeededConnection, evaluator: Evaluator): string | undefined {
   const isDenied = (side: TrafficSide, connection: NeededConnection) =>
-    denyingSides(connection, evaluator).some(denying => denying.side === side)
+    findDenyingSides(connection, evaluator).some(denying => denying.side === side)
   const sides = SIDES.filter(side => lacksLabels(needed[ENDS[side].subject])).filter(
     side => isDenied(side, needed) || isDenied(side, withSuggestedLabels(needed, [side], evaluator)),
   )
-  return sides.length > 0 ? askWithLabels(needed, sides, evaluator) : undefined
+  return sides.length > 0 ? formatRequestWithLabels(needed, sides, evaluator) : undefined
 }
 
 /** Prints the request with labels for the subjects of these sides. */
-export function askWithLabels(needed: NeededConnection, sides: readonly TrafficSide[], evaluator: Evaluator): string {
+export function formatRequestWithLabels(
+  needed: NeededConnection,
+  sides: readonly TrafficSide[],
+  evaluator: Evaluator,
+): string {
   const titles = sides.map(side => needed[ENDS[side].subject].title)
   const { from, to, ports } = withSuggestedLabels(needed, sides, evaluator)
-  const request = [from.title, '->', to.title, ...ports.slice(0, 1).map(formatPort)].join(' ')
+  const request = [from.title, '->', to.title, ...ports.slice(0, 1).map(formatNeededPort)].join(' ')
   return `No file shows the labels of ${listAnd(titles)}. Name the pods by their labels, as in "${request}"`
 }
 
@@ -38,7 +42,7 @@ function withSuggestedLabels(
     const pod = needed[ENDS[side].subject]
     if (pod.type === 'address') continue
     const labels = suggestLabels(pod, evaluator)
-    const title = titleIn(pod.namespace, `(${formatLabels(labels)})`)
+    const title = formatNamespacedName(pod.namespace, `(${formatLabels(labels)})`)
     suggested[ENDS[side].subject] = { ...pod, title, labels, unknown: false }
   }
   return suggested

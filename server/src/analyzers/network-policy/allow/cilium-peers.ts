@@ -2,10 +2,10 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Json } from '../../../yaml/change.ts'
 import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
-import { isDropped, NAMESPACE_KEY } from '../cilium/labels.ts'
+import { isDroppedByCilium, NAMESPACE_KEY } from '../cilium/labels.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
-import { isNode } from '../evaluate/locations.ts'
-import { choosePods, type PodChoice, writeCidr, writeSelector } from './selectors.ts'
+import { isNodeEndpoint } from '../evaluate/locations.ts'
+import { choosePodLabels, type PodChoice, writePodSelector, writeSingleAddressCidr } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 
 /** A list of peers in a rule, such as `toEntities: [kube-apiserver]`. */
@@ -16,46 +16,50 @@ export interface PeerList {
 
 /** With Cilium, no ipBlock or selector of a NetworkPolicy can single out such a peer. */
 export const needsCiliumRule = (denying: DenyingSide): boolean =>
-  isApiServer(denying.peer) || isNode(denying.peer) || dialedName(denying) !== undefined
+  isApiServer(denying.peer) || isNodeEndpoint(denying.peer) || dialedDnsName(denying) !== undefined
 
 /** The DNS name that the subject connects to. */
-export const dialedName = ({ side, peer }: DenyingSide): string | undefined =>
+export const dialedDnsName = ({ side, peer }: DenyingSide): string | undefined =>
   (side === 'egress' && peer.type === 'address' && peer.hostName) || undefined
 
 /**
  * `homeNamespace` is the one that a selector means if it names none. The result is undefined if only a rule for all peers
  * can match, because no file shows the address.
  */
-export function writePeers(
+export function writeCiliumPeers(
   denying: DenyingSide,
   homeNamespace: string | undefined,
   cluster: ManifestCluster,
 ): PeerList | undefined {
   const { side, peer } = denying
   const listOf = (name: string, items: Json[]): PeerList => ({ key: ENDS[side].peer + name, items })
-  const matchName = dialedName(denying)
+  const matchName = dialedDnsName(denying)
   if (matchName !== undefined) return listOf('FQDNs', [{ matchName }])
   const entities = entitiesOf(peer)
   if (entities.length > 0) return listOf('Entities', entities)
-  if (peer.type === 'pod') return listOf('Endpoints', [writeEndpoints(peer, homeNamespace, cluster)])
-  return peer.ip && listOf('CIDR', [writeCidr(peer.ip)])
+  if (peer.type === 'pod') return listOf('Endpoints', [writeEndpointSelector(peer, homeNamespace, cluster)])
+  return peer.ip && listOf('CIDR', [writeSingleAddressCidr(peer.ip)])
 }
 
 function entitiesOf(end: Endpoint): string[] {
   if (isApiServer(end)) return [API_SERVER_ENTITY]
-  if (isNode(end)) return ['host', 'remote-node']
+  if (isNodeEndpoint(end)) return ['host', 'remote-node']
   if (end.locations?.includes('ingress')) return ['ingress']
   // Cilium knows no DNS names of sources.
   return end.type === 'address' && end.hostName ? ['world'] : []
 }
 
-export function writeEndpoints(pod: PodEndpoint, homeNamespace: string | undefined, cluster: ManifestCluster): Json {
-  const { labels, absentKeys } = withoutDroppedLabels(choosePods(pod, cluster))
-  if (pod.namespace === homeNamespace) return writeSelector({ labels, absentKeys })
-  return writeSelector({ labels: new Map([[`k8s:${NAMESPACE_KEY}`, pod.namespace], ...labels]), absentKeys })
+export function writeEndpointSelector(
+  pod: PodEndpoint,
+  homeNamespace: string | undefined,
+  cluster: ManifestCluster,
+): Json {
+  const { labels, absentKeys } = withoutDroppedLabels(choosePodLabels(pod, cluster))
+  if (pod.namespace === homeNamespace) return writePodSelector({ labels, absentKeys })
+  return writePodSelector({ labels: new Map([[`k8s:${NAMESPACE_KEY}`, pod.namespace], ...labels]), absentKeys })
 }
 
 export const withoutDroppedLabels = ({ labels, absentKeys }: PodChoice): PodChoice => ({
-  labels: new Map([...labels].filter(([key]) => !isDropped(key))),
-  absentKeys: absentKeys.filter(key => !isDropped(key)),
+  labels: new Map([...labels].filter(([key]) => !isDroppedByCilium(key))),
+  absentKeys: absentKeys.filter(key => !isDroppedByCilium(key)),
 })

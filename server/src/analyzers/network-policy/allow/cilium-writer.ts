@@ -1,40 +1,49 @@
 /** Writes rules of Cilium's policies. */
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { DNS_POD } from '../dns-pod.ts'
-import { matchesName } from '../evaluate/domains.ts'
+import { matchDomainPattern } from '../evaluate/domains.ts'
 import { matchPeers } from '../evaluate/peer.ts'
-import { CLUSTER_WIDE, type IndexedPolicy, lookupsOf } from '../evaluate/policies.ts'
+import { CLUSTER_WIDE, dnsLookupsOfPolicy, type IndexedPolicy } from '../evaluate/policies.ts'
 import { opensPort } from '../evaluate/ports.ts'
-import { directionOf, type TrafficSide } from '../evaluate/selection.ts'
-import { actionOf, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { acceptingRules } from '../pod-policies.ts'
-import { dialedName, type PeerList, withoutDroppedLabels, writeEndpoints, writePeers } from './cilium-peers.ts'
+import { directionOfSide, type TrafficSide } from '../evaluate/selection.ts'
+import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
+import { listAcceptingRules } from '../pod-policies.ts'
+import {
+  dialedDnsName,
+  type PeerList,
+  withoutDroppedLabels,
+  writeCiliumPeers,
+  writeEndpointSelector,
+} from './cilium-peers.ts'
 import { DNS_PORTS, type NeededPort } from './needed.ts'
-import { writeSelector } from './selectors.ts'
+import { writePodSelector } from './selectors.ts'
 import type { DenyingSide } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
 export function createCiliumWriter(denying: DenyingSide, context: EditContext): PolicyWriter {
   const { side, subject, ports, mayBeApart } = denying
-  const lookupRules = writeLookupRules(denying, context)
+  const lookupRules = writeDnsLookupRules(denying, context)
   const lacksOnlyLookup = lookupRules.length > 0 && hasRuleForName(denying, context)
 
   function peersIn(namespace: string): PeerList | undefined {
     const homeNamespace = namespace === CLUSTER_WIDE || mayBeApart ? undefined : subject.namespace
-    return writePeers(denying, homeNamespace, context.cluster)
+    return writeCiliumPeers(denying, homeNamespace, context.cluster)
   }
 
   function newRulesIn(namespace: string): Json[] {
     if (lacksOnlyLookup) return lookupRules
     const peers = peersIn(namespace)
-    return [...lookupRules, { ...(peers && { [peers.key]: peers.items }), toPorts: [{ ports: ports.map(writePort) }] }]
+    return [
+      ...lookupRules,
+      { ...(peers && { [peers.key]: peers.items }), toPorts: [{ ports: ports.map(writeCiliumPort) }] },
+    ]
   }
 
   const extendableRules = (indexed: IndexedPolicy) =>
-    lookupRules.length > 0 ? [] : rulesForDirection(indexed.policy, directionOf(side)).filter(isPlainRule)
+    lookupRules.length > 0 ? [] : rulesForDirection(indexed.policy, directionOfSide(side)).filter(isPlainRule)
 
   return {
     apiVersion: 'cilium.io/v2',
@@ -42,27 +51,27 @@ export function createCiliumWriter(denying: DenyingSide, context: EditContext): 
     addPorts: indexed =>
       extendableRules(indexed)
         .filter(rule => isOnlyForPeer(rule, indexed, denying) && !hasNamePattern(rule))
-        .map(rule => appendAll([...rule.path, 'toPorts', 0, 'ports'], ports.map(writePort))),
+        .map(rule => appendAll([...rule.path, 'toPorts', 0, 'ports'], ports.map(writeCiliumPort))),
     addPeer: indexed =>
       extendableRules(indexed)
         .filter(rule => isOnlyForPorts(rule, ports))
         .flatMap(rule => extendPeerList(rule, peersIn(indexed.namespace))),
     addRule: indexed => addCiliumRules(indexed, side, newRulesIn(indexed.namespace)),
     writeSpec: pods => ({
-      endpointSelector: writeSelector(withoutDroppedLabels(pods)),
+      endpointSelector: writePodSelector(withoutDroppedLabels(pods)),
       [side]: newRulesIn(subject.namespace),
     }),
   }
 }
 
-export const writePort = ({ protocol, port }: NeededPort): Json => ({ port: String(port), protocol })
+export const writeCiliumPort = ({ protocol, port }: NeededPort): Json => ({ port: String(port), protocol })
 
 const appendAll = (path: Path, values: readonly Json[]): Change[] =>
   values.map(value => ({ op: 'append', path, value }))
 
 /** The proxy or the authentication of any other rule would also apply to what is added. */
 const isPlainRule = (rule: NetworkPolicyRule): boolean =>
-  actionOf(rule) === 'Accept' && rule.noMatch === undefined && rule.when === true && !rule.filters?.length
+  actionOfRule(rule) === 'Accept' && rule.noMatch === undefined && rule.when === true && !rule.filters?.length
 
 const hasNamePattern = ({ peers }: NetworkPolicyRule): boolean =>
   peers.some(({ target }) => target?.type === 'domain' && target.pattern.includes('*'))
@@ -80,30 +89,30 @@ export function addCiliumRules(
   rules: Json[],
 ): Change[] {
   const specPath = policy.podSelector.path.slice(0, -1)
-  const spec = readerOf(nodeAt(object.document.root, specPath), specPath)
+  const spec = createReader(nodeAt(object.document.root, specPath), specPath)
   if (spec.items(section).length > 0) return appendAll([...specPath, section], rules)
   if (spec.keys().includes(section)) return [{ op: 'set', path: [...specPath, section], value: rules }]
   return [{ op: 'insert', path: specPath, key: section, value: rules }]
 }
 
 /** toFQDNs only matches the addresses that Cilium has learned through a dns rule. */
-export function writeLookupRules(denying: DenyingSide, { evaluator, cluster }: EditContext): Json[] {
-  const name = dialedName(denying)
+export function writeDnsLookupRules(denying: DenyingSide, { evaluator, cluster }: EditContext): Json[] {
+  const name = dialedDnsName(denying)
   if (name === undefined) return []
   const patterns = evaluator
     .policies('egress', denying.subject)
-    .flatMap(({ indexed, selects }) => (selects === true ? lookupsOf(indexed) : []))
-  if (patterns.some(pattern => matchesName(pattern, name) === true)) return []
+    .flatMap(({ indexed, selects }) => (selects === true ? dnsLookupsOfPolicy(indexed) : []))
+  if (patterns.some(pattern => matchDomainPattern(pattern, name) === true)) return []
   // The first dns rule of a pod blocks every lookup that it does not match.
   const lookup: Json = patterns.length === 0 ? { matchPattern: '*' } : { matchName: name }
-  const toPorts = [{ ports: DNS_PORTS.map(writePort), rules: { dns: [lookup] } }]
-  return [{ toEndpoints: [writeEndpoints(DNS_POD, undefined, cluster)], toPorts }]
+  const toPorts = [{ ports: DNS_PORTS.map(writeCiliumPort), rules: { dns: [lookup] } }]
+  return [{ toEndpoints: [writeEndpointSelector(DNS_POD, undefined, cluster)], toPorts }]
 }
 
 /** Whether a rule would allow the connection if Cilium knew the addresses of all names. */
 function hasRuleForName({ subject, peer, ports }: DenyingSide, { evaluator }: EditContext): boolean {
   const certainPolicies = evaluator.policies('egress', subject).filter(({ selects }) => selects === true)
-  const rules = acceptingRules(certainPolicies, 'Egress').filter(
+  const rules = listAcceptingRules(certainPolicies, 'Egress').filter(
     rule => matchPeers(rule, peer, { namespace: subject.namespace, api: 'cilium' }) === true,
   )
   return ports.every(({ protocol, port }) => rules.some(rule => opensPort(rule, protocol, port)))

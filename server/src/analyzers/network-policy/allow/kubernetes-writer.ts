@@ -5,16 +5,16 @@ import { labelsAddedToSelectors } from '../../../objects/object.ts'
 import type { Labels } from '../../../objects/selectors.ts'
 import type { Json } from '../../../yaml/change.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
-import { directionOf } from '../evaluate/selection.ts'
+import { directionOfSide } from '../evaluate/selection.ts'
 import { rulesForDirection } from '../model.ts'
-import { addRule, peersPath } from '../parts.ts'
-import { choosePods, hasAll, lacksLabels, writeCidr, writeSelector } from './selectors.ts'
+import { appendNetworkRule, peersPath } from '../parts.ts'
+import { choosePodLabels, hasAllLabels, lacksLabels, writePodSelector, writeSingleAddressCidr } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 import { type EditContext, isOnlyForPeer, isOnlyForPorts, type PolicyWriter } from './writer.ts'
 
 export function createKubernetesWriter(denying: DenyingSide, { evaluator, cluster }: EditContext): PolicyWriter {
   const { side, subject, ports } = denying
-  const direction = directionOf(side)
+  const direction = directionOfSide(side)
   const addedLabels = evaluator
     .policies(side, subject)
     .flatMap(({ indexed, isolates }) => (isolates ? [...labelsAddedToSelectors(indexed.object)] : []))
@@ -31,8 +31,8 @@ export function createKubernetesWriter(denying: DenyingSide, { evaluator, cluste
       rulesForDirection(policy, direction)
         .filter(rule => isOnlyForPorts(rule, ports))
         .flatMap(rule => (peer ? [[{ op: 'append', path: peersPath(rule), value: peer }]] : [])),
-    addRule: indexed => [addRule(indexed, direction, newRule)],
-    writeSpec: pods => ({ podSelector: writeSelector(pods), policyTypes: [direction], [side]: [newRule] }),
+    addRule: indexed => [appendNetworkRule(indexed, direction, newRule)],
+    writeSpec: pods => ({ podSelector: writePodSelector(pods), policyTypes: [direction], [side]: [newRule] }),
   }
 }
 
@@ -42,7 +42,7 @@ function writePeer(
   cluster: ManifestCluster,
   addedLabels: Labels,
 ): Json | undefined {
-  if (peer.type === 'address') return peer.ip && { ipBlock: { cidr: writeCidr(peer.ip) } }
+  if (peer.type === 'address') return peer.ip && { ipBlock: { cidr: writeSingleAddressCidr(peer.ip) } }
   if (peer.hostNetwork) return undefined
   const podSelector = writePeerSelector(peer, cluster, addedLabels)
   if (peer.namespace === subject.namespace && !mayBeApart) return { podSelector }
@@ -52,9 +52,9 @@ function writePeer(
 
 /** kustomize adds `addedLabels` to each matchLabels, so pods without them can only be selected by expressions. */
 function writePeerSelector(pod: PodEndpoint, cluster: ManifestCluster, addedLabels: Labels): Json {
-  const pods = choosePods(pod, cluster)
-  const selector = writeSelector(pods)
-  if (pods.labels.size === 0 || hasAll(pod.labels, addedLabels)) return selector
+  const pods = choosePodLabels(pod, cluster)
+  const selector = writePodSelector(pods)
+  if (pods.labels.size === 0 || hasAllLabels(pod.labels, addedLabels)) return selector
   const expressions = Array.from(pods.labels, ([key, value]) => ({ key, operator: 'In', values: [value] }))
   return { matchExpressions: [...expressions, ...(selector.matchExpressions ?? [])] }
 }

@@ -5,9 +5,9 @@ import { apiServerPorts, dialsApiService, isApiServer } from '../api-server.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { type AddressEndpoint, type Endpoint, isSameAddress } from '../evaluate/endpoint.ts'
 import type { Protocol } from '../evaluate/port-set.ts'
-import { destinationOf, endpointsOf } from '../explain/resolve-ends.ts'
+import { resolveDestination, resolveEndpoints } from '../explain/resolve-ends.ts'
 import { suggestConnections } from '../explain/suggested-ends.ts'
-import { hasAll, isWholeWorkload, lacksLabels, stableLabels } from './selectors.ts'
+import { hasAllLabels, isWholeWorkload, lacksLabels, stableLabels } from './selectors.ts'
 
 export type NeededPort = { protocol: Protocol; port: number }
 
@@ -26,10 +26,10 @@ export const DNS_PORTS: NeededPort[] = [
   { protocol: 'TCP', port: 53 },
 ]
 
-export const formatPort = ({ protocol, port }: NeededPort): string => `${protocol} ${port}`
+export const formatNeededPort = ({ protocol, port }: NeededPort): string => `${protocol} ${port}`
 
 /** `namespaces` are those that have policies. */
-export const neededConnections = (
+export const listNeededConnections = (
   requests: readonly Request[],
   cluster: ManifestCluster,
   namespaces: readonly string[],
@@ -38,12 +38,12 @@ export const neededConnections = (
     if (!('from' in request)) return []
     const connection = suggestConnections(request, cluster, namespaces)[0]?.connection ?? request
     const { protocol = 'TCP', port = 0 } = connection
-    const { from, to } = endpointsOf({ ...connection, protocol, port }, cluster)
+    const { from, to } = resolveEndpoints({ ...connection, protocol, port }, cluster)
     const portsOfPods = dialedPorts(connection, to, cluster).map(dialed => {
-      const seen = endpointsOf({ ...connection, ...dialed }, cluster).connection
+      const seen = resolveEndpoints({ ...connection, ...dialed }, cluster).connection
       return { protocol: seen.protocol, port: seen.port }
     })
-    const ports = [...new Map(portsOfPods.map(podPort => [formatPort(podPort), podPort])).values()]
+    const ports = [...new Map(portsOfPods.map(podPort => [formatNeededPort(podPort), podPort])).values()]
     return { request, from, to, ports }
   })
 
@@ -54,7 +54,7 @@ function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestClus
   const dialed = { protocol: protocol ?? 'TCP', port }
   if (port === 0 ? isApiServer(to) : dialsApiService(to, dialed)) return apiServerPorts(cluster)
   if (port > 0) return [dialed]
-  const { service } = destinationOf(connection, cluster)
+  const { service } = resolveDestination(connection, cluster)
   const declaredPorts = service?.ports ?? (to.type === 'pod' ? to.ports : [])
   return declaredPorts
     .filter(declared => protocol === undefined || declared.protocol === protocol)
@@ -62,12 +62,12 @@ function dialedPorts(connection: Connection, to: Endpoint, cluster: ManifestClus
 }
 
 /** Whether some pods are an end of a request: its workload, or else any with the labels that it names. */
-export function isEnd(end: Endpoint, candidate: Endpoint): boolean {
+export function isRequestedEnd(end: Endpoint, candidate: Endpoint): boolean {
   if (end.type === 'address') return candidate.type === 'address' && isSameHost(end, candidate)
   if (candidate.type === 'address' || end.namespace !== candidate.namespace || lacksLabels(end)) return false
   if (isWholeWorkload(end))
     return end.workload?.kind === candidate.workload?.kind && end.workload?.name === candidate.workload?.name
-  return hasAll(candidate.labels, stableLabels(end))
+  return hasAllLabels(candidate.labels, stableLabels(end))
 }
 
 function isSameHost(end: AddressEndpoint, candidate: AddressEndpoint): boolean {

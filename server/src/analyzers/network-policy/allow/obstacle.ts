@@ -5,26 +5,26 @@ import type { ExplainContext } from '../../context.ts'
 import type { Obstacle } from '../../remedy.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { SIDES } from '../evaluate/selection.ts'
-import { unknownEnds } from '../explain/unknown-ends.ts'
-import { evaluatorFor } from '../policy-of.ts'
-import { askWithLabels, whySubjectIsUnknown } from './ask-with-labels.ts'
-import { type NeededConnection, neededConnections } from './needed.ts'
-import { whyDenied, whyUnwritable } from './refusals.ts'
-import { remediesFor } from './remedies.ts'
+import { findUnknownEnds } from '../explain/unknown-ends.ts'
+import { createEvaluatorForObjects } from '../policy-of.ts'
+import { formatRequestWithLabels, whySubjectIsUnknown } from './ask-with-labels.ts'
+import { listNeededConnections, type NeededConnection } from './needed.ts'
+import { describeDenyingRule, whyRuleIsUnwritable } from './refusals.ts'
+import { listConnectionRemedies } from './remedies.ts'
 import { lacksLabels } from './selectors.ts'
-import { denyingSides, ENDS } from './sides.ts'
+import { ENDS, findDenyingSides } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-export function connectionObstacle(
+export function findConnectionObstacle(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
   requests: readonly Request[],
 ): Obstacle | undefined {
   const { cluster } = context
-  const evaluator = evaluatorFor(objects, context)
-  for (const needed of neededConnections(requests, cluster, namespacesWithPolicies(objects))) {
+  const evaluator = createEvaluatorForObjects(objects, context)
+  for (const needed of listNeededConnections(requests, cluster, namespacesWithPolicies(objects))) {
     // The answer to the request already corrects a misspelled name, which must not open a whole namespace.
-    if (unknownEnds(needed.request, needed, cluster).some(({ isMistake }) => isMistake)) continue
+    if (findUnknownEnds(needed.request, needed, cluster).some(({ isMistake }) => isMistake)) continue
     const obstacle = findObstacle(needed, { evaluator, cluster })
     if (obstacle) return { key: JSON.stringify(needed.request), requests: [needed.request], ...obstacle }
   }
@@ -36,14 +36,17 @@ function findObstacle(
   context: EditContext,
 ): Pick<Obstacle, 'remedies' | 'reason'> | undefined {
   const { evaluator } = context
-  const sides = denyingSides(needed, evaluator)
-  const refusal = whyDenied(sides, ['Admin', 'NetworkPolicy']) ?? whySubjectIsUnknown(needed, evaluator)
+  const sides = findDenyingSides(needed, evaluator)
+  const refusal = describeDenyingRule(sides, ['Admin', 'NetworkPolicy']) ?? whySubjectIsUnknown(needed, evaluator)
   if (refusal !== undefined) return { remedies: [], reason: refusal }
   if (sides.length === 0) return undefined
-  const missingFact = whyUnwritable(needed, sides)
+  const missingFact = whyRuleIsUnwritable(needed, sides)
   if (missingFact !== undefined) return { remedies: [], reason: missingFact }
   // Without the labels of a peer, there is no exact edit.
   const unlabeledSides = SIDES.filter(side => lacksLabels(needed[ENDS[side].subject]))
-  const whyInexact = unlabeledSides.length > 0 ? askWithLabels(needed, unlabeledSides, evaluator) : undefined
-  return { remedies: remediesFor(needed, sides, context), reason: whyDenied(sides, ['Baseline']) ?? whyInexact }
+  const whyInexact = unlabeledSides.length > 0 ? formatRequestWithLabels(needed, unlabeledSides, evaluator) : undefined
+  return {
+    remedies: listConnectionRemedies(needed, sides, context),
+    reason: describeDenyingRule(sides, ['Baseline']) ?? whyInexact,
+  }
 }

@@ -1,7 +1,7 @@
 /** Why no edit can allow a connection, and what can. */
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import { ruleTitle } from '../explain/trace/side-words.ts'
+import { formatNetworkRuleTitle } from '../explain/trace/side-words.ts'
 import type { Tier } from '../model.ts'
 import type { NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
@@ -15,15 +15,21 @@ const ADVICE: Readonly<Record<Tier, string>> = {
 }
 
 /** Names the first rule in these tiers that denies it. */
-export function whyDenied(sides: readonly DenyingSide[], tiers: readonly Tier[]): string | undefined {
+export function describeDenyingRule(sides: readonly DenyingSide[], tiers: readonly Tier[]): string | undefined {
   const denial = sides
     .flatMap(({ denials }) => denials)
     .find(({ action, rule, indexed }) => action === 'Deny' && rule && tiers.includes(indexed.tier))
-  return denial?.rule && `It is denied by ${ruleTitle(denial.rule, denial.indexed)}. ${ADVICE[denial.indexed.tier]}`
+  return (
+    denial?.rule &&
+    `It is denied by ${formatNetworkRuleTitle(denial.rule, denial.indexed)}. ${ADVICE[denial.indexed.tier]}`
+  )
 }
 
 /** What a rule needs, and neither the files nor the request show. */
-export function whyUnwritable({ to, ports }: NeededConnection, sides: readonly DenyingSide[]): string | undefined {
+export function whyRuleIsUnwritable(
+  { to, ports }: NeededConnection,
+  sides: readonly DenyingSide[],
+): string | undefined {
   if (ports.length === 0) return `No file shows a port of ${to.title}. Add one to the request`
   if (to.type === 'pod' && to.targetPort !== undefined)
     return `No file shows which port of its pods ${to.title} forwards to`

@@ -2,26 +2,30 @@
 import { listAnd } from '../../../base/wording.ts'
 import type { Remedy } from '../../remedy.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import { writeLookupRules } from './cilium-writer.ts'
-import { formatPort, type NeededConnection } from './needed.ts'
+import { writeDnsLookupRules } from './cilium-writer.ts'
+import { formatNeededPort, type NeededConnection } from './needed.ts'
 import { lacksLabels } from './selectors.ts'
-import { editsForSide, type SideEdit } from './side-edits.ts'
+import { listSideEdits, type SideEdit } from './side-edits.ts'
 import type { DenyingSide } from './sides.ts'
 import type { EditContext } from './writer.ts'
 
-export function remediesFor(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
+export function listConnectionRemedies(
+  needed: NeededConnection,
+  sides: readonly DenyingSide[],
+  context: EditContext,
+): Remedy[] {
   if (sides.some(({ peer }) => lacksLabels(peer))) return usualRemedies(needed, sides, context)
-  const editsOfSides = sides.map(side => editsForSide(side, context))
+  const editsOfSides = sides.map(side => listSideEdits(side, context))
   const narrowRemedies = joinSides(needed, editsOfSides)
   // A dns rule opens more than the request, but no narrower edit works, so it is offered in both ways.
-  if (context.evaluator.index.isCilium && sides.some(side => writeLookupRules(side, context).length > 0))
+  if (context.evaluator.index.isCilium && sides.some(side => writeDnsLookupRules(side, context).length > 0))
     return [...usualRemedies(needed, sides, context), ...narrowRemedies]
   return narrowRemedies
 }
 
 /** They are not ranked by what they open, so none of them may open more than its title says. */
 function usualRemedies(needed: NeededConnection, sides: readonly DenyingSide[], context: EditContext): Remedy[] {
-  const editsOfSides = sides.map(side => editsForSide(side, context).filter(({ reusesPeer }) => !reusesPeer))
+  const editsOfSides = sides.map(side => listSideEdits(side, context).filter(({ reusesPeer }) => !reusesPeer))
   return joinSides(needed, editsOfSides).map(remedy => ({ ...remedy, isUsual: true }))
 }
 
@@ -35,7 +39,7 @@ function joinSides(needed: NeededConnection, editsOfSides: readonly SideEdit[][]
 }
 
 function titleOf({ from, to, ports }: NeededConnection, edits: readonly SideEdit[]): string {
-  const connection = `${listAnd(ports.map(formatPort))} from ${endInWords(from)} to ${endInWords(to)}`
+  const connection = `${listAnd(ports.map(formatNeededPort))} from ${endInWords(from)} to ${endInWords(to)}`
   const unlabeled = [from, to].find(lacksLabels)
   const remark = unlabeled ? ` (no file shows the labels of ${unlabeled.title})` : ''
   return `Allow ${connection} in ${placesInWords(edits)}${remark}`

@@ -3,16 +3,16 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { formatIp, type IpAddress } from '../../../kubernetes/ip.ts'
 import type { Labels } from '../../../objects/selectors.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 
-export const hasAll = (labels: Labels, wanted: Labels): boolean =>
+export const hasAllLabels = (labels: Labels, wanted: Labels): boolean =>
   [...wanted].every(([key, value]) => labels.get(key) === value)
 
 /** If a request names pods by only some of their labels, it means all that have them. */
 export const isWholeWorkload = ({ workload, labels }: PodEndpoint): boolean =>
-  workload !== undefined && hasAll(labels, workload.labels)
+  workload !== undefined && hasAllLabels(labels, workload.labels)
 
 /** The labels that stay the same in each version of a workload: those of its selector, which is immutable. */
 export function stableLabels(pod: PodEndpoint): Labels {
@@ -20,8 +20,8 @@ export function stableLabels(pod: PodEndpoint): Labels {
   // The cluster DNS has the labels of several installations. All have the first one.
   if (labels === DNS_LABELS) return new Map([...labels].slice(0, 1))
   if (!workload || !isWholeWorkload(pod)) return withoutVersions(labels)
-  const selector = readerOf(workload.object.root, []).struct('spec')?.struct('selector')?.textMap('matchLabels')
-  return selector && selector.size > 0 && hasAll(labels, selector) ? selector : new Map([...labels].slice(0, 1))
+  const selector = createReader(workload.object.root, []).struct('spec')?.struct('selector')?.textMap('matchLabels')
+  return selector && selector.size > 0 && hasAllLabels(labels, selector) ? selector : new Map([...labels].slice(0, 1))
 }
 
 /** Kubernetes and Helm define these labels, whose values change with each release or run. A flow has them all. */
@@ -42,11 +42,11 @@ export interface PodChoice {
 }
 
 /** It starts with the stable labels and with `required`, and adds one condition for each workload that it would also select. */
-export function choosePods(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()): PodChoice {
+export function choosePodLabels(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()): PodChoice {
   const labels = new Map([...stableLabels(pod), ...required])
   const absentKeys: string[] = []
   const isSelected = (workload: Workload) =>
-    hasAll(workload.labels, labels) && !absentKeys.some(key => workload.labels.has(key))
+    hasAllLabels(workload.labels, labels) && !absentKeys.some(key => workload.labels.has(key))
   const neighbors = isWholeWorkload(pod) ? cluster.workloadsIn(pod.namespace) : []
   for (const neighbor of neighbors) {
     if (neighbor === pod.workload || !isSelected(neighbor)) continue
@@ -58,10 +58,10 @@ export function choosePods(pod: PodEndpoint, cluster: ManifestCluster, required:
   return { labels, absentKeys }
 }
 
-export const writeSelector = ({ labels, absentKeys }: PodChoice) => ({
+export const writePodSelector = ({ labels, absentKeys }: PodChoice) => ({
   ...(labels.size > 0 && { matchLabels: Object.fromEntries(labels) }),
   ...(absentKeys.length > 0 && { matchExpressions: absentKeys.map(key => ({ key, operator: 'DoesNotExist' })) }),
 })
 
 /** The range that contains only this address. */
-export const writeCidr = (ip: IpAddress): string => `${formatIp(ip)}/${ip.family === 4 ? 32 : 128}`
+export const writeSingleAddressCidr = (ip: IpAddress): string => `${formatIp(ip)}/${ip.family === 4 ? 32 : 128}`

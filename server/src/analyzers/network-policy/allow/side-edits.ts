@@ -2,8 +2,8 @@
 
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { type Labels, selects, selectsAll } from '../../../objects/selectors.ts'
-import { freeName, type ObjectEdit } from '../../remedy.ts'
+import { type Labels, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
+import { type ObjectEdit, pickUnusedName } from '../../remedy.ts'
 import { holdsAsWritten } from '../../truth.ts'
 import { API_SERVER, isApiServer } from '../api-server.ts'
 import { ACCOUNT_KEY } from '../cilium/labels.ts'
@@ -11,11 +11,11 @@ import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
 import { matchSubject, type SelectedPolicy, selectPolicies } from '../evaluate/selection.ts'
 import { endpointOfWorkload } from '../explain/resolve-ends.ts'
-import { apiOf } from '../kinds.ts'
+import { policyApiOf } from '../kinds.ts'
 import { needsCiliumRule } from './cilium-peers.ts'
 import { createCiliumWriter } from './cilium-writer.ts'
 import { createKubernetesWriter } from './kubernetes-writer.ts'
-import { choosePods, lacksLabels } from './selectors.ts'
+import { choosePodLabels, lacksLabels } from './selectors.ts'
 import { type DenyingSide, ENDS } from './sides.ts'
 import type { EditContext, PolicyWriter } from './writer.ts'
 
@@ -28,7 +28,7 @@ export interface SideEdit {
 }
 
 /** From the shortest edit to a new policy. A policy is only changed if it selects no other workload. */
-export function editsForSide(denying: DenyingSide, context: EditContext): SideEdit[] {
+export function listSideEdits(denying: DenyingSide, context: EditContext): SideEdit[] {
   const { side, subject } = denying
   const { evaluator, cluster } = context
   const isolatingPolicies = asWritten(evaluator.policies(side, subject).filter(({ isolates }) => isolates))
@@ -47,7 +47,7 @@ export function editsForSide(denying: DenyingSide, context: EditContext): SideEd
 
   const { apiVersion, kind, writeSpec } = prefersCilium ? ciliumWriter : kubernetesWriter
   const metadata = { name: nameNewPolicy(denying, context), namespace: subject.namespace }
-  const spec = writeSpec(choosePods(subject, cluster, labelsOfIsolatedPods(isolatingPolicies)))
+  const spec = writeSpec(choosePodLabels(subject, cluster, labelsOfIsolatedPods(isolatingPolicies)))
   const near = neighborsOf(subject, [...new Set([...dedicatedPolicies, ...policies])], cluster)
   return [
     ...changedPolicies,
@@ -58,7 +58,7 @@ export function editsForSide(denying: DenyingSide, context: EditContext): SideEd
 const asWritten = (policies: readonly SelectedPolicy[]): IndexedPolicy[] =>
   policies.filter(selected => holdsAsWritten(selected.selects)).map(({ indexed }) => indexed)
 
-const isCiliumPolicy = ({ object }: IndexedPolicy): boolean => apiOf(object) === 'cilium'
+const isCiliumPolicy = ({ object }: IndexedPolicy): boolean => policyApiOf(object) === 'cilium'
 
 /** Whether a policy that selects the pod is for no other workload. */
 function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: ManifestCluster): boolean {
@@ -67,7 +67,7 @@ function isDedicated(indexed: IndexedPolicy, pod: PodEndpoint, cluster: Manifest
   if (selectsAll(podSelector) || (isClusterWide && !extension?.namespaceSelector)) return false
   const workloads = isClusterWide ? cluster.workloads : cluster.workloadsIn(pod.namespace)
   const otherWorkloads = workloads.filter(workload => workload !== pod.workload)
-  if (!extension) return !otherWorkloads.some(({ labels }) => selects(podSelector, labels))
+  if (!extension) return !otherWorkloads.some(({ labels }) => selectsLabels(podSelector, labels))
   return !otherWorkloads.some(workload => holdsAsWritten(matchSubject(indexed, endpointOfWorkload(workload, cluster))))
 }
 
@@ -108,7 +108,7 @@ function originOf({ workload, namespace }: PodEndpoint, { gaps }: ManifestCluste
 
 function nameNewPolicy({ side, subject, peer }: DenyingSide, { evaluator }: EditContext): string {
   const takenNames = new Set(evaluator.index.around(subject.namespace).map(({ policy }) => policy.metadata.name))
-  return freeName([shortName(subject), ENDS[side].peer, shortName(peer)], name => takenNames.has(name))
+  return pickUnusedName([shortName(subject), ENDS[side].peer, shortName(peer)], name => takenNames.has(name))
 }
 
 function shortName(end: Endpoint): string {

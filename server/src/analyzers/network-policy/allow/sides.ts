@@ -3,9 +3,9 @@ import type { End } from '../../../api/request.ts'
 import type { Reason } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { differenceOf, EVERY_PORT, includesPort, unionOf } from '../evaluate/port-set.ts'
+import { EVERY_PORT, includesPort, subtractPorts, unionOfPorts } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
-import { denialsOf, portsAsWritten } from '../reach/sides.ts'
+import { allowedPortsAsWritten, listDenialReasons } from '../reach/sides.ts'
 import type { NeededConnection, NeededPort } from './needed.ts'
 
 /** One end whose policies deny some ports. */
@@ -28,7 +28,7 @@ export const ENDS = {
   ingress: { subject: 'to', peer: 'from' },
 } as const
 
-export function denyingSides(needed: NeededConnection, evaluator: Evaluator): DenyingSide[] {
+export function findDenyingSides(needed: NeededConnection, evaluator: Evaluator): DenyingSide[] {
   const sides = SIDES.flatMap(side => findDenial(side, needed, evaluator) ?? [])
   // Without a port, the question is whether any is allowed.
   const isAllowed = (port: NeededPort) => sides.every(({ ports }) => !ports.includes(port))
@@ -40,11 +40,13 @@ function findDenial(side: TrafficSide, needed: NeededConnection, evaluator: Eval
   const [subject, peer] = [needed[ends.subject], needed[ends.peer]]
   if (subject.type === 'address') return undefined
   const decision = evaluator.side(side, needed.from, needed.to)
-  const allowedRanges = portsAsWritten(decision)
+  const allowedRanges = allowedPortsAsWritten(decision)
   const ports = needed.ports.filter(port => !allowedRanges.some(range => includesPort(range, port)))
   if (ports.length === 0 && allowedRanges.length > 0) return undefined
-  const deniedRanges = unionOf(ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })))
-  const denials = denialsOf(decision, differenceOf(EVERY_PORT, deniedRanges))
+  const deniedRanges = unionOfPorts(
+    ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })),
+  )
+  const denials = listDenialReasons(decision, subtractPorts(EVERY_PORT, deniedRanges))
   const isPeerNamespaceGiven = hasNamespace(needed.request[ends.peer])
   const mayBeApart =
     peer.type === 'pod' && !peer.workload && isPeerNamespaceGiven && !hasNamespace(needed.request[ends.subject])

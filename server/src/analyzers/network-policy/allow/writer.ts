@@ -1,7 +1,7 @@
 /** What the two APIs that get edits have in common. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
-import { protocolOf } from '../defaults.ts'
+import { protocolOfPort } from '../defaults.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { matchPeers } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
@@ -42,6 +42,6 @@ export const isOnlyForPeer = (
 export function isOnlyForPorts(rule: NetworkPolicyRule, ports: readonly NeededPort[]): boolean {
   const isNeeded = (written: PolicyPort) =>
     written.endPort === undefined &&
-    ports.some(({ protocol, port }) => protocolOf(written) === protocol && written.port === port)
+    ports.some(({ protocol, port }) => protocolOfPort(written) === protocol && written.port === port)
   return rule.peers.length > 0 && rule.ports.length === ports.length && rule.ports.every(isNeeded)
 }

@@ -1,12 +1,12 @@
-import { isFinal } from '../../../objects/object.ts'
+import { isFinalObject } from '../../../objects/object.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { defineCheck } from '../../rule.ts'
 import { mayReachDns } from '../dns.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
 import type { NetworkPolicyRule } from '../model.ts'
-import { isElsewhereDecided } from '../pod-policies.ts'
+import { isDecidedElsewhere } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
-import { createEndpoints } from '../selected-pods.ts'
+import { createEndpointCache } from '../selected-pods.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -15,7 +15,7 @@ export default defineCheck<PolicyContext>()({
     deny: 'Pods such as "{pod}" cannot resolve DNS names: a deny rule also denies all egress that no rule allows. Set enableDefaultDeny.egress to false.',
   },
   check(target, { report }) {
-    if (!isFinal(target.object)) return
+    if (!isFinalObject(target.object)) return
     for (const checkedPolicy of target.index.ofOtherKinds.filter(indexed => !isOtherPolicy(target, indexed))) {
       const rule =
         checkedPolicy.policy.egress.find(needsNames) ??
@@ -39,11 +39,11 @@ function findBlocked(checkedPolicy: IndexedPolicy, target: PolicyContext) {
     checkedPolicy.namespace === CLUSTER_WIDE ? cluster.workloads : cluster.workloadsIn(checkedPolicy.namespace)
   return workloads.find(workload => {
     if (workload.hostNetwork || workload.incomplete) return false
-    const pod = cluster.memo(createEndpoints)(workload)
+    const pod = cluster.memo(createEndpointCache)(workload)
     const policies = evaluator.policies('egress', pod)
     // A NetworkPolicy with egress rules reports it, and has a fix.
     if (policies.some(({ indexed: { policy } }) => !policy.extension && policy.egress.length > 0)) return false
     const isSelected = policies.some(selected => selected.indexed === checkedPolicy && selected.selects === true)
-    return isSelected && !mayReachDns(pod, 'UDP', target) && !isElsewhereDecided(pod, 'Egress', target)
+    return isSelected && !mayReachDns(pod, 'UDP', target) && !isDecidedElsewhere(pod, 'Egress', target)
   })
 }

@@ -1,11 +1,11 @@
 /** The labels that Cilium gives a pod, and how its selectors name them (pkg/k8s/labels.go in Cilium 1.20). */
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { podTexts } from '../../../cluster/read-containers.ts'
+import { readPodTexts } from '../../../cluster/read-containers.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
-import { allHold, onlyIf, type Truth } from '../../truth.ts'
+import { allHold, holdsOnlyIf, type Truth } from '../../truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
-import { equalTo } from '../evaluate/selector.ts'
+import { createEqualsRequirement } from '../evaluate/selector.ts'
 
 export const NAMESPACE_KEY = 'io.kubernetes.pod.namespace'
 const NAMESPACE_LABELS = 'io.cilium.k8s.namespace.labels.'
@@ -20,13 +20,14 @@ const DROPPED = [
   'batch.kubernetes.io/job-completion-index',
 ]
 
-export const isDropped = (key: string): boolean => key !== ACCOUNT_KEY && DROPPED.some(prefix => key.startsWith(prefix))
+export const isDroppedByCilium = (key: string): boolean =>
+  key !== ACCOUNT_KEY && DROPPED.some(prefix => key.startsWith(prefix))
 
 /** The pod with the labels that Cilium compares. Those of its namespace stay apart. */
-export const asCiliumSees = memoizeByObject((pod: PodEndpoint): PodEndpoint => {
-  const account = pod.workload ? podTexts(pod.workload).serviceAccountName : pod.labels.get(ACCOUNT_KEY)
-  const labels = new Map([...pod.labels].filter(([key]) => !isDropped(key)))
-  const openKeys = (pod.openKeys ?? []).filter(key => !isDropped(key))
+export const withCiliumLabels = memoizeByObject((pod: PodEndpoint): PodEndpoint => {
+  const account = pod.workload ? readPodTexts(pod.workload).serviceAccountName : pod.labels.get(ACCOUNT_KEY)
+  const labels = new Map([...pod.labels].filter(([key]) => !isDroppedByCilium(key)))
+  const openKeys = (pod.openKeys ?? []).filter(key => !isDroppedByCilium(key))
   if (account === undefined) return { ...pod, labels, openKeys: [...openKeys, ACCOUNT_KEY] }
   return { ...pod, labels: labels.set(ACCOUNT_KEY, account), openKeys }
 })
@@ -42,7 +43,7 @@ export interface EndpointSelector {
   when: Truth
 }
 
-export function splitSelector(written: LabelSelector): EndpointSelector {
+export function splitEndpointSelector(written: LabelSelector): EndpointSelector {
   const ofCluster = conditionsOn(written, key => (key === CLUSTER_KEY ? key : undefined))
   const ofEntity = conditionsOn(written, key =>
     key.startsWith('reserved:') ? key.slice('reserved:'.length) : undefined,
@@ -69,11 +70,11 @@ const namespaceKeyOf = (key: string): string | undefined =>
 function isOfCluster({ operator, values }: SelectorRequirement): Truth {
   if (operator !== 'In' && operator !== 'NotIn') return operator === 'Exists'
   const holds = `the cluster is ${operator === 'In' ? '' : 'not '}named ${values.join(' or ')}`
-  return onlyIf("Cilium's name for the cluster", holds, true)
+  return holdsOnlyIf("Cilium's name for the cluster", holds, true)
 }
 
 const allOf = ({ matchLabels, matchExpressions }: LabelSelector): SelectorRequirement[] => [
-  ...Array.from(matchLabels, ([key, value]) => equalTo(key, value)),
+  ...Array.from(matchLabels, ([key, value]) => createEqualsRequirement(key, value)),
   ...matchExpressions,
 ]
 
@@ -90,7 +91,7 @@ function conditionsOn(selector: LabelSelector, rename: (key: string) => string |
   for (const [written, value] of selector.matchLabels) {
     const key = rename(withoutSource(written))
     if (key === undefined) continue
-    if (matchLabels.has(key)) matchExpressions.push({ ...equalTo(key, value), path: selector.path })
+    if (matchLabels.has(key)) matchExpressions.push({ ...createEqualsRequirement(key, value), path: selector.path })
     else matchLabels.set(key, value)
   }
   return { ...selector, matchLabels, matchExpressions }

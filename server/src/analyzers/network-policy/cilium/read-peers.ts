@@ -3,13 +3,13 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { Service } from '../../../cluster/workload.ts'
-import { readSelector, selects } from '../../../objects/selectors.ts'
+import { readLabelSelector, selectsLabels } from '../../../objects/selectors.ts'
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { allHold, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
-import { everything, type Peer, peerOf } from '../model.ts'
-import { splitSelector } from './labels.ts'
+import { allHold, holdsOnlyIf, IF_FILLED_IN, type Truth } from '../../truth.ts'
+import { createEmptySelector, createPeer, type Peer } from '../model.ts'
+import { splitEndpointSelector } from './labels.ts'
 
 export interface RuleContext {
   cluster: Pick<ManifestCluster, 'services' | 'cidrGroups'>
@@ -44,25 +44,27 @@ export const PEER_LISTS: Readonly<Record<string, { read: ReadList; isNoneIfEmpty
   CIDR: { read: ofTexts((cidr, place) => block(place, cidr)), isNoneIfEmpty: true },
   CIDRSet: { read: ofStructs(readCidrSet), isNoneIfEmpty: true },
   Nodes: { read: ofStructs(readNodes), isNoneIfEmpty: true },
-  FQDNs: { read: ofStructs((item, place) => [domain(place, patternOf(item))]) },
+  FQDNs: { read: ofStructs((item, place) => [domain(place, readFqdnPattern(item))]) },
   Services: { read: ofStructs(readServices) },
-  Groups: { read: ofStructs((_, at) => [entity(at, 'world', onlyIf('a cloud group', 'the group has the address'))]) },
+  Groups: {
+    read: ofStructs((_, at) => [entity(at, 'world', holdsOnlyIf('a cloud group', 'the group has the address'))]),
+  },
 }
 
 const entity = (place: Place, name: string, when: Truth = true): Peer =>
-  peerOf({ ...place, target: { type: 'entity', name }, when })
+  createPeer({ ...place, target: { type: 'entity', name }, when })
 
 const domain = (place: Place, pattern: string): Peer =>
-  peerOf({ ...place, target: { type: 'domain', written: pattern, pattern } })
+  createPeer({ ...place, target: { type: 'domain', written: pattern, pattern } })
 
 /** An item of `toFQDNs` or of `rules.dns`. A name has no wildcard, so it is also a pattern. */
-export const patternOf = (item: StructReader): string => item.text('matchName') || item.text('matchPattern')
+export const readFqdnPattern = (item: StructReader): string => item.text('matchName') || item.text('matchPattern')
 
 /** An address without a prefix is a range of one. */
 function block(place: Place, written: string, except: string[] = [], incomplete = false): Peer {
   const cidr = written.includes('/') ? written : `${written}/${written.includes(':') ? 128 : 32}`
   const ipBlock = { path: place.path, cidr, except, incomplete: incomplete || hasPlaceholder(written) }
-  return peerOf({ ...place, ipBlock, incomplete: ipBlock.incomplete })
+  return createPeer({ ...place, ipBlock, incomplete: ipBlock.incomplete })
 }
 
 const FAMILIES: Readonly<Record<string, string>> = { 'world-ipv4': '0.0.0.0/0', 'world-ipv6': '::/0' }
@@ -71,36 +73,37 @@ function readEntity(name: string, place: Place): Peer {
   if (hasPlaceholder(name)) return entity(place, 'all', IF_FILLED_IN)
   const cidr = Object.hasOwn(FAMILIES, name) ? FAMILIES[name] : undefined
   if (cidr === undefined) return entity(place, name)
-  return { ...block(place, cidr), when: onlyIf(AGENT_OPTIONS, 'Cilium runs with IPv4 and IPv6', true) }
+  return { ...block(place, cidr), when: holdsOnlyIf(AGENT_OPTIONS, 'Cilium runs with IPv4 and IPv6', true) }
 }
 
 function readNodes(_: StructReader, place: Place): Peer[] {
-  const when = onlyIf(AGENT_OPTIONS, 'Cilium selects nodes by their labels, and the node has these')
+  const when = holdsOnlyIf(AGENT_OPTIONS, 'Cilium selects nodes by their labels, and the node has these')
   return [entity(place, 'remote-node', when)]
 }
 
 /** In a namespaced policy, a selector without a condition on the namespace is for the policy's own. */
 function readEndpoints(item: StructReader, place: Place, { isClusterWide }: RuleContext): Peer[] {
-  const selector = splitSelector(readSelector(item))
+  const selector = splitEndpointSelector(readLabelSelector(item))
   const { podSelector, when } = selector
   if (selector.entity !== undefined) return [entity(place, selector.entity, when)]
   const { incomplete } = podSelector
   const mayBeAny = isClusterWide || incomplete
-  const namespaceSelector = selector.namespaceSelector ?? (mayBeAny ? everything(item.path, incomplete) : undefined)
-  return [peerOf({ ...place, podSelector, namespaceSelector, when, incomplete })]
+  const namespaceSelector =
+    selector.namespaceSelector ?? (mayBeAny ? createEmptySelector(item.path, incomplete) : undefined)
+  return [createPeer({ ...place, podSelector, namespaceSelector, when, incomplete })]
 }
 
 function readCidrSet(item: StructReader, place: Place, { cluster }: RuleContext): Peer[] {
   const [name, ofGroups, except] = [item.text('cidrGroupRef'), item.struct('cidrGroupSelector'), item.texts('except')]
   if (name === '' && !ofGroups) return [block(place, item.text('cidr'), except, item.incomplete())]
-  const selector = ofGroups && readSelector(ofGroups)
+  const selector = ofGroups && readLabelSelector(ofGroups)
   const groups = cluster.cidrGroups.filter(cidrGroup =>
-    selector ? selects(selector, cidrGroup.labels) : cidrGroup.name === name,
+    selector ? selectsLabels(selector, cidrGroup.labels) : cidrGroup.name === name,
   )
   const known = groups.flatMap(({ cidrs, incomplete }) => cidrs.map(cidr => block(place, cidr, except, incomplete)))
   if (groups.length > 0) return known.length > 0 ? known : [entity(place, 'none')]
   const title = selector ? 'a selected CiliumCIDRGroup' : `CiliumCIDRGroup ${displayText(name)}`
-  return [entity(place, 'world', onlyIf(`${title}, which is not in these files`, `${title} has the address`))]
+  return [entity(place, 'world', holdsOnlyIf(`${title}, which is not in these files`, `${title} has the address`))]
 }
 
 /** The pods that the Services select. If Cilium finds none, the rule has only ports and matches everyone (cilium#20067). */
@@ -108,25 +111,25 @@ function readServices(item: StructReader, place: Place, { cluster, isDeny }: Rul
   const reference = item.struct('k8sService') ?? item.struct('k8sServiceSelector')
   const [name = '', namespace = ''] = ['serviceName', 'namespace'].map(key => reference?.text(key))
   const labels = reference?.struct('selector')
-  const selector = labels && readSelector(labels)
+  const selector = labels && readLabelSelector(labels)
   const isMeant = (service: Service) =>
     (namespace === '' || service.namespace === namespace) &&
-    (selector ? selects(selector, service.metadata.labels) : service.name === name)
+    (selector ? selectsLabels(selector, service.metadata.labels) : service.name === name)
   const matchingServices = cluster.services.filter(isMeant)
   const title = selector ? 'a selected Service' : `Service ${displayText(namespace ? `${namespace}/${name}` : name)}`
-  const unknown = entity(place, 'all', onlyIf(`the addresses of ${title}`, `${title} leads to it`))
-  const when = !isDeny || onlyIf('the version of Cilium', 'Cilium applies toServices in egressDeny', true)
+  const unknown = entity(place, 'all', holdsOnlyIf(`the addresses of ${title}`, `${title} leads to it`))
+  const when = !isDeny || holdsOnlyIf('the version of Cilium', 'Cilium applies toServices in egressDeny', true)
   const peers = matchingServices.map(service => (service.selector.size > 0 ? podsOf(service, place, when) : unknown))
   return peers.length > 0 ? peers : [unknown]
 }
 
 function podsOf({ namespace, selector, incomplete }: Service, place: Place, when: Truth): Peer {
-  const podSelector = { ...everything(place.path), matchLabels: selector }
-  const namespaceSelector = { ...everything(place.path), matchLabels: withNameLabel(namespace) }
-  return peerOf({ ...place, podSelector, namespaceSelector, when: allHold([when, !incomplete || IF_FILLED_IN]) })
+  const podSelector = { ...createEmptySelector(place.path), matchLabels: selector }
+  const namespaceSelector = { ...createEmptySelector(place.path), matchLabels: withNameLabel(namespace) }
+  return createPeer({ ...place, podSelector, namespaceSelector, when: allHold([when, !incomplete || IF_FILLED_IN]) })
 }
 
 export const needsAuthentication = (rule: StructReader): Truth =>
   !rule.given('authentication') ||
   rule.struct('authentication')?.text('mode') === 'disabled' ||
-  onlyIf(AGENT_OPTIONS, 'the two pods authenticate each other', true)
+  holdsOnlyIf(AGENT_OPTIONS, 'the two pods authenticate each other', true)

@@ -1,37 +1,37 @@
 /** Reads CiliumNetworkPolicy and CiliumClusterwideNetworkPolicy, as far as layers 3 and 4 go. */
 
-import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
+import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
-import { type LabelSelector, readSelector } from '../../../objects/selectors.ts'
-import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { type LabelSelector, readLabelSelector } from '../../../objects/selectors.ts'
+import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
 import { quoteValue } from '../../quoting.ts'
-import { allHold, filledIn, onlyIf } from '../../truth.ts'
+import { allHold, dependsOnTemplate, holdsOnlyIf } from '../../truth.ts'
 import {
+  createEmptySelector,
+  createPeer,
   type Direction,
-  everything,
   type NetworkPolicy,
   type NetworkPolicyRule,
   type PolicyPort,
-  peerOf,
 } from '../model.ts'
-import { NAMESPACE_KEY, splitSelector } from './labels.ts'
-import { needsAuthentication, PEER_LISTS, patternOf, type RuleContext } from './read-peers.ts'
-import { findRejection, portNumber, SECTIONS } from './rejections.ts'
+import { NAMESPACE_KEY, splitEndpointSelector } from './labels.ts'
+import { needsAuthentication, PEER_LISTS, type RuleContext, readFqdnPattern } from './read-peers.ts'
+import { findCiliumRejection, parseCiliumPort, SECTIONS } from './rejections.ts'
 
 type Context = Omit<RuleContext, 'isDeny'>
 
 /** One policy for `spec`, and one for each item of `specs`. */
 export function readCiliumPolicies(object: KubernetesObject, cluster: Context['cluster']): NetworkPolicy[] {
-  const objectReader = readerOf(object.root, object.path)
+  const objectReader = createReader(object.root, object.path)
   const written = [...[objectReader.struct('spec') ?? []].flat(), ...objectReader.structs('specs')]
   const isClusterWide = object.kind === 'CiliumClusterwideNetworkPolicy'
   const metadata = readObjectMeta(objectReader)
   const isOpen = object.document.problems.length > 0 || objectReader.incomplete()
-  const specs = written.length === 0 && isOpen ? [readerOf(undefined, [...object.path, 'spec'])] : written
+  const specs = written.length === 0 && isOpen ? [createReader(undefined, [...object.path, 'spec'])] : written
   const policies = specs.map(spec => readSpec(spec, { cluster, isClusterWide }, isOpen))
   const isComplete = policies.every(({ incomplete }) => !incomplete)
-  const unreadable = canDiffer(object) ? undefined : 'a field has the wrong type'
-  const rejection = isComplete ? specs.map(spec => findRejection(spec, isClusterWide)).find(Boolean) : unreadable
+  const unreadable = canDifferFromText(object) ? undefined : 'a field has the wrong type'
+  const rejection = isComplete ? specs.map(spec => findCiliumRejection(spec, isClusterWide)).find(Boolean) : unreadable
   return policies.map(policy => ({
     ...policy,
     path: object.path,
@@ -42,8 +42,8 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
 
 function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
   const [written, ofNodes] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
-  const selector = written ? readSelector(written) : everything((ofNodes ?? spec).path)
-  const subject = splitSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
+  const selector = written ? readLabelSelector(written) : createEmptySelector((ofNodes ?? spec).path)
+  const subject = splitEndpointSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
   const rules = SECTIONS.flatMap(section =>
     spec.structs(section.key).flatMap((rule, index) => readRules(rule, index, section, context)),
   )
@@ -53,7 +53,8 @@ function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
     direction => inDirection(direction).length > 0 && exempt?.bool(direction.toLowerCase()) !== false,
   )
   const open = isOpen || spec.incomplete()
-  const selectsPods = subject.entity === undefined && !ofNodes && (written !== undefined || !isOpen || filledIn(false))
+  const selectsPods =
+    subject.entity === undefined && !ofNodes && (written !== undefined || !isOpen || dependsOnTemplate(false))
   return {
     ...{ podSelector: subject.podSelector, podSelectorGiven: true, policyTypes: [] },
     ...{ ingress: inDirection('Ingress'), egress: inDirection('Egress'), open },
@@ -87,7 +88,7 @@ function readRules(
   })
   const [peers, groups] = [lists.flatMap(peerList => peerList.peers), reader.structs('toPorts')]
   const ports = groups.flatMap(group => group.structs('ports')).map(readPort)
-  const lookups = groups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(patternOf)
+  const lookups = groups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(readFqdnPattern)
   const failures = [
     lists.some(({ isNone }) => isNone) && 'has an empty list of peers',
     reader.items('icmps').length > 0 && 'is for ICMP',
@@ -106,7 +107,8 @@ function readRules(
     noMatch: unknown === undefined ? failures.find(failure => failure !== false) : undefined,
     when: allHold([
       needsAuthentication(reader),
-      unknown === undefined || onlyIf(`the unknown field ${quoteValue(unknown)}`, `${quoteValue(unknown)} matches`),
+      unknown === undefined ||
+        holdsOnlyIf(`the unknown field ${quoteValue(unknown)}`, `${quoteValue(unknown)} matches`),
     ]),
     filters: groups.flatMap(group => PROXY_FIELDS.flatMap(key => (group.given(key) ? [[...group.path, key]] : []))),
     lookups,
@@ -122,22 +124,22 @@ const PROXY_FIELDS = ['rules', 'serverNames', 'terminatingTLS', 'originatingTLS'
 /** Until Cilium 1.18, a peer had to have these labels in addition, whichever rule allowed it. */
 const narrowing = (rule: NetworkPolicyRule, prefix: string): NetworkPolicyRule => ({
   ...{ ...rule, action: 'Deny', noMatch: undefined, ports: [] },
-  peers: [peerOf({ index: 0, path: rule.path, namespaceSelector: everything(rule.path) })],
-  when: onlyIf(`${prefix}Requires, which Cilium 1.19 removed`, `${prefix}Requires applies and is not met`),
+  peers: [createPeer({ index: 0, path: rule.path, namespaceSelector: createEmptySelector(rule.path) })],
+  when: holdsOnlyIf(`${prefix}Requires, which Cilium 1.19 removed`, `${prefix}Requires applies and is not met`),
 })
 
 /** The documentation says that a named port ignores endPort, but the code makes a range. */
 const namedRanges = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
   ...rule,
   ports: rule.ports.flatMap(port => (typeof port.port === 'string' && port.endPort ? { ...port, port: 1 } : [])),
-  when: onlyIf('whether Cilium makes a range from a named port and endPort', 'the named port starts the range'),
+  when: holdsOnlyIf('whether Cilium makes a range from a named port and endPort', 'the named port starts the range'),
 })
 
 /** Port 0 is every port. An endPort that is not above the port is ignored. */
 function readPort(item: StructReader, index: number): PolicyPort {
   const [written, last] = [item.text('port'), item.int32('endPort') ?? 0]
   const protocol = item.text('protocol').toUpperCase() || 'ANY'
-  const number = portNumber(written)
+  const number = parseCiliumPort(written)
   return {
     index,
     path: item.path,

@@ -12,10 +12,10 @@ export const SECTIONS = [
 ] as const
 
 /** undefined for a name. */
-export const portNumber = (text: string): number | undefined => (/^\d*$/.test(text) ? Number(text) : undefined)
+export const parseCiliumPort = (text: string): number | undefined => (/^\d*$/.test(text) ? Number(text) : undefined)
 
 /** The first reason for which the whole object has no effect. */
-export function findRejection(spec: StructReader, isClusterWide: boolean): string | undefined {
+export function findCiliumRejection(spec: StructReader, isClusterWide: boolean): string | undefined {
   const rules = SECTIONS.flatMap(({ key, prefix }) => spec.structs(key).map(rule => ({ rule, prefix })))
   if (rules.length === 0) return 'a spec has no rules'
   if (spec.given('nodeSelector') && !isClusterWide) return 'a namespaced policy has a nodeSelector'
@@ -54,10 +54,11 @@ function rejectionOfProxy(group: StructReader, isIngress: boolean): string | und
   const ports = group.structs('ports')
   if (hasDns && isIngress) return 'an ingress rule has dns rules'
   if (hasDns && ports.length === 0) return 'dns rules have no port'
-  if (hasDns && ports.some(port => (port.int32('endPort') ?? 0) > (portNumber(port.text('port')) ?? Infinity)))
+  if (hasDns && ports.some(port => (port.int32('endPort') ?? 0) > (parseCiliumPort(port.text('port')) ?? Infinity)))
     return 'dns rules have a range of ports'
   if (hasHttp && ports.some(port => port.text('protocol').toUpperCase() !== 'TCP'))
     return 'http rules have a port without "protocol: TCP"'
-  if ((hasHttp || hasDns) && ports.some(port => portNumber(port.text('port')) === 0)) return 'layer 7 rules have port 0'
+  if ((hasHttp || hasDns) && ports.some(port => parseCiliumPort(port.text('port')) === 0))
+    return 'layer 7 rules have port 0'
   return undefined
 }

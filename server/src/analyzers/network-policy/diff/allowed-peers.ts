@@ -3,16 +3,16 @@ import type { AllowedPeers } from '../../../api/diff.ts'
 import type { PortRange } from '../../../api/explanation.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoizeByObject, once } from '../../../base/memoize.ts'
-import { forVersions, otherVersion, type Version, type Versions } from '../../../objects/changes.ts'
-import { joinPorts } from '../../port-ranges.ts'
+import { mapVersions, otherVersion, type Version, type Versions } from '../../../objects/changes.ts'
+import { joinPortRanges } from '../../port-ranges.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { intersectionOf } from '../evaluate/port-set.ts'
+import { intersectPorts } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
-import { type AddressGroup, addressGroups } from '../reach/address-groups.ts'
-import { dependencyOf, portsAsWritten } from '../reach/sides.ts'
-import { addressEnd, createPodNamer, type PodNamer } from './end-names.ts'
+import { type AddressGroup, groupAddressesByRules } from '../reach/address-groups.ts'
+import { allowedPortsAsWritten, describeSideDependency } from '../reach/sides.ts'
+import { createPodNamer, endOfAddressGroups, type PodNamer } from './end-names.ts'
 import type { EndClass, Member, NetworkVersion } from './ends.ts'
 
 /** The pods of one version. */
@@ -26,8 +26,8 @@ export interface View {
 /** Most diffs need neither. */
 export type Views = Versions<() => View>
 
-export const createViews = (everyEnd: readonly EndClass[], versions: Versions<NetworkVersion>): Views =>
-  forVersions(version =>
+export const createVersionViews = (everyEnd: readonly EndClass[], versions: Versions<NetworkVersion>): Views =>
+  mapVersions(version =>
     once(() => {
       const ends = everyEnd.filter(({ onlyIn }) => onlyIn !== otherVersion(version))
       const namer = createPodNamer(ends.flatMap(({ members }) => members))
@@ -49,35 +49,41 @@ export interface Link {
 
 const allowedBy = memoizeByObject((egress: SideDecision) =>
   memoizeByObject((ingress: SideDecision) => {
-    const ports = joinPorts(intersectionOf(portsAsWritten(egress), portsAsWritten(ingress)))
+    const ports = joinPortRanges(intersectPorts(allowedPortsAsWritten(egress), allowedPortsAsWritten(ingress)))
     return { ports, portsKey: JSON.stringify(ports) }
   }),
 )
 
 /** `side` is that of `pod`. */
-export function decideWith(pod: Endpoint, side: TrafficSide, peer: Endpoint, evaluator: Evaluator) {
+export function decideBothSides(pod: Endpoint, side: TrafficSide, peer: Endpoint, evaluator: Evaluator) {
   const [from, to] = side === 'egress' ? [pod, peer] : [peer, pod]
   return { egress: evaluator.side('egress', from, to), ingress: evaluator.side('ingress', from, to) }
 }
 
-export function linksOf(pod: PodEndpoint, side: TrafficSide, { version, ends, evaluator }: View): Link[] {
+export function listPeerLinks(pod: PodEndpoint, side: TrafficSide, { version, ends, evaluator }: View): Link[] {
   const linkTo = (peer: Endpoint, members: Link['members'], addresses: Link['addresses']): Link => {
-    const sides = decideWith(pod, side, peer, evaluator)
-    return { peer, members, addresses, ...allowedBy(sides.egress)(sides.ingress), gap: dependencyOf(sides[side]) }
+    const sides = decideBothSides(pod, side, peer, evaluator)
+    return {
+      peer,
+      members,
+      addresses,
+      ...allowedBy(sides.egress)(sides.ingress),
+      gap: describeSideDependency(sides[side]),
+    }
   }
   return [
     ...ends.map(end => linkTo(end[version], end.members, [])),
-    ...addressGroups(evaluator.policies(side, pod), side).map(group => linkTo(group.example, [], [group])),
+    ...groupAddressesByRules(evaluator.policies(side, pod), side).map(group => linkTo(group.example, [], [group])),
   ].filter(({ ports }) => ports.length > 0)
 }
 
-export function allowedPeersOf(links: readonly Link[], namer: PodNamer): AllowedPeers[] {
+export function groupAllowedPeers(links: readonly Link[], namer: PodNamer): AllowedPeers[] {
   return [...groupBy(links, ({ portsKey, gap }) => `${portsKey} ${gap}`).values()].flatMap(alike => {
     const [{ ports, gap }] = alike as [Link]
     const addresses = alike.flatMap(link => link.addresses)
     const names = [
       ...namer.namesOf(alike.flatMap(({ members }) => members)),
-      ...(addresses.length > 0 ? [addressEnd(addresses).name] : []),
+      ...(addresses.length > 0 ? [endOfAddressGroups(addresses).name] : []),
     ]
     return names.map(name => ({ name, ports, ...(gap !== undefined && { dependsOn: [gap] }) }))
   })

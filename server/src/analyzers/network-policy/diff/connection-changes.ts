@@ -1,41 +1,41 @@
 /** The connections that open and close. */
 
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { forVersions } from '../../../objects/changes.ts'
+import { mapVersions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft } from '../../diff.ts'
-import { neededConnections } from '../allow/needed.ts'
+import { listNeededConnections } from '../allow/needed.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
-import { evaluatorFor } from '../policy-of.ts'
-import { createViews } from './allowed-peers.ts'
-import { endClasses, type NetworkVersion } from './ends.ts'
-import { entriesOf } from './entries.ts'
+import { createEvaluatorForObjects } from '../policy-of.ts'
+import { createVersionViews } from './allowed-peers.ts'
+import { buildEndClasses, type NetworkVersion } from './ends.ts'
+import { mergeRowsIntoEntries } from './entries.ts'
 import { createGapFinder } from './gaps.ts'
-import { notCompared } from './not-compared.ts'
-import { changedRows } from './rows.ts'
+import { listUncomparedPolicies } from './not-compared.ts'
+import { findChangedRows } from './rows.ts'
 import { createInfluences } from './suspects.ts'
-import { workloadEntries } from './workload-changes.ts'
+import { listWorkloadChanges } from './workload-changes.ts'
 
-export function* connectionChanges({ changes, except, ...compared }: Compared): Task<DiffDraft> {
-  const versions = forVersions(version => networkVersion(compared[version]))
-  const wanted = neededConnections(except, versions.before.cluster, versions.before.namespaces)
+export function* diffConnections({ changes, except, ...compared }: Compared): Task<DiffDraft> {
+  const versions = mapVersions(version => networkVersion(compared[version]))
+  const wanted = listNeededConnections(except, versions.before.cluster, versions.before.namespaces)
   const comparison = { ...versions, changes, influences: createInfluences(versions, changes), wanted }
-  const ends = endClasses(
+  const ends = buildEndClasses(
     comparison,
     wanted.flatMap(({ from, to }) => [from, to]),
   )
   const kept = ends.filter(({ onlyIn }) => !onlyIn)
-  const views = createViews(ends, versions)
+  const views = createVersionViews(ends, versions)
   const { gapsOf, notes } = createGapFinder(versions.after.cluster.gaps)
-  const rows = yield* changedRows(kept, comparison)
+  const rows = yield* findChangedRows(kept, comparison)
   const connections = [
-    ...(yield* entriesOf(rows, { ...comparison, kept, views, gapsOf })),
-    ...(yield* flatMapTask(ends, end => workloadEntries(end, views, changes))),
+    ...(yield* mergeRowsIntoEntries(rows, { ...comparison, kept, views, gapsOf })),
+    ...(yield* flatMapTask(ends, end => listWorkloadChanges(end, views, changes))),
   ]
-  return { connections, notCompared: notCompared(versions, changes), notes: notes() }
+  return { connections, notCompared: listUncomparedPolicies(versions, changes), notes: notes() }
 }
 
 const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion => ({
   cluster: context.cluster,
-  evaluator: evaluatorFor(objects, context),
+  evaluator: createEvaluatorForObjects(objects, context),
   namespaces: namespacesWithPolicies(objects),
 })

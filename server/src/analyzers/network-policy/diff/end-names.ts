@@ -2,13 +2,13 @@ import type { ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
-import { identity, joined } from '../../quoting.ts'
-import { type AddressGroup, joinRanges } from '../reach/address-groups.ts'
+import { joinShortList, unquoted } from '../../quoting.ts'
+import { type AddressGroup, joinIpRanges } from '../reach/address-groups.ts'
 import { addressesInWords } from '../reach/address-words.ts'
 import { OTHER_POD } from '../reach/endpoints.ts'
 import { ANY_NAME } from '../reach/named-ends.ts'
 import type { Member } from './ends.ts'
-import { namespaceOfPods } from './unseen-pods.ts'
+import { podNamespaceInWords } from './unseen-pods.ts'
 
 export interface PodNamer {
   /** Few words for each part of these pods: "every pod in shop but shop/db", "ops/backup". */
@@ -26,7 +26,7 @@ export function createPodNamer(everyMember: readonly Member[]): PodNamer {
       const isWhole =
         namespace !== '' && present.some(isWithoutLabels) && missing.length <= (canExclude ? present.length - 1 : 0)
       if (!isWhole) return titlesOf(present)
-      return `${canExclude ? 'every pod' : 'those'} in ${namespaceOfPods(namespace)}${but(titlesOf(missing))}`
+      return `${canExclude ? 'every pod' : 'those'} in ${podNamespaceInWords(namespace)}${but(titlesOf(missing))}`
     })
   const namesOf: PodNamer['namesOf'] = members => {
     const parts = partsOf(members, true)
@@ -38,7 +38,7 @@ export function createPodNamer(everyMember: readonly Member[]): PodNamer {
     namesOf,
     endOf(members) {
       const workloads = members.flatMap(({ title, pod }) => (pod.workload ? title : []))
-      return { name: joined(namesOf(members), 'and', identity), ...(workloads.length > 0 && { workloads }) }
+      return { name: joinShortList(namesOf(members), 'and', unquoted), ...(workloads.length > 0 && { workloads }) }
     },
   }
 }
@@ -59,23 +59,24 @@ function titlesOf(members: readonly Member[]): string[] {
   return members.filter(member => !isIncluded(member)).map(({ title }) => title)
 }
 
-const but = (names: readonly string[]): string => (names.length > 0 ? ` but ${joined(names, 'and', identity)}` : '')
+const but = (names: readonly string[]): string =>
+  names.length > 0 ? ` but ${joinShortList(names, 'and', unquoted)}` : ''
 
-export function addressEnd(groups: readonly AddressGroup[]): ConnectionEnd {
-  const ranges = joinRanges(groups.flatMap(group => group.ranges))
+export function endOfAddressGroups(groups: readonly AddressGroup[]): ConnectionEnd {
+  const ranges = joinIpRanges(groups.flatMap(group => group.ranges))
   const names = groups.flatMap(({ example }) => example.title || [])
   const bounds = ranges.map(({ family, first, last }) =>
     [first, last].map(value => formatIp({ family, value })).join('-'),
   )
   return {
-    name: joined([...names, ...(ranges.length > 0 ? [addressesInWords(ranges)] : [])], 'and', identity),
+    name: joinShortList([...names, ...(ranges.length > 0 ? [addressesInWords(ranges)] : [])], 'and', unquoted),
     ...(ranges.length > 0 && { ranges: bounds }),
     ...(names.length > 0 && { names }),
   }
 }
 
 /** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
-export function isInternet(groups: readonly AddressGroup[]): boolean {
+export function coversInternet(groups: readonly AddressGroup[]): boolean {
   if (groups.some(({ example }) => example.title === ANY_NAME)) return true
   const ranges = groups.flatMap(group => group.ranges)
   return (

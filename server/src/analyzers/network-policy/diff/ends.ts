@@ -2,17 +2,17 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { forVersions, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
-import { isEqual } from '../../compare-lists.ts'
-import { isEnd } from '../allow/needed.ts'
+import { mapVersions, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
+import { areModelsEqual } from '../../compare-lists.ts'
+import { isRequestedEnd } from '../allow/needed.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { distinctionsOf } from '../reach/distinctions.ts'
-import { endsOf, OTHER_POD, titlesOf } from '../reach/endpoints.ts'
-import { classesOf } from '../reach/pod-classes.ts'
-import { type UnseenPod, unseenPods } from './unseen-pods.ts'
+import { findPodDistinctions } from '../reach/distinctions.ts'
+import { formatUniqueWorkloadTitles, listReachEndpoints, OTHER_POD } from '../reach/endpoints.ts'
+import { classifyPods } from '../reach/pod-classes.ts'
+import { createUnseenPods, type UnseenPod } from './unseen-pods.ts'
 
 export interface NetworkVersion {
   cluster: ManifestCluster
@@ -39,8 +39,8 @@ export interface EndClass extends Versions<PodEndpoint> {
 }
 
 /** `asked`: ends that get classes of their own. */
-export function endClasses(versions: Versions<NetworkVersion>, asked: readonly Endpoint[]): EndClass[] {
-  const workloads = forVersions(version => podsByTitle(versions[version].cluster))
+export function buildEndClasses(versions: Versions<NetworkVersion>, asked: readonly Endpoint[]): EndClass[] {
+  const workloads = mapVersions(version => podsByTitle(versions[version].cluster))
   const paired = [...new Set([...workloads.after.keys(), ...workloads.before.keys()])].map(title => {
     const [before, after] = [workloads.before.get(title), workloads.after.get(title)]
     const pod = (after ?? before) as PodEndpoint
@@ -49,12 +49,12 @@ export function endClasses(versions: Versions<NetworkVersion>, asked: readonly E
   })
   const unseen = unseenIn(versions, [...workloads.before.values(), ...workloads.after.values()]).map(standIn => ({
     member: { ...standIn, title: standIn.pod.title } as Member,
-    ...forVersions(version => inCluster(standIn.pod, versions[version].cluster)),
+    ...mapVersions(version => inCluster(standIn.pod, versions[version].cluster)),
   }))
   const podVersions = [...paired, ...unseen]
-  const pods = forVersions(version => podVersions.map(versionedPod => versionedPod[version]))
-  const distinctions = forVersions(version => distinctionsOf(pods[version], versions[version].evaluator.index))
-  const classes = forVersions(version => classesOf(pods[version], distinctions[version]))
+  const pods = mapVersions(version => podVersions.map(versionedPod => versionedPod[version]))
+  const distinctions = mapVersions(version => findPodDistinctions(pods[version], versions[version].evaluator.index))
+  const classes = mapVersions(version => classifyPods(pods[version], distinctions[version]))
   const ends = podVersions.map(({ member, before, after }, i) => {
     const isChanged =
       before !== after &&
@@ -64,20 +64,20 @@ export function endClasses(versions: Versions<NetworkVersion>, asked: readonly E
       i,
       member,
       isChanged,
-      key: `${numbers} ${asked.map(end => isEnd(end, after))} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
+      key: `${numbers} ${asked.map(end => isRequestedEnd(end, after))} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
     }
   })
   return Array.from(groupBy(ends, ({ key }) => key).values(), same => {
     const [{ i, member, isChanged }] = same as [(typeof same)[number]]
-    const classPods = forVersions(version => classes[version][i]?.pod as PodEndpoint)
+    const classPods = mapVersions(version => classes[version][i]?.pod as PodEndpoint)
     const suspects = [...(isChanged ? podSuspects(classPods) : []), ...namespaceSuspects(classPods, versions)]
     return { ...classPods, members: same.map(classifiedEnd => classifiedEnd.member), onlyIn: member.onlyIn, suspects }
   })
 }
 
 function podsByTitle(cluster: ManifestCluster): Map<string, PodEndpoint> {
-  const { workloads, pods } = endsOf(cluster, { isIn: () => true })
-  return new Map(titlesOf(workloads).map((title, i) => [title, pods[i] as PodEndpoint]))
+  const { workloads, pods } = listReachEndpoints(cluster, { isIn: () => true })
+  return new Map(formatUniqueWorkloadTitles(workloads).map((title, i) => [title, pods[i] as PodEndpoint]))
 }
 
 function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): UnseenPod[] {
@@ -96,7 +96,7 @@ function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEnd
   ])
   return [
     ...known.slice(workloads.length).map(pod => ({ pod })),
-    ...unseenPods(known, namespaces, policies),
+    ...createUnseenPods(known, namespaces, policies),
     { pod: { ...OTHER_POD, portsKnown: true } },
   ]
 }
@@ -112,11 +112,13 @@ function podSuspects({ before, after: { workload, labels, ports } }: Versions<Po
   if (!workload) return []
   const { object, podPath } = workload
   const spec = [...podPath.slice(0, -1), 'spec']
-  const port = ports.find(newPort => !before.ports.some(old => isEqual({ ...old, path: [] }, { ...newPort, path: [] })))
+  const port = ports.find(
+    newPort => !before.ports.some(old => areModelsEqual({ ...old, path: [] }, { ...newPort, path: [] })),
+  )
   const paths = [
     ...(workload.hostNetwork === before.hostNetwork ? [] : [[...spec, 'hostNetwork']]),
     ...(port ? [port.path] : []),
-    ...(isEqual([...labels], [...before.labels]) ? [] : [[...podPath, 'labels']]),
+    ...(areModelsEqual([...labels], [...before.labels]) ? [] : [[...podPath, 'labels']]),
     [...spec, 'serviceAccountName'],
     spec,
   ]
@@ -124,7 +126,7 @@ function podSuspects({ before, after: { workload, labels, ports } }: Versions<Po
 }
 
 function namespaceSuspects({ before, after }: Versions<PodEndpoint>, versions: Versions<NetworkVersion>): Suspect[] {
-  if (isEqual([...before.namespaceLabels], [...after.namespaceLabels])) return []
+  if (areModelsEqual([...before.namespaceLabels], [...after.namespaceLabels])) return []
   return VERSIONS.toReversed().flatMap(version => {
     const object = versions[version].cluster.namespaces.get(after.namespace)?.object
     return object ? { version, object, path: [...object.path, 'metadata', 'labels'] } : []

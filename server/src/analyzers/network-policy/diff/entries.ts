@@ -8,10 +8,23 @@ import type { EntryDraft } from '../../diff.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import type { AddressGroup } from '../reach/address-groups.ts'
 import type { Views } from './allowed-peers.ts'
-import { addressEnd, createPodNamer, INTERNET, isInternet, isWithoutLabels, type PodNamer } from './end-names.ts'
+import {
+  coversInternet,
+  createPodNamer,
+  endOfAddressGroups,
+  INTERNET,
+  isWithoutLabels,
+  type PodNamer,
+} from './end-names.ts'
 import type { EndClass } from './ends.ts'
 import type { GapFinder } from './gaps.ts'
-import { followsFromIsolation, type IsolatedPods, type IsolatedRow, isDeselected, isolationsOf } from './isolation.ts'
+import {
+  followsFromIsolation,
+  groupIsolatedPods,
+  type IsolatedPods,
+  type IsolatedRow,
+  isDeselected,
+} from './isolation.ts'
 import type { PortChange } from './port-changes.ts'
 import type { Comparison, Row } from './rows.ts'
 
@@ -39,11 +52,11 @@ interface JoinedRow extends ExplainedRow {
 type NumberOf = (item: object | undefined) => number
 
 /** First joins the peers of each subject, and then the subjects that have the same peers. */
-export function* entriesOf(rows: readonly Row[], context: Context): Task<Entry[]> {
+export function* mergeRowsIntoEntries(rows: readonly Row[], context: Context): Task<Entry[]> {
   const numbers = new Map<object | undefined, number>(context.kept.map((end, i) => [end, i]))
   const numberOf: NumberOf = item => getOrAdd(numbers, item, numbers.size)
   const explained = explainRows(rows, context, numberOf)
-  const isolations = yield* isolationsOf(
+  const isolations = yield* groupIsolatedPods(
     explained.filter(({ isFromIsolation }) => isFromIsolation),
     context.views,
   )
@@ -65,7 +78,7 @@ export function* entriesOf(rows: readonly Row[], context: Context): Task<Entry[]
     const [first] = alike as [ExplainedRow]
     const pods = alike.flatMap(row => row.pods).sort((a, b) => numberOf(a) - numberOf(b))
     const groups = alike.flatMap(({ addresses }) => addresses ?? [])
-    const outside = groups.length > 0 ? addressEnd(groups) : undefined
+    const outside = groups.length > 0 ? endOfAddressGroups(groups) : undefined
     const key = `${changeKey(first)} ${JSON.stringify(outside ?? pods.map(numberOf))}`
     return { ...first, pods, groups, outside, isolated: isolations.get(first), key }
   })
@@ -132,7 +145,7 @@ function entryOf(rows: readonly JoinedRow[], namer: PodNamer): Entry | undefined
     return undefined
   const [subjectEnd, peerEnd] = [namer.endOf(members), outside ?? namer.endOf(peers)]
   const [from, to] = change.side === 'egress' ? [subjectEnd, peerEnd] : [peerEnd, subjectEnd]
-  const isDangerous = change.after.length > 0 && !isDeselected && isInternet(groups)
+  const isDangerous = change.after.length > 0 && !isDeselected && coversInternet(groups)
   return {
     from,
     to,

@@ -1,7 +1,7 @@
 /** The gaps whose policies can undo a change of connections. */
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { type Gap, mayProvide } from '../../../cluster/gap.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { type Gap, mayBeInGap } from '../../../cluster/gap.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { EndClass } from './ends.ts'
 import type { Row } from './rows.ts'
@@ -22,7 +22,7 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
   // A missing dependency of a chart only has policies for its own pods.
   const gaps = clusterGaps.filter(({ dependency }) => dependency === undefined)
   const gapsIn = memoize((namespace: string) =>
-    namespace === '' ? [] : gaps.filter(gap => mayProvide({ gaps: [gap] }, ['NetworkPolicy'], namespace)),
+    namespace === '' ? [] : gaps.filter(gap => mayBeInGap({ gaps: [gap] }, ['NetworkPolicy'], namespace)),
   )
   const gapsAround = memoizeByObject(({ members }: EndClass) => [
     ...new Set(members.flatMap(({ pod }) => gapsIn(pod.namespace))),
@@ -67,4 +67,5 @@ function chartsOf({ workload, labels }: PodEndpoint, gaps: readonly Gap[]): Gap[
   return named.length > 0 ? named : charts
 }
 
-const releaseOf = ({ object }: Gap): string | undefined => readerOf(object?.root, []).struct('metadata')?.text('name')
+const releaseOf = ({ object }: Gap): string | undefined =>
+  createReader(object?.root, []).struct('metadata')?.text('name')

@@ -7,18 +7,22 @@ import { holdsAsWritten } from '../../truth.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
-import { appliesTo, directionOf, type TrafficSide } from '../evaluate/selection.ts'
-import { allowedPeersOf, linksOf, type Views } from './allowed-peers.ts'
+import { appliesToDirection, directionOfSide, type TrafficSide } from '../evaluate/selection.ts'
+import { groupAllowedPeers, listPeerLinks, type Views } from './allowed-peers.ts'
 import type { EndClass } from './ends.ts'
 import type { Comparison, Row } from './rows.ts'
 
-export const isolatingPoliciesOf = (pod: PodEndpoint, side: TrafficSide, evaluator: Evaluator): IndexedPolicy[] =>
+export const isolatingPoliciesAsWritten = (
+  pod: PodEndpoint,
+  side: TrafficSide,
+  evaluator: Evaluator,
+): IndexedPolicy[] =>
   evaluator
     .policies(side, pod)
     .flatMap(({ indexed, selects, isolates }) => (isolates && holdsAsWritten(selects) ? indexed : []))
 
 const isolatingIn = (version: Version, { subject, change }: Row, comparison: Comparison): IndexedPolicy[] =>
-  isolatingPoliciesOf(subject[version], change.side, comparison[version].evaluator)
+  isolatingPoliciesAsWritten(subject[version], change.side, comparison[version].evaluator)
 
 /** Whether the row only closes ports, because its subject is now isolated. A rule that denies is a cause of its own. */
 export const followsFromIsolation = (row: Row, comparison: Comparison): boolean =>
@@ -38,7 +42,7 @@ export function isDeselected(row: Row, comparison: Comparison): boolean {
       indexed =>
         indexed.object === comparison.changes.counterpart('before', object) &&
         hasOtherSelector(indexed, comparison) &&
-        appliesTo(indexed, directionOf(change.side)) === true,
+        appliesToDirection(indexed, directionOfSide(change.side)) === true,
     )
   const policies = isolatingIn('before', row, comparison)
   return policies.length > 0 && isolatingIn('after', row, comparison).length === 0 && policies.every(stillIsolates)
@@ -61,13 +65,13 @@ export interface IsolatedPods {
 }
 
 /** Pods with the same cause and the same peers share a result. */
-export function* isolationsOf(rows: readonly IsolatedRow[], views: Views): Task<Map<Row, IsolatedPods>> {
+export function* groupIsolatedPods(rows: readonly IsolatedRow[], views: Views): Task<Map<Row, IsolatedPods>> {
   const rowLists = [...groupBy(rows, ({ subject }) => subject).values()].flatMap(rowsOfSubject => [
     ...groupBy(rowsOfSubject, ({ change, causeNumber }) => `${change.side} ${causeNumber}`).values(),
   ])
   const plans = yield* flatMapTask(rowLists, list => {
     const [{ subject, change, causeNumber }] = list as [IsolatedRow]
-    const allowed = allowedPeersOf(linksOf(subject.after, change.side, views.after()), views.after().namer)
+    const allowed = groupAllowedPeers(listPeerLinks(subject.after, change.side, views.after()), views.after().namer)
     return [{ subject, list, allowed, key: JSON.stringify([change.side, causeNumber, allowed]) }]
   })
   const results = new Map<Row, IsolatedPods>()

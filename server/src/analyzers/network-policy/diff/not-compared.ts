@@ -4,10 +4,13 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { DiffDraft } from '../../diff.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { hasLearnedNames } from '../evaluate/selection.ts'
-import { allRules } from '../parts.ts'
+import { allPolicyRules } from '../parts.ts'
 import type { NetworkVersion } from './ends.ts'
 
-export function notCompared(versions: Versions<NetworkVersion>, changes: ObjectChanges): DiffDraft['notCompared'] {
+export function listUncomparedPolicies(
+  versions: Versions<NetworkVersion>,
+  changes: ObjectChanges,
+): DiffDraft['notCompared'] {
   return VERSIONS.flatMap(version => {
     const { others, ofOtherKinds, lookups } = versions[version].evaluator.index
     const at = (reason: string | false, object: KubernetesObject, path = object.path) =>
@@ -18,7 +21,7 @@ export function notCompared(versions: Versions<NetworkVersion>, changes: ObjectC
     )
     const changed = ofOtherKinds.filter(({ object }) => changes.isChanged(version, object))
     const filtersOf = ({ object, policy, title }: IndexedPolicy) =>
-      allRules(policy)
+      allPolicyRules(policy)
         .flatMap(({ filters = [] }) => (isNewOrGone(object) ? [] : filters))
         .filter(path => changes.differs({ version, object, path }))
         .flatMap(path => at(`the layer 7 rules of ${title}`, object, path))

@@ -2,16 +2,16 @@
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
-import { forVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
-import { isEnd, type NeededConnection } from '../allow/needed.ts'
+import { mapVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
+import { isRequestedEnd, type NeededConnection } from '../allow/needed.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
-import { allRules } from '../parts.ts'
+import { allPolicyRules } from '../parts.ts'
 import type { AddressGroup } from '../reach/address-groups.ts'
 import type { EndClass, NetworkVersion } from './ends.ts'
-import { outsideGroups } from './outside.ts'
-import { type PortChange, portChange, withoutOpened } from './port-changes.ts'
+import { groupOutsideAddresses } from './outside.ts'
+import { findPortChange, type PortChange, withoutOpenedPorts } from './port-changes.ts'
 import type { Influences } from './suspects.ts'
 
 export interface Comparison extends Versions<NetworkVersion> {
@@ -31,7 +31,7 @@ export interface Row {
 }
 
 /** `ends`: those that both versions have. */
-export function* changedRows(ends: readonly EndClass[], comparison: Comparison): Task<Row[]> {
+export function* findChangedRows(ends: readonly EndClass[], comparison: Comparison): Task<Row[]> {
   const touched = ends.filter(end => end.suspects.length > 0 || hasChangedPolicy(end, comparison))
   return [
     ...(yield* betweenPods(ends, new Set(touched), comparison)),
@@ -45,7 +45,7 @@ const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
       ({ indexed }) =>
         comparison.changes.isChanged(version, indexed.object) ||
         (indexed.api !== 'kubernetes' &&
-          [undefined, ...allRules(indexed.policy)].some(rule => comparison.influences[version](rule).length > 0)),
+          [undefined, ...allPolicyRules(indexed.policy)].some(rule => comparison.influences[version](rule).length > 0)),
     ),
   )
 
@@ -63,15 +63,15 @@ const decide = (
 type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
 
 function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
-  const change = portChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
+  const change = findPortChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
   return withoutWanted(change, from, to, comparison)
 }
 
 function withoutWanted(change: PortChange | undefined, from: End, to: End, comparison: Comparison) {
   if (!change || comparison.wanted.length === 0) return change
-  const is = (end: Endpoint, { members: [first] }: End) => first !== undefined && isEnd(end, first.pod)
+  const is = (end: Endpoint, { members: [first] }: End) => first !== undefined && isRequestedEnd(end, first.pod)
   const ports = comparison.wanted.flatMap(need => (is(need.from, from) && is(need.to, to) ? need.ports : []))
-  return ports.length > 0 ? withoutOpened(change, ports) : change
+  return ports.length > 0 ? withoutOpenedPorts(change, ports) : change
 }
 
 /** Nothing can change between two ends if neither they nor their policies have. */
@@ -86,10 +86,10 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
   )
   // The touched ends come first, because the others are only compared with these.
   const ordered = [...touched, ...ends.filter(end => !touched.has(end))]
-  const pods = forVersions(version => ordered.map(end => end[version]))
+  const pods = mapVersions(version => ordered.map(end => end[version]))
   // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
   const decisionsOf = (side: TrafficSide, subject: EndClass) =>
-    forVersions(version => {
+    mapVersions(version => {
       const [{ evaluator }, pod] = [comparison[version], subject[version]]
       return pods[version]
         .slice(0, touched.has(subject) ? undefined : touched.size)
@@ -101,7 +101,7 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
   for (const [i, from] of ordered.entries()) {
     const egress = decisionsOf('egress', from)
     for (const [k, { to, ingress }] of columns.slice(0, egress.after.length).entries()) {
-      const change = withoutWanted(portChange(at(egress, k), at(ingress, i)), from, to, comparison)
+      const change = withoutWanted(findPortChange(at(egress, k), at(ingress, i)), from, to, comparison)
       if (!change) continue
       const [subject, peer] = change.side === 'egress' ? [from, to] : [to, from]
       // Pods that have changed themselves are a cause of their own.
@@ -115,7 +115,7 @@ function* betweenPods(ends: readonly EndClass[], touched: ReadonlySet<EndClass>,
 
 function withAddresses(subject: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
   const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, subject[version]))
-  return outsideGroups(policies, side, comparison).flatMap(addresses => {
+  return groupOutsideAddresses(policies, side, comparison).flatMap(addresses => {
     const { ranges, example } = addresses
     // A group without ranges is one end that rules name, such as a DNS name.
     const peer = {

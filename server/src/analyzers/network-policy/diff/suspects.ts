@@ -2,7 +2,7 @@
 import { memoize } from '../../../base/memoize.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import {
-  forVersions,
+  mapVersions,
   type ObjectChanges,
   otherVersion,
   type Suspect,
@@ -27,7 +27,7 @@ export interface Difference {
 }
 
 /** A rule of the new version comes first, so it is the cause if only the order has changed. */
-export function suspectsOf({ open, reasons, isolating }: Difference): Suspect[] {
+export function listChangeSuspects({ open, reasons, isolating }: Difference): Suspect[] {
   const at = (version: Version, { object }: IndexedPolicy, paths: readonly Path[]) =>
     paths.map(path => ({ version, object, path }))
   const ofReasons = (pathsOf: (reason: Reason) => Path[]) =>
@@ -63,13 +63,13 @@ export function createInfluences(versions: Versions<NetworkVersion>, changes: Ob
       indexed.api === 'cilium' ? { ...indexed, version } : [],
     ),
   )
-  const ofPlugin = changesPlugin(versions)
+  const ofPlugin = changesNetworkPlugin(versions)
     ? cilium.slice(0, 1).map(({ version, object }) => ({ version, object, path: [...object.path, 'kind'] }))
     : []
   const ofLookups = cilium.flatMap(({ version, object, policy }) =>
     policy.egress.flatMap(({ lookups, path }) => (lookups?.length ? { version, object, path } : [])),
   )
-  return forVersions(version =>
+  return mapVersions(version =>
     memoize((rule: NetworkPolicyRule | undefined) => {
       const peers = rule?.peers ?? []
       const sources = peers.flatMap(peer => sourcesOf(peer, versions[version].cluster))
@@ -83,7 +83,7 @@ export function createInfluences(versions: Versions<NetworkVersion>, changes: Ob
 }
 
 /** With the first policy of Cilium, NetworkPolicies get the meaning that Cilium gives them. */
-export const changesPlugin = ({ before, after }: Versions<NetworkVersion>): boolean =>
+export const changesNetworkPlugin = ({ before, after }: Versions<NetworkVersion>): boolean =>
   before.evaluator.index.isCilium !== after.evaluator.index.isCilium
 
 /** The objects that a peer is read from, with paths in them. */

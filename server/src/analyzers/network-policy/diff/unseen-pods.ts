@@ -2,14 +2,14 @@
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
-import { namespaceName } from '../../quoting.ts'
+import { formatNamespaceName } from '../../quoting.ts'
 import { holdsAsWritten } from '../../truth.ts'
-import { type PodEndpoint, podOf } from '../evaluate/endpoint.ts'
+import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
-import { everything, type Peer, peerOf } from '../model.ts'
-import { allRules } from '../parts.ts'
-import { podFor } from '../reach/unseen-peers.ts'
+import { createEmptySelector, createPeer, type Peer } from '../model.ts'
+import { allPolicyRules } from '../parts.ts'
+import { createPodForPeer } from '../reach/unseen-peers.ts'
 
 export interface UnseenPod {
   pod: PodEndpoint
@@ -18,7 +18,7 @@ export interface UnseenPod {
 }
 
 /** One pod for each selector that no known pod matches, and one without labels for each namespace. */
-export function unseenPods(
+export function createUnseenPods(
   known: readonly PodEndpoint[],
   namespaces: Iterable<string>,
   policies: readonly IndexedPolicy[],
@@ -26,10 +26,11 @@ export function unseenPods(
   const [podsByKey, tried, allNamespaces] = [new Map<string, UnseenPod>(), new Set<string>(), new Set(namespaces)]
   for (const { policy, namespace, api } of policies) {
     const { podSelector, extension } = policy
-    const namespaceSelector = namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? everything([])) : undefined
-    const subjectPeer = peerOf({ index: 0, path: [], podSelector, namespaceSelector })
-    for (const peer of [subjectPeer, ...allRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
-      const pod = podFor(peer, namespace)
+    const namespaceSelector =
+      namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? createEmptySelector([])) : undefined
+    const subjectPeer = createPeer({ index: 0, path: [], podSelector, namespaceSelector })
+    for (const peer of [subjectPeer, ...allPolicyRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
+      const pod = createPodForPeer(peer, namespace)
       if (!pod || tried.has(pod.key)) continue
       tried.add(pod.key)
       allNamespaces.add(pod.namespace)
@@ -61,10 +62,15 @@ function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
   return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]
 }
 
-export const namespaceOfPods = (namespace: string): string =>
-  namespace === FILES_NAMESPACE ? 'the same namespace' : namespaceName(namespace)
+export const podNamespaceInWords = (namespace: string): string =>
+  namespace === FILES_NAMESPACE ? 'the same namespace' : formatNamespaceName(namespace)
 
 const withoutLabels = (namespace: string): PodEndpoint => ({
-  ...podOf({ namespace, namespaceLabels: new Map([[NAMESPACE_NAME_LABEL, namespace]]), labels: new Map(), ports: [] }),
-  title: `other pods in ${namespaceOfPods(namespace)}`,
+  ...createPodEndpoint({
+    namespace,
+    namespaceLabels: new Map([[NAMESPACE_NAME_LABEL, namespace]]),
+    labels: new Map(),
+    ports: [],
+  }),
+  title: `other pods in ${podNamespaceInWords(namespace)}`,
 })

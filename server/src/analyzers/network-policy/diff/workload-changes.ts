@@ -3,15 +3,19 @@ import type { ConnectionChange } from '../../../api/diff.ts'
 import type { ObjectChanges } from '../../../objects/changes.ts'
 import type { EntryDraft } from '../../diff.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
-import { differenceOf } from '../evaluate/port-set.ts'
+import { subtractPorts } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
-import { portsAsWritten } from '../reach/sides.ts'
-import { allowedPeersOf, decideWith, type Link, linksOf, type View, type Views } from './allowed-peers.ts'
-import { INTERNET, isInternet, isWithoutLabels } from './end-names.ts'
+import { allowedPortsAsWritten } from '../reach/sides.ts'
+import { decideBothSides, groupAllowedPeers, type Link, listPeerLinks, type View, type Views } from './allowed-peers.ts'
+import { coversInternet, INTERNET, isWithoutLabels } from './end-names.ts'
 import type { EndClass } from './ends.ts'
-import { isolatingPoliciesOf } from './isolation.ts'
+import { isolatingPoliciesAsWritten } from './isolation.ts'
 
-export function workloadEntries(end: EndClass, views: Views, changes: ObjectChanges): EntryDraft<ConnectionChange>[] {
+export function listWorkloadChanges(
+  end: EndClass,
+  views: Views,
+  changes: ObjectChanges,
+): EntryDraft<ConnectionChange>[] {
   const {
     onlyIn: version,
     members: [member],
@@ -19,10 +23,10 @@ export function workloadEntries(end: EndClass, views: Views, changes: ObjectChan
   const workload = member?.pod.workload
   if (!version || !workload) return []
   const [pod, view] = [end[version], views[version]()]
-  const links = { egress: linksOf(pod, 'egress', view), ingress: linksOf(pod, 'ingress', view) }
-  const isolatedSides = SIDES.filter(side => isolatingPoliciesOf(pod, side, view.evaluator).length > 0)
+  const links = { egress: listPeerLinks(pod, 'egress', view), ingress: listPeerLinks(pod, 'ingress', view) }
+  const isolatedSides = SIDES.filter(side => isolatingPoliciesAsWritten(pod, side, view.evaluator).length > 0)
   // Only a rule counts. Otherwise each workload of a cluster without policies would be dangerous.
-  const exposedSide = isolatedSides.findLast(side => isInternet(links[side].flatMap(({ addresses }) => addresses)))
+  const exposedSide = isolatedSides.findLast(side => coversInternet(links[side].flatMap(({ addresses }) => addresses)))
   const dependsOn = [...new Set(SIDES.flatMap(side => links[side].flatMap(({ gap }) => gap ?? [])))]
   return [
     {
@@ -31,8 +35,8 @@ export function workloadEntries(end: EndClass, views: Views, changes: ObjectChan
       ...{ side: 'egress' as const, before: [], after: [] },
       workload: {
         change: version === 'after' ? 'added' : 'removed',
-        reaches: allowedPeersOf(links.egress, view.namer),
-        isReachedBy: allowedPeersOf(links.ingress, view.namer),
+        reaches: groupAllowedPeers(links.egress, view.namer),
+        isReachedBy: groupAllowedPeers(links.ingress, view.namer),
         isAllowedByRule:
           isolatedSides.some(side => links[side].length > 0) ||
           SIDES.some(side => isFavoredByPeer(pod, side, links[side], view)),
@@ -52,9 +56,9 @@ function isFavoredByPeer(pod: PodEndpoint, side: TrafficSide, links: readonly Li
   )
   const peerSide = side === 'egress' ? 'ingress' : 'egress'
   const portsFor = (end: Endpoint, peer: Endpoint) =>
-    portsAsWritten(decideWith(end, side, peer, view.evaluator)[peerSide])
+    allowedPortsAsWritten(decideBothSides(end, side, peer, view.evaluator)[peerSide])
   return links.some(({ peer }) => {
     const usual = neighbors ? portsFor(neighbors[view.version], peer) : []
-    return differenceOf(portsFor(pod, peer), usual).length > 0
+    return subtractPorts(portsFor(pod, peer), usual).length > 0
   })
 }

@@ -1,25 +1,25 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { code, paragraphs } from '../../../base/markdown.ts'
-import { type Cidr, networkText, parseCidr } from '../../../kubernetes/cidr.ts'
-import { countAddresses, formatRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { type Cidr, formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
+import { countAddresses, formatIpRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 import type { IPBlock } from '../model.ts'
-import { partlyRead } from './partly-read.ts'
+import { describeIncompleteness } from './partly-read.ts'
 
 /** The addresses of an ipBlock; undefined if its cidr is not valid. */
-export function blockHover(block: IPBlock): string | undefined {
+export function ipBlockHover(block: IPBlock): string | undefined {
   const { cidr: text, except } = block
   const cidr = parseCidr(text)
   if (!cidr) return undefined
   const placeholders = except.flatMap(cidrText => parseCidr(cidrText) ?? [])
-  const title = `**${networkText(cidr)}**${placeholders.length > 0 ? ` except ${formatShortList(placeholders.map(networkText), identity)}` : ''}`
+  const title = `**${formatNetwork(cidr)}**${placeholders.length > 0 ? ` except ${formatShortList(placeholders.map(formatNetwork), unquoted)}` : ''}`
   const ranges = rangesOfCidr(cidr, placeholders)
   const limits =
     placeholders.length > 0
       ? 'An exception does not block: another rule or policy can still allow the excluded addresses.'
       : undefined
   const count = sentences(countInWords(ranges), otherFamily(cidr), limits)
-  return paragraphs(title, rangesInWords(ranges), count, partlyRead(block))
+  return joinParagraphs(title, rangesInWords(ranges), count, describeIncompleteness(block))
 }
 
 /** One range that an ipBlock excludes. */
@@ -28,12 +28,12 @@ export function exceptHover(text: string): string | undefined {
   if (!cidr) return undefined
   const ranges = rangesOfCidr(cidr)
   const meaning = 'This peer excludes them, but another rule or policy can still allow them.'
-  return paragraphs(`**${networkText(cidr)}**`, rangesInWords(ranges), sentences(countInWords(ranges), meaning))
+  return joinParagraphs(`**${formatNetwork(cidr)}**`, rangesInWords(ranges), sentences(countInWords(ranges), meaning))
 }
 
 function rangesInWords(ranges: readonly IpRange[]): string | undefined {
   if (ranges.length === 0) return undefined
-  const listed = code(ranges.slice(0, DISPLAY_LIMITS.items).map(formatRange).join(', '))
+  const listed = inlineCode(ranges.slice(0, DISPLAY_LIMITS.items).map(formatIpRange).join(', '))
   return ranges.length > DISPLAY_LIMITS.items
     ? `${listed} and ${ranges.length - DISPLAY_LIMITS.items} more ranges`
     : listed

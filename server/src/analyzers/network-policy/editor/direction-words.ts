@@ -1,12 +1,12 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { isolates, policyTypesOf } from '../defaults.ts'
+import { effectivePolicyTypes, isolatesDirection } from '../defaults.ts'
 import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { isSectionGiven, SECTIONS } from '../parts.ts'
+import { hasDirectionSection, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { peersInWords, portsInWords } from './peer-words.ts'
+import { peersInWords, rulePortsInWords } from './peer-words.ts'
 
 const NOTHING: Readonly<Record<Direction, string>> = {
   Ingress: 'all traffic to the selected pods is blocked.',
@@ -28,11 +28,12 @@ const ANYBODY: Readonly<Record<Direction, string>> = { Ingress: 'any source', Eg
 /** Markdown: what the policy does to connections of its pods in one direction. */
 export function directionInWords(target: PolicyContext, direction: Direction): string {
   const { policy } = target
-  if (isTypeUnknown(target, direction)) return titled(direction, 'depends on the template, which fills in policyTypes.')
-  if (!isolates(policy, direction)) return titled(direction, unlimited(target, direction))
+  if (isPolicyTypeUnknown(target, direction))
+    return titled(direction, 'depends on the template, which fills in policyTypes.')
+  if (!isolatesDirection(policy, direction)) return titled(direction, unlimited(target, direction))
   const rules = rulesForDirection(policy, direction)
   if (rules.length === 0) return titled(direction, NOTHING[direction])
-  const open = rules.find(allowsEverything)
+  const open = rules.find(allowsAllTraffic)
   if (open) return titled(direction, `${EVERYTHING[direction]} (rule ${open.index + 1}).`)
   const lines = rules
     .slice(0, DISPLAY_LIMITS.items)
@@ -40,28 +41,29 @@ export function directionInWords(target: PolicyContext, direction: Direction): s
     .join('\n')
   const rest =
     rules.length > DISPLAY_LIMITS.items ? `And ${rules.length - DISPLAY_LIMITS.items} more rules.` : undefined
-  return paragraphs(titled(direction, SOMETHING[direction]), lines, rest)
+  return joinParagraphs(titled(direction, SOMETHING[direction]), lines, rest)
 }
 
 const titled = (direction: Direction, text: string): string => `**${direction}** · ${text}`
 
-export const allowsEverything = ({ peers, ports, incomplete }: NetworkPolicyRule): boolean =>
+export const allowsAllTraffic = ({ peers, ports, incomplete }: NetworkPolicyRule): boolean =>
   peers.length === 0 && ports.length === 0 && !incomplete
 
 /** "pods with app=web in namespace shop: TCP 80" */
 function ruleLine(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
-  return `${peersInWords(rule, policy, ANYBODY[rule.direction])}: ${portsInWords(rule)}`
+  return `${peersInWords(rule, policy, ANYBODY[rule.direction])}: ${rulePortsInWords(rule)}`
 }
 
 /** Whether a template decides if policyTypes lists the direction, or if it is set at all. */
-export function isTypeUnknown({ object, policy }: PolicyContext, direction: Direction): boolean {
-  if (policy.policyTypes.length > 0) return !isolates(policy, direction) && policy.policyTypes.some(hasPlaceholder)
-  return policy.incomplete && (readerOf(object.root, policy.path).struct('spec')?.given('policyTypes') ?? false)
+export function isPolicyTypeUnknown({ object, policy }: PolicyContext, direction: Direction): boolean {
+  if (policy.policyTypes.length > 0)
+    return !isolatesDirection(policy, direction) && policy.policyTypes.some(hasPlaceholder)
+  return policy.incomplete && (createReader(object.root, policy.path).struct('spec')?.given('policyTypes') ?? false)
 }
 
 function unlimited(target: PolicyContext, direction: Direction): string {
   const { policyTypes } = target.policy
-  if (!isSectionGiven(target, direction)) return 'not restricted by this policy.'
+  if (!hasDirectionSection(target, direction)) return 'not restricted by this policy.'
   return `not restricted by this policy: ${withoutEffect(direction, policyTypes)}`
 }
 
@@ -72,9 +74,9 @@ const withoutEffect = (direction: Direction, policyTypes: readonly string[]): st
     : `policyTypes does not list ${direction}, so ${SECTIONS[direction]} has no effect.`
 
 /** The default of policyTypes, if the policy does not set it. */
-export function impliedTypes(target: PolicyContext): string | undefined {
+export function describeImpliedTypes(target: PolicyContext): string | undefined {
   const { policy } = target
-  if (policy.policyTypes.length > 0 || isTypeUnknown(target, 'Ingress')) return undefined
+  if (policy.policyTypes.length > 0 || isPolicyTypeUnknown(target, 'Ingress')) return undefined
   const reason = policy.egress.length > 0 ? ', because there are egress rules' : ''
-  return `policyTypes is not set and defaults to ${policyTypesOf(policy).join(' and ')}${reason}.`
+  return `policyTypes is not set and defaults to ${effectivePolicyTypes(policy).join(' and ')}${reason}.`
 }

@@ -1,15 +1,15 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Editing } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
-import { formatShortList, identity } from '../../quoting.ts'
-import { examples } from './examples/examples.ts'
-import { hints } from './hints.ts'
-import { hover } from './hover.ts'
-import { outline } from './outline.ts'
-import { refactorings } from './refactorings.ts'
-import { summary } from './summary.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
+import { listExampleConnections } from './examples/examples.ts'
+import { listNetworkPolicyHints } from './hints.ts'
+import { networkPolicyHover } from './hover.ts'
+import { outlineNetworkPolicy } from './outline.ts'
+import { listNetworkRefactorings } from './refactorings.ts'
+import { summarizeNetworkPolicy } from './summary.ts'
 import { CONDITION, TEMPLATES } from './templates.ts'
-import { keys, values } from './values/values.ts'
+import { suggestNetworkPolicyKeys, suggestNetworkPolicyValues } from './values/values.ts'
 
 const SELECTORS: readonly string[] = [
   'spec.podSelector',
@@ -27,26 +27,26 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 
 /** What an editor offers in a NetworkPolicy. */
 export const editing: Partial<Editing> = {
-  summary,
+  summary: summarizeNetworkPolicy,
   questions: () => [{ title: 'Which connections are allowed?', page: 'reach' }],
   forms: ['connection'],
-  hover,
-  refactorings,
-  values,
-  keys,
-  outline,
+  hover: networkPolicyHover,
+  refactorings: listNetworkRefactorings,
+  values: suggestNetworkPolicyValues,
+  keys: suggestNetworkPolicyKeys,
+  outline: outlineNetworkPolicy,
   snippets: () => SNIPPETS,
   templates: TEMPLATES,
-  examples,
+  examples: listExampleConnections,
   answer,
-  hints,
+  hints: listNetworkPolicyHints,
 }
 
 /** Shown at the end of a line: "denied at ingress · db/from-shop", "allowed · rule 2 of shop/web". */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'network-policy') return explanation.reason().text
   const { outcome } = explanation
-  if (outcome.allowed === 'depends') return `depends on ${formatShortList(outcome.dependsOn, identity)}`
+  if (outcome.allowed === 'depends') return `depends on ${formatShortList(outcome.dependsOn, unquoted)}`
   return outcome.allowed ? allowed(outcome) : denied(outcome)
 }
 
@@ -54,12 +54,12 @@ function allowed({ byPolicies, defaultAllow }: ConnectionOutcome): string {
   const rules = byPolicies
     .filter(({ effect }) => effect === 'allow')
     .map(({ policy, rule = 0 }) => `rule ${rule + 1} of ${policy}`)
-  if (rules.length > 0) return `allowed · ${formatShortList([...new Set(rules)], identity)}`
+  if (rules.length > 0) return `allowed · ${formatShortList([...new Set(rules)], unquoted)}`
   return defaultAllow.length === 2 ? 'allowed · no policy applies' : 'allowed'
 }
 
 function denied({ egress, ingress, byPolicies }: ConnectionOutcome): string {
   const sides = [egress === 'denied' ? 'at egress' : '', ingress === 'denied' ? 'at ingress' : ''].filter(Boolean)
   const by = byPolicies.filter(({ effect }) => effect === 'isolate' || effect === 'deny').map(({ policy }) => policy)
-  return `denied ${sides.join(' and ')} · ${formatShortList([...new Set(by)], identity)}`
+  return `denied ${sides.join(' and ')} · ${formatShortList([...new Set(by)], unquoted)}`
 }

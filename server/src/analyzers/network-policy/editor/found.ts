@@ -1,9 +1,9 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { type LabelSelector, selects } from '../../../objects/selectors.ts'
+import { type LabelSelector, selectsLabels } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfPolicy } from '../defaults.ts'
 import type { Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { namespacesOfPeer, podsMatchingPeer } from '../selected-pods.ts'
@@ -12,24 +12,28 @@ import { namespacesOfPeer, podsMatchingPeer } from '../selected-pods.ts'
 type MatchesInWords = string | undefined
 
 /** Workloads in the policy's namespace. */
-export function podsFound(selector: LabelSelector, target: PolicyContext): MatchesInWords {
-  const namespace = namespaceOf(target.policy)
+export function describePodMatches(selector: LabelSelector, target: PolicyContext): MatchesInWords {
+  const namespace = namespaceOfPolicy(target.policy)
   if (selector.incomplete || hasPlaceholder(namespace)) return undefined
   const workloads = target.lookup.workloads(namespace, selector)
-  return workloadsInWords(workloads, [namespace], target, ownTitle)
+  return workloadsInWords(workloads, [namespace], target, shortWorkloadTitle)
 }
 
 /** Workloads that at least one of the peers selects. */
-export function peersFound(allPeers: readonly Peer[], target: PolicyContext): MatchesInWords {
+export function describePeerMatches(allPeers: readonly Peer[], target: PolicyContext): MatchesInWords {
   const peers = allPeers.filter(
     ({ podSelector, namespaceSelector, ipBlock }) => !ipBlock && (podSelector || namespaceSelector),
   )
-  if (peers.length === 0 || peers.some(({ incomplete }) => incomplete) || hasPlaceholder(namespaceOf(target.policy)))
+  if (
+    peers.length === 0 ||
+    peers.some(({ incomplete }) => incomplete) ||
+    hasPlaceholder(namespaceOfPolicy(target.policy))
+  )
     return undefined
   const workloads = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
   const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, target))
   const isHere = peers.every(({ namespaceSelector }) => !namespaceSelector)
-  return workloadsInWords(workloads, namespaces, target, isHere ? ownTitle : workloadTitle)
+  return workloadsInWords(workloads, namespaces, target, isHere ? shortWorkloadTitle : workloadTitle)
 }
 
 function workloadsInWords(
@@ -39,24 +43,27 @@ function workloadsInWords(
   title: (workload: Workload) => string,
 ): MatchesInWords {
   if (cluster.workloads.length === 0) return undefined
-  if (workloads.length > 0) return inTheseFiles(workloads.map(title))
-  return namespaces.some(lookup.hasIncomplete) ? undefined : inTheseFiles(['no workload'])
+  if (workloads.length > 0) return formatMatchesInFiles(workloads.map(title))
+  return namespaces.some(lookup.hasIncomplete) ? undefined : formatMatchesInFiles(['no workload'])
 }
 
 /** Namespaces that are defined in the files or have workloads there. */
-export function namespacesFound(selector: LabelSelector, { cluster, lookup }: PolicyContext): MatchesInWords {
+export function describeNamespaceMatches(selector: LabelSelector, { cluster, lookup }: PolicyContext): MatchesInWords {
   if (selector.incomplete) return undefined
   const names = [...new Set([...cluster.namespaces.keys(), ...lookup.namespaces])]
   if (names.length === 0) return undefined
-  const matchingNames = names.filter(name => !hasPlaceholder(name) && selects(selector, cluster.namespaceLabels(name)))
-  if (matchingNames.length > 0) return inTheseFiles(matchingNames.map(name => `namespace ${quoteIfNeeded(name)}`))
+  const matchingNames = names.filter(
+    name => !hasPlaceholder(name) && selectsLabels(selector, cluster.namespaceLabels(name)),
+  )
+  if (matchingNames.length > 0)
+    return formatMatchesInFiles(matchingNames.map(name => `namespace ${quoteIfNeeded(name)}`))
   return [...cluster.namespaces.values()].some(({ incomplete }) => incomplete)
     ? undefined
-    : inTheseFiles(['no namespace'])
+    : formatMatchesInFiles(['no namespace'])
 }
 
 /** "In these files: Deployment web, Pod db and 7 more." */
-export function inTheseFiles(words: readonly string[]): string {
+export function formatMatchesInFiles(words: readonly string[]): string {
   const shown = DISPLAY_LIMITS.items - 2
   const listed =
     words.length > DISPLAY_LIMITS.items
@@ -66,11 +73,11 @@ export function inTheseFiles(words: readonly string[]): string {
 }
 
 /** "Deployment web" */
-export const ownTitle = ({ kind, name, metadata }: Workload): string =>
+export const shortWorkloadTitle = ({ kind, name, metadata }: Workload): string =>
   `${kind} ${quoteIfNeeded(name || (metadata.generateName && `${metadata.generateName}…`) || '(no name)')}`
 
 /** "Deployment shop/web" */
 export const workloadTitle = (workload: Workload): string => {
   const { kind, namespace } = workload
-  return `${kind} ${quoteIfNeeded(namespace)}/${ownTitle(workload).slice(kind.length + 1)}`
+  return `${kind} ${quoteIfNeeded(namespace)}/${shortWorkloadTitle(workload).slice(kind.length + 1)}`
 }

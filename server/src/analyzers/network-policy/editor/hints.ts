@@ -1,10 +1,10 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
-import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Hint } from '../../editing.ts'
-import { isolates, policyTypesOf, protocolOf } from '../defaults.ts'
+import { effectivePolicyTypes, isolatesDirection, protocolOfPort } from '../defaults.ts'
 import {
   type Direction,
   type NetworkPolicy,
@@ -13,15 +13,15 @@ import {
   type PolicyPort,
   rulesForDirection,
 } from '../model.ts'
-import { DIRECTIONS, peersPath, SECTIONS, sectionPath, specPath } from '../parts.ts'
-import { policyOf } from '../policy-of.ts'
+import { DIRECTIONS, peersPath, policySpecPath, SECTIONS, sectionPath } from '../parts.ts'
+import { readNetworkPolicyObject } from '../policy-of.ts'
 
 /** The effect of empty and missing parts of a policy. */
-export function hints(object: KubernetesObject, context: CheckContext): Hint[] {
-  const spec = readerOf(object.root, object.path).struct('spec')
+export function listNetworkPolicyHints(object: KubernetesObject, context: CheckContext): Hint[] {
+  const spec = createReader(object.root, object.path).struct('spec')
   if (!spec) return []
-  const policy = policyOf(object, context)
-  const rules = DIRECTIONS.filter(direction => isolates(policy, direction)).flatMap(direction =>
+  const policy = readNetworkPolicyObject(object, context)
+  const rules = DIRECTIONS.filter(direction => isolatesDirection(policy, direction)).flatMap(direction =>
     rulesForDirection(policy, direction).flatMap(ruleHints),
   )
   // A template may add what is missing.
@@ -39,9 +39,9 @@ const TYPES = 'Default: Ingress, plus Egress if there are egress rules.'
 
 /** Fields of spec that are missing or empty. */
 function impliedHints(policy: NetworkPolicy, spec: StructReader): Hint[] {
-  const types = policyTypesOf(policy).join(', ')
+  const types = effectivePolicyTypes(policy).join(', ')
   if (spec.given('policyTypes') && policy.policyTypes.length === 0) {
-    const at = atValue([...specPath(policy), 'policyTypes'])
+    const at = atValue([...policySpecPath(policy), 'policyTypes'])
     return [...missingHint(policy, []), { at, label: `defaults to ${types}`, tooltip: TYPES }]
   }
   const denied = deniedIn(policy, spec).map(direction => DENIES[direction])
@@ -53,7 +53,7 @@ function missingHint(policy: NetworkPolicy, others: readonly string[]): Hint[] {
   const parts = [...(policy.podSelectorGiven ? [] : ['podSelector: all pods']), ...others]
   if (parts.length === 0) return []
   const tooltip = others.length > 0 ? TYPES : 'Without a podSelector, the policy selects all pods in the namespace.'
-  return [{ at: atKey(specPath(policy)), label: parts.join(' · '), tooltip }]
+  return [{ at: atKey(policySpecPath(policy)), label: parts.join(' · '), tooltip }]
 }
 
 const DENIES: Readonly<Record<Direction, string>> = { Ingress: 'blocks all ingress', Egress: 'blocks all egress' }
@@ -66,18 +66,18 @@ const DENIED: Readonly<Record<Direction, string>> = {
 /** Shown after an empty list of rules, or after a policy type that has no rules. */
 function deniedHints(policy: NetworkPolicy, spec: StructReader): Hint[] {
   return DIRECTIONS.flatMap(direction => {
-    if (!isolates(policy, direction) || rulesForDirection(policy, direction).length > 0) return []
+    if (!isolatesDirection(policy, direction) || rulesForDirection(policy, direction).length > 0) return []
     const named = policy.policyTypes.indexOf(direction)
     const isEmpty = spec.given(SECTIONS[direction])
     if (!isEmpty && named < 0) return []
-    const at = isEmpty ? sectionPath(policy, direction) : [...specPath(policy), 'policyTypes', named]
+    const at = isEmpty ? sectionPath(policy, direction) : [...policySpecPath(policy), 'policyTypes', named]
     return [{ at: atValue(at), label: DENIES[direction], tooltip: DENIED[direction] }]
   })
 }
 
 /** Directions without a section that the policy blocks. */
 const deniedIn = (policy: NetworkPolicy, spec: StructReader): Direction[] =>
-  DIRECTIONS.filter(direction => isolates(policy, direction) && !spec.given(SECTIONS[direction]))
+  DIRECTIONS.filter(direction => isolatesDirection(policy, direction) && !spec.given(SECTIONS[direction]))
 
 const ANY_PEER: Readonly<Record<Direction, { label: string; tooltip: string }>> = {
   Ingress: { label: 'any source', tooltip: 'No peers: from everywhere, inside and outside the cluster.' },
@@ -129,5 +129,5 @@ function peerHints({ podSelector, namespaceSelector }: Peer): Hint[] {
 function portHints(port: PolicyPort): Hint[] {
   if (port.port !== undefined || port.endPort !== undefined) return []
   const label = port.protocol === undefined ? 'every TCP port' : 'every port'
-  return [{ at: atValue(port.path), label, tooltip: `No port: every ${protocolOf(port)} port.` }]
+  return [{ at: atValue(port.path), label, tooltip: `No port: every ${protocolOfPort(port)} port.` }]
 }

@@ -1,31 +1,35 @@
-import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { capital } from '../../../base/wording.ts'
+import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
+import { capitalize } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Spot } from '../../../yaml/spot.ts'
 import type { CheckContext } from '../../context.ts'
-import { isolates } from '../defaults.ts'
+import { isolatesDirection } from '../defaults.ts'
 import { type Direction, type NetworkPolicyRule, type Peer, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, SECTIONS } from '../parts.ts'
-import { type PolicyContext, policyContextOf } from '../policy-context.ts'
-import { policyOf } from '../policy-of.ts'
-import { blockHover, exceptHover } from './block-hover.ts'
-import { allowsEverything, EVERYTHING, impliedTypes, isTypeUnknown } from './direction-words.ts'
-import { peersFound } from './found.ts'
-import { partlyRead } from './partly-read.ts'
+import { createPolicyContext, type PolicyContext } from '../policy-context.ts'
+import { readNetworkPolicyObject } from '../policy-of.ts'
+import { exceptHover, ipBlockHover } from './block-hover.ts'
+import { allowsAllTraffic, describeImpliedTypes, EVERYTHING, isPolicyTypeUnknown } from './direction-words.ts'
+import { describePeerMatches } from './found.ts'
+import { describeIncompleteness } from './partly-read.ts'
 import { peerHover, peersHover } from './peer-hover.ts'
-import { peersInWords, portsInWords } from './peer-words.ts'
-import { directionHover, policyHover } from './policy-hover.ts'
+import { peersInWords, rulePortsInWords } from './peer-words.ts'
+import { directionHover, wholePolicyHover } from './policy-hover.ts'
 import { portHover, portsHover } from './port-hover.ts'
 import { peerNamespacesHover, peerPodsHover, podSelectorHover } from './selector-hover.ts'
 
 type HoverText = string | undefined
 
 /** The effect of the part of the policy at `path`, in addition to the description in the schema. */
-export function hover(object: KubernetesObject, { path }: Omit<Spot, 'span'>, context: CheckContext): HoverText {
+export function networkPolicyHover(
+  object: KubernetesObject,
+  { path }: Omit<Spot, 'span'>,
+  context: CheckContext,
+): HoverText {
   const relativePath = path.slice(object.path.length)
-  const target = () => policyContextOf(object, policyOf(object, context), context)
-  if (WHOLE.has(relativePath.join('.'))) return policyHover(target())
+  const target = () => createPolicyContext(object, readNetworkPolicyObject(object, context), context)
+  if (WHOLE.has(relativePath.join('.'))) return wholePolicyHover(target())
   return relativePath[0] === 'spec' ? specHover(relativePath.slice(1), target()) : undefined
 }
 
@@ -39,7 +43,7 @@ function specHover([field, ...rest]: Path, target: PolicyContext): HoverText {
 }
 
 function typesHover([index]: Path, target: PolicyContext): HoverText {
-  if (index === undefined) return paragraphs(impliedTypes(target), directionHover(target, DIRECTIONS))
+  if (index === undefined) return joinParagraphs(describeImpliedTypes(target), directionHover(target, DIRECTIONS))
   const direction = DIRECTIONS.find(candidate => candidate === target.policy.policyTypes[Number(index)])
   return direction && directionHover(target, [direction])
 }
@@ -80,33 +84,33 @@ function peerPartHover([part, ...rest]: Path, peer: Peer, rule: NetworkPolicyRul
 function blockPartHover([field, index]: Path, { ipBlock }: Peer): HoverText {
   const except = field === 'except' && index !== undefined ? ipBlock?.except[Number(index)] : undefined
   if (except !== undefined) return exceptHover(except)
-  return ipBlock && blockHover(ipBlock)
+  return ipBlock && ipBlockHover(ipBlock)
 }
 
 /** What a rule allows. */
 function ruleHover(rule: NetworkPolicyRule, target: PolicyContext): string {
   const { direction, index, peers } = rule
   const count = rulesForDirection(target.policy, direction).length
-  return paragraphs(
+  return joinParagraphs(
     `**${direction} rule ${index + 1} of ${count}**`,
     escapeMarkdown(allowedInWords(rule, target)),
-    escapeOf(peersFound(peers, target)),
+    escapeOf(describePeerMatches(peers, target)),
     effectOf(direction, target),
-    partlyRead(rule),
+    describeIncompleteness(rule),
   )
 }
 
 function allowedInWords(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
   const { direction } = rule
-  if (allowsEverything(rule)) {
-    const forGood = isolates(policy, direction) ? ', and no other NetworkPolicy can block that' : ''
-    return `${capital(EVERYTHING[direction])}${forGood}.`
+  if (allowsAllTraffic(rule)) {
+    const forGood = isolatesDirection(policy, direction) ? ', and no other NetworkPolicy can block that' : ''
+    return `${capitalize(EVERYTHING[direction])}${forGood}.`
   }
   const peers = peersInWords(rule, policy, ANYWHERE[direction])
   const who = direction === 'Ingress' && rule.peers.length > 1 ? `${peers},` : peers
   return direction === 'Ingress'
-    ? `${capital(who)} can connect to the selected pods: ${portsInWords(rule)}.`
-    : `The selected pods can connect to ${who}: ${portsInWords(rule)}.`
+    ? `${capitalize(who)} can connect to the selected pods: ${rulePortsInWords(rule)}.`
+    : `The selected pods can connect to ${who}: ${rulePortsInWords(rule)}.`
 }
 
 const ANYWHERE: Readonly<Record<Direction, string>> = {
@@ -115,7 +119,7 @@ const ANYWHERE: Readonly<Record<Direction, string>> = {
 }
 
 function effectOf(direction: Direction, target: PolicyContext): string | undefined {
-  if (isolates(target.policy, direction) || isTypeUnknown(target, direction)) return undefined
+  if (isolatesDirection(target.policy, direction) || isPolicyTypeUnknown(target, direction)) return undefined
   return `No effect: policyTypes does not list ${direction}.`
 }
 

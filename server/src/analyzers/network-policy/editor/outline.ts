@@ -1,17 +1,20 @@
 import { nodeAt } from '../../../yaml/locate.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
 import type { Editing, Outline } from '../../editing.ts'
-import { isolates } from '../defaults.ts'
+import { isolatesDirection } from '../defaults.ts'
 import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { DIRECTIONS, isSectionGiven, sectionPath, specPath } from '../parts.ts'
-import { type PolicyContext, policyContextOf } from '../policy-context.ts'
-import { policyOf } from '../policy-of.ts'
-import { peersInWords, portsInWords } from './peer-words.ts'
-import { podsInWords } from './selector-words.ts'
+import { DIRECTIONS, hasDirectionSection, policySpecPath, sectionPath } from '../parts.ts'
+import { createPolicyContext, type PolicyContext } from '../policy-context.ts'
+import { readNetworkPolicyObject } from '../policy-of.ts'
+import { peersInWords, rulePortsInWords } from './peer-words.ts'
+import { podSelectorInWords } from './selector-words.ts'
 
 /** Which pods, and each direction with its rules: "Ingress" (2 rules), "1 · pods with app=web in namespace shop" (TCP 80). */
-export const outline: Editing['outline'] = (object, context) => {
-  const target = policyContextOf(object, policyOf(object, context), { ...context, deployed: undefined })
+export const outlineNetworkPolicy: Editing['outline'] = (object, context) => {
+  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), {
+    ...context,
+    deployed: undefined,
+  })
   const { policy } = target
   return [
     ...(policy.podSelectorGiven ? [subjects(policy)] : []),
@@ -20,7 +23,7 @@ export const outline: Editing['outline'] = (object, context) => {
 }
 
 const subjects = ({ podSelector }: NetworkPolicy): Outline => ({
-  name: podsInWords(podSelector),
+  name: podSelectorInWords(podSelector),
   at: atEntry(podSelector.path),
   selection: atKey(podSelector.path),
   children: [],
@@ -28,8 +31,8 @@ const subjects = ({ podSelector }: NetworkPolicy): Outline => ({
 
 function sectionOf(direction: Direction, target: PolicyContext): Outline[] {
   const { policy } = target
-  const isGiven = isSectionGiven(target, direction)
-  if (!isGiven && !isolates(policy, direction)) return []
+  const isGiven = hasDirectionSection(target, direction)
+  if (!isGiven && !isolatesDirection(policy, direction)) return []
   const path = isGiven ? sectionPath(policy, direction) : typeAt(direction, target)
   return [
     {
@@ -44,14 +47,14 @@ function sectionOf(direction: Direction, target: PolicyContext): Outline[] {
 
 /** The entry or field that isolates the pods, if there is no section for the direction. */
 function typeAt(direction: Direction, { policy, object }: PolicyContext): Path {
-  const types = [...specPath(policy), 'policyTypes']
+  const types = [...policySpecPath(policy), 'policyTypes']
   const index = policy.policyTypes.indexOf(direction)
   if (index >= 0) return [...types, index]
-  return nodeAt(object.document.root, types) ? types : specPath(policy)
+  return nodeAt(object.document.root, types) ? types : policySpecPath(policy)
 }
 
 function effectOf(direction: Direction, { policy }: PolicyContext): string {
-  if (!isolates(policy, direction)) return 'not restricted'
+  if (!isolatesDirection(policy, direction)) return 'not restricted'
   const rules = rulesForDirection(policy, direction)
   if (rules.length === 0) return 'all blocked'
   if (rules.some(({ peers, ports, incomplete }) => peers.length + ports.length === 0 && !incomplete))
@@ -63,7 +66,7 @@ const ANYONE: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egr
 
 const ruleIn = (rule: NetworkPolicyRule, policy: NetworkPolicy): Outline => ({
   name: `${rule.index + 1} · ${peersInWords(rule, policy, ANYONE[rule.direction])}`,
-  detail: portsInWords(rule),
+  detail: rulePortsInWords(rule),
   at: atEntry(rule.path),
   selection: atEntry(rule.path),
   children: [],

@@ -1,12 +1,12 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { capital } from '../../../base/wording.ts'
+import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
+import { capitalize } from '../../../base/wording.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import type { Direction, NetworkPolicyRule, Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { blockHover } from './block-hover.ts'
-import { peersFound } from './found.ts'
-import { partlyRead } from './partly-read.ts'
+import { ipBlockHover } from './block-hover.ts'
+import { describePeerMatches } from './found.ts'
+import { describeIncompleteness } from './partly-read.ts'
 import { peerInWords } from './peer-words.ts'
 
 /** `from` or `to`: all peers; undefined if a template fills them in. */
@@ -15,16 +15,16 @@ export function peersHover(rule: NetworkPolicyRule, target: PolicyContext): stri
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
   if (peers.length === 0) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
   const shown = peers.slice(0, DISPLAY_LIMITS.items).map(peer => escapeMarkdown(peerInWords(peer, target.policy)))
-  const matchesText = escapeIfGiven(peersFound(peers, target))
-  if (peers.length === 1) return paragraphs(`${title} · ${shown[0]}`, matchesText, partlyRead(rule))
+  const matchesText = escapeIfGiven(describePeerMatches(peers, target))
+  if (peers.length === 1) return joinParagraphs(`${title} · ${shown[0]}`, matchesText, describeIncompleteness(rule))
   const rest = peers.length > DISPLAY_LIMITS.items ? `And ${peers.length - DISPLAY_LIMITS.items} more.` : undefined
   const lines = shown.map((words, i) => `${i + 1}. ${words}`).join('\n')
-  return paragraphs(
+  return joinParagraphs(
     `${title} · any one of these ${peers.length} peers is enough (OR):`,
     lines,
     rest,
     matchesText,
-    partlyRead(rule),
+    describeIncompleteness(rule),
   )
 }
 
@@ -36,10 +36,10 @@ const EMPTY: Readonly<Record<Direction, string>> = {
 /** One peer, at its dash. */
 export function peerHover(peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
   const { podSelector, namespaceSelector, ipBlock, incomplete } = peer
-  if (ipBlock) return paragraphs(orInWords(peer, rule), blockHover(ipBlock))
+  if (ipBlock) return joinParagraphs(peerAlternativesInWords(peer, rule), ipBlockHover(ipBlock))
   if (!podSelector && !namespaceSelector && incomplete) return undefined
   const words = escapeMarkdown(peerSentence(peer, target))
-  return paragraphs(orInWords(peer, rule), words, escapeIfGiven(peersFound([peer], target)))
+  return joinParagraphs(peerAlternativesInWords(peer, rule), words, escapeIfGiven(describePeerMatches([peer], target)))
 }
 
 const escapeIfGiven = (text: string | undefined): string | undefined => text && escapeMarkdown(text)
@@ -48,12 +48,12 @@ const escapeIfGiven = (text: string | undefined): string | undefined => text && 
 function peerSentence(peer: Peer, target: PolicyContext): string {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector && !namespaceSelector) return 'Empty peer. kube-apiserver rejects it.'
-  const words = capital(peerInWords(peer, target.policy))
+  const words = capitalize(peerInWords(peer, target.policy))
   if (!namespaceSelector) return `${words}, not in other namespaces.`
   const isBoth = podSelector && !selectsAll(podSelector) && !selectsAll(namespaceSelector)
   return isBoth ? `${words}. Both selectors must match (AND).` : `${words}.`
 }
 
 /** Set if a peer is one of several. */
-export const orInWords = ({ index }: Peer, { peers }: NetworkPolicyRule): string | undefined =>
+export const peerAlternativesInWords = ({ index }: Peer, { peers }: NetworkPolicyRule): string | undefined =>
   peers.length > 1 ? `**Peer ${index + 1} of ${peers.length}** · any one of them is enough (OR)` : undefined

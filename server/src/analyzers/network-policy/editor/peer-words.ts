@@ -1,12 +1,12 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { networkText, parseCidr } from '../../../kubernetes/cidr.ts'
-import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
-import { portInWords } from '../explain/trace/port-words.ts'
+import { formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { policyPortInWords } from '../explain/trace/port-words.ts'
 import type { IPBlock, NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
-import { namespacesInWords, podsInWords } from './selector-words.ts'
+import { namespaceSelectorInWords, podSelectorInWords } from './selector-words.ts'
 
 /** "namespace shop", or "this namespace" if the policy does not set one. */
-export const ownNamespace = ({ metadata }: Pick<NetworkPolicy, 'metadata'>): string =>
+export const policyNamespaceInWords = ({ metadata }: Pick<NetworkPolicy, 'metadata'>): string =>
   metadata.namespace === '' ? 'this namespace' : `namespace ${quoteIfNeeded(metadata.namespace)}`
 
 /** "pods with app=web in namespace shop", "every pod in every namespace", "addresses in 10.0.0.0/8" */
@@ -16,8 +16,8 @@ export function peerInWords(
 ): string {
   if (ipBlock) return blockInWords(ipBlock)
   if (!podSelector && !namespaceSelector) return incomplete ? '…' : 'no one'
-  const pods = podSelector ? podsInWords(podSelector) : 'every pod'
-  return `${pods} in ${namespaceSelector ? namespacesInWords(namespaceSelector) : ownNamespace(policy)}`
+  const pods = podSelector ? podSelectorInWords(podSelector) : 'every pod'
+  return `${pods} in ${namespaceSelector ? namespaceSelectorInWords(namespaceSelector) : policyNamespaceInWords(policy)}`
 }
 
 const blockInWords = ({ cidr, except }: IPBlock): string =>
@@ -25,7 +25,7 @@ const blockInWords = ({ cidr, except }: IPBlock): string =>
 
 const rangeInWords = (text: string): string => {
   const cidr = parseCidr(text)
-  return cidr ? networkText(cidr) : quoteIfNeeded(text)
+  return cidr ? formatNetwork(cidr) : quoteIfNeeded(text)
 }
 
 /** "pods with app=a in namespace shop, or every pod in namespace ops"; `anyone` if there are no peers. */
@@ -38,7 +38,7 @@ export function peersInWords(rule: NetworkPolicyRule, policy: NetworkPolicy, any
 }
 
 /** "TCP 80, UDP 53", "every port" */
-export function portsInWords({ ports, portsGiven, incomplete }: NetworkPolicyRule): string {
+export function rulePortsInWords({ ports, portsGiven, incomplete }: NetworkPolicyRule): string {
   if (ports.length === 0) return portsGiven && incomplete ? '…' : 'every port'
-  return formatShortList(ports.map(portInWords), identity)
+  return formatShortList(ports.map(policyPortInWords), unquoted)
 }

@@ -1,25 +1,25 @@
-import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
 import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
-import { isolates } from '../defaults.ts'
+import { isolatesDirection } from '../defaults.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
 import { DIRECTIONS } from '../parts.ts'
-import { policiesAsWritten } from '../pod-policies.ts'
+import { selectingPoliciesAsWritten } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 import { selectedPods } from '../selected-pods.ts'
-import { allowsEverything, directionInWords, impliedTypes } from './direction-words.ts'
-import { podsFound } from './found.ts'
-import { partlyRead } from './partly-read.ts'
-import { ownNamespace } from './peer-words.ts'
-import { podsInWords } from './selector-words.ts'
+import { allowsAllTraffic, describeImpliedTypes, directionInWords } from './direction-words.ts'
+import { describePodMatches } from './found.ts'
+import { describeIncompleteness } from './partly-read.ts'
+import { policyNamespaceInWords } from './peer-words.ts'
+import { podSelectorInWords } from './selector-words.ts'
 
 /** The effect of the whole policy. */
-export function policyHover(target: PolicyContext): string {
+export function wholePolicyHover(target: PolicyContext): string {
   const { policy } = target
   const { name } = policy.metadata
-  return paragraphs(
+  return joinParagraphs(
     `**NetworkPolicy${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`,
     escapeMarkdown(selectedPodsInWords(target)),
-    impliedTypes(target),
+    describeImpliedTypes(target),
     directionHover(target, DIRECTIONS),
   )
 }
@@ -27,19 +27,19 @@ export function policyHover(target: PolicyContext): string {
 /** "Selects pods with app=web in namespace shop. In these files: Deployment web." */
 export function selectedPodsInWords(target: PolicyContext): string {
   const { podSelector } = target.policy
-  const words = `Selects ${podsInWords(podSelector)} in ${ownNamespace(target.policy)}.`
-  return [words, podsFound(podSelector, target)].filter(Boolean).join(' ')
+  const words = `Selects ${podSelectorInWords(podSelector)} in ${policyNamespaceInWords(target.policy)}.`
+  return [words, describePodMatches(podSelector, target)].filter(Boolean).join(' ')
 }
 
 /** What the policy does in these directions, and what other policies add. */
 export function directionHover(target: PolicyContext, directions: readonly Direction[]): string {
   const { policy } = target
   const isLimited = (direction: Direction) =>
-    isolates(policy, direction) && !rulesForDirection(policy, direction).some(allowsEverything)
-  return paragraphs(
+    isolatesDirection(policy, direction) && !rulesForDirection(policy, direction).some(allowsAllTraffic)
+  return joinParagraphs(
     ...directions.map(direction => directionInWords(target, direction)),
     directions.some(isLimited) ? othersInWords(target) : undefined,
-    partlyRead(policy),
+    describeIncompleteness(policy),
   )
 }
 
@@ -57,7 +57,7 @@ function othersOf(target: PolicyContext): string[] {
   if (!hasDeployed || policy.podSelector.incomplete) return []
   const { name } = policy.metadata
   const titles = selectedPods(target).flatMap(pod =>
-    policiesAsWritten(pod, target)
+    selectingPoliciesAsWritten(pod, target)
       .filter(otherPolicy => isOtherPolicy(target, otherPolicy))
       // Another file can contain the same policy, for example another version of it.
       .filter(otherPolicy => name === '' || otherPolicy.policy.metadata.name !== name)

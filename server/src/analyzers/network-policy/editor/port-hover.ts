@@ -1,14 +1,14 @@
-import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import { portNameProblem } from '../../../kubernetes/names.ts'
 import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
-import { protocolOf } from '../defaults.ts'
-import { portInWords } from '../explain/trace/port-words.ts'
+import { protocolOfPort } from '../defaults.ts'
+import { policyPortInWords } from '../explain/trace/port-words.ts'
 import type { Direction, NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { destinationsOf } from '../selected-pods.ts'
-import { inTheseFiles, ownTitle, workloadTitle } from './found.ts'
-import { portsInWords } from './peer-words.ts'
+import { destinationsOfRule } from '../selected-pods.ts'
+import { formatMatchesInFiles, shortWorkloadTitle, workloadTitle } from './found.ts'
+import { rulePortsInWords } from './peer-words.ts'
 
 const WHOSE: Readonly<Record<Direction, string>> = {
   Ingress: 'of the selected pods',
@@ -20,16 +20,16 @@ export function portsHover(rule: NetworkPolicyRule): string | undefined {
   const { ports, direction, incomplete } = rule
   if (ports.length === 0) return incomplete ? undefined : '**ports** · empty: all ports and protocols.'
   const or = ports.length > 1 ? ', any one of them is enough (OR)' : ''
-  return `**ports** ${WHOSE[direction]}${or}: ${escapeMarkdown(portsInWords(rule))}`
+  return `**ports** ${WHOSE[direction]}${or}: ${escapeMarkdown(rulePortsInWords(rule))}`
 }
 
 /** One port of a rule; undefined if it is not valid. */
 export function portHover(port: PolicyPort, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
   if (!isPort(port)) return undefined
-  const title = `**${escapeMarkdown(portInWords(port))}** ${WHOSE[rule.direction]}`
+  const title = `**${escapeMarkdown(policyPortInWords(port))}** ${WHOSE[rule.direction]}`
   const protocol = port.protocol === undefined ? 'The protocol defaults to TCP.' : undefined
   const matchesText = portFound(port, rule, target)
-  return paragraphs(title, rangeInWords(port), protocol, matchesText && escapeMarkdown(matchesText))
+  return joinParagraphs(title, rangeInWords(port), protocol, matchesText && escapeMarkdown(matchesText))
 }
 
 function isPort({ port, endPort }: PolicyPort): boolean {
@@ -48,8 +48,8 @@ function rangeInWords({ port, endPort }: PolicyPort): string | undefined {
 /** The numbers of a named port, or the names of a port number. */
 function portFound(port: PolicyPort, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
   if (port.incomplete || rule.incomplete || port.port === undefined || port.endPort !== undefined) return undefined
-  const pods = destinationsOf(rule, target)
-  const title = rule.direction === 'Ingress' ? ownTitle : workloadTitle
+  const pods = destinationsOfRule(rule, target)
+  const title = rule.direction === 'Ingress' ? shortWorkloadTitle : workloadTitle
   return typeof port.port === 'string' ? numbersFound(port, pods, title) : namesFound(port, pods, title)
 }
 
@@ -64,9 +64,9 @@ function numbersFound(port: PolicyPort, pods: readonly Workload[], title: Title)
     )
     return numbers.length > 0 ? [`port ${formatShortList([...new Set(numbers)])} in ${title(pod)}`] : []
   })
-  if (known.length > 0) return inTheseFiles(known)
+  if (known.length > 0) return formatMatchesInFiles(known)
   if (pods.some(({ incomplete }) => incomplete)) return undefined
-  return inTheseFiles([`no ${quoteIfNeeded(protocolOf(port))} port with this name`])
+  return formatMatchesInFiles([`no ${quoteIfNeeded(protocolOfPort(port))} port with this name`])
 }
 
 /** "In these files: port http in Deployment web." */
@@ -77,8 +77,8 @@ function namesFound(port: PolicyPort, pods: readonly Workload[], title: Title): 
     )
     return named ? [`port ${quoteIfNeeded(named.name)} in ${title(pod)}`] : []
   })
-  return known.length > 0 ? inTheseFiles(known) : undefined
+  return known.length > 0 ? formatMatchesInFiles(known) : undefined
 }
 
 const portsOf = ({ ports }: Workload, port: PolicyPort): ContainerPort[] =>
-  ports.filter(({ protocol }) => protocol === protocolOf(port))
+  ports.filter(({ protocol }) => protocol === protocolOfPort(port))

@@ -1,25 +1,25 @@
 import { selectsAll } from '../../../objects/selectors.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Refactoring } from '../../editing.ts'
-import { isolates, namespaceOf, policyTypesOf } from '../defaults.ts'
-import { allowDns } from '../dns.ts'
+import { effectivePolicyTypes, isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
+import { allowDnsFix } from '../dns.ts'
 import { canReachDns } from '../dns-reach.ts'
-import { neighborKey } from '../evaluate/policies.ts'
+import { namespaceNeighborKey } from '../evaluate/policies.ts'
 import type { Direction, NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
-import { joinPair, pairsIn } from '../or-pair.ts'
-import { allRules, DIRECTIONS, isSectionGiven, peersPath, SECTIONS, specPath } from '../parts.ts'
-import { type PolicyContext, policyContextOf } from '../policy-context.ts'
-import { policyOf } from '../policy-of.ts'
+import { findOrPairs, joinOrPairFix } from '../or-pair.ts'
+import { allPolicyRules, DIRECTIONS, hasDirectionSection, peersPath, policySpecPath, SECTIONS } from '../parts.ts'
+import { createPolicyContext, type PolicyContext } from '../policy-context.ts'
+import { readNetworkPolicyObject } from '../policy-of.ts'
 
 /** Refactorings of the whole policy are offered only at its head, not everywhere in it. */
-export const refactorings: Editing['refactorings'] = (object, path, context) => {
-  const policy = policyOf(object, context)
+export const listNetworkRefactorings: Editing['refactorings'] = (object, path, context) => {
+  const policy = readNetworkPolicyObject(object, context)
   const [first, second] = path.slice(object.path.length)
   const isHead = first !== 'spec' || second === undefined || second === 'podSelector' || second === 'policyTypes'
   const isAtTypes = isHead || isSection(path.slice(object.path.length))
-  const target = policyContextOf(object, policy, context)
+  const target = createPolicyContext(object, policy, context)
   return [
     ...peerRefactorings(policy, path),
     ...(isAtTypes ? policyTypesRefactoring(target) : []),
@@ -33,9 +33,9 @@ const isSection = (relativePath: Path): boolean =>
 
 function dnsRefactoring(target: PolicyContext): Refactoring[] {
   const { policy } = target
-  return policy.incomplete || !isolates(policy, 'Egress') || canReachDns(target, 'UDP')
+  return policy.incomplete || !isolatesDirection(policy, 'Egress') || canReachDns(target, 'UDP')
     ? []
-    : [allowDns(policy, target.object)]
+    : [allowDnsFix(policy, target.object)]
 }
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -54,7 +54,9 @@ const BLOCKED: Readonly<Record<string, string>> = {
 function defaultDenyRefactoring(target: PolicyContext, context: CheckContext): Refactoring[] {
   const { policy, object } = target
   if (policy.incomplete || object.kind === undefined) return []
-  const policyTypes = DIRECTIONS.filter(direction => isolates(policy, direction) && !isDenied(target, direction))
+  const policyTypes = DIRECTIONS.filter(
+    direction => isolatesDirection(policy, direction) && !isDenied(target, direction),
+  )
   const name = NAMES[policyTypes.join()]
   if (name === undefined || isTaken(name, target, context)) return []
   const { namespace } = policy.metadata
@@ -76,12 +78,12 @@ function defaultDenyRefactoring(target: PolicyContext, context: CheckContext): R
 /** Whether a policy isolates all pods in the namespace. */
 const isDenied = ({ policy, lookup }: PolicyContext, direction: Direction): boolean =>
   lookup
-    .policies(namespaceOf(policy), new Map())
-    .some(({ policy: otherPolicy }) => selectsAll(otherPolicy.podSelector) && isolates(otherPolicy, direction))
+    .policies(namespaceOfPolicy(policy), new Map())
+    .some(({ policy: otherPolicy }) => selectsAll(otherPolicy.podSelector) && isolatesDirection(otherPolicy, direction))
 
 const isTaken = (name: string, { policy }: PolicyContext, { deployed }: CheckContext): boolean =>
-  (deployed?.().partition(neighborKey(namespaceOf(policy))) ?? []).some(
-    ({ root, path }) => readerOf(root, path).struct('metadata')?.text('name') === name,
+  (deployed?.().partition(namespaceNeighborKey(namespaceOfPolicy(policy))) ?? []).some(
+    ({ root, path }) => createReader(root, path).struct('metadata')?.text('name') === name,
   )
 
 /** Joins two peers into one, and splits a peer with both selectors into two. */
@@ -89,13 +91,13 @@ function peerRefactorings(policy: NetworkPolicy, path: Path): Refactoring[] {
   const ruleAndPeer = peerAt(policy, path)
   if (!ruleAndPeer) return []
   const { rule, peer } = ruleAndPeer
-  const pairs = pairsIn(rule).filter(({ namespaces, pods }) => namespaces === peer || pods === peer)
-  return [...pairs.map(joinPair), ...splitting(peer, path)]
+  const pairs = findOrPairs(rule).filter(({ namespaces, pods }) => namespaces === peer || pods === peer)
+  return [...pairs.map(joinOrPairFix), ...splitting(peer, path)]
 }
 
 function peerAt(policy: NetworkPolicy, path: Path): { rule: NetworkPolicyRule; peer: Peer } | undefined {
   const isIn = (outer: Path) => outer.every((step, i) => path[i] === step)
-  const rule = allRules(policy).find(candidateRule => isIn(candidateRule.path))
+  const rule = allPolicyRules(policy).find(candidateRule => isIn(candidateRule.path))
   const index = rule && isIn(peersPath(rule)) ? path[peersPath(rule).length] : undefined
   const peer = rule?.peers.find(candidatePeer => candidatePeer.index === index)
   return rule && peer && { rule, peer }
@@ -119,12 +121,12 @@ function splitting(
 function policyTypesRefactoring(target: PolicyContext): Refactoring[] {
   const { policy, object } = target
   if (policy.incomplete || policy.policyTypes.length > 0) return []
-  const spec = specPath(policy)
-  const value = policyTypesOf(policy)
+  const spec = policySpecPath(policy)
+  const value = effectivePolicyTypes(policy)
   const title = `Add policyTypes: [${value.join(', ')}]`
-  const isGiven = readerOf(object.root, policy.path).struct('spec')?.given('policyTypes')
+  const isGiven = createReader(object.root, policy.path).struct('spec')?.given('policyTypes')
   if (isGiven) return [{ title, changes: [{ op: 'set', path: [...spec, 'policyTypes'], value }] }]
-  const section = DIRECTIONS.find(direction => isSectionGiven(target, direction))
+  const section = DIRECTIONS.find(direction => hasDirectionSection(target, direction))
   const before = section && SECTIONS[section]
   return [{ title, changes: [{ op: 'insert', path: spec, key: 'policyTypes', value, ...(before && { before }) }] }]
 }

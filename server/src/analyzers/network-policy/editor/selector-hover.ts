@@ -1,21 +1,21 @@
-import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { capital } from '../../../base/wording.ts'
+import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
+import { capitalize } from '../../../base/wording.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { NetworkPolicyRule, Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { namespacesFound, peersFound, podsFound } from './found.ts'
-import { orInWords, peerHover } from './peer-hover.ts'
+import { describeNamespaceMatches, describePeerMatches, describePodMatches } from './found.ts'
+import { peerAlternativesInWords, peerHover } from './peer-hover.ts'
 import { selectedPodsInWords } from './policy-hover.ts'
-import { conditionSentence, namespacesInWords, podsInWords } from './selector-words.ts'
+import { describeLabelCondition, namespaceSelectorInWords, podSelectorInWords } from './selector-words.ts'
 
 /** spec.podSelector; `rest` is the path inside it. */
 export function podSelectorHover(rest: Path, target: PolicyContext): string {
   const requirement = conditionAt(target.policy.podSelector, rest)
   return requirement
-    ? told(conditionSentence(requirement), podsFound(only(requirement), target))
+    ? told(describeLabelCondition(requirement), describePodMatches(only(requirement), target))
     : escapeMarkdown(selectedPodsInWords(target))
 }
 
@@ -28,7 +28,10 @@ export function peerPodsHover(
 ): string | undefined {
   const requirement = peer.podSelector && conditionAt(peer.podSelector, rest)
   if (!requirement) return peerHover(peer, rule, target)
-  return told(conditionSentence(requirement), peersFound([{ ...peer, podSelector: only(requirement) }], target))
+  return told(
+    describeLabelCondition(requirement),
+    describePeerMatches([{ ...peer, podSelector: only(requirement) }], target),
+  )
 }
 
 /** The namespaceSelector of a peer. */
@@ -44,15 +47,21 @@ export function peerNamespacesHover(
   if (requirement) {
     const isName = requirement.key === NAMESPACE_NAME_LABEL
     const name = isName ? 'Every namespace has this label; its value is the name of the namespace.' : undefined
-    return paragraphs(told(conditionSentence(requirement), namespacesFound(only(requirement), target)), name)
+    return joinParagraphs(
+      told(describeLabelCondition(requirement), describeNamespaceMatches(only(requirement), target)),
+      name,
+    )
   }
   const pods = podSelector
-    ? `Together with the podSelector: ${podsInWords(podSelector)} in these namespaces (AND).`
+    ? `Together with the podSelector: ${podSelectorInWords(podSelector)} in these namespaces (AND).`
     : 'No podSelector: all pods in these namespaces.'
-  return paragraphs(
-    orInWords(peer, rule),
-    told(`${capital(namespacesInWords(namespaceSelector))}.`, namespacesFound(namespaceSelector, target)),
-    told(pods, peersFound([peer], target)),
+  return joinParagraphs(
+    peerAlternativesInWords(peer, rule),
+    told(
+      `${capitalize(namespaceSelectorInWords(namespaceSelector))}.`,
+      describeNamespaceMatches(namespaceSelector, target),
+    ),
+    told(pods, describePeerMatches([peer], target)),
   )
 }
 

@@ -1,19 +1,19 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
-import { formatShortList, joined, quoteIfNeeded } from '../../quoting.ts'
+import { formatShortList, joinShortList, quoteIfNeeded } from '../../quoting.ts'
 
 /** "pods with app=web and a label tier", "every pod" */
-export function podsInWords(selector: LabelSelector): string {
+export function podSelectorInWords(selector: LabelSelector): string {
   const wanted = wordsOf(selector)
   return wanted.length === 0 ? 'every pod' : `pods with ${allInWords(wanted)}`
 }
 
 /** "namespaces with team=ops", "namespace shop", "every namespace" */
-export function namespacesInWords(selector: LabelSelector): string {
+export function namespaceSelectorInWords(selector: LabelSelector): string {
   const [first, ...others] = conditionsOf(selector)
   const names = others.length === 0 && !selector.incomplete ? namespaceNames(first) : undefined
-  if (names) return `namespace${names.length > 1 ? 's' : ''} ${joined(names, 'and')}`
+  if (names) return `namespace${names.length > 1 ? 's' : ''} ${joinShortList(names, 'and')}`
   const wanted = wordsOf(selector)
   return wanted.length === 0 ? 'every namespace' : `namespaces with ${allInWords(wanted)}`
 }
@@ -70,13 +70,13 @@ function conditionInWords({ key, operator, values }: LabelCondition): string {
 }
 
 /** One condition as a sentence: "The label app must be web." */
-export function conditionSentence({ key, operator, values }: LabelCondition): string {
+export function describeLabelCondition({ key, operator, values }: LabelCondition): string {
   const label = `The label ${quoteIfNeeded(key)}`
   switch (operator) {
     case 'In':
-      return `${label} must be ${joined(values, 'or')}.`
+      return `${label} must be ${joinShortList(values, 'or')}.`
     case 'NotIn':
-      return `${label} must not be ${joined(values, 'or')}. Objects without this label also match.`
+      return `${label} must not be ${joinShortList(values, 'or')}. Objects without this label also match.`
     case 'Exists':
       return `${label} must exist, with any value.`
     case 'DoesNotExist':

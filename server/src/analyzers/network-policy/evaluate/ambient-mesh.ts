@@ -7,15 +7,15 @@ export const TUNNEL = { protocol: 'TCP', port: 15008 } as const
 const MODE_LABEL = 'istio.io/dataplane-mode'
 
 /** The pod's label overrides that of its namespace. Pods with hostNetwork are never in the mesh. */
-export const isAmbient = (end: Endpoint): boolean =>
+export const isInAmbientMesh = (end: Endpoint): boolean =>
   end.type === 'pod' &&
   !end.hostNetwork &&
   (end.labels.get(MODE_LABEL) ?? end.namespaceLabels.get(MODE_LABEL)) === 'ambient'
 
-export const isTunneled = (from: Endpoint, to: Endpoint): boolean => isAmbient(from) && isAmbient(to)
+export const isTunneled = (from: Endpoint, to: Endpoint): boolean => isInAmbientMesh(from) && isInAmbientMesh(to)
 
 /** Every TCP port gets the result of the tunnel's port. */
-export function applyTunnel<Reason>(ports: PortSet<Reason>): PortSet<Reason> {
+export function applyMeshTunnel<Reason>(ports: PortSet<Reason>): PortSet<Reason> {
   const tcp = EVERY_PORT.find(range => includesPort(range, TUNNEL))
   return ports.flatMap(range => {
     if (range.protocol !== TUNNEL.protocol) return [range]

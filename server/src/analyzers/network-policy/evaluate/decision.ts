@@ -1,6 +1,6 @@
 import { allHold, type Truth } from '../../truth.ts'
 import type { Action, NetworkPolicyRule } from '../model.ts'
-import { includesPort, intersectionOf, type Port, type PortSet, unionOf } from './port-set.ts'
+import { includesPort, intersectPorts, type Port, type PortSet, unionOfPorts } from './port-set.ts'
 import type { SelectedPolicy } from './selection.ts'
 
 /** Why a port is allowed or denied. */
@@ -13,7 +13,7 @@ export interface Reason extends SelectedPolicy {
   matches: Truth
 }
 
-export const truthOf = ({ selects, matches }: Reason): Truth => allHold([selects, matches])
+export const truthOfReason = ({ selects, matches }: Reason): Truth => allHold([selects, matches])
 
 /** Each port is in at least one set. If it is in both, the answer depends on the conditions of its reasons. */
 export interface PortDecision {
@@ -23,22 +23,22 @@ export interface PortDecision {
 
 export type Verdict = 'allowed' | 'denied' | 'depends'
 
-export function verdictAt({ mayAllow, mayDeny }: PortDecision, port: Port): Verdict {
+export function verdictAtPort({ mayAllow, mayDeny }: PortDecision, port: Port): Verdict {
   if (!mayDeny.some(range => includesPort(range, port))) return 'allowed'
   return mayAllow.some(range => includesPort(range, port)) ? 'depends' : 'denied'
 }
 
 export const uncertainPorts = ({ mayAllow, mayDeny }: PortDecision): PortSet<Reason> =>
-  intersectionOf(mayAllow, mayDeny)
+  intersectPorts(mayAllow, mayDeny)
 
 /** Both sides have to allow a connection. */
 export const combineSides = (egress: PortDecision, ingress: PortDecision): PortDecision => ({
-  mayAllow: intersectionOf(egress.mayAllow, ingress.mayAllow),
-  mayDeny: unionOf([...egress.mayDeny, ...ingress.mayDeny]),
+  mayAllow: intersectPorts(egress.mayAllow, ingress.mayAllow),
+  mayDeny: unionOfPorts([...egress.mayDeny, ...ingress.mayDeny]),
 })
 
 /** The decision if it is unknown which of several cases is the real one. */
 export const combineCases = (cases: readonly PortDecision[]): PortDecision => ({
-  mayAllow: unionOf(cases.flatMap(({ mayAllow }) => mayAllow)),
-  mayDeny: unionOf(cases.flatMap(({ mayDeny }) => mayDeny)),
+  mayAllow: unionOfPorts(cases.flatMap(({ mayAllow }) => mayAllow)),
+  mayDeny: unionOfPorts(cases.flatMap(({ mayDeny }) => mayDeny)),
 })

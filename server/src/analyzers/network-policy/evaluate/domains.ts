@@ -1,7 +1,7 @@
-import { canBecome, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
-import { allHold, any, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
+import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
+import { allHold, anyHolds, holdsOnlyIf, IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { Endpoint } from './endpoint.ts'
-import { isAt, WORLD } from './locations.ts'
+import { matchLocations, WORLD } from './locations.ts'
 
 const normalize = (name: string): string => (name.endsWith('.') ? name.slice(0, -1) : name).toLowerCase()
 
@@ -9,7 +9,7 @@ const normalize = (name: string): string => (name.endsWith('.') ? name.slice(0, 
  * "*" is any part of one label, a leading "**." is one or more labels, and "*" alone is every name
  * (pkg/fqdn/matchpattern/matchpattern.go in Cilium 1.20).
  */
-export function matchesName(written: string, name: string): Truth {
+export function matchDomainPattern(written: string, name: string): Truth {
   if (hasPlaceholder(written)) return IF_FILLED_IN
   const pattern = normalize(written)
   if (pattern === '*' || pattern === '**') return true
@@ -17,7 +17,7 @@ export function matchesName(written: string, name: string): Truth {
   const hasAnyDepth = wanted.at(-1) === '**'
   return (
     (hasAnyDepth ? labels.length >= wanted.length : labels.length === wanted.length) &&
-    wanted.every((label, i) => canBecome(label.replaceAll('*', PLACEHOLDER), labels[i] ?? ''))
+    wanted.every((label, i) => canBecomeText(label.replaceAll('*', PLACEHOLDER), labels[i] ?? ''))
   )
 }
 
@@ -33,13 +33,14 @@ export interface Lookups {
 export function matchDomain(pattern: string, end: Endpoint, lookups: Lookups | undefined): Truth {
   if (end.type === 'pod' || end.hostName === false || lookups?.all.length === 0) return false
   const { title, hostName } = end
-  if (hostName !== undefined) return allHold([matchesName(pattern, hostName), !lookups || isLearned(hostName, lookups)])
-  const isNamed = onlyIf(`the DNS names of ${title}`, `an allowed name resolves to ${title}`)
-  return allHold([isAt(end, WORLD), isNamed])
+  if (hostName !== undefined)
+    return allHold([matchDomainPattern(pattern, hostName), !lookups || isLearned(hostName, lookups)])
+  const isNamed = holdsOnlyIf(`the DNS names of ${title}`, `an allowed name resolves to ${title}`)
+  return allHold([matchLocations(end, WORLD), isNamed])
 }
 
 function isLearned(name: string, lookups: Lookups): Truth {
-  const isAmong = (patterns: readonly string[]) => any(patterns.map(pattern => matchesName(pattern, name)))
-  const byOthers = onlyIf('the DNS lookups of other pods', `another pod on the node has looked up ${name}`)
+  const isAmong = (patterns: readonly string[]) => anyHolds(patterns.map(pattern => matchDomainPattern(pattern, name)))
+  const byOthers = holdsOnlyIf('the DNS lookups of other pods', `another pod on the node has looked up ${name}`)
   return isAmong(lookups.own) || (isAmong(lookups.all) !== false && byOthers)
 }

@@ -63,7 +63,9 @@ export interface AddressEndpoint extends EndpointBase {
 export const isLoopback = (end: Endpoint): boolean => end.type === 'address' && end.isLoopback === true
 
 /** A pod that has exactly these labels and ports. */
-export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>): PodEndpoint => ({
+export const createPodEndpoint = (
+  known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>,
+): PodEndpoint => ({
   type: 'pod',
   title: known.namespace === FILES_NAMESPACE ? 'the pods' : known.namespace,
   isNamespaceUnknown: known.namespace === FILES_NAMESPACE,
@@ -79,7 +81,7 @@ export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' |
   ...known,
 })
 
-export const namespaceOfPod = (pod: PodEndpoint): Labeled => ({
+export const labeledNamespaceOfPod = (pod: PodEndpoint): Labeled => ({
   title:
     pod.namespace === FILES_NAMESPACE ? `the namespace of ${pod.title}` : `namespace ${displayText(pod.namespace)}`,
   labels: pod.namespaceLabels,
@@ -87,7 +89,7 @@ export const namespaceOfPod = (pod: PodEndpoint): Labeled => ({
   incomplete: pod.isNamespaceIncomplete ?? false,
 })
 
-export function addressesOf(end: Endpoint): readonly IpAddress[] {
+export function addressesOfEndpoint(end: Endpoint): readonly IpAddress[] {
   if (end.type === 'address') return end.ip ? [end.ip] : []
   if (end.hostNetwork && end.podIPs.length === 0) return end.hostIPs
   return end.serviceIPs.length === 0 ? end.podIPs : [...end.podIPs, ...end.serviceIPs]

@@ -10,25 +10,25 @@
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { combineSides, type PortDecision } from './decision.ts'
 import type { Endpoint, PodEndpoint } from './endpoint.ts'
-import { casesOf, locationsOf, seenFrom } from './locations.ts'
+import { locationsOfEndpoint, peerAsSeenFrom, splitByLocation } from './locations.ts'
 import type { IndexedPolicy, PolicyIndex } from './policies.ts'
 import {
-  createMatcher,
+  createPolicyMatcher,
   createPolicySet,
   getOrAdd,
-  keyOf,
+  keyOfTruth,
   type Matcher,
   type NumberedEndpoint,
   type PolicyDecision,
   type PolicySet,
 } from './policy-set.ts'
-import { findUnread, type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
+import { findUnevaluatedPolicy, type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
 import {
+  combineLocations,
   decideSide,
-  dependingOn,
-  findGaps,
-  findWhy,
-  inEachLocation,
+  dependencyOnEngine,
+  findDecisionBasis,
+  findSideGaps,
   type SideDecision,
   type SidePolicies,
 } from './side-decision.ts'
@@ -77,14 +77,14 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     const prepared = sideFor(side, subject)
     if (!index.isCilium || subject.end.type === 'address' || prepared.policies.length === 0)
       return decide(prepared, subject.end, peer.end, prepared.set(peer, destination))
-    return decideLocated(side, prepared, subject.end, seenFrom(subject.end, peer.end, side), destination)
+    return decideLocated(side, prepared, subject.end, peerAsSeenFrom(subject.end, peer.end, side), destination)
   }
 
   function decide(prepared: PreparedSide, subject: Endpoint, peer: Endpoint, byPolicies: PolicyDecision) {
-    const why = findWhy(subject, peer, prepared)
+    const why = findDecisionBasis(subject, peer, prepared)
     const engine = why === 'loopback' ? undefined : prepared.engine
-    const gaps = engine ? dependingOn(engine) : findGaps(why, subject, peer)
-    const key = gaps.length === 0 ? why : `${why}${keyOf(gaps)}`
+    const gaps = engine ? dependencyOnEngine(engine) : findSideGaps(why, subject, peer)
+    const key = gaps.length === 0 ? why : `${why}${keyOfTruth(gaps)}`
     const known = decisionsFor(byPolicies)
     return known.get(key) ?? getOrAdd(known, key, decideSide({ why, byPolicies, engine, gaps }))
   }
@@ -99,16 +99,16 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
   ) {
     const at = (end: Endpoint) => decide(prepared, subject, end, prepared.set(prepare(end), destination))
     const decision = at(peer)
-    if (decision.engine || locationsOf(peer).length === 1) return decision
+    if (decision.engine || locationsOfEndpoint(peer).length === 1) return decision
     const [known, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(peer).number}`]
     return (
       known.get(key) ??
       getOrAdd(
         known,
         key,
-        inEachLocation(
+        combineLocations(
           decision,
-          casesOf(peer).map(end => ({ end, ...at(end) })),
+          splitByLocation(peer).map(end => ({ end, ...at(end) })),
         ),
       )
     )
@@ -130,7 +130,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
   let count = 0
   const numberOf = memoize((_: IndexedPolicy) => count++)
   const policyKey = ({ indexed, selects, lookups }: SelectedPolicy) =>
-    `${numberOf(indexed)}${keyOf(selects)}${lookups ? JSON.stringify(lookups.own) : ''}`
+    `${numberOf(indexed)}${keyOfTruth(selects)}${lookups ? JSON.stringify(lookups.own) : ''}`
   const matchers = new Map<string, Matcher>()
   const sets = new Map<string, Pick<PreparedSide, 'policies' | 'set'>>()
   return (side, end) => {
@@ -138,7 +138,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
     const policies = end.type === 'pod' ? selectPolicies(end, index, side) : []
     const matcherOf = (policy: SelectedPolicy) => {
       const key = `${side} ${namespace} ${policyKey(policy)}`
-      return matchers.get(key) ?? getOrAdd(matchers, key, createMatcher(policy, side, namespace))
+      return matchers.get(key) ?? getOrAdd(matchers, key, createPolicyMatcher(policy, side, namespace))
     }
     const create = () => ({
       policies,
@@ -150,7 +150,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
       end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(selected => selected.indexed)
     const isUpToPlugin = applied.some(({ api }) => api === 'kubernetes')
     const shared = sets.get(key) ?? getOrAdd(sets, key, create())
-    return { side, engine: findUnread(end, index, side), isUpToPlugin, isCilium: index.isCilium, ...shared }
+    return { side, engine: findUnevaluatedPolicy(end, index, side), isUpToPlugin, isCilium: index.isCilium, ...shared }
   }
 }
 

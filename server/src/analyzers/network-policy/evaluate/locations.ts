@@ -1,9 +1,9 @@
 /** Cilium tells pods, nodes and the world apart, and not by their addresses (pkg/policy/api/entity.go in Cilium 1.20). */
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { any, type Condition, onlyIf, type Truth } from '../../truth.ts'
+import { anyHolds, type Condition, holdsOnlyIf, type Truth } from '../../truth.ts'
 import { API_SERVER_ENTITY, isApiServer } from '../api-server.ts'
-import { addressesOf, type Endpoint, isSameAddress, type Location, type PodEndpoint } from './endpoint.ts'
+import { addressesOfEndpoint, type Endpoint, isSameAddress, type Location, type PodEndpoint } from './endpoint.ts'
 
 const POD: readonly Location[] = ['pod']
 const HOST: readonly Location[] = ['host']
@@ -15,31 +15,31 @@ const ELSEWHERE = [...REMOTE_NODE, ...WORLD]
 const NO_POD = [...NODES, ...WORLD]
 
 /** An address that the files do not give to a pod or a node is taken to be outside the cluster. */
-export function locationsOf(end: Endpoint): readonly Location[] {
+export function locationsOfEndpoint(end: Endpoint): readonly Location[] {
   if (end.locations) return end.locations
   if (end.type === 'pod') return end.hostNetwork ? NODES : POD
   if (end.isNode) return NODES
   return end.unknown && !end.hostName ? NO_POD : WORLD
 }
 
-export const isNode = (end: Endpoint): boolean => (end.type === 'pod' ? end.hostNetwork : end.isNode === true)
+export const isNodeEndpoint = (end: Endpoint): boolean => (end.type === 'pod' ? end.hostNetwork : end.isNode === true)
 
 const locatedAt = memoizeByObject((end: Endpoint) =>
   memoize((locations: readonly Location[]): Endpoint => ({ ...end, locations })),
 )
 
 /** The other end as a pod sees it. As a source, an unknown address is taken not to be that of the pod's own node. */
-export function seenFrom(subject: PodEndpoint, peer: Endpoint, side: 'egress' | 'ingress'): Endpoint {
-  const locations = locationsOf(peer)
+export function peerAsSeenFrom(subject: PodEndpoint, peer: Endpoint, side: 'egress' | 'ingress'): Endpoint {
+  const locations = locationsOfEndpoint(peer)
   if (locations === NO_POD && side === 'ingress') return locatedAt(peer)(ELSEWHERE)
-  const addresses = locations === NODES && subject.hostIPs.length > 0 ? addressesOf(peer) : []
+  const addresses = locations === NODES && subject.hostIPs.length > 0 ? addressesOfEndpoint(peer) : []
   if (addresses.length === 0) return peer
   return locatedAt(peer)(addresses.some(ip => subject.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)
 }
 
 /** The end in each of its locations. */
-export const casesOf = (end: Endpoint): Endpoint[] =>
-  [HOST, REMOTE_NODE, WORLD].filter(locations => isAt(end, locations) !== false).map(locatedAt(end))
+export const splitByLocation = (end: Endpoint): Endpoint[] =>
+  [HOST, REMOTE_NODE, WORLD].filter(locations => matchLocations(end, locations) !== false).map(locatedAt(end))
 
 const WORDS: Readonly<Record<Location, string>> = {
   pod: 'in a pod',
@@ -49,13 +49,13 @@ const WORDS: Readonly<Record<Location, string>> = {
   ingress: "in Cilium's Ingress",
 }
 
-export const whereItRuns = ({ title }: Endpoint, locations: readonly Location[]): readonly Condition[] =>
-  onlyIf(`where ${title} runs`, `${title} is ${locations.map(location => WORDS[location]).join(' or ')}`)
+export const locationCondition = ({ title }: Endpoint, locations: readonly Location[]): readonly Condition[] =>
+  holdsOnlyIf(`where ${title} runs`, `${title} is ${locations.map(location => WORDS[location]).join(' or ')}`)
 
-export function isAt(end: Endpoint, wanted: readonly Location[]): Truth {
-  const possible = locationsOf(end)
+export function matchLocations(end: Endpoint, wanted: readonly Location[]): Truth {
+  const possible = locationsOfEndpoint(end)
   const fitting = possible.filter(location => wanted.includes(location))
-  return fitting.length === possible.length || (fitting.length > 0 && whereItRuns(end, fitting))
+  return fitting.length === possible.length || (fitting.length > 0 && locationCondition(end, fitting))
 }
 
 /** The others, such as "init" and "health", are no end of a request. */
@@ -71,13 +71,13 @@ const ENTITIES = new Map(
 )
 
 export function matchEntity(name: string, end: Endpoint): Truth {
-  const isThere = isAt(end, ENTITIES.get(name) ?? [])
-  return name === API_SERVER_ENTITY || name === 'cluster' ? any([isThere, hasApiServerAddress(end)]) : isThere
+  const isThere = matchLocations(end, ENTITIES.get(name) ?? [])
+  return name === API_SERVER_ENTITY || name === 'cluster' ? anyHolds([isThere, hasApiServerAddress(end)]) : isThere
 }
 
 /** The entity has the addresses of the Service "kubernetes", so it is the whole node on which kube-apiserver runs. */
 function hasApiServerAddress(end: Endpoint): Truth {
   if (isApiServer(end)) return true
-  const mayBe = isNode(end) || (end.type === 'address' && end.unknown === true && !end.hostName)
-  return mayBe && onlyIf('the addresses of kube-apiserver', `${end.title} has an address of kube-apiserver`)
+  const mayBe = isNodeEndpoint(end) || (end.type === 'address' && end.unknown === true && !end.hostName)
+  return mayBe && holdsOnlyIf('the addresses of kube-apiserver', `${end.title} has an address of kube-apiserver`)
 }

@@ -2,18 +2,18 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
-import { isNamespaced, titleIn } from '../../../objects/applied-to.ts'
-import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
+import { formatNamespacedName, isNamespaced } from '../../../objects/applied-to.ts'
+import { canDifferFromText, type KubernetesObject } from '../../../objects/object.ts'
 import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import { displayText, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
-import { isOutputAt } from '../../../yaml/template/written.ts'
+import { isTemplateOutputAt } from '../../../yaml/template/written.ts'
 import { readAdminPolicy } from '../admin/read.ts'
 import { readCiliumPolicies } from '../cilium/read.ts'
-import { namespaceOf } from '../defaults.ts'
-import { apiOf, type PolicyApi } from '../kinds.ts'
+import { namespaceOfPolicy } from '../defaults.ts'
+import { type PolicyApi, policyApiOf } from '../kinds.ts'
 import type { NetworkPolicy, Tier } from '../model.ts'
-import { bucketsBySelector } from '../selector-index.ts'
+import { indexBySelector } from '../selector-index.ts'
 import type { PodEndpoint } from './endpoint.ts'
 
 /** A policy and the object that it was read from. */
@@ -74,7 +74,7 @@ export function indexPolicies(
 ): PolicyIndex {
   const ofOtherKinds = objectsIn(OTHER_KINDS)
     .flatMap(cluster.memo(otherKindsIn))
-    .sort((a, b) => priorityOf(a) - priorityOf(b))
+    .sort((a, b) => priorityOfPolicy(a) - priorityOfPolicy(b))
   const isCilium = ofOtherKinds.some(({ api }) => api === 'cilium')
   const api = isCilium ? 'cilium' : 'kubernetes'
   const inNamespace = memoize((namespace: string) =>
@@ -88,12 +88,12 @@ export function indexPolicies(
       ({ namespace }) => namespace === CLUSTER_WIDE || namespace === podNamespace || hasPlaceholder(namespace),
     ),
   )
-  const bySelector = memoize((namespace: string) => bucketsBySelector(inNamespace(namespace), knownLabels))
+  const bySelector = memoize((namespace: string) => indexBySelector(inNamespace(namespace), knownLabels))
   const around = memoize((namespace: string) => [...inNamespace(namespace), ...othersIn(namespace)])
   const effective = ofOtherKinds.filter(({ policy }) => policy.extension?.rejection === undefined)
   return {
     ...{ others: cluster.otherPolicies, inNamespace, ofOtherKinds, around, isCilium },
-    lookups: [...new Set(effective.flatMap(lookupsOf))],
+    lookups: [...new Set(effective.flatMap(dnsLookupsOfPolicy))],
     candidates: pod =>
       mayHaveOtherLabels(pod)
         ? around(pod.namespace)
@@ -106,34 +106,41 @@ export function indexPolicies(
 /** Their peers can be Nodes, Services and CiliumCIDRGroups, so they are read for one cluster. */
 const otherKindsIn = (cluster: ManifestCluster) =>
   memoizeByObject((object: KubernetesObject): IndexedPolicy[] => {
-    const api = apiOf(object)
+    const api = policyApiOf(object)
     const policies = api === 'admin' ? [readAdminPolicy(object, cluster.nodes)] : readCiliumPolicies(object, cluster)
-    const namespace = isNamespaced(object) ? namespaceIn(object) : CLUSTER_WIDE
+    const namespace = isNamespaced(object) ? readPolicyNamespace(object) : CLUSTER_WIDE
     return policies.map((policy, i) => {
-      const name = namespace === CLUSTER_WIDE ? displayText(nameOf(policy)) : titleIn(namespace, nameOf(policy))
+      const name =
+        namespace === CLUSTER_WIDE ? displayText(nameOf(policy)) : formatNamespacedName(namespace, nameOf(policy))
       const title = `${object.kind} ${name}${policies.length > 1 && !policy.extension?.rejection ? ` (spec ${i + 1})` : ''}`
-      return { ...toIndexed(object, policy, api, i), namespace, title, hasOpenTypes: canDiffer(object) && policy.open }
+      return {
+        ...toIndexed(object, policy, api, i),
+        namespace,
+        title,
+        hasOpenTypes: canDifferFromText(object) && policy.open,
+      }
     })
   })
 
-export const priorityOf = ({ policy }: IndexedPolicy): number => policy.extension?.priority ?? 0
+export const priorityOfPolicy = ({ policy }: IndexedPolicy): number => policy.extension?.priority ?? 0
 
-export const lookupsOf = ({ policy }: IndexedPolicy): string[] => policy.egress.flatMap(({ lookups }) => lookups ?? [])
+export const dnsLookupsOfPolicy = ({ policy }: IndexedPolicy): string[] =>
+  policy.egress.flatMap(({ lookups }) => lookups ?? [])
 
-export const isFilledIn = ({ incomplete, matchLabels }: LabelSelector): boolean =>
+export const isTemplatedSelector = ({ incomplete, matchLabels }: LabelSelector): boolean =>
   incomplete || hasPlaceholders(matchLabels)
 
 /** Whether a template writes policyTypes, or the egress rules that its default depends on. */
 const hasOpenTypes = ({ root }: KubernetesObject, { policyTypes }: NetworkPolicy): boolean =>
   policyTypes.some(hasPlaceholder) ||
-  isOutputAt(root, 'spec', 'policyTypes') ||
-  (policyTypes.length === 0 && (isOutputAt(root, 'spec') || isOutputAt(root, 'spec', 'egress')))
+  isTemplateOutputAt(root, 'spec', 'policyTypes') ||
+  (policyTypes.length === 0 && (isTemplateOutputAt(root, 'spec') || isTemplateOutputAt(root, 'spec', 'egress')))
 
 const hasPlaceholders = (labels: Labels): boolean => [...labels.values()].some(hasPlaceholder)
 
 /** The labels that a pod certainly needs. */
 const knownLabels = ({ policy: { podSelector } }: IndexedPolicy): Labels =>
-  isFilledIn(podSelector) ? new Map() : podSelector.matchLabels
+  isTemplatedSelector(podSelector) ? new Map() : podSelector.matchLabels
 
 const mayHaveOtherLabels = ({ unknown, incomplete, labels, openKeys = [] }: PodEndpoint): boolean =>
   unknown || incomplete || openKeys.length > 0 || hasPlaceholders(labels)
@@ -142,33 +149,35 @@ const nameOf = ({ metadata: { name, generateName } }: NetworkPolicy): string =>
   name || (generateName && `${generateName}…`) || '(no name)'
 
 function toIndexed(object: KubernetesObject, policy: NetworkPolicy, api: PolicyApi, number: number): IndexedPolicy {
-  const namespace = namespaceOf(policy)
+  const namespace = namespaceOfPolicy(policy)
   return {
     object,
     policy,
     namespace,
     api,
     tier: policy.extension?.tier ?? 'NetworkPolicy',
-    isTemplate: canDiffer(object),
+    isTemplate: canDifferFromText(object),
     hasOpenTypes: hasOpenTypes(object, policy),
-    title: titleIn(namespace, nameOf(policy)),
+    title: formatNamespacedName(namespace, nameOf(policy)),
     number,
   }
 }
 
 const partitionOf = (object: KubernetesObject): string =>
-  apiOf(object) === 'kubernetes' ? namespaceIn(object) : OTHER_KINDS
+  policyApiOf(object) === 'kubernetes' ? readPolicyNamespace(object) : OTHER_KINDS
 
 /** All policies whose namespace a template fills in are neighbors. */
-export const neighborKey = (namespace: string): string => (hasPlaceholder(namespace) ? PLACEHOLDER : namespace)
+export const namespaceNeighborKey = (namespace: string): string => (hasPlaceholder(namespace) ? PLACEHOLDER : namespace)
 
-export const partitionKey = (object: KubernetesObject): string => neighborKey(partitionOf(object))
+export const policyPartitionKey = (object: KubernetesObject): string => namespaceNeighborKey(partitionOf(object))
 
 /** The namespaces that have policies of their own. */
 export const namespacesWithPolicies = (objects: readonly KubernetesObject[]): string[] => [
-  ...new Set(objects.filter(object => apiOf(object) === 'kubernetes' || isNamespaced(object)).map(namespaceIn)),
+  ...new Set(
+    objects.filter(object => policyApiOf(object) === 'kubernetes' || isNamespaced(object)).map(readPolicyNamespace),
+  ),
 ]
 
 /** The same namespace as in readPolicy, without reading the whole policy. */
-export const namespaceIn = ({ root, path }: KubernetesObject): string =>
-  readerOf(root, path).struct('metadata')?.text('namespace') || 'default'
+export const readPolicyNamespace = ({ root, path }: KubernetesObject): string =>
+  createReader(root, path).struct('metadata')?.text('namespace') || 'default'

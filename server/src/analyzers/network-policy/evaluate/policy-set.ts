@@ -1,13 +1,13 @@
 import { memoize, once } from '../../../base/memoize.ts'
 import { allHold, FILLED_IN, holdsAsWritten, type Truth } from '../../truth.ts'
-import { type Action, actionOf, rulesForDirection } from '../model.ts'
+import { type Action, actionOfRule, rulesForDirection } from '../model.ts'
 import type { Reason } from './decision.ts'
 import type { Endpoint } from './endpoint.ts'
 import { matchPeers } from './peer.ts'
 import { everyPort, type PortRange, type PortSet } from './port-set.ts'
 import { portsOfRule } from './ports.ts'
-import { directionOf, peerContextOf, type SelectedPolicy, type TrafficSide } from './selection.ts'
-import { decide, type TieredDecision, type TierInput } from './tiers.ts'
+import { createPeerContext, directionOfSide, type SelectedPolicy, type TrafficSide } from './selection.ts'
+import { decideTieredPolicies, type TieredDecision, type TierInput } from './tiers.ts'
 
 /** What the policies on one side say about all ports. */
 export interface PolicyDecision extends TieredDecision {
@@ -39,10 +39,10 @@ const NO_MATCHES: Matches = { key: '', reasons: [] }
 /** A policy for one side and one namespace. */
 export type Matcher = (peer: NumberedEndpoint) => Matches
 
-export function createMatcher(selected: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
+export function createPolicyMatcher(selected: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
   const { policy, isTemplate } = selected.indexed
-  const context = peerContextOf(selected, namespace)
-  const rules = rulesForDirection(policy, directionOf(side))
+  const context = createPeerContext(selected, namespace)
+  const rules = rulesForDirection(policy, directionOfSide(side))
   const actions: Action[] = !isTemplate || !policy.open ? [] : policy.extension ? ['Accept', 'Deny'] : ['Accept']
   const added = actions.map((action): Reason => ({ ...selected, rule: undefined, action, matches: [FILLED_IN] }))
   const distinct = new Map<string, Matches>()
@@ -52,12 +52,12 @@ export function createMatcher(selected: SelectedPolicy, side: TrafficSide, names
       const matches = matchPeers(rule, end, context)
       if (matches === false) continue
       reasons ??= []
-      reasons.push({ ...selected, rule, action: actionOf(rule), matches })
+      reasons.push({ ...selected, rule, action: actionOfRule(rule), matches })
     }
     if (!reasons && added.length === 0) return NO_MATCHES
     // An added rule can come first, which only matters if the rules have an order.
     reasons = policy.extension ? [...added, ...(reasons ?? [])] : [...(reasons ?? []), ...added]
-    const key = reasons.map(({ rule, matches }) => `${rule && rules.indexOf(rule)}${keyOf(matches)}`).join()
+    const key = reasons.map(({ rule, matches }) => `${rule && rules.indexOf(rule)}${keyOfTruth(matches)}`).join()
     return getOrAdd(distinct, key, { key: `${distinct.size}`, reasons })
   })
 }
@@ -86,8 +86,8 @@ function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly
     const cachedDecision = known.get(key)
     if (cachedDecision) return cachedDecision
     const input = { policies, matched: reasons.flatMap(reason => portsFor(reason, end)) }
-    const { mayAllow, mayDeny, delegated } = decide(input)
-    const asWritten = once(() => (isCertain(input) ? mayAllow : decide(literally(input)).mayAllow))
+    const { mayAllow, mayDeny, delegated } = decideTieredPolicies(input)
+    const asWritten = once(() => (isCertain(input) ? mayAllow : decideTieredPolicies(literally(input)).mayAllow))
     return getOrAdd(known, key, { policies, mayAllow, mayDeny, delegated, asWritten })
   }
 }
@@ -116,7 +116,7 @@ function literally({ policies, matched }: TierInput): TierInput {
 }
 
 /** Equal for truths that no answer can tell apart. */
-export const keyOf = (truth: Truth): string =>
+export const keyOfTruth = (truth: Truth): string =>
   typeof truth === 'boolean'
     ? ''
     : JSON.stringify(truth.map(({ on, holds, isAsWritten }) => [on, holds(), isAsWritten]))

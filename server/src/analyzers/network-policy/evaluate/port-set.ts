@@ -1,5 +1,5 @@
 import type { ReachPorts } from '../../../api/reach.ts'
-import { HIGHEST, LOWEST, otherPorts, PROTOCOLS } from '../../port-ranges.ts'
+import { HIGHEST, invertPortRanges, LOWEST, PROTOCOLS } from '../../port-ranges.ts'
 
 export type Protocol = ReachPorts['protocol']
 
@@ -28,11 +28,11 @@ export const includesPort = ({ protocol, first, last }: PortRange<unknown>, aske
   protocol === asked.protocol && first <= asked.port && asked.port <= last
 
 /** Why some ranges contain a port. */
-export const reasonsAt = <Reason>(ranges: readonly PortRange<Reason>[], port: Port): Reason[] =>
+export const reasonsAtPort = <Reason>(ranges: readonly PortRange<Reason>[], port: Port): Reason[] =>
   ranges.flatMap(range => (includesPort(range, port) ? range.reasons : []))
 
 /** The ports of all ranges, which may overlap. Each port has the reasons of its ranges, in their order. */
-export function unionOf<Reason>(ranges: readonly PortRange<Reason>[]): PortSet<Reason> {
+export function unionOfPorts<Reason>(ranges: readonly PortRange<Reason>[]): PortSet<Reason> {
   const set: PortRange<Reason>[] = []
   for (const protocol of PROTOCOLS) {
     const protocolRanges = ranges.filter(range => range.protocol === protocol)
@@ -53,7 +53,7 @@ export function unionOf<Reason>(ranges: readonly PortRange<Reason>[]): PortSet<R
 }
 
 /** The ports in both sets, with the reasons of both. */
-export function intersectionOf<A, B>(a: PortSet<A>, b: PortSet<B>): PortSet<A | B> {
+export function intersectPorts<A, B>(a: PortSet<A>, b: PortSet<B>): PortSet<A | B> {
   const set: PortRange<A | B>[] = []
   for (let i = 0, j = 0, rangeA = a[0], rangeB = b[0]; rangeA && rangeB; rangeA = a[i], rangeB = b[j]) {
     const first = Math.max(rangeA.first, rangeB.first)
@@ -68,14 +68,14 @@ export function intersectionOf<A, B>(a: PortSet<A>, b: PortSet<B>): PortSet<A | 
 }
 
 /** The ports of `a` that are not in `b`, with the reasons of `a`. */
-export const differenceOf = <Reason>(a: PortSet<Reason>, b: PortSet<unknown>): PortSet<Reason> =>
-  intersectionOf(a, complementOf(b))
+export const subtractPorts = <Reason>(a: PortSet<Reason>, b: PortSet<unknown>): PortSet<Reason> =>
+  intersectPorts(a, complementOf(b))
 
 const complementOf = (set: PortSet<unknown>): PortSet<never> =>
-  otherPorts(set).map(({ protocol, first, last }) => ({ protocol, first, last, reasons: [] }))
+  invertPortRanges(set).map(({ protocol, first, last }) => ({ protocol, first, last, reasons: [] }))
 
 /** Whether the set contains all ports of all protocols. */
-export const isEvery = (set: PortSet<unknown>): boolean => complementOf(set).length === 0
+export const hasEveryPort = (set: PortSet<unknown>): boolean => complementOf(set).length === 0
 
 /** Joins adjacent ranges with the same reasons. */
 function append<Reason>(set: PortRange<Reason>[], next: PortRange<Reason>): void {

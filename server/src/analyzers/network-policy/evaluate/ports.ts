@@ -1,6 +1,6 @@
 import { HIGHEST, LOWEST, PROTOCOLS } from '../../port-ranges.ts'
-import { FILLED_IN, filledIn, type Truth } from '../../truth.ts'
-import { protocolOf } from '../defaults.ts'
+import { dependsOnTemplate, FILLED_IN, type Truth } from '../../truth.ts'
+import { protocolOfPort } from '../defaults.ts'
 import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { Endpoint } from './endpoint.ts'
 import { everyPort, includesPort, type PortRange, type Protocol } from './port-set.ts'
@@ -11,18 +11,20 @@ type MeantPorts = readonly PortRange<Truth>[]
 /** The ports that a rule allows on a destination. An empty list means all of them, and a template may add to each list. */
 export function portsOfRule({ ports, open }: NetworkPolicyRule, destination: Endpoint, isTemplate = false): MeantPorts {
   const mayGrow = isTemplate && open
-  if (ports.length === 0) return everyPort<Truth>(mayGrow ? filledIn(true) : true)
-  const listed = ports.flatMap(port => portsOf(port, destination, isTemplate))
+  if (ports.length === 0) return everyPort<Truth>(mayGrow ? dependsOnTemplate(true) : true)
+  const listed = ports.flatMap(port => resolvePolicyPort(port, destination, isTemplate))
   return mayGrow ? [...listed, ...everyPort([FILLED_IN])] : listed
 }
 
 /** The ports that one item of `ports` means: by number, by range, or by its name on the destination. */
-export function portsOf(item: PolicyPort, destination: Endpoint, isTemplate = false): MeantPorts {
+export function resolvePolicyPort(item: PolicyPort, destination: Endpoint, isTemplate = false): MeantPorts {
   if (item.isAnyProtocol)
-    return PROTOCOLS.flatMap(protocol => portsOf({ ...item, protocol, isAnyProtocol: false }, destination, isTemplate))
-  const protocol = PROTOCOLS.find(known => known === protocolOf(item))
+    return PROTOCOLS.flatMap(protocol =>
+      resolvePolicyPort({ ...item, protocol, isAnyProtocol: false }, destination, isTemplate),
+    )
+  const protocol = PROTOCOLS.find(known => known === protocolOfPort(item))
   const written = (when: Truth) => (protocol ? writtenPorts(item, protocol, destination, when) : [])
-  if (isTemplate && item.incomplete) return [...written(filledIn(true)), ...everyPort([FILLED_IN])]
+  if (isTemplate && item.incomplete) return [...written(dependsOnTemplate(true)), ...everyPort([FILLED_IN])]
   const doubt = doubtAbout(item, destination)
   if (!protocol || !doubt) return written(true)
   const asWritten = doubt === true ? [] : written(doubt.map(condition => ({ ...condition, isAsWritten: true })))

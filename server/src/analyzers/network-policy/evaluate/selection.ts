@@ -1,13 +1,13 @@
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { allHold, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
-import { isolates } from '../defaults.ts'
+import { allHold, dependsOnTemplate, FILLED_IN, holdsOnlyIf, type Truth } from '../../truth.ts'
+import { isolatesDirection } from '../defaults.ts'
 import { type Direction, rulesForDirection, TIERS } from '../model.ts'
 import type { Lookups } from './domains.ts'
-import { type Endpoint, namespaceOfPod, type PodEndpoint } from './endpoint.ts'
-import { isNode } from './locations.ts'
-import { isSelectable, labeledFor, type PeerContext } from './peer.ts'
-import { type IndexedPolicy, lookupsOf, type PolicyIndex } from './policies.ts'
+import { type Endpoint, labeledNamespaceOfPod, type PodEndpoint } from './endpoint.ts'
+import { isNodeEndpoint } from './locations.ts'
+import { isSelectablePod, type PeerContext, withLabelsForApi } from './peer.ts'
+import { dnsLookupsOfPolicy, type IndexedPolicy, type PolicyIndex } from './policies.ts'
 import { matchSelector } from './selector.ts'
 
 /** The policies of the source decide about egress, and those of the destination about ingress. */
@@ -15,9 +15,9 @@ export type TrafficSide = 'egress' | 'ingress'
 
 export const SIDES: readonly TrafficSide[] = ['egress', 'ingress']
 
-export const directionOf = (side: TrafficSide): Direction => (side === 'egress' ? 'Egress' : 'Ingress')
+export const directionOfSide = (side: TrafficSide): Direction => (side === 'egress' ? 'Egress' : 'Ingress')
 
-export const sideOf = (direction: Direction): TrafficSide => (direction === 'Egress' ? 'egress' : 'ingress')
+export const sideOfDirection = (direction: Direction): TrafficSide => (direction === 'Egress' ? 'egress' : 'ingress')
 
 export interface SelectedPolicy {
   indexed: IndexedPolicy
@@ -37,14 +37,15 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
   const selected: SelectedPolicy[] = []
   for (const indexed of index.candidates(pod)) {
     const { extension } = indexed.policy
-    const applies = extension?.rejection === undefined && (!side || appliesTo(indexed, directionOf(side)))
+    const applies = extension?.rejection === undefined && (!side || appliesToDirection(indexed, directionOfSide(side)))
     const isSubject = applies !== false && matchSubject(indexed, pod)
     if (isSubject === false) continue
-    const isolating = !extension || !side || isolates(indexed.policy, directionOf(side)) || mayIsolate(indexed)
+    const isolating =
+      !extension || !side || isolatesDirection(indexed.policy, directionOfSide(side)) || mayIsolate(indexed)
     selected.push({ indexed, selects: allHold([isSubject, applies]), isolates: isolating })
   }
   if (index.ofOtherKinds.length === 0) return selected
-  const lookups = { own: selected.flatMap(({ indexed }) => lookupsOf(indexed)), all: index.lookups }
+  const lookups = { own: selected.flatMap(({ indexed }) => dnsLookupsOfPolicy(indexed)), all: index.lookups }
   return selected
     .map(selected => (side === 'egress' && hasLearnedNames(selected.indexed) ? { ...selected, lookups } : selected))
     .sort((a, b) => TIERS.indexOf(a.indexed.tier) - TIERS.indexOf(b.indexed.tier))
@@ -55,28 +56,29 @@ const mayIsolate = ({ tier, hasOpenTypes }: IndexedPolicy): boolean => tier === 
 export const hasLearnedNames = ({ api, policy }: IndexedPolicy): boolean =>
   api === 'cilium' && policy.egress.some(({ peers }) => peers.some(({ target }) => target?.type === 'domain'))
 
-const DESPITE_POLICY_TYPES = onlyIf(
+const DESPITE_POLICY_TYPES = holdsOnlyIf(
   'the version of Cilium',
   'Cilium enforces the rules of a direction that policyTypes omits (cilium#48703)',
 )
 
 /** Whether a policy has a say about a direction. */
-export function appliesTo({ policy, api, hasOpenTypes }: IndexedPolicy, direction: Direction): Truth {
+export function appliesToDirection({ policy, api, hasOpenTypes }: IndexedPolicy, direction: Direction): Truth {
   const hasRules = rulesForDirection(policy, direction).length > 0
-  if (policy.extension ? hasRules : isolates(policy, direction)) return true
+  if (policy.extension ? hasRules : isolatesDirection(policy, direction)) return true
   return hasOpenTypes ? [FILLED_IN] : api === 'cilium' && hasRules && DESPITE_POLICY_TYPES
 }
 
 /** Whether a policy is about a pod that is one of its candidates. */
 export function matchSubject({ policy, api, namespace, isTemplate }: IndexedPolicy, pod: PodEndpoint): Truth {
-  const hasLabels = isSelectable(pod, api) && matchSelector(policy.podSelector, labeledFor(pod, api), isTemplate)
+  const hasLabels =
+    isSelectablePod(pod, api) && matchSelector(policy.podSelector, withLabelsForApi(pod, api), isTemplate)
   if (hasLabels === false) return false
   const { namespaceSelector, when = true } = policy.extension ?? {}
-  const isThere = !namespaceSelector || matchSelector(namespaceSelector, namespaceOfPod(pod), isTemplate)
-  return allHold([hasLabels, isThere, when, !hasPlaceholder(namespace) || filledIn(true)])
+  const isThere = !namespaceSelector || matchSelector(namespaceSelector, labeledNamespaceOfPod(pod), isTemplate)
+  return allHold([hasLabels, isThere, when, !hasPlaceholder(namespace) || dependsOnTemplate(true)])
 }
 
-export const peerContextOf = (
+export const createPeerContext = (
   { indexed: { isTemplate, api }, lookups }: SelectedPolicy,
   namespace: string,
 ): PeerContext => ({
@@ -87,7 +89,11 @@ export const peerContextOf = (
 })
 
 /** The first policy that is not evaluated and may be about an end. It can allow or deny whatever the others say. */
-export function findUnread(end: Endpoint, index: PolicyIndex, side: TrafficSide): { title: string } | undefined {
+export function findUnevaluatedPolicy(
+  end: Endpoint,
+  index: PolicyIndex,
+  side: TrafficSide,
+): { title: string } | undefined {
   const isForEnd = ({ sides, namespace }: OtherPolicy) =>
     end.type === 'pod' &&
     sides.includes(side) &&
@@ -96,6 +102,6 @@ export function findUnread(end: Endpoint, index: PolicyIndex, side: TrafficSide)
   const isForNode = (indexed: IndexedPolicy) =>
     indexed.policy.extension?.isForNodes &&
     !indexed.policy.extension.rejection &&
-    appliesTo(indexed, directionOf(side)) !== false
-  return index.others.find(isForEnd) ?? (isNode(end) ? index.ofOtherKinds.find(isForNode) : undefined)
+    appliesToDirection(indexed, directionOfSide(side)) !== false
+  return index.others.find(isForEnd) ?? (isNodeEndpoint(end) ? index.ofOtherKinds.find(isForNode) : undefined)
 }

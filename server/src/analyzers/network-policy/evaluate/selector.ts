@@ -2,13 +2,13 @@ import { memoizeByObject } from '../../../base/memoize.ts'
 import {
   type LabelSelector,
   type Labels,
-  meets,
+  meetsRequirement,
   type SelectorRequirement,
-  selects,
+  selectsLabels,
 } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteValue } from '../../quoting.ts'
-import { type Condition, filledIn, type Truth } from '../../truth.ts'
+import { type Condition, dependsOnTemplate, type Truth } from '../../truth.ts'
 
 /** Labels of a pod or namespace, and what is unknown about them. */
 export interface Labeled {
@@ -44,24 +44,24 @@ export function matchSelector(selector: LabelSelector, labeled: Labeled, isTempl
     else if (labeled.openKeys?.includes(condition.key)) needed.push(condition)
     else if (isOpenLabel && labeled.unknown) needed.push(condition)
     else if (isOpenLabel) isFilledIn = true
-    else if (!meets(labeled.labels, condition)) return false
+    else if (!meetsRequirement(labeled.labels, condition)) return false
   }
   if (needed.length === 0 && !isFilledIn) return true
-  const isAsWritten = selects(selector, labeled.labels)
+  const isAsWritten = selectsLabels(selector, labeled.labels)
   return [
     ...(needed.length > 0 ? [conditionOn(labeled, needed, isAsWritten)] : []),
-    ...(isFilledIn ? filledIn(isAsWritten) : []),
+    ...(isFilledIn ? dependsOnTemplate(isAsWritten) : []),
   ]
 }
 
 const conditionsOf = memoizeByObject(
   ({ matchLabels, matchExpressions }: LabelSelector): Requirements => [
-    ...Array.from(matchLabels, ([key, value]) => equalTo(key, value)),
+    ...Array.from(matchLabels, ([key, value]) => createEqualsRequirement(key, value)),
     ...matchExpressions,
   ],
 )
 
-export const equalTo = (key: string, value: string): SelectorRequirement => ({
+export const createEqualsRequirement = (key: string, value: string): SelectorRequirement => ({
   path: [],
   key,
   operator: 'In',

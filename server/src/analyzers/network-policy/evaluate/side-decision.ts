@@ -1,10 +1,10 @@
 /** What the ends change about the decision of the policies: loopback, the pod's node, hostNetwork and other engines. */
-import { type Condition, FILLED_IN, onlyIf } from '../../truth.ts'
+import { type Condition, FILLED_IN, holdsOnlyIf } from '../../truth.ts'
 import { combineCases, type PortDecision, uncertainPorts } from './decision.ts'
 import { type Endpoint, isLoopback, isSameAddress, type PodEndpoint } from './endpoint.ts'
-import { locationsOf, whereItRuns } from './locations.ts'
+import { locationCondition, locationsOfEndpoint } from './locations.ts'
 import type { PolicyDecision } from './policy-set.ts'
-import { EVERY_PORT, type PortSet, unionOf } from './port-set.ts'
+import { EVERY_PORT, type PortSet, unionOfPorts } from './port-set.ts'
 import type { SelectedPolicy, TrafficSide } from './selection.ts'
 
 export interface SideDecision extends PortDecision {
@@ -25,7 +25,7 @@ export interface SidePolicies {
   isCilium: boolean
 }
 
-export function findWhy(subject: Endpoint, peer: Endpoint, sidePolicies: SidePolicies): SideDecision['why'] {
+export function findDecisionBasis(subject: Endpoint, peer: Endpoint, sidePolicies: SidePolicies): SideDecision['why'] {
   const { policies, isUpToPlugin } = sidePolicies
   if (subject.type === 'address') return 'address'
   if (isLoopback(peer)) return 'loopback'
@@ -38,12 +38,12 @@ export function findWhy(subject: Endpoint, peer: Endpoint, sidePolicies: SidePol
 
 /** No plugin isolates a pod from what its own node sends. Only Cilium isolates it in the other direction. */
 function isExemptNode(pod: PodEndpoint, peer: Endpoint, { side, isCilium }: SidePolicies): boolean {
-  if (side === 'ingress' && locationsOf(peer).every(location => location === 'host')) return true
+  if (side === 'ingress' && locationsOfEndpoint(peer).every(location => location === 'host')) return true
   return !isCilium && peer.type === 'address' && peer.ip !== undefined && pod.hostIPs.some(isSameAddress(peer.ip))
 }
 
 /** Rules for several locations can together allow a port that none of them certainly allows. */
-export function inEachLocation(
+export function combineLocations(
   decision: SideDecision,
   cases: readonly (SideDecision & { end: Endpoint })[],
 ): SideDecision {
@@ -51,7 +51,7 @@ export function inEachLocation(
   const isolated = cases.filter(({ why }) => why !== 'node-local').map(({ end }) => end)
   const [isolatedPeer] = isolated.length < cases.length && uncertainPorts(combined).length > 0 ? isolated : []
   const gaps = isolatedPeer
-    ? [...decision.gaps, ...whereItRuns(isolatedPeer, isolated.flatMap(locationsOf))]
+    ? [...decision.gaps, ...locationCondition(isolatedPeer, isolated.flatMap(locationsOfEndpoint))]
     : decision.gaps
   return { ...decision, ...combined, gaps }
 }
@@ -64,14 +64,14 @@ const isSamePod = (a: Endpoint, b: Endpoint): boolean =>
   a.podName === b.podName &&
   a.namespace === b.namespace
 
-export const dependingOn = ({ title }: { title: string }): readonly Condition[] => onlyIf(title, '')
+export const dependencyOnEngine = ({ title }: { title: string }): readonly Condition[] => holdsOnlyIf(title, '')
 
 const NO_GAPS: readonly Condition[] = []
 
 const mayUseHostNetwork = (end: Endpoint): boolean => end.type === 'pod' && end.workload?.mayUseHostNetwork === true
 
 /** A name that no file shows can be one pod or a workload with replicas, and a template can turn on hostNetwork. */
-export function findGaps(why: SideDecision['why'], subject: Endpoint, peer: Endpoint): readonly Condition[] {
+export function findSideGaps(why: SideDecision['why'], subject: Endpoint, peer: Endpoint): readonly Condition[] {
   if (why === 'host-network' || why === 'host-network-peer') {
     const { title } = why === 'host-network' ? subject : peer
     return [{ on: `the network plugin, because ${title} uses hostNetwork`, holds: () => '' }]
@@ -89,7 +89,7 @@ export function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDe
   const { why, byPolicies, engine, gaps } = side
   const { mayAllow, mayDeny, delegated } = byPolicies
   const widen = (set: PortDecision['mayAllow'], ports: PortSet<unknown> = EVERY_PORT) =>
-    unionOf([...set, ...ports.map(range => ({ ...range, reasons: [] }))])
+    unionOfPorts([...set, ...ports.map(range => ({ ...range, reasons: [] }))])
   if (engine) return { ...side, mayAllow: widen(mayAllow), mayDeny: widen(mayDeny) }
   if (why === 'host-network' || why === 'host-network-peer')
     return { ...side, mayAllow: widen(mayAllow, delegated), mayDeny: widen(mayDeny, delegated) }

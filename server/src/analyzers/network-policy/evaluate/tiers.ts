@@ -2,19 +2,19 @@
 
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
-import { allHold, type Condition, onlyIf } from '../../truth.ts'
+import { allHold, type Condition, holdsOnlyIf } from '../../truth.ts'
 import { adminKindOf, USUAL_VERSIONS } from '../admin/schema.ts'
 import { type Action, TIERS, type Tier } from '../model.ts'
 import { combineCases, type PortDecision, type Reason, uncertainPorts } from './decision.ts'
-import { type IndexedPolicy, priorityOf } from './policies.ts'
+import { type IndexedPolicy, priorityOfPolicy } from './policies.ts'
 import {
-  differenceOf,
   EVERY_PORT,
   everyPort,
-  intersectionOf,
+  intersectPorts,
   type PortRange,
   type PortSet,
-  unionOf,
+  subtractPorts,
+  unionOfPorts,
 } from './port-set.ts'
 import type { SelectedPolicy } from './selection.ts'
 
@@ -42,7 +42,7 @@ const does = (wanted: Action) => every(({ action }) => action === wanted)
 const policyOf = ({ reasons }: Match) => reasons[0]?.indexed as IndexedPolicy
 
 const without = <T>(ports: PortSet<T>, matches: readonly Match[]): PortSet<T> =>
-  matches.length === 0 ? ports : differenceOf(ports, unionOf(matches))
+  matches.length === 0 ? ports : subtractPorts(ports, unionOfPorts(matches))
 
 const isolatedBy = (policy: SelectedPolicy, decided: readonly Match[]): PortSet<Reason> =>
   without(everyPort<Reason>({ ...policy, rule: undefined, action: 'Isolate', matches: true }), decided)
@@ -50,31 +50,32 @@ const isolatedBy = (policy: SelectedPolicy, decided: readonly Match[]): PortSet<
 /** One rule that denies a port is enough, and otherwise one that allows it. Without either, it matters whether the pod is isolated. */
 function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
   const [certain, denying] = [matched.filter(isCertain), matched.filter(does('Deny'))]
-  const mayAllow = without(unionOf(matched.filter(does('Accept'))), denying.filter(isCertain))
+  const mayAllow = without(unionOfPorts(matched.filter(does('Accept'))), denying.filter(isCertain))
   const isolating = policies.find(({ selects, isolates }) => isolates && selects === true)
-  if (isolating) return { mayAllow, mayDeny: unionOf([...denying, ...isolatedBy(isolating, certain)]), mayPass: [] }
+  if (isolating)
+    return { mayAllow, mayDeny: unionOfPorts([...denying, ...isolatedBy(isolating, certain)]), mayPass: [] }
   // Each policy may be the only one that selects the pod.
   const ofPolicy = groupBy(matched.filter(isMatching), policyOf)
   const isolated = policies.flatMap(selected =>
     selected.isolates ? isolatedBy(selected, [...certain, ...(ofPolicy.get(selected.indexed) ?? [])]) : [],
   )
-  return { mayAllow, mayDeny: unionOf([...denying, ...isolated]), mayPass: without(EVERY_PORT, certain) }
+  return { mayAllow, mayDeny: unionOfPorts([...denying, ...isolated]), mayPass: without(EVERY_PORT, certain) }
 }
 
 /** The first rule that matches decides. Of policies with the same priority, each can be the first. */
 function decideInOrder({ matched }: TierInput): TierDecision {
   const decidingMatches: Match[] = []
   let open = EVERY_PORT
-  for (const level of groupBy(matched, match => priorityOf(policyOf(match))).values()) {
+  for (const level of groupBy(matched, match => priorityOfPolicy(policyOf(match))).values()) {
     const first = [...groupBy(level, policyOf).values()].flatMap(policyMatches => firstMatches(policyMatches, open))
     decidingMatches.push(...first.flatMap(match => withTies(match, first)))
     open = without(open, first.filter(isCertain))
   }
   const ports = (action: Action) => decidingMatches.filter(does(action))
   return {
-    mayAllow: unionOf(ports('Accept')),
-    mayDeny: unionOf(ports('Deny')),
-    mayPass: unionOf([...ports('Pass'), ...open]),
+    mayAllow: unionOfPorts(ports('Accept')),
+    mayDeny: unionOfPorts(ports('Deny')),
+    mayPass: unionOfPorts([...ports('Pass'), ...open]),
   }
 }
 
@@ -82,22 +83,22 @@ function decideInOrder({ matched }: TierInput): TierDecision {
 function firstMatches(matches: readonly Match[], ports: PortSet<never>): Match[] {
   let open = ports
   return matches.flatMap(match => {
-    const matchedPorts = intersectionOf(open, [match])
+    const matchedPorts = intersectPorts(open, [match])
     if (isMatching(match)) open = without(open, [match])
     return matchedPorts
   })
 }
 
-export const orderOf = (indexed: IndexedPolicy): string =>
-  `the order of the policies with priority ${priorityOf(indexed)} in the ${indexed.tier} tier`
+export const policyOrderInWords = (indexed: IndexedPolicy): string =>
+  `the order of the policies with priority ${priorityOfPolicy(indexed)} in the ${indexed.tier} tier`
 
 function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
   const matchPolicy = policyOf(match)
   const rivals = level.filter(
     otherMatch => policyOf(otherMatch) !== matchPolicy && otherMatch.reasons[0]?.action !== match.reasons[0]?.action,
   )
-  return withCondition([match], unionOf(rivals), () =>
-    onlyIf(orderOf(matchPolicy), `the network plugin applies ${matchPolicy.title} first`, true),
+  return withCondition([match], unionOfPorts(rivals), () =>
+    holdsOnlyIf(policyOrderInWords(matchPolicy), `the network plugin applies ${matchPolicy.title} first`, true),
   )
 }
 
@@ -112,10 +113,10 @@ function withCondition(
       ? { ...reason, matches: allHold([reason.matches, conditionOf(reason.indexed)]) }
       : reason,
   )
-  const others = differenceOf(ports, part)
-  return unionOf([
+  const others = subtractPorts(ports, part)
+  return unionOfPorts([
     ...others,
-    ...differenceOf(ports, others).map(range => ({ ...range, reasons: range.reasons.map(weaken) })),
+    ...subtractPorts(ports, others).map(range => ({ ...range, reasons: range.reasons.map(weaken) })),
   ])
 }
 
@@ -136,7 +137,7 @@ function decideByTiers(input: TierInput): TieredDecision {
   if (input.policies.every(({ indexed }) => indexed.tier === 'NetworkPolicy')) {
     const { mayAllow, mayDeny, mayPass } = decideInAnyOrder(input)
     return {
-      mayAllow: mayPass.length > 0 ? unionOf([...mayAllow, ...mayPass]) : mayAllow,
+      mayAllow: mayPass.length > 0 ? unionOfPorts([...mayAllow, ...mayPass]) : mayAllow,
       mayDeny,
       delegated: EVERY_PORT,
     }
@@ -148,8 +149,8 @@ function decideByTiers(input: TierInput): TieredDecision {
     const tierInput = only(input, policy => policy.tier === tier)
     if (tierInput.policies.length === 0) continue
     const { mayAllow, mayDeny, mayPass } = DECIDE[tier](tierInput)
-    cases.push({ mayAllow: intersectionOf(passed, mayAllow), mayDeny: intersectionOf(passed, mayDeny) })
-    passed = intersectionOf(passed, mayPass)
+    cases.push({ mayAllow: intersectPorts(passed, mayAllow), mayDeny: intersectPorts(passed, mayDeny) })
+    passed = intersectPorts(passed, mayPass)
     if (tier === 'Admin') delegated = passed
   }
   return { ...combineCases([...cases, { mayAllow: passed, mayDeny: [] }]), delegated }
@@ -160,7 +161,7 @@ const versionOf = ({ api, object }: IndexedPolicy) =>
   api === 'admin' ? USUAL_VERSIONS[adminKindOf(object)] : undefined
 
 /** The API does not say how its two versions work together, so each is evaluated without the other. */
-export function decide(input: TierInput): TieredDecision {
+export function decideTieredPolicies(input: TierInput): TieredDecision {
   const versions = new Set(input.policies.flatMap(({ indexed }) => versionOf(indexed) ?? []))
   if (versions.size < 2) return decideByTiers(input)
   const cases = Array.from(versions, version =>
@@ -169,8 +170,8 @@ export function decide(input: TierInput): TieredDecision {
   const both = combineCases(cases)
   const weaken = (ports: PortSet<Reason>) =>
     withCondition(ports, uncertainPorts(both), ({ object }) =>
-      onlyIf('the API version that the network plugin implements', `the plugin implements ${object.kind}`, true),
+      holdsOnlyIf('the API version that the network plugin implements', `the plugin implements ${object.kind}`, true),
     )
-  const delegated = unionOf(cases.flatMap(decision => decision.delegated))
+  const delegated = unionOfPorts(cases.flatMap(decision => decision.delegated))
   return { mayAllow: weaken(both.mayAllow), mayDeny: weaken(both.mayDeny), delegated }
 }

@@ -2,23 +2,23 @@
 
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { joinPorts, portsInWords } from '../../port-ranges.ts'
+import { joinPortRanges, portRangesInWords } from '../../port-ranges.ts'
 import { apiServerPorts, isApiServer } from '../api-server.ts'
-import { applyTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
+import { applyMeshTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import { uncertainPorts } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import {
-  differenceOf,
   EVERY_PORT,
+  hasEveryPort,
   includesPort,
-  intersectionOf,
-  isEvery,
+  intersectPorts,
   type PortRange,
   type PortSet,
-  unionOf,
+  subtractPorts,
+  unionOfPorts,
 } from '../evaluate/port-set.ts'
-import { type EvaluatedConnection, evaluateAsSeen } from './outcome.ts'
-import { destinationOf, endpointsOf } from './resolve-ends.ts'
+import { type EvaluatedConnection, evaluateResolvedConnection } from './outcome.ts'
+import { resolveDestination, resolveEndpoints } from './resolve-ends.ts'
 
 type Ports = PortSet<unknown>
 
@@ -36,47 +36,47 @@ export function evaluateAnyPort(
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {
-  const { end, service } = destinationOf(asked, cluster)
+  const { end, service } = resolveDestination(asked, cluster)
   const ofProtocol = EVERY_PORT.filter(({ protocol }) => protocol === (asked.protocol ?? protocol))
   const servicePorts = isApiServer(end) ? apiServerPorts(cluster) : service?.ports
-  const declared = intersectionOf(ofProtocol, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
+  const declared = intersectPorts(ofProtocol, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
   const at = ({ protocol, first }: PortRange<unknown>) =>
-    evaluateAsSeen(endpointsOf({ ...asked, protocol, port: first }, cluster), evaluator, cluster)
+    evaluateResolvedConnection(resolveEndpoints({ ...asked, protocol, port: first }, cluster), evaluator, cluster)
   // A Service only forwards its own ports, each to another port of the pods.
   const isForwarded = servicePorts !== undefined && declared.length > 0
   const candidates = isForwarded ? declared : ofProtocol
   const decided = isForwarded ? decideEach(declared, at) : decideAll(asked, ofProtocol, evaluator, cluster)
   const { allowed, uncertain, halfOpen, isUniform } = decided
   const telling = [allowed, uncertain, halfOpen, candidates].find(set => set.length > 0) ?? candidates
-  const example = (intersectionOf(declared, telling)[0] ?? telling[0]) as PortRange<unknown>
+  const example = (intersectPorts(declared, telling)[0] ?? telling[0]) as PortRange<unknown>
   const evaluated = at(example)
   const shown = allowed.length > 0 ? allowed : uncertain.length > 0 ? uncertain : candidates
-  const examplePortText = portsInWords([{ ...example, last: example.first }])
-  const shownPortsText = portsInWords(shown)
+  const examplePortText = portRangesInWords([{ ...example, last: example.first }])
+  const shownPortsText = portRangesInWords(shown)
   const isRepresentative = shownPortsText === examplePortText || (isUniform && evaluated.outcome.allowed !== 'depends')
   const isOpen = allowed.length === 0 && uncertain.length > 0
   const notes = isOpen
     ? [
         ...(isRepresentative
           ? []
-          : [`The answer is also open for ${isEvery(shown) ? 'all other ports' : shownPortsText}`]),
-        ...(differenceOf(candidates, shown).length > 0 ? ['Other ports are denied'] : []),
+          : [`The answer is also open for ${hasEveryPort(shown) ? 'all other ports' : shownPortsText}`]),
+        ...(subtractPorts(candidates, shown).length > 0 ? ['Other ports are denied'] : []),
       ]
     : uncertain.length > 0
-      ? [`The answer is open for ${portsInWords(uncertain)}`]
+      ? [`The answer is open for ${portRangesInWords(uncertain)}`]
       : []
-  if (!isOpen && allowed.length === 0 && !isEvery(shown)) notes.push(`The answer is for ${shownPortsText}`)
+  if (!isOpen && allowed.length === 0 && !hasEveryPort(shown)) notes.push(`The answer is for ${shownPortsText}`)
   if (!isOpen && !isRepresentative) notes.push(`The reason is for ${examplePortText}, as an example`)
   return {
     ...evaluated,
-    outcome: { ...evaluated.outcome, ports: joinPorts(allowed) },
+    outcome: { ...evaluated.outcome, ports: joinPortRanges(allowed) },
     ports: { words: isOpen ? examplePortText : shownPortsText, notes },
   }
 }
 
 /** Each port has a reason of its own, so that adjacent ones stay apart. */
 const toSet = (ports: readonly { protocol: string; port: number }[]): Ports =>
-  unionOf(
+  unionOfPorts(
     ports.flatMap(port =>
       EVERY_PORT.filter(range => includesPort(range, port)).map(({ protocol }) => ({
         protocol,
@@ -94,18 +94,18 @@ function decideEach(ports: Ports, at: (port: PortRange<unknown>) => EvaluatedCon
 }
 
 function decideAll(asked: Connection, ports: Ports, evaluator: Evaluator, cluster: ManifestCluster): Decided {
-  const { from, to } = endpointsOf({ ...asked, protocol: 'TCP', port: 0 }, cluster)
+  const { from, to } = resolveEndpoints({ ...asked, protocol: 'TCP', port: 0 }, cluster)
   const direct = evaluator.connection(from, to)
-  const asSent = <Reason>(set: PortSet<Reason>) => (isTunneled(from, to) ? applyTunnel(set) : set)
+  const asSent = <Reason>(set: PortSet<Reason>) => (isTunneled(from, to) ? applyMeshTunnel(set) : set)
   const decision = { mayAllow: asSent(direct.mayAllow), mayDeny: asSent(direct.mayDeny) }
-  const sides = [direct.egress, direct.ingress].map(({ mayAllow }) => intersectionOf(ports, asSent(mayAllow)))
-  const allowed = intersectionOf(ports, differenceOf(decision.mayAllow, decision.mayDeny))
+  const sides = [direct.egress, direct.ingress].map(({ mayAllow }) => intersectPorts(ports, asSent(mayAllow)))
+  const allowed = intersectPorts(ports, subtractPorts(decision.mayAllow, decision.mayDeny))
   const rulesOf = ({ reasons }: (typeof decision.mayAllow)[number]) => reasons.map(({ rule }) => rule)
   const [first = [], ...others] = decision.mayAllow.map(rulesOf)
   return {
     allowed,
-    uncertain: intersectionOf(ports, uncertainPorts(decision)),
-    halfOpen: unionOf(sides.flat()),
+    uncertain: intersectPorts(ports, uncertainPorts(decision)),
+    halfOpen: unionOfPorts(sides.flat()),
     isUniform:
       allowed.length > 0
         ? others.every(rules => rules.length === first.length && rules.every(rule => first.includes(rule)))

@@ -3,15 +3,15 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { isApiServer } from '../api-server.ts'
-import { isAmbient, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
+import { isInAmbientMesh, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { isSameAddress } from '../evaluate/endpoint.ts'
-import { actionOf } from '../model.ts'
+import { actionOfRule } from '../model.ts'
 import type { NetworkPolicyRuleResult, SideResult } from './results.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]
 
 /** The assumptions of an answer about what network plugins do, each one once. */
-export function assumptionsOf(sides: readonly SideResult[], cluster: ManifestCluster): Assumption[] {
+export function listPluginAssumptions(sides: readonly SideResult[], cluster: ManifestCluster): Assumption[] {
   return [...new Set(sides.flatMap(side => assumptionsOfSide(side, cluster)))]
 }
 
@@ -49,7 +49,7 @@ function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
 const restsOnMesh = ({ side, subject, other: peer, protocol, why }: SideResult): boolean =>
   why === 'policies' &&
   protocol === TUNNEL.protocol &&
-  (side === 'ingress' ? isAmbient(subject) && peer.type === 'pod' : isTunneled(subject, peer))
+  (side === 'ingress' ? isInAmbientMesh(subject) && peer.type === 'pod' : isTunneled(subject, peer))
 
 /** Whether the answer would change if ipBlocks matched pods differently. */
 function restsOnPodIp(side: SideResult): boolean {
@@ -58,7 +58,7 @@ function restsOnPodIp(side: SideResult): boolean {
     side.policies.some(({ rules }) => rules.some(rule => rule.isReached && rule.portMatches !== false && test(rule)))
   const same = side.verdict === 'denied' ? 'Deny' : 'Accept'
   const isMissed = ({ rule, peers }: NetworkPolicyRuleResult) =>
-    actionOf(rule) !== same && peers.some(({ cause }) => cause.type === 'no-pod-ip')
+    actionOfRule(rule) !== same && peers.some(({ cause }) => cause.type === 'no-pod-ip')
   if (isAnyFitting(isMissed)) return true
   if (side.verdict === 'denied' || side.policies.some(({ indexed }) => indexed.api !== 'kubernetes')) return false
   const hasOther = ({ peers }: NetworkPolicyRuleResult) =>

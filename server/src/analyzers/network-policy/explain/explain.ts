@@ -7,7 +7,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../context.ts'
 import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
-import { mistakeReasons } from '../../unknown-names.ts'
+import { listNameMistakeReasons } from '../../unknown-names.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
 import { indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
@@ -15,13 +15,13 @@ import { evaluateAnyPort } from './any-port.ts'
 import { otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import { suggestConnections } from './suggested-ends.ts'
-import { sideStep } from './trace/side-step.ts'
-import { isolating, policyAllows } from './trace/side-words.ts'
-import { decidingSides, reasonOf } from './trace/verdict.ts'
-import { unknownEnds, withMeantEnds } from './unknown-ends.ts'
+import { buildSideStep } from './trace/side-step.ts'
+import { listDenyingPolicies, policyAllows } from './trace/side-words.ts'
+import { describeConnectionVerdict, findDecidingSides } from './trace/verdict.ts'
+import { findUnknownEnds, withSuggestedEnds } from './unknown-ends.ts'
 
 /** Explains connections, one at a time. There is no answer if there are no objects. */
-export function connectionExplainer(
+export function createConnectionExplainer(
   objects: readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
   { cluster }: ExplainContext,
@@ -92,8 +92,8 @@ function explanationOf(
   condition: string,
 ): ExplanationDraft {
   const { egress, ingress, asking } = evaluated
-  const unknown = unknownEnds(request, asking, cluster)
-  const reasons = [...mistakeReasons(unknown), ...(condition ? ['the namespace that the request means'] : [])]
+  const unknown = findUnknownEnds(request, asking, cluster)
+  const reasons = [...listNameMistakeReasons(unknown), ...(condition ? ['the namespace that the request means'] : [])]
   const outcome: ConnectionOutcome =
     reasons.length > 0
       ? { ...evaluated.outcome, allowed: 'depends', dependsOn: [...reasons, ...evaluated.outcome.dependsOn] }
@@ -101,14 +101,15 @@ function explanationOf(
   return {
     kind: 'network-policy',
     object,
-    reason: () => reasonOf(evaluated, { unknown, meant: withMeantEnds(request, unknown) }, cluster, condition),
+    reason: () =>
+      describeConnectionVerdict(evaluated, { unknown, meant: withSuggestedEnds(request, unknown) }, cluster, condition),
     outcome,
     trace() {
       if (unknown.some(({ isMistake }) => isMistake)) return []
-      const deciding = decidingSides(evaluated)
+      const deciding = findDecidingSides(evaluated)
       const sides = new Set([...deciding, egress, ingress])
       return Array.from(sides, side =>
-        sideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster),
+        buildSideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object, cluster),
       )
     },
   }
@@ -118,7 +119,7 @@ function explanationOf(
 function answering({ egress, ingress }: EvaluatedConnection): KubernetesObject | undefined {
   const sides = [egress, ingress]
   const denied = sides.find(({ verdict }) => verdict === 'denied')
-  const denying = denied && (denied.ruling?.policy ?? isolating(denied)[0] ?? denied.policies[0])
+  const denying = denied && (denied.ruling?.policy ?? listDenyingPolicies(denied)[0] ?? denied.policies[0])
   const deciding =
     denying ?? sides.flatMap(({ policies }) => policies).find(policyAllows) ?? ingress.policies[0] ?? egress.policies[0]
   if (deciding) return deciding.indexed.object

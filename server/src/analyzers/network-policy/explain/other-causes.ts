@@ -1,12 +1,12 @@
 /** Why a connection can fail although the policies allow it. */
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { mayProvide } from '../../../cluster/gap.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { isApiServer } from '../api-server.ts'
 import { mayReachDns } from '../dns.ts'
 import { isLoopback } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { isNode } from '../evaluate/locations.ts'
+import { isNodeEndpoint } from '../evaluate/locations.ts'
 import type { EvaluatedConnection } from './outcome.ts'
 
 export function otherCausesOfFailure(
@@ -20,7 +20,7 @@ export function otherCausesOfFailure(
     return [
       'If it fails, something else is wrong: nothing in the pod listens on this port, or the client lacks the address of a Service',
     ]
-  if (from.type !== 'pod' || !needsDns(evaluated) || mayProvide(cluster, NETWORK_POLICY_KINDS, from.namespace))
+  if (from.type !== 'pod' || !needsDns(evaluated) || mayBeInGap(cluster, NETWORK_POLICY_KINDS, from.namespace))
     return []
   if (mayReachDns(from, 'UDP', { cluster, evaluator })) return []
   return [`But ${from.title} cannot resolve the destination's name, because its egress to the cluster DNS is denied`]
@@ -28,5 +28,5 @@ export function otherCausesOfFailure(
 
 /** Pods get the address of kube-apiserver from their environment, and that of a node from the downward API. */
 function needsDns({ asking: { connection, to } }: EvaluatedConnection): boolean {
-  return !('ip' in connection.to) && !isApiServer(to) && !isNode(to) && connection.port !== 53
+  return !('ip' in connection.to) && !isApiServer(to) && !isNodeEndpoint(to) && connection.port !== 53
 }

@@ -1,16 +1,16 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { onlyIf } from '../../truth.ts'
+import { holdsOnlyIf } from '../../truth.ts'
 import { apiServerPorts, dialsApiService } from '../api-server.ts'
-import { type Verdict, verdictAt } from '../evaluate/decision.ts'
+import { type Verdict, verdictAtPort } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { actionOf } from '../model.ts'
-import { assumptionsOf } from './assumptions.ts'
-import { isUnresolved } from './port-result.ts'
-import { endpointsOf } from './resolve-ends.ts'
+import { actionOfRule } from '../model.ts'
+import { listPluginAssumptions } from './assumptions.ts'
+import { isUnresolvedPortName } from './port-result.ts'
+import { resolveEndpoints } from './resolve-ends.ts'
 import type { PolicyResult, SideResult } from './results.ts'
-import { describeSide, type ResolvedConnection } from './side-result.ts'
+import { explainSideDecision, type ResolvedConnection } from './side-result.ts'
 
 type ByPolicy = ConnectionOutcome['byPolicies'][number]
 
@@ -33,7 +33,7 @@ function outcomeOf(
     defaultAllow: sides.flatMap(({ side, why }) =>
       why === 'address' || why === 'unselected' || why === 'unmatched' ? [side] : [],
     ),
-    assumes: assumptionsOf(sides, cluster),
+    assumes: listPluginAssumptions(sides, cluster),
   }
 }
 
@@ -45,7 +45,7 @@ function byPolicies(result: SideResult): ByPolicy[] {
     const { tier, title: policy } = indexed
     const priority = indexed.policy.extension?.priority
     const rank = { ...(tier !== 'NetworkPolicy' && { tier }), ...(priority !== undefined && { priority }) }
-    return { direction: side, policy, effect: EFFECTS[actionOf(rule)], rule: rule.index, ...rank }
+    return { direction: side, policy, effect: EFFECTS[actionOfRule(rule)], rule: rule.index, ...rank }
   })
   return why === 'policies' && !ruling ? [...ruled, ...byAdditivePolicies(result)] : ruled
 }
@@ -80,7 +80,7 @@ function reasonOf({ rules }: PolicyResult): Pick<ByPolicy, 'reason' | 'rule'> {
   if (rules.length === 0) return { reason: 'no-rules' }
   const near = rules.find(({ rule, peerMatches }) => peerMatches === true && !rule.action)
   if (!near) return { reason: 'no-peer-match' }
-  const isNamed = near.ports.every(({ cause }) => isUnresolved(cause))
+  const isNamed = near.ports.every(({ cause }) => isUnresolvedPortName(cause))
   return { reason: isNamed ? 'named-port-unmatched' : 'ports-mismatch', rule: near.rule.index }
 }
 
@@ -99,8 +99,8 @@ export function evaluateConnection(
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {
-  const asking = endpointsOf(connection, cluster)
-  const evaluate = dialsApiService(asking.to, asking.connection) ? evaluateApiService : evaluateAsSeen
+  const asking = resolveEndpoints(connection, cluster)
+  const evaluate = dialsApiService(asking.to, asking.connection) ? evaluateApiService : evaluateResolvedConnection
   return evaluate(asking, evaluator, cluster)
 }
 
@@ -111,29 +111,32 @@ function evaluateApiService(
   cluster: ManifestCluster,
 ): EvaluatedConnection {
   const cases = apiServerPorts(cluster).map(port =>
-    evaluateAsSeen({ ...asking, connection: { ...asking.connection, ...port } }, evaluator, cluster),
+    evaluateResolvedConnection({ ...asking, connection: { ...asking.connection, ...port } }, evaluator, cluster),
   )
   const withVerdict = (verdict: Verdict) => cases.find(({ egress }) => egress.verdict === verdict)
   const best = withVerdict('allowed') ?? withVerdict('depends') ?? (cases[0] as EvaluatedConnection)
   if (cases.every(({ egress }) => egress.verdict === best.egress.verdict)) return best
-  const listens = onlyIf('the port of kube-apiserver', `kube-apiserver listens on port ${best.asking.connection.port}`)
+  const listens = holdsOnlyIf(
+    'the port of kube-apiserver',
+    `kube-apiserver listens on port ${best.asking.connection.port}`,
+  )
   const egress: SideResult = { ...best.egress, verdict: 'depends', conditions: [...best.egress.conditions, ...listens] }
   return { ...best, egress, outcome: outcomeOf('depends', egress, best.ingress, cluster) }
 }
 
 /** The port is the one that policies see. */
-export function evaluateAsSeen(
+export function evaluateResolvedConnection(
   asking: ResolvedConnection,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {
   const decision = evaluator.connection(asking.from, asking.to)
-  const egress = describeSide('egress', decision.egress, asking, evaluator.index)
-  const ingress = describeSide('ingress', decision.ingress, asking, evaluator.index)
+  const egress = explainSideDecision('egress', decision.egress, asking, evaluator.index)
+  const ingress = explainSideDecision('ingress', decision.ingress, asking, evaluator.index)
   return {
     asking,
     egress,
     ingress,
-    outcome: outcomeOf(verdictAt(decision, asking.connection), egress, ingress, cluster),
+    outcome: outcomeOf(verdictAtPort(decision, asking.connection), egress, ingress, cluster),
   }
 }

@@ -1,12 +1,24 @@
 import { containsIp } from '../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
-import { type LabelSelector, type Labels, meets, type SelectorRequirement } from '../../../objects/selectors.ts'
+import {
+  type LabelSelector,
+  type Labels,
+  meetsRequirement,
+  type SelectorRequirement,
+} from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { isApiServer, isOnlyClusterIp } from '../api-server.ts'
-import { isDropped } from '../cilium/labels.ts'
-import { addressesOf, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
-import { isAt, WORLD } from '../evaluate/locations.ts'
-import { hasAllIpv4, isInBlock, labeledFor, matchPeer, type PeerContext, parseBlock } from '../evaluate/peer.ts'
+import { isApiServer, isOnlyApiServiceIp } from '../api-server.ts'
+import { isDroppedByCilium } from '../cilium/labels.ts'
+import { addressesOfEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { matchLocations, WORLD } from '../evaluate/locations.ts'
+import {
+  hasAllIpv4,
+  isInIpBlock,
+  matchPeer,
+  type PeerContext,
+  parseIpBlock,
+  withLabelsForApi,
+} from '../evaluate/peer.ts'
 import type { PolicyApi } from '../kinds.ts'
 import type { IPBlock, Peer, PeerTarget } from '../model.ts'
 import type { FailedRequirement, PeerResult } from './results.ts'
@@ -14,7 +26,7 @@ import type { FailedRequirement, PeerResult } from './results.ts'
 type Cause = Pick<PeerResult, 'at' | 'cause'>
 
 /** What the evaluator says about a peer, and which part of the peer is the cause. */
-export function describePeer(peer: Peer, end: Endpoint, context: PeerContext): PeerResult {
+export function explainPeerMatch(peer: Peer, end: Endpoint, context: PeerContext): PeerResult {
   const { ipBlock, target } = peer
   const matches = matchPeer(peer, end, context)
   const cause = target
@@ -44,28 +56,29 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
   }
   const isElsewhere = namespaceSelector && matchPeer({ ...peer, podSelector: undefined }, end, context) === false
   const unmet = isElsewhere
-    ? unmetBy(end.namespaceLabels, namespaceSelector)
-    : podSelector && unmetByPod(end, podSelector, context.api)
+    ? findUnmetRequirement(end.namespaceLabels, namespaceSelector)
+    : podSelector && findRequirementUnmetByPod(end, podSelector, context.api)
   if (mayMatch || !unmet) return { at: path, cause: { type: 'selected' } }
   return { at: unmet.at, cause: { type: isElsewhere ? 'namespace-labels' : 'pod-labels', unmet } }
 }
 
 function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: PeerContext): Cause {
-  const { cidr, except } = parseBlock(block)
+  const { cidr, except } = parseIpBlock(block)
   const at = [...block.path, 'cidr']
   if (!cidr) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
-  if (isApiServer(end) && isOnlyClusterIp(block)) return { at, cause: { type: 'cluster-ip', cidr: block.cidr } }
-  if (api === 'cilium' && isAt(end, WORLD) === false) return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
+  if (isApiServer(end) && isOnlyApiServiceIp(block)) return { at, cause: { type: 'cluster-ip', cidr: block.cidr } }
+  if (api === 'cilium' && matchLocations(end, WORLD) === false)
+    return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
   if (!mayMatch && end.type === 'address' && end.hostName)
     return { at, cause: { type: 'outside', cidr: block.cidr, address: `the IPv4 address of ${end.title}` } }
-  if (end.type === 'address' ? end.unknown : mayMatch && addressesOf(end).length === 0) {
+  if (end.type === 'address' ? end.unknown : mayMatch && addressesOfEndpoint(end).length === 0) {
     const everyAddressCause = { type: 'in-block', cidr: block.cidr, address: 'every IPv4 address' } as const
     return { at, cause: hasAllIpv4(block) ? everyAddressCause : { type: 'unknown-address', cidr: block.cidr } }
   }
   if (end.type === 'address' && !end.ip) return { at, cause: { type: 'not-an-address', address: end.title } }
-  const addresses = addressesOf(end)
+  const addresses = addressesOfEndpoint(end)
   if (addresses.length === 0) return { at, cause: { type: 'no-pod-ip', cidr: block.cidr } }
-  const matching = addresses.find(ip => isInBlock(block, ip))
+  const matching = addresses.find(ip => isInIpBlock(block, ip))
   if (matching) return { at, cause: { type: 'in-block', cidr: block.cidr, address: formatIp(matching) } }
   const inside = addresses.find(ip => containsIp(cidr, ip))
   if (!inside) return { at, cause: { type: 'outside', cidr: block.cidr, address: addresses.map(formatIp).join(', ') } }
@@ -74,13 +87,17 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   return { at: [...block.path, 'except', item], cause }
 }
 
-export function unmetByPod(pod: PodEndpoint, selector: LabelSelector, api?: PolicyApi): FailedRequirement | undefined {
-  const unmet = unmetBy(labeledFor(pod, api).labels, selector)
-  return unmet && { ...unmet, isDropped: api === 'cilium' && isDropped(unmet.wanted.key) }
+export function findRequirementUnmetByPod(
+  pod: PodEndpoint,
+  selector: LabelSelector,
+  api?: PolicyApi,
+): FailedRequirement | undefined {
+  const unmet = findUnmetRequirement(withLabelsForApi(pod, api).labels, selector)
+  return unmet && { ...unmet, isDropped: api === 'cilium' && isDroppedByCilium(unmet.wanted.key) }
 }
 
 /** The first condition of a selector that these labels do not meet; undefined if they meet all. */
-export function unmetBy(labels: Labels, selector: LabelSelector): FailedRequirement | undefined {
+export function findUnmetRequirement(labels: Labels, selector: LabelSelector): FailedRequirement | undefined {
   const { matchLabels, matchExpressions, path } = selector
   let first: Omit<FailedRequirement, 'single' | 'only'> | undefined
   let failures = 0
@@ -91,7 +108,7 @@ export function unmetBy(labels: Labels, selector: LabelSelector): FailedRequirem
     first ??= { at: [...path, 'matchLabels', key], wanted: { key, value }, had }
   }
   for (const wanted of matchExpressions) {
-    if (meets(labels, wanted)) continue
+    if (meetsRequirement(labels, wanted)) continue
     failures++
     first ??= { at: placeIn(wanted), wanted, had: labels.get(wanted.key) }
   }

@@ -1,23 +1,23 @@
 import type { Connection } from '../../../api/request.ts'
-import { any } from '../../truth.ts'
-import { protocolOf } from '../defaults.ts'
+import { anyHolds } from '../../truth.ts'
+import { protocolOfPort } from '../defaults.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import { reasonsAt } from '../evaluate/port-set.ts'
-import { portsOf } from '../evaluate/ports.ts'
+import { reasonsAtPort } from '../evaluate/port-set.ts'
+import { resolvePolicyPort } from '../evaluate/ports.ts'
 import type { PolicyPort } from '../model.ts'
 import type { PortCause, PortResult } from './results.ts'
 
 export type RequestedPort = Pick<Required<Connection>, 'protocol' | 'port'>
 
 /** What the evaluator says about a port of a rule, and how it differs from the requested one. */
-export function describePort(
+export function explainPortMatch(
   port: PolicyPort,
   asked: RequestedPort,
   destination: Endpoint,
   isTemplate = false,
 ): PortResult {
   const cause = causeOf(port.isAnyProtocol ? { ...port, protocol: asked.protocol } : port, asked, destination)
-  const matches = any(reasonsAt(portsOf(port, destination, isTemplate), asked))
+  const matches = anyHolds(reasonsAtPort(resolvePolicyPort(port, destination, isTemplate), asked))
   return { port, matches, at: portPlace(port, cause), cause }
 }
 
@@ -25,9 +25,9 @@ const MATCHES: ReadonlySet<PortCause['type']> = new Set(['same', 'every', 'withi
 
 function causeOf(port: PolicyPort, asked: RequestedPort, destination: Endpoint): PortCause {
   const { port: wanted, endPort } = port
-  if (typeof wanted === 'string') return namedCause(wanted, protocolOf(port), asked, destination)
+  if (typeof wanted === 'string') return namedCause(wanted, protocolOfPort(port), asked, destination)
   const cause = numberCause(wanted, endPort, asked.port)
-  if (protocolOf(port) !== asked.protocol) return { type: 'protocol', numberFits: MATCHES.has(cause.type) }
+  if (protocolOfPort(port) !== asked.protocol) return { type: 'protocol', numberFits: MATCHES.has(cause.type) }
   return cause
 }
 
@@ -63,7 +63,7 @@ function portPlace({ path, port, protocol }: PolicyPort, cause: PortCause): Port
 }
 
 /** Whether the name refers to no port of the destination. */
-export const isUnresolved = ({ type }: PortCause): boolean => UNRESOLVED.has(type)
+export const isUnresolvedPortName = ({ type }: PortCause): boolean => UNRESOLVED.has(type)
 
 const UNRESOLVED: ReadonlySet<PortCause['type']> = new Set([
   'name-of-address',

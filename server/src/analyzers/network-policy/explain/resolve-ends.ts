@@ -1,26 +1,26 @@
 import type { Connection, End, Entity } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { likeWorkload, namedWorkload, workloadAt } from '../../../cluster/find-workload.ts'
-import { runningLabels } from '../../../cluster/pod-labels.ts'
+import { findNamedWorkload, findWorkloadByLabels, findWorkloadOfPod } from '../../../cluster/find-workload.ts'
+import { labelsOfRunningPods } from '../../../cluster/pod-labels.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
 import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
-import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
-import { canDiffer } from '../../../objects/object.ts'
-import { type Labels, selects } from '../../../objects/selectors.ts'
-import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualClusterIp } from '../api-server.ts'
-import { DNS_POD, isDnsName } from '../dns-pod.ts'
+import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
+import { canDifferFromText } from '../../../objects/object.ts'
+import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
+import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualApiServiceIp } from '../api-server.ts'
+import { DNS_POD, isClusterDnsName } from '../dns-pod.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { NODES, OWN_NODE } from '../reach/named-ends.ts'
 
 /** The ends, and the connection with the port of the pods if the request names that of their Service, or with that of a mesh. */
-export function endpointsOf(
+export function resolveEndpoints(
   connection: Required<Connection>,
   cluster: ManifestCluster,
 ): { connection: Required<Connection>; from: Endpoint; to: Endpoint } {
   const { protocol, port } = connection
-  const [from, to] = [endpointOf(connection.from, cluster), destinationOf(connection, cluster)]
+  const [from, to] = [endpointOf(connection.from, cluster), resolveDestination(connection, cluster)]
   if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
@@ -36,7 +36,7 @@ interface ResolvedEnd {
   service?: Service
 }
 
-export const destinationOf = ({ to, port }: Connection, cluster: ManifestCluster): ResolvedEnd =>
+export const resolveDestination = ({ to, port }: Connection, cluster: ManifestCluster): ResolvedEnd =>
   endpointOf(to, cluster, port ?? 0)
 
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
@@ -49,13 +49,13 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   const given = podLabels && new Map(Object.entries(podLabels))
   if ('workload' in end) {
     const { kind, name } = end.workload
-    const workload = namedWorkload(cluster.workloadsIn(namespace), kind, name)
-    return { end: podEndpoint({ title: titleIn(namespace, name), namespace, workload, given }, cluster) }
+    const workload = findNamedWorkload(cluster.workloadsIn(namespace), kind, name)
+    return { end: podEndpoint({ title: formatNamespacedName(namespace, name), namespace, workload, given }, cluster) }
   }
   if ('podName' in end) return namedEnd(namespace, end.podName, given, cluster)
   const labels = given ?? new Map<string, string>()
-  const workload = likeWorkload(cluster.workloadsIn(namespace), labels)
-  const title = titleIn(namespace, `(${formatLabels(labels)})`)
+  const workload = findWorkloadByLabels(cluster.workloadsIn(namespace), labels)
+  const title = formatNamespacedName(namespace, `(${formatLabels(labels)})`)
   const pod = podEndpoint({ title, namespace, workload, given: labels }, cluster)
   const { namespaceLabels } = end
   if (!namespaceLabels) return { end: pod }
@@ -81,16 +81,16 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
   const replica = cluster.replicas.find(pod => pod.name === name && pod.namespace === namespace)
   const workloadMatch = replica
     ? { workload: replica, isWholeWorkload: false }
-    : workloadAt(cluster.workloadsIn(namespace), name)
+    : findWorkloadOfPod(cluster.workloadsIn(namespace), name)
   if (!workloadMatch && !given) {
     const isService =
       cluster.servicesIn(namespace).some(service => service.name === name) ||
-      isDnsName(namespace, name) ||
+      isClusterDnsName(namespace, name) ||
       isApiService(namespace, name)
     if (isService) return serviceEndpoint(namespace, name, cluster)
     if (namespace === API_SERVER_NAMESPACE && name === API_SERVER.title) return { end: API_SERVER }
   }
-  const title = titleIn(namespace, name)
+  const title = formatNamespacedName(namespace, name)
   const podName = workloadMatch?.isWholeWorkload ? undefined : name
   return { end: podEndpoint({ title, namespace, workload: workloadMatch?.workload, given, podName }, cluster) }
 }
@@ -98,8 +98,8 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
 /** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
 function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
   const service = cluster.servicesIn(namespace).find(candidateService => candidateService.name === name)
-  const title = titleIn(namespace, name)
-  if (!service && isDnsName(namespace, name)) return { end: { ...DNS_POD, title } }
+  const title = formatNamespacedName(namespace, name)
+  if (!service && isClusterDnsName(namespace, name)) return { end: { ...DNS_POD, title } }
   if (isApiService(namespace, name) && !service?.selector.size) return { end: { ...API_SERVER, title } }
   if (service?.selector.size === 0 && !service.incomplete)
     return { end: { type: 'address', title, ip: undefined, unknown: true } }
@@ -107,7 +107,7 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
   if (!service)
     return { end: podEndpoint({ title, namespace, workload: undefined, given: undefined }, cluster), isService }
   const selected = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
-  const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selects(selected, labels))
+  const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selectsLabels(selected, labels))
   const [workload, ...more] = workloads
   if (workload && more.length === 0)
     return { end: podEndpoint({ title, namespace, workload, given: undefined }, cluster), isService, service }
@@ -131,7 +131,10 @@ function entityEndpoint(text: string, entity: Entity): Endpoint {
 /** The pods of a workload in the files; for a Pod, the pod itself. */
 export function endpointOfWorkload(workload: Workload, cluster: ManifestCluster): PodEndpoint {
   const { kind, namespace, name } = workload
-  const pod = podEndpoint({ title: titleIn(namespace, name), namespace, workload, given: undefined }, cluster)
+  const pod = podEndpoint(
+    { title: formatNamespacedName(namespace, name), namespace, workload, given: undefined },
+    cluster,
+  )
   return kind === 'Pod' ? { ...pod, podName: name } : pod
 }
 
@@ -145,7 +148,7 @@ interface KnownPod {
 }
 
 function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, cluster: ManifestCluster): PodEndpoint {
-  const running = workload && !given ? runningLabels(workload, podName) : undefined
+  const running = workload && !given ? labelsOfRunningPods(workload, podName) : undefined
   const written = cluster.namespaces.get(namespace)
   return {
     type: 'pod',
@@ -153,7 +156,7 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
     namespace,
     namespaceLabels: cluster.namespaceLabels(namespace),
     isNamespaceUnknown: namespace === FILES_NAMESPACE,
-    isNamespaceIncomplete: written?.incomplete === true && canDiffer(written.object),
+    isNamespaceIncomplete: written?.incomplete === true && canDifferFromText(written.object),
     labels: given ?? running?.labels ?? new Map(),
     openKeys: running?.openKeys ?? [],
     ports: workload?.ports ?? [],
@@ -165,7 +168,8 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
     podName,
     workload,
     unknown: workload === undefined && given === undefined,
-    incomplete: given === undefined && workload !== undefined && workload.incomplete && canDiffer(workload.object),
+    incomplete:
+      given === undefined && workload !== undefined && workload.incomplete && canDifferFromText(workload.object),
   }
 }
 
@@ -181,7 +185,7 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   const pod = ip && pods.find(({ podIPs, hostNetwork }) => !hostNetwork && podIPs.some(isSameAddress(ip)))
   if (pod) {
     const { namespace, name } = pod
-    const title = `${text} (${titleIn(namespace, name)})`
+    const title = `${text} (${formatNamespacedName(namespace, name)})`
     return { end: { ...podEndpoint({ title, namespace, workload: pod, given: undefined }, cluster), podName: name } }
   }
   const service =
@@ -196,7 +200,7 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   if (ip && serviceEnd?.end.type === 'pod') {
     return { ...serviceEnd, end: { ...serviceEnd.end, title: `${text} (${serviceEnd.end.title})`, serviceIPs: [ip] } }
   }
-  const isOfApiService = service ? service === cluster.memo(findApiService) : isUsualClusterIp(text)
+  const isOfApiService = service ? service === cluster.memo(findApiService) : isUsualApiServiceIp(text)
   if (isOfApiService && port !== undefined) return { end: { ...API_SERVER, title: `${text} (${API_SERVER.title})` } }
   const ofNodes = [...cluster.nodes.flatMap(node => node.addresses), ...pods.flatMap(workload => workload.hostIPs)]
   return { end: { type: 'address', title: text, ip, isNode: !!ip && ofNodes.some(isSameAddress(ip)) } }

@@ -1,11 +1,11 @@
 /** Which part of the policies causes the evaluator's result for one side and one port. */
-import { allHold, any, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
-import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
-import { type Port, reasonsAt } from '../evaluate/port-set.ts'
+import { allHold, anyHolds, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
+import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
+import { type Port, reasonsAtPort } from '../evaluate/port-set.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import type { PlacedRule, PolicyResult, SideResult } from './results.ts'
 
-export function placeOf({ indexed, rule }: Reason, policies: readonly PolicyResult[]): PlacedRule | undefined {
+export function findRuleOfReason({ indexed, rule }: Reason, policies: readonly PolicyResult[]): PlacedRule | undefined {
   const policy = policies.find(policyResult => policyResult.indexed === indexed)
   const evaluation = policy?.rules.find(ruleResult => ruleResult.rule === rule)
   return policy && evaluation && { policy, evaluation }
@@ -15,15 +15,15 @@ const isRuling = ({ action, indexed }: Reason): boolean => action === 'Deny' || 
 
 type Cause = Pick<SideResult, 'why' | 'conditions' | 'likely' | 'by' | 'ruling'>
 
-export function findCause(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause {
+export function findSideCause(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause {
   const { why, byPolicies, engine, gaps } = decision
   if (engine) return { why: 'other-engine', conditions: gaps, likely: 'allowed' }
-  const verdict = verdictAt(byPolicies, port)
+  const verdict = verdictAtPort(byPolicies, port)
   // An exception from isolation does not apply to what a rule has decided before.
   const isDecided =
     why === 'node-local'
-      ? verdictAt(decision, port) === verdict
-      : why.startsWith('host-network') && verdictAt(decision, port) !== 'depends'
+      ? verdictAtPort(decision, port) === verdict
+      : why.startsWith('host-network') && verdictAtPort(decision, port) !== 'depends'
   if (why !== 'policies' && !isDecided) return { why, conditions: gaps, likely: 'allowed' }
   const byRules = findRuling(decision, port, policies) ?? findAdditive(decision, port, policies)
   return { ...byRules, ...(verdict === 'denied' && { conditions: gaps }) }
@@ -32,36 +32,36 @@ export function findCause(decision: SideDecision, port: Port, policies: readonly
 /** The rule that denies or is an administrator's. If the result is open, the first of these that may not apply. */
 function findRuling(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause | undefined {
   const { mayAllow, mayDeny } = decision.byPolicies
-  const [allowing = [], denying = []] = [mayAllow, mayDeny].map(ports => reasonsAt(ports, port).filter(isRuling))
-  const verdict = verdictAt(decision, port)
-  if (verdict === 'depends' && verdictAt(decision.byPolicies, port) === 'depends') {
-    const open = [...denying, ...allowing].filter(candidateReason => hasConditions(truthOf(candidateReason)))
-    const reason = open.find(candidateReason => holdsAsWritten(truthOf(candidateReason))) ?? open[0]
+  const [allowing = [], denying = []] = [mayAllow, mayDeny].map(ports => reasonsAtPort(ports, port).filter(isRuling))
+  const verdict = verdictAtPort(decision, port)
+  if (verdict === 'depends' && verdictAtPort(decision.byPolicies, port) === 'depends') {
+    const open = [...denying, ...allowing].filter(candidateReason => hasConditions(truthOfReason(candidateReason)))
+    const reason = open.find(candidateReason => holdsAsWritten(truthOfReason(candidateReason))) ?? open[0]
     if (!reason) return undefined
     const likely = denying.includes(reason) ? 'denied' : 'allowed'
     return {
       why: 'policies',
-      conditions: truthOf(reason) as readonly Condition[],
+      conditions: truthOfReason(reason) as readonly Condition[],
       likely,
-      ruling: placeOf(reason, policies),
+      ruling: findRuleOfReason(reason, policies),
     }
   }
   const likely = verdict === 'allowed' ? verdict : 'denied'
   // These are the reasons in each location of the other end, where a rule for one location certainly matches.
-  const reasons = reasonsAt(verdict === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
+  const reasons = reasonsAtPort(verdict === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
   const reason = reasons.find(
     candidateReason =>
-      isRuling(candidateReason) && candidateReason.action !== 'Pass' && truthOf(candidateReason) === true,
+      isRuling(candidateReason) && candidateReason.action !== 'Pass' && truthOfReason(candidateReason) === true,
   )
   const isOtherwiseIsolated = reason?.indexed.api === 'cilium' && reasons.some(({ action }) => action === 'Isolate')
   return reason && !isOtherwiseIsolated
-    ? { why: 'policies', conditions: [], likely, ruling: placeOf(reason, policies) }
+    ? { why: 'policies', conditions: [], likely, ruling: findRuleOfReason(reason, policies) }
     : undefined
 }
 
 function findAdditive(decision: SideDecision, port: Port, allPolicies: readonly PolicyResult[]): Cause {
   const policies = allPolicies.filter(({ indexed, isReached }) => isReached && indexed.tier === 'NetworkPolicy')
-  const verdict = verdictAt(decision.byPolicies, port)
+  const verdict = verdictAtPort(decision.byPolicies, port)
   if (verdict === 'depends') return { why: 'policies', ...findConditions(decision, port, policies) }
   const hasSay = policies.some(({ isolates, allows }) => isolates || allows === true)
   return { why: hasSay ? 'policies' : 'unmatched', conditions: [], likely: verdict }
@@ -75,8 +75,8 @@ function findConditions(
 ): Omit<Cause, 'why'> {
   const allowing = policies.map(({ selects, allows }) => allHold([selects, allows]))
   const denying = policies.map(({ selects, allows, isolates }) => isolates && allows === false && selects)
-  const [isAllowed, isDenied] = [any(allowing), any(denying)]
-  const isIsolated = reasonsAt(byPolicies.mayDeny, port).some(reason => truthOf(reason) === true)
+  const [isAllowed, isDenied] = [anyHolds(allowing), anyHolds(denying)]
+  const isIsolated = reasonsAtPort(byPolicies.mayDeny, port).some(reason => truthOfReason(reason) === true)
   const prefersDenial = isAllowed === false || (holdsAsWritten(isDenied) && !holdsAsWritten(isAllowed))
   if (!isIsolated && hasConditions(isDenied) && prefersDenial)
     return { likely: 'denied', conditions: isDenied, by: policies[denying.indexOf(isDenied)] }

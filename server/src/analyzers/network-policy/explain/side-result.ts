@@ -1,26 +1,26 @@
 import type { Connection } from '../../../api/request.ts'
-import { allHold, any, holdsAsWritten } from '../../truth.ts'
-import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
+import { allHold, anyHolds, holdsAsWritten } from '../../truth.ts'
+import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import { seenFrom } from '../evaluate/locations.ts'
+import { peerAsSeenFrom } from '../evaluate/locations.ts'
 import { matchPeers, type PeerContext } from '../evaluate/peer.ts'
-import { type IndexedPolicy, type PolicyIndex, priorityOf } from '../evaluate/policies.ts'
-import { reasonsAt } from '../evaluate/port-set.ts'
+import { type IndexedPolicy, type PolicyIndex, priorityOfPolicy } from '../evaluate/policies.ts'
+import { reasonsAtPort } from '../evaluate/port-set.ts'
 import { portsOfRule } from '../evaluate/ports.ts'
 import {
-  appliesTo,
-  directionOf,
+  appliesToDirection,
+  createPeerContext,
+  directionOfSide,
   matchSubject,
-  peerContextOf,
   type SelectedPolicy,
   type TrafficSide,
 } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model.ts'
-import { describePeer } from './peer-result.ts'
-import { describePort } from './port-result.ts'
+import { explainPeerMatch } from './peer-result.ts'
+import { explainPortMatch } from './port-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './results.ts'
-import { findCause, placeOf } from './side-cause.ts'
+import { findRuleOfReason, findSideCause } from './side-cause.ts'
 
 /** A connection whose ends are known. */
 export interface ResolvedConnection {
@@ -30,19 +30,19 @@ export interface ResolvedConnection {
 }
 
 /** The requested port of the evaluator's decision, with the result of each part of the policies. */
-export function describeSide(
+export function explainSideDecision(
   side: TrafficSide,
   decision: SideDecision,
   asking: ResolvedConnection,
   index: PolicyIndex,
 ): SideResult {
   const [subject, end] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
-  const peer = index.isCilium && subject.type === 'pod' ? seenFrom(subject, end, side) : end
+  const peer = index.isCilium && subject.type === 'pod' ? peerAsSeenFrom(subject, end, side) : end
   const { mayAllow, mayDeny } = decision.byPolicies
-  const reasons = [...new Set(reasonsAt([...mayAllow, ...mayDeny], asking.connection))]
+  const reasons = [...new Set(reasonsAtPort([...mayAllow, ...mayDeny], asking.connection))]
   const policies = decision.byPolicies.policies.map(selected => {
-    const context = peerContextOf(selected, subject.type === 'pod' ? subject.namespace : '')
-    const rules = rulesForDirection(selected.indexed.policy, directionOf(side))
+    const context = createPeerContext(selected, subject.type === 'pod' ? subject.namespace : '')
+    const rules = rulesForDirection(selected.indexed.policy, directionOfSide(side))
     const described = rules.map(rule => describeRule(rule, peer, asking, context))
     return describePolicy(selected, described, reasons)
   })
@@ -51,19 +51,19 @@ export function describeSide(
   const others = () => {
     const selecting = new Set(policies.map(({ indexed }) => indexed))
     const hasSay = (indexed: IndexedPolicy) =>
-      !isRejected(indexed) && holdsAsWritten(appliesTo(indexed, directionOf(side)))
+      !isRejected(indexed) && holdsAsWritten(appliesToDirection(indexed, directionOfSide(side)))
     return around.filter(indexed => !selecting.has(indexed) && hasSay(indexed))
   }
   return {
     ...{ side, subject, other: peer, protocol: asking.connection.protocol, policies, others },
-    verdict: verdictAt(decision, asking.connection),
+    verdict: verdictAtPort(decision, asking.connection),
     rejected: around.filter(
       indexed => isRejected(indexed) && subject.type === 'pod' && matchSubject(indexed, subject) !== false,
     ),
     passes: reasons.flatMap(reason =>
-      reason.action === 'Pass' && truthOf(reason) === true ? (placeOf(reason, policies) ?? []) : [],
+      reason.action === 'Pass' && truthOfReason(reason) === true ? (findRuleOfReason(reason, policies) ?? []) : [],
     ),
-    ...findCause(decision, asking.connection, policies),
+    ...findSideCause(decision, asking.connection, policies),
   }
 }
 
@@ -76,18 +76,18 @@ function describePolicy(
   const { indexed } = selected
   const policyReasons = reasons.filter(reason => reason.indexed === indexed)
   const isReached =
-    policyReasons.length > 0 || !reasons.some(reason => truthOf(reason) === true && isBefore(reason, indexed))
+    policyReasons.length > 0 || !reasons.some(reason => truthOfReason(reason) === true && isBefore(reason, indexed))
   const last = indexed.api === 'admin' ? rules.findIndex(({ matches }) => matches === true) : -1
   return {
     ...selected,
     isReached,
-    allows: any(policyReasons.flatMap(({ action, matches }) => (action === 'Accept' ? [matches] : []))),
+    allows: anyHolds(policyReasons.flatMap(({ action, matches }) => (action === 'Accept' ? [matches] : []))),
     rules: rules.map((rule, i) => ({ ...rule, isReached: isReached && (last < 0 || i <= last) })),
   }
 }
 
 function isBefore({ indexed: reasonPolicy, action }: Reason, otherPolicy: IndexedPolicy): boolean {
-  if (reasonPolicy.tier === otherPolicy.tier) return priorityOf(reasonPolicy) < priorityOf(otherPolicy)
+  if (reasonPolicy.tier === otherPolicy.tier) return priorityOfPolicy(reasonPolicy) < priorityOfPolicy(otherPolicy)
   return action !== 'Pass' && TIERS.indexOf(reasonPolicy.tier) < TIERS.indexOf(otherPolicy.tier)
 }
 
@@ -98,11 +98,11 @@ function describeRule(
   context: PeerContext,
 ): Omit<NetworkPolicyRuleResult, 'isReached'> {
   const peerMatches = matchPeers(rule, peerEndpoint, context)
-  const portMatches = any(reasonsAt(portsOfRule(rule, to, context.isTemplate), connection))
+  const portMatches = anyHolds(reasonsAtPort(portsOfRule(rule, to, context.isTemplate), connection))
   return {
     rule,
-    peers: rule.peers.map(peer => describePeer(peer, peerEndpoint, context)),
-    ports: rule.ports.map(port => describePort(port, connection, to, context.isTemplate)),
+    peers: rule.peers.map(peer => explainPeerMatch(peer, peerEndpoint, context)),
+    ports: rule.ports.map(port => explainPortMatch(port, connection, to, context.isTemplate)),
     peerMatches,
     portMatches,
     matches: allHold([peerMatches, portMatches]),

@@ -2,10 +2,10 @@ import type { Connection, End } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { workloadAt } from '../../../cluster/find-workload.ts'
+import { findWorkloadOfPod } from '../../../cluster/find-workload.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { namespaceName } from '../../quoting.ts'
+import { formatNamespaceName } from '../../quoting.ts'
 import { API_SERVER, API_SERVER_NAMESPACE } from '../api-server.ts'
 import { formatLabels, KUBELET } from './resolve-ends.ts'
 
@@ -54,7 +54,7 @@ function candidatesInWords(placed: readonly End[]): string {
   const named = groupBy(placed, end => ('namespace' in end && end.namespace) || '')
   const parts = Array.from(named, ([namespace, ends]) => {
     const names = ends.map(end => nameOf(end) ?? labelsInWords(end))
-    return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${namespaceName(namespace)}`
+    return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${formatNamespaceName(namespace)}`
   })
   return listAnd(parts)
 }
@@ -102,7 +102,7 @@ function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | und
 }
 
 const isPodOf = (end: End, workload: Workload): boolean =>
-  'podName' in end && end.podName.startsWith(workload.name) && workloadAt([workload], end.podName) !== undefined
+  'podName' in end && end.podName.startsWith(workload.name) && findWorkloadOfPod([workload], end.podName) !== undefined
 
 const nameOf = (end: End): string | undefined =>
   'workload' in end ? end.workload.name : 'podName' in end ? end.podName : undefined

@@ -1,18 +1,18 @@
 import type { Connection, End } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { mayProvide } from '../../../cluster/gap.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
-import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
-import { canBecome } from '../../../yaml/placeholder.ts'
-import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
-import { isDnsName } from '../dns-pod.ts'
+import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
+import { canBecomeText } from '../../../yaml/placeholder.ts'
+import { describeUnknownName, type UnknownName } from '../../unknown-names.ts'
+import { isClusterDnsName } from '../dns-pod.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { ResolvedConnection } from './side-result.ts'
 
 export type UnknownEnd = UnknownName & { side: 'from' | 'to' }
 
 /** The ends that the request names and that no file has. `asked` is the connection before it got namespaces. */
-export function unknownEnds(
+export function findUnknownEnds(
   asked: Connection,
   resolved: Pick<ResolvedConnection, 'from' | 'to'>,
   cluster: ManifestCluster,
@@ -26,7 +26,7 @@ export function unknownEnds(
 }
 
 /** The connection with the ends that are suggested. */
-export function withMeantEnds(asked: Connection, unknown: readonly UnknownEnd[]): Connection {
+export function withSuggestedEnds(asked: Connection, unknown: readonly UnknownEnd[]): Connection {
   const endAt = (side: UnknownEnd['side']): End => {
     const meant = unknown.find(end => end.side === side)?.meant
     if (!meant) return asked[side]
@@ -42,16 +42,16 @@ function unknownEnd(end: End, endpoint: Endpoint, cluster: ManifestCluster): Unk
   const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))
   const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]
   const services = 'workload' in end ? [] : cluster.services
-  if (isDnsName(endpoint.namespace, name)) return []
+  if (isClusterDnsName(endpoint.namespace, name)) return []
   if (services.some(service => service.namespace === endpoint.namespace && service.name === name)) return []
-  if (mayProvide(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
+  if (mayBeInGap(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
   const known = [...(isService ? [] : cluster.workloads), ...services]
   // A template that is not rendered can write this name.
-  if (known.some(knownObject => knownObject.name !== name && canBecome(knownObject.name, name))) return []
+  if (known.some(knownObject => knownObject.name !== name && canBecomeText(knownObject.name, name))) return []
   const title = namespace === undefined ? name : `${namespace}/${name}`
-  const unknown = describeUnknown(isService ? `Service ${title}` : title, { namespace, name }, known)
+  const unknown = describeUnknownName(isService ? `Service ${title}` : title, { namespace, name }, known)
   const ofKind = 'workload' in end && cluster.workloadsIn(endpoint.namespace).find(workload => workload.name === name)
   if (!ofKind) return [unknown]
-  const withKind = (kind: string) => titleIn(endpoint.namespace, `${kind}/${name}`)
+  const withKind = (kind: string) => formatNamespacedName(endpoint.namespace, `${kind}/${name}`)
   return [{ title: withKind(end.workload.kind), suggestion: withKind(ofKind.kind), meant: ofKind, isMistake: true }]
 }

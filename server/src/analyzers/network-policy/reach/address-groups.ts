@@ -1,9 +1,9 @@
 import { type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import type { AddressEndpoint } from '../evaluate/endpoint.ts'
-import { parseBlock } from '../evaluate/peer.ts'
-import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
+import { parseIpBlock } from '../evaluate/peer.ts'
+import { directionOfSide, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
 import { type NetworkPolicyRule, type Peer, rulesForDirection } from '../model.ts'
-import { namedEnds } from './named-ends.ts'
+import { listNamedAddressEnds } from './named-ends.ts'
 
 /** Addresses that the same rules match. */
 export interface AddressGroup {
@@ -23,13 +23,13 @@ const EVERY_ADDRESS: readonly IpRange[] = [
 ]
 
 /** All addresses, grouped by the rules that match them. The last group has those that no rule matches. */
-export function addressGroups(
+export function groupAddressesByRules(
   policies: readonly SelectedPolicy[],
   side: TrafficSide,
   more: readonly AddressEndpoint[] = [],
 ): AddressGroup[] {
   const matchableRules = policies
-    .flatMap(({ indexed }) => rulesForDirection(indexed.policy, directionOf(side)))
+    .flatMap(({ indexed }) => rulesForDirection(indexed.policy, directionOfSide(side)))
     .filter(({ noMatch }) => noMatch === undefined)
   const nodes = matchableRules.flatMap(({ peers }) => peers.flatMap(nodesIn))
   const parts = [...matchableRules.map(rangesIn), nodes].map((ranges, rule) => ({ rule, ranges }))
@@ -42,7 +42,7 @@ export function addressGroups(
       else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example: exampleOf(range, isNode) })
     }
   }
-  const named = Array.from(new Set([...namedEnds(matchableRules), ...more]), example => ({
+  const named = Array.from(new Set([...listNamedAddressEnds(matchableRules), ...more]), example => ({
     ranges: [],
     isMatched: true,
     example,
@@ -58,7 +58,7 @@ const exampleOf = ({ family, first: value }: IpRange, isNode: boolean): AddressE
 })
 
 /** Sorts ranges that do not overlap, and joins adjacent ones. */
-export function joinRanges(ranges: readonly IpRange[]): IpRange[] {
+export function joinIpRanges(ranges: readonly IpRange[]): IpRange[] {
   const joined: IpRange[] = []
   for (const range of ranges.toSorted((a, b) => a.family - b.family || (a.first < b.first ? -1 : 1)))
     appendRange(joined, range)
@@ -71,7 +71,7 @@ function rangesIn({ peers }: NetworkPolicyRule): readonly IpRange[] {
     const { ipBlock, target } = peer
     if (target)
       return target.type === 'entity' && ['world', 'all'].includes(target.name) ? EVERY_ADDRESS : nodesIn(peer)
-    const { cidr, except = [] } = ipBlock ? parseBlock(ipBlock) : {}
+    const { cidr, except = [] } = ipBlock ? parseIpBlock(ipBlock) : {}
     const valid = except.filter(range => range !== undefined)
     return cidr ? rangesOfCidr(cidr, valid) : []
   })

@@ -1,6 +1,6 @@
 import { formatIp } from '../../../kubernetes/ip.ts'
-import { formatRange, type IpRange } from '../../../kubernetes/ip-ranges.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { formatIpRange, type IpRange } from '../../../kubernetes/ip-ranges.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 
 /** "any address", "10.0.0.0/8", "any IPv4 address but 10.0.0.0/8", "10.0.0.1, 10.0.0.3 and 7 more". */
 export function addressesInWords(ranges: readonly IpRange[]): string {
@@ -40,7 +40,7 @@ function gapsIn({ family, first, last }: IpRange, ranges: readonly IpRange[]): I
 
 /** Described by the gaps if that is shorter. */
 function coverInWords({ ranges, network, every, gaps }: Cover): string {
-  if (costOf(ranges) < 1 + costOf(gaps)) return formatShortList(ranges.map(rangeInWords), identity)
+  if (costOf(ranges) < 1 + costOf(gaps)) return formatShortList(ranges.map(rangeInWords), unquoted)
   return withGaps(every ? `any IPv${network.family} address` : rangeInWords(network), gaps)
 }
 
@@ -48,14 +48,14 @@ const costOf = (ranges: readonly IpRange[]): number =>
   ranges.reduce((cost, range) => cost + (prefixOf(range) === undefined ? 2 : 1), 0)
 
 const withGaps = (whole: string, gaps: readonly IpRange[]): string =>
-  gaps.length === 0 ? whole : `${whole} but ${formatShortList(gaps.map(rangeInWords), identity)}`
+  gaps.length === 0 ? whole : `${whole} but ${formatShortList(gaps.map(rangeInWords), unquoted)}`
 
 /** In CIDR notation if the range is a network. */
 function rangeInWords(range: IpRange): string {
   const prefix = prefixOf(range)
   const isOne = range.first === range.last
   return prefix === undefined || isOne
-    ? formatRange(range)
+    ? formatIpRange(range)
     : `${formatIp({ family: range.family, value: range.first })}/${prefix}`
 }
 

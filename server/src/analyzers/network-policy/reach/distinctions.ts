@@ -1,7 +1,7 @@
 import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { asCiliumSees } from '../cilium/labels.ts'
+import { withCiliumLabels } from '../cilium/labels.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
 import { selectPolicies } from '../evaluate/selection.ts'
@@ -15,7 +15,7 @@ export interface Distinctions {
   openKeys(pod: PodEndpoint): string[]
 }
 
-export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
+export function findPodDistinctions(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
   const namespaces = new Set(pods.map(({ namespace }) => namespace))
   const policies = [...[...namespaces].flatMap(index.inNamespace), ...index.ofOtherKinds].map(({ policy }) => policy)
   const rules = policies.flatMap(({ ingress, egress }) => [...ingress, ...egress])
@@ -23,7 +23,7 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
   const names = new Set(rules.flatMap(({ ports }) => ports.map(({ port }) => port)))
   // All values that no selector contains are equivalent.
   const labelsOf = (pod: PodEndpoint) =>
-    [...pod.labels, ...(index.isCilium ? asCiliumSees(pod).labels : [])]
+    [...pod.labels, ...(index.isCilium ? withCiliumLabels(pod).labels : [])]
       .flatMap(([key, value]) => {
         const known = values.get(key)
         return known ? [`${key}=${known.has(value) || hasPlaceholder(value) ? value : '?'}`] : []

@@ -1,9 +1,9 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { titleIn } from '../../../objects/applied-to.ts'
+import { formatNamespacedName } from '../../../objects/applied-to.ts'
 import type { ReachScope } from '../../reach.ts'
-import { type PodEndpoint, podOf } from '../evaluate/endpoint.ts'
+import { createPodEndpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { endpointOfWorkload } from '../explain/resolve-ends.ts'
 
 /** Workloads sorted by name: first those in the scope, then the others. */
@@ -13,7 +13,7 @@ export interface ReachEndpoints {
   inScope: number
 }
 
-export function endsOf(cluster: ManifestCluster, { isIn }: Pick<ReachScope, 'isIn'>): ReachEndpoints {
+export function listReachEndpoints(cluster: ManifestCluster, { isIn }: Pick<ReachScope, 'isIn'>): ReachEndpoints {
   const sortedWorkloads = [...cluster.workloads].sort(byName)
   const workloadsInScope = sortedWorkloads.filter(isIn)
   const workloads = [...workloadsInScope, ...sortedWorkloads.filter(workload => !isIn(workload))]
@@ -31,20 +31,20 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 /** A pod with a namespace and labels that are not in the files. */
 export const OTHER_POD: PodEndpoint = {
-  ...podOf({ namespace: '', namespaceLabels: withNameLabel(''), labels: new Map(), ports: [] }),
+  ...createPodEndpoint({ namespace: '', namespaceLabels: withNameLabel(''), labels: new Map(), ports: [] }),
   title: 'pods of other namespaces',
   portsKnown: false,
   unknown: true,
 }
 
 /** "shop/web", with the kind if several have the same name; "web" if the namespace is unknown. */
-export function titlesOf(workloads: readonly Workload[]): string[] {
+export function formatUniqueWorkloadTitles(workloads: readonly Workload[]): string[] {
   const count = new Map<string, number>()
   for (const workload of workloads) count.set(plain(workload), (count.get(plain(workload)) ?? 0) + 1)
   return workloads.map(workload => {
     const { namespace, kind, name } = workload
-    return (count.get(plain(workload)) ?? 0) > 1 ? titleIn(namespace, `${kind}/${name}`) : plain(workload)
+    return (count.get(plain(workload)) ?? 0) > 1 ? formatNamespacedName(namespace, `${kind}/${name}`) : plain(workload)
   })
 }
 
-const plain = ({ namespace, name }: Workload): string => titleIn(namespace, name || '(no name)')
+const plain = ({ namespace, name }: Workload): string => formatNamespacedName(namespace, name || '(no name)')

@@ -2,7 +2,7 @@
 
 import { displayText } from '../../../yaml/placeholder.ts'
 import { API_SERVER, API_SERVER_ENTITY } from '../api-server.ts'
-import { matchesName } from '../evaluate/domains.ts'
+import { matchDomainPattern } from '../evaluate/domains.ts'
 import type { AddressEndpoint } from '../evaluate/endpoint.ts'
 import { INGRESS } from '../evaluate/locations.ts'
 import type { NetworkPolicyRule, Peer } from '../model.ts'
@@ -21,13 +21,13 @@ const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
   ...['cluster', 'all'].map(name => [name, [API_SERVER, OWN_NODE, OTHER_NODES]] as const),
 ])
 
-export function namedEnds(rules: readonly NetworkPolicyRule[]): AddressEndpoint[] {
+export function listNamedAddressEnds(rules: readonly NetworkPolicyRule[]): AddressEndpoint[] {
   const peers = rules.flatMap(rule => rule.peers)
   const patterns = peers.flatMap(({ target }) => (target?.type === 'domain' ? target.pattern : []))
   // Cilium only allows the part of a pattern that a dns rule lets it learn.
   const learned = rules
     .flatMap(({ lookups = [] }) => lookups.map(pattern => hostFor(pattern, pattern)))
-    .filter(({ hostName }) => patterns.some(pattern => matchesName(pattern, hostName) === true))
+    .filter(({ hostName }) => patterns.some(pattern => matchDomainPattern(pattern, hostName) === true))
   return [...new Map([...learned, ...peers.flatMap(endsOf)].map(end => [end.title, end])).values()]
 }
 

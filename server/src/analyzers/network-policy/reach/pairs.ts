@@ -1,16 +1,16 @@
 import type { ReachAddresses } from '../../../api/reach.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { formatRange } from '../../../kubernetes/ip-ranges.ts'
+import { formatIpRange } from '../../../kubernetes/ip-ranges.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
-import { type AddressGroup, addressGroups } from './address-groups.ts'
+import { type AddressGroup, groupAddressesByRules } from './address-groups.ts'
 import { addressesInWords } from './address-words.ts'
 import type { PodClass } from './pod-classes.ts'
 import type { Sides } from './sides.ts'
-import { denies, type VerdictNumbers } from './verdicts.ts'
+import { isCertainDenial, type VerdictNumbers } from './verdicts.ts'
 
 /** The numbers of the verdicts for pairs of ends. */
 export interface Pairs {
@@ -25,7 +25,7 @@ export interface Pairs {
 }
 
 /** For the pairs in which at least one class is among the first `inScope`. */
-export function* createPairs(
+export function* evaluateClassPairs(
   classes: readonly PodClass[],
   inScope: number,
   { evaluator, sides, verdicts }: { evaluator: Evaluator; sides: Sides; verdicts: VerdictNumbers },
@@ -48,7 +48,7 @@ export function* createPairs(
   const addressesFor = createAddresses(evaluator)
   return {
     between: (from, to) => verdicts.numberOf(egressOf(from, to), ingressOf(from, to)),
-    isDenied: (from, to) => denies(egressOf(from, to)) || denies(ingressOf(from, to)),
+    isDenied: (from, to) => isCertainDenial(egressOf(from, to)) || isCertainDenial(ingressOf(from, to)),
     loopback({ subject }) {
       const named = { ...subject, podName: '' }
       return verdictOf(named, named)
@@ -75,7 +75,7 @@ function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClas
     title:
       example.title ||
       (!isMatched && i > 0 && ranges[0]?.family === 4 ? 'any other address' : addressesInWords(ranges)),
-    ranges: ranges.map(formatRange),
+    ranges: ranges.map(formatIpRange),
     example: getOrAdd(
       examples,
       `${example.title} ${example.hostName} ${ranges[0]?.family} ${ranges[0]?.first}`,
@@ -83,7 +83,7 @@ function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClas
     ),
   })
   const groupsFor = (side: TrafficSide) =>
-    memoize((policies: ReturnType<Evaluator['policies']>) => addressGroups(policies, side).map(describe))
+    memoize((policies: ReturnType<Evaluator['policies']>) => groupAddressesByRules(policies, side).map(describe))
   const groups = { egress: groupsFor('egress'), ingress: groupsFor('ingress') }
   const everywhere = groups.egress([])
   return (side, pod) => (pod.hostNetwork ? everywhere : groups[side](evaluator.policies(side, pod)))

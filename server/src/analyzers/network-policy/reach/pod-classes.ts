@@ -18,7 +18,7 @@ export interface PodClass {
  * The class of each pod, in the order of `pods`. A pod that no file shows, and a namespace whose name is unknown, count with
  * the labels that are known. Otherwise nearly every connection would depend on them.
  */
-export function classesOf(pods: readonly PodEndpoint[], distinctions: Distinctions): PodClass[] {
+export function classifyPods(pods: readonly PodEndpoint[], distinctions: Distinctions): PodClass[] {
   const known = new Map<string, PodClass>()
   return pods.map(({ type, ...given }) => {
     // A pod that no file shows has no service account that a selector names, unless it was made up for one.

@@ -9,32 +9,36 @@ import { displayText } from '../../../yaml/placeholder.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../reach.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
-import { isAmbient } from '../evaluate/ambient-mesh.ts'
+import { isInAmbientMesh } from '../evaluate/ambient-mesh.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { SIDES } from '../evaluate/selection.ts'
-import { distinctionsOf } from './distinctions.ts'
-import { endsOf, OTHER_POD, type ReachEndpoints, titlesOf } from './endpoints.ts'
-import { createPairs, type Pairs } from './pairs.ts'
-import { classesOf, groupPodClasses, type PodClass } from './pod-classes.ts'
-import { createSides } from './sides.ts'
-import { unseenPeers } from './unseen-peers.ts'
-import { createVerdicts } from './verdicts.ts'
+import { findPodDistinctions } from './distinctions.ts'
+import { formatUniqueWorkloadTitles, listReachEndpoints, OTHER_POD, type ReachEndpoints } from './endpoints.ts'
+import { evaluateClassPairs, type Pairs } from './pairs.ts'
+import { classifyPods, groupPodClasses, type PodClass } from './pod-classes.ts'
+import { createSideTable } from './sides.ts'
+import { createUnseenPeerPods } from './unseen-peers.ts'
+import { createVerdictTable } from './verdicts.ts'
 
 /** The traffic that policies allow between the workloads of a cluster, and between them and everything else. */
-export function* reachIn(cluster: ManifestCluster, evaluator: Evaluator, scope: ReachScope): Task<ReachDraft> {
+export function* computeNetworkReach(
+  cluster: ManifestCluster,
+  evaluator: Evaluator,
+  scope: ReachScope,
+): Task<ReachDraft> {
   const { index } = evaluator
-  const workloadEnds = endsOf(cluster, scope)
+  const workloadEnds = listReachEndpoints(cluster, scope)
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
-  const peers = yield* unseenPeers([...workloadEnds.pods, ...dns, OTHER_POD], index)
+  const peers = yield* createUnseenPeerPods([...workloadEnds.pods, ...dns, OTHER_POD], index)
   const strangers = [...peers, ...dns, OTHER_POD]
   const pods = [...workloadEnds.pods, ...strangers]
-  const podClasses = classesOf(pods, distinctionsOf(pods, index))
+  const podClasses = classifyPods(pods, findPodDistinctions(pods, index))
   const fitting = Math.min(workloadEnds.inScope, Math.ceil(INPUT_LIMITS.reachPairs / podClasses.length))
   const [distinct, ownCount] = [[...new Set(podClasses)], new Set(podClasses.slice(0, fitting)).size]
-  const verdicts = createVerdicts(ownCount * distinct.length > DISPLAY_LIMITS.pairsWithDenials)
-  const sides = createSides()
-  const pairs = yield* createPairs(distinct, ownCount, { evaluator, sides, verdicts })
+  const verdicts = createVerdictTable(ownCount * distinct.length > DISPLAY_LIMITS.pairsWithDenials)
+  const sides = createSideTable()
+  const pairs = yield* evaluateClassPairs(distinct, ownCount, { evaluator, sides, verdicts })
   const inScope = yield* countInScope(podClasses.slice(0, fitting), distinct, pairs, scope)
   const ends = { ...workloadEnds, inScope }
   const rest = podClasses.at(-1)
@@ -57,7 +61,7 @@ export function* reachIn(cluster: ManifestCluster, evaluator: Evaluator, scope: 
     assumes: [
       // An ipBlock matches no pod whose address is unknown.
       ...(sides.hasBlocks() && ends.pods.some(({ podIPs }) => podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
-      ...(sides.policies.length > 0 && ends.pods.some(isAmbient) ? ['no-mesh' as const] : []),
+      ...(sides.policies.length > 0 && ends.pods.some(isInAmbientMesh) ? ['no-mesh' as const] : []),
     ],
     leftOut: workloadEnds.inScope - inScope,
   }
@@ -124,7 +128,7 @@ function describe(
   matrix: number[][],
   pairs: Pairs,
 ): EndpointDraft[] {
-  const titles = titlesOf(ends.workloads)
+  const titles = formatUniqueWorkloadTitles(ends.workloads)
   const outsideOf = memoize((pods: PodClass) => outsideWith(pods, pairs))
   const titledWorkloads = ends.workloads.map((workload, i) => ({ workload, title: titles[i] ?? '', pods: classes[i] }))
   const seen = new Set(classes.slice(0, ends.workloads.length))

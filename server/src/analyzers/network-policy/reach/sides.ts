@@ -3,14 +3,14 @@ import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { ReachDraft } from '../../reach.ts'
 import { hasConditions, holdsAsWritten } from '../../truth.ts'
-import { type Reason, truthOf, uncertainPorts } from '../evaluate/decision.ts'
+import { type Reason, truthOfReason, uncertainPorts } from '../evaluate/decision.ts'
 import { hasAllIpv4 } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
-import { differenceOf, EVERY_PORT, isEvery, type PortSet, unionOf } from '../evaluate/port-set.ts'
-import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
+import { EVERY_PORT, hasEveryPort, type PortSet, subtractPorts, unionOfPorts } from '../evaluate/port-set.ts'
+import { directionOfSide, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
-import { actionOf, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
+import { actionOfRule, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 
 /** A decision of the evaluator with numbers for its policies and rules. There is only one object for equal results. */
 export interface NumberedSide {
@@ -31,7 +31,7 @@ export interface Sides extends Pick<ReachDraft, 'policies' | 'rules'> {
   hasBlocks(): boolean
 }
 
-export function createSides(): Sides {
+export function createSideTable(): Sides {
   const [policies, rules]: [Sides['policies'], Sides['rules']] = [[], []]
   const ruleNumbers = new Map<NetworkPolicyRule | undefined, number>()
   let hasBlocks = false
@@ -45,12 +45,12 @@ export function createSides(): Sides {
       selected.flatMap(({ indexed, selects, isolates }) => {
         if (!holdsAsWritten(selects)) return []
         const policy = policyNumber(indexed)
-        for (const rule of rulesForDirection(indexed.policy, directionOf(direction))) {
+        for (const rule of rulesForDirection(indexed.policy, directionOfSide(direction))) {
           if (ruleNumbers.has(rule)) break
           hasBlocks ||=
             indexed.api !== 'cilium' &&
             rule.peers.some(({ ipBlock }) => ipBlock && !(indexed.api === 'admin' && hasAllIpv4(ipBlock)))
-          if (actionOf(rule) !== 'Accept') continue
+          if (actionOfRule(rule) !== 'Accept') continue
           ruleNumbers.set(rule, rules.push({ policy, direction, index: rule.index, at: atEntry(rule.path) }) - 1)
         }
         return isolates ? [policy] : []
@@ -75,20 +75,20 @@ export function createSides(): Sides {
       const isolating = numberPolicies(side, decision.byPolicies.policies)
       const why = whyOf(decision)
       const isOpen = why === 'host-network' || decision.engine !== undefined
-      const allowed = isOpen ? [] : portsAsWritten(decision)
+      const allowed = isOpen ? [] : allowedPortsAsWritten(decision)
       const canDeny = decision.byPolicies.policies.some(({ indexed }) => indexed.policy.extension)
-      const denials = isOpen || !canDeny ? [] : denialsOf(decision, allowed)
+      const denials = isOpen || !canDeny ? [] : listDenialReasons(decision, allowed)
       const denying = denials.flatMap(({ action, indexed }) => (action === 'Deny' ? policyNumber(indexed) : []))
       const isIsolating = denials.some(({ action }) => action === 'Isolate')
-      const ports = unionOf(
+      const ports = unionOfPorts(
         allowed.map(range => ({
           ...range,
           reasons: range.reasons.flatMap(({ rule }) => ruleNumbers.get(rule) ?? []).sort((a, b) => a - b),
         })),
       )
-      const dependsOn = dependencyOf(decision)
+      const dependsOn = describeSideDependency(decision)
       const result: ReachSide = {
-        allowed: isOpen ? 'depends' : amountOf(ports),
+        allowed: isOpen ? 'depends' : classifyPortCoverage(ports),
         why,
         policies: denying.length === 0 ? isolating : [...new Set([...denying, ...(isIsolating ? isolating : [])])],
       }
@@ -115,39 +115,39 @@ function whyOf(decision: SideDecision): ReachSide['why'] {
 }
 
 /** Most plugins apply no policies to a pod with hostNetwork. What is certain counts, whatever the files literally say. */
-export function portsAsWritten(decision: SideDecision): PortSet<Reason> {
+export function allowedPortsAsWritten(decision: SideDecision): PortSet<Reason> {
   if (decision.why === 'host-network' || decision.why === 'loopback') return EVERY_PORT
   const { mayAllow, byPolicies } = decision
   return mayAllow === byPolicies.mayAllow ? byPolicies.asWritten() : withCertain(decision)
 }
 
 const withCertain = memoizeByObject(({ mayAllow, mayDeny, byPolicies }: SideDecision) => {
-  const written = differenceOf(byPolicies.asWritten(), differenceOf(EVERY_PORT, mayAllow))
-  return unionOf([...written, ...differenceOf(differenceOf(mayAllow, mayDeny), written)])
+  const written = subtractPorts(byPolicies.asWritten(), subtractPorts(EVERY_PORT, mayAllow))
+  return unionOfPorts([...written, ...subtractPorts(subtractPorts(mayAllow, mayDeny), written)])
 })
 
 /** Why the ports that are not among `allowed` are denied: what holds as written, or else what may. */
-export const denialsOf = ({ mayDeny }: SideDecision, allowed: PortSet<unknown>): Reason[] =>
-  differenceOf(mayDeny, allowed).flatMap(({ reasons }) => {
-    const written = reasons.filter(reason => reason.action !== 'Pass' && holdsAsWritten(truthOf(reason)))
-    return written.length > 0 ? reasons.filter(reason => holdsAsWritten(truthOf(reason))) : reasons
+export const listDenialReasons = ({ mayDeny }: SideDecision, allowed: PortSet<unknown>): Reason[] =>
+  subtractPorts(mayDeny, allowed).flatMap(({ reasons }) => {
+    const written = reasons.filter(reason => reason.action !== 'Pass' && holdsAsWritten(truthOfReason(reason)))
+    return written.length > 0 ? reasons.filter(reason => holdsAsWritten(truthOfReason(reason))) : reasons
   })
 
 /** `why` already says that the result depends on hostNetwork. */
-export function dependencyOf(decision: SideDecision): string | undefined {
+export function describeSideDependency(decision: SideDecision): string | undefined {
   const { engine, why, gaps } = decision
   if (engine || (why !== 'policies' && why !== 'node-local')) return engine?.title
   const uncertain = uncertainPorts(decision)
   if (uncertain.length === 0) return undefined
   // In each location of the other end, the rules are certain.
   const conditions = [...uncertain, ...uncertainPorts(decision.byPolicies)]
-    .flatMap(({ reasons }) => reasons.map(truthOf))
+    .flatMap(({ reasons }) => reasons.map(truthOfReason))
     .find(hasConditions)
   return (conditions ?? gaps)[0]?.on
 }
 
-export const amountOf = (ports: PortSet<unknown>): 'all' | 'some' | 'none' =>
-  ports.length === 0 ? 'none' : isEvery(ports) ? 'all' : 'some'
+export const classifyPortCoverage = (ports: PortSet<unknown>): 'all' | 'some' | 'none' =>
+  ports.length === 0 ? 'none' : hasEveryPort(ports) ? 'all' : 'some'
 
 export const toReachPorts = <Reason>(
   set: PortSet<Reason>,

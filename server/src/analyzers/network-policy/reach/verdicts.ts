@@ -1,8 +1,8 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
-import { joinPorts } from '../../port-ranges.ts'
+import { joinPortRanges } from '../../port-ranges.ts'
 import { combineSides, uncertainPorts } from '../evaluate/decision.ts'
-import { differenceOf, intersectionOf } from '../evaluate/port-set.ts'
-import { amountOf, type NumberedSide, toReachPorts } from './sides.ts'
+import { intersectPorts, subtractPorts } from '../evaluate/port-set.ts'
+import { classifyPortCoverage, type NumberedSide, toReachPorts } from './sides.ts'
 
 /** Numbers of verdicts by their two sides. Equal verdicts have the same number. */
 export interface VerdictNumbers {
@@ -14,7 +14,7 @@ export interface VerdictNumbers {
  * `isBrief`: denials do not name their policies. If each of a thousand workloads has its own policy, there are then a few
  * verdicts for the denied pairs instead of a million.
  */
-export function createVerdicts(isBrief: boolean): VerdictNumbers {
+export function createVerdictTable(isBrief: boolean): VerdictNumbers {
   const verdicts: ReachVerdict[] = []
   const known: Map<NumberedSide, number>[] = []
   function intern(egress: NumberedSide, ingress: NumberedSide): number {
@@ -27,27 +27,28 @@ export function createVerdicts(isBrief: boolean): VerdictNumbers {
   return {
     all: verdicts,
     numberOf: (egress, ingress) =>
-      isBrief && (denies(egress) || denies(ingress))
+      isBrief && (isCertainDenial(egress) || isCertainDenial(ingress))
         ? intern(egress.unnamed ?? egress, ingress.unnamed ?? ingress)
         : intern(egress, ingress),
   }
 }
 
-export const denies = ({ result }: NumberedSide): boolean => result.allowed === 'none' && result.dependsOn === undefined
+export const isCertainDenial = ({ result }: NumberedSide): boolean =>
+  result.allowed === 'none' && result.dependsOn === undefined
 
 /** Both ends must allow the connection, so one that denies it for certain decides. */
 function verdictOf(egress: NumberedSide, ingress: NumberedSide): ReachVerdict {
-  const ports = intersectionOf(egress.ports, ingress.ports)
+  const ports = intersectPorts(egress.ports, ingress.ports)
   const mayDepend = [egress, ingress].some(({ result }) => result.allowed === 'depends' || result.dependsOn)
   const depends =
     mayDepend &&
-    !denies(egress) &&
-    !denies(ingress) &&
+    !isCertainDenial(egress) &&
+    !isCertainDenial(ingress) &&
     uncertainPorts(combineSides(egress.decision, ingress.decision)).length > 0
   const both = depends ? combineSides(egress.decision, ingress.decision) : undefined
-  const certain = both ? joinPorts(differenceOf(both.mayAllow, both.mayDeny)) : []
+  const certain = both ? joinPortRanges(subtractPorts(both.mayAllow, both.mayDeny)) : []
   return {
-    allowed: depends ? 'depends' : amountOf(ports),
+    allowed: depends ? 'depends' : classifyPortCoverage(ports),
     ports: toReachPorts(ports, rules => [...rules]),
     ...(certain.length > 0 && { certain }),
     egress: egress.result,

@@ -1,12 +1,12 @@
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { isolates } from '../defaults.ts'
+import { isolatesDirection } from '../defaults.ts'
 import { isDnsPort } from '../dns.ts'
-import { emptyListsOf } from '../empty-lists.ts'
+import { findEmptyRuleLists } from '../empty-lists.ts'
 import { networkPolicyExample } from '../example.ts'
-import { exposuresOf } from '../exposure.ts'
+import { findExposedPorts } from '../exposure.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
-import { allRules, SECTIONS } from '../parts.ts'
+import { allPolicyRules, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 const MEANING: Readonly<Record<Direction, string>> = {
@@ -20,10 +20,10 @@ const withoutConditions = defineCheck<PolicyContext>()({
   },
   check({ policy }, { report, memo }) {
     if (policy.incomplete) return
-    for (const rule of allRules(policy)) {
+    for (const rule of allPolicyRules(policy)) {
       const { direction, index, path, peers, ports, incomplete } = rule
-      if (incomplete || peers.length > 0 || ports.length > 0 || !isolates(policy, direction)) continue
-      if (memo(exposuresOf).has(rule) || memo(emptyListsOf).has(rule)) continue
+      if (incomplete || peers.length > 0 || ports.length > 0 || !isolatesDirection(policy, direction)) continue
+      if (memo(findExposedPorts).has(rule) || memo(findEmptyRuleLists).has(rule)) continue
       const title = `Remove ${SECTIONS[direction]} rule ${index + 1} (the other rules still apply)`
       // A single rule may be intended.
       const fixes =
@@ -38,12 +38,12 @@ const withoutDestination = defineCheck<PolicyContext>()({
     anywhere: 'Without "to", this rule allows these ports to every destination, inside and outside the cluster.',
   },
   check({ policy }, { report, memo }) {
-    if (policy.incomplete || !isolates(policy, 'Egress')) return
+    if (policy.incomplete || !isolatesDirection(policy, 'Egress')) return
     if (policy.egress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
     const reported = new Set<string>()
     for (const rule of policy.egress) {
       const { path, peers, ports, incomplete } = rule
-      if (incomplete || peers.length > 0 || ports.length === 0 || memo(emptyListsOf).has(rule)) continue
+      if (incomplete || peers.length > 0 || ports.length === 0 || memo(findEmptyRuleLists).has(rule)) continue
       if (ports.some(port => isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))) continue
       const numbers = ports.map(({ port, endPort }) => `${port}-${endPort}`).join()
       if (!reported.has(numbers)) report('anywhere', atKey([...path, 'ports']))

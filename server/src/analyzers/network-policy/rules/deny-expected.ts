@@ -2,7 +2,7 @@ import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, directionPlace } from '../parts.ts'
@@ -56,13 +56,13 @@ policyTypes: [Ingress]`),
     const { policy, lookup } = target
     if (policy.incomplete || !hasKnownNamespace(target)) return
     for (const type of DIRECTIONS) {
-      if (!isolates(policy, type) || rulesForDirection(policy, type).length > 0) continue
+      if (!isolatesDirection(policy, type) || rulesForDirection(policy, type).length > 0) continue
       const by = allowingAll(lookup)(
-        JSON.stringify([type, namespaceOf(policy), [...policy.podSelector.matchLabels]]),
+        JSON.stringify([type, namespaceOfPolicy(policy), [...policy.podSelector.matchLabels]]),
       ).find(
         otherPolicy =>
           isOtherPolicy(target, otherPolicy) &&
-          isolates(otherPolicy.policy, type) &&
+          isolatesDirection(otherPolicy.policy, type) &&
           coversSelector(otherPolicy.policy.podSelector, policy.podSelector),
       )
       if (!by) continue

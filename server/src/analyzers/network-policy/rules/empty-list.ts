@@ -1,8 +1,8 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { protocolOf } from '../defaults.ts'
-import { emptyListsOf, emptyPortsOf } from '../empty-lists.ts'
+import { protocolOfPort } from '../defaults.ts'
+import { findEmptyPorts, findEmptyRuleLists } from '../empty-lists.ts'
 import { networkPolicyExample } from '../example.ts'
 import type { NetworkPolicy, NetworkPolicyRule } from '../model.ts'
 import { SECTIONS } from '../parts.ts'
@@ -36,8 +36,8 @@ export default defineRule<PolicyContext>()({
     port: 'An empty port allows every {protocol} port. Enter the port, or write only "protocol: {protocol}" if that is intended.',
   },
   check({ policy }, { report, memo }) {
-    for (const port of memo(emptyPortsOf)) report('port', atEntry(port.path), { protocol: protocolOf(port) })
-    for (const [rule, keys] of memo(emptyListsOf)) {
+    for (const port of memo(findEmptyPorts)) report('port', atEntry(port.path), { protocol: protocolOfPort(port) })
+    for (const [rule, keys] of memo(findEmptyRuleLists)) {
       for (const key of keys) {
         const path = [...rule.path, key]
         const removeKey: FixPlan = { title: `Remove "${key}" (allows the same)`, changes: [{ op: 'remove', path }] }

@@ -2,13 +2,13 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { joined, quoteValue } from '../../quoting.ts'
+import { joinShortList, quoteValue } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { coversPorts, hasExclusions } from '../covers.ts'
 import { networkPolicyExample } from '../example.ts'
-import { exceptToo, exclusionsOf, rivals } from '../exclusions.ts'
+import { extendExceptFixes, listPeerExclusions, listRivalPeers } from '../exclusions.ts'
 import type { Direction } from '../model.ts'
-import { allRules } from '../parts.ts'
+import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
@@ -57,11 +57,11 @@ ingress:
   },
   check(target, { report }) {
     if (target.policy.incomplete) return
-    const rivalsIn = memoize((direction: Direction) => rivals(direction, target))
-    for (const rule of allRules(target.policy)) {
+    const rivalsIn = memoize((direction: Direction) => listRivalPeers(direction, target))
+    for (const rule of allPolicyRules(target.policy)) {
       const undone = rule.peers
         .filter(hasExclusions)
-        .flatMap(peer => exclusionsOf(peer, target))
+        .flatMap(peer => listPeerExclusions(peer, target))
         .flatMap(exclusion => {
           const by = rivalsIn(rule.direction).find(
             rival => exclusion.isAllowedBy(rival) && (rival.rule === rule || coversPorts(rival.rule.ports, rule.ports)),
@@ -72,7 +72,7 @@ ingress:
       for (const [by, same] of groupBy(undone, undoneExclusion => undoneExclusion.by)) {
         if (!same[0]) continue
         const { at, word, range } = same[0]
-        const what = joined(
+        const what = joinShortList(
           same.map(undoneExclusion => undoneExclusion.what),
           'or',
           range ? undefined : quoteValue,
@@ -88,7 +88,12 @@ ingress:
           const fix: FixPlan = { title: `Remove item ${peer.index + 1}`, changes: [{ op: 'remove', path: peer.path }] }
           report('peer', at, { ...data, by: peer.index + 1 }, { fixes: [fix] })
         } else
-          report('same', at, { ...data, by: by.rule.index + 1 }, { related, fixes: range ? exceptToo(by, ranges) : [] })
+          report(
+            'same',
+            at,
+            { ...data, by: by.rule.index + 1 },
+            { related, fixes: range ? extendExceptFixes(by, ranges) : [] },
+          )
       }
     }
   },

@@ -4,10 +4,10 @@ import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
-import { allRules } from '../parts.ts'
+import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { podsMatchingPeer, selectedWorkloads } from '../selected-pods.ts'
-import { allowEntity } from '../words.ts'
+import { allowEntityAdvice } from '../words.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/host-network-pod',
@@ -85,9 +85,9 @@ spec:
     const selectedHostPod = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(target))
     if (selectedHostPod) report('selected', atKey(policy.podSelector.path), nameOf(selectedHostPod))
     const advice = target.index.isCilium
-      ? allowEntity('host and remote-node')
+      ? allowEntityAdvice('host and remote-node')
       : 'Try an ipBlock with the node addresses'
-    for (const peer of allRules(policy).flatMap(({ peers }) => peers)) {
+    for (const peer of allPolicyRules(policy).flatMap(({ peers }) => peers)) {
       const { podSelector } = peer
       const peerHostPod = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, target)) : undefined
       if (peerHostPod && podSelector) report('peer', atKey(podSelector.path), { ...nameOf(peerHostPod), advice })

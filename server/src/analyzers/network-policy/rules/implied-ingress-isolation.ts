@@ -2,10 +2,10 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, type Path } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { isSectionGiven, sectionPath, specPath } from '../parts.ts'
-import { otherKindsFor } from '../pod-policies.ts'
+import { hasDirectionSection, policySpecPath, sectionPath } from '../parts.ts'
+import { selectPoliciesOfOtherKinds } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 import { selectedPods } from '../selected-pods.ts'
 
@@ -43,8 +43,8 @@ egress:
   check(target, { report }) {
     const { policy } = target
     if (policy.incomplete || policy.policyTypes.length > 0 || policy.egress.length === 0) return
-    if (isSectionGiven(target, 'Ingress') || isIsolatedAnyway(target)) return
-    const spec = specPath(policy)
+    if (hasDirectionSection(target, 'Ingress') || isIsolatedAnyway(target)) return
+    const spec = policySpecPath(policy)
     report(
       'implied',
       atKey(sectionPath(policy, 'Egress')),
@@ -55,9 +55,11 @@ egress:
 })
 
 const isIsolatedAnyway = (target: PolicyContext): boolean =>
-  selectedPods(target).every(pod => otherKindsFor(pod, 'Ingress', target).some(({ isolates }) => isolates)) ||
+  selectedPods(target).every(pod =>
+    selectPoliciesOfOtherKinds(pod, 'Ingress', target).some(({ isolates }) => isolates),
+  ) ||
   target.lookup
-    .policies(namespaceOf(target.policy), target.policy.podSelector.matchLabels)
+    .policies(namespaceOfPolicy(target.policy), target.policy.podSelector.matchLabels)
     .some(
       otherPolicy =>
         isOtherPolicy(target, otherPolicy) &&

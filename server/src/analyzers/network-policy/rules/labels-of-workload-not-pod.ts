@@ -1,14 +1,14 @@
 import type { Workload } from '../../../cluster/workload.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
-import { allRules } from '../parts.ts'
+import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { namespacesOfPeer } from '../selected-pods.ts'
 import { findUnmatchedSelector } from '../unmatched-selector.ts'
@@ -47,9 +47,9 @@ ingress:
   },
   check(target, { report }) {
     const { policy } = target
-    const peers = allRules(policy).flatMap(rule => rule.peers)
+    const peers = allPolicyRules(policy).flatMap(rule => rule.peers)
     const asked = [
-      { selector: policy.podSelector, namespaces: [namespaceOf(policy)] },
+      { selector: policy.podSelector, namespaces: [namespaceOfPolicy(policy)] },
       ...peers.map(peer => ({ selector: peer.podSelector, namespaces: namespacesOfPeer(peer, target) })),
     ]
     for (const { selector, namespaces } of asked) {
@@ -66,11 +66,14 @@ const shown = ({ labels }: Workload): string =>
     ? 'no labels'
     : formatShortList(
         Array.from(labels, ([key, value]) => `"${key}: ${value}"`),
-        identity,
+        unquoted,
       )
 
 function fixes({ path, matchExpressions }: LabelSelector, { object, labels }: Workload): FixPlan[] {
-  const selectorLabels = readerOf(object.root, object.path).struct('spec')?.struct('selector')?.textMap('matchLabels')
+  const selectorLabels = createReader(object.root, object.path)
+    .struct('spec')
+    ?.struct('selector')
+    ?.textMap('matchLabels')
   // Jobs have no selector.
   const chosen = [...labels].filter(([key]) => !selectorLabels?.size || selectorLabels.has(key))
   if (chosen.length === 0 || matchExpressions.length > 0) return []

@@ -1,15 +1,15 @@
 import { parseCidr } from '../../../kubernetes/cidr.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { includesRange } from '../covers.ts'
-import { isolates } from '../defaults.ts'
-import { emptyListsOf } from '../empty-lists.ts'
+import { createBlockRangeTest } from '../covers.ts'
+import { isolatesDirection } from '../defaults.ts'
+import { findEmptyRuleLists } from '../empty-lists.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { networkPolicyExample } from '../example.ts'
-import { exceptFrom } from '../peer-values.ts'
-import { mayDeny } from '../pod-policies.ts'
+import { addExceptRanges } from '../peer-values.ts'
+import { mayDenyTcpPort } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { sampleAddress } from '../sample-ends.ts'
+import { sampleAddressEndpoint } from '../sample-ends.ts'
 import { selectedPods } from '../selected-pods.ts'
 
 const ADDRESS = '169.254.169.254/32'
@@ -57,17 +57,20 @@ egress:
   check(target, { report, memo }) {
     const { policy } = target
     const address = parseCidr(ADDRESS)
-    if (policy.incomplete || !address || !isolates(policy, 'Egress')) return
+    if (policy.incomplete || !address || !isolatesDirection(policy, 'Egress')) return
     const rules = policy.egress.filter(rule => opensPort(rule, 'TCP', 80))
     if (rules.some(({ peers }) => peers.length === 0)) return
     const isDenied = () =>
-      selectedPods(target).every(pod => mayDeny(pod, 'Egress', sampleAddress(address.address), 80, target))
+      selectedPods(target).every(pod =>
+        mayDenyTcpPort(pod, 'Egress', sampleAddressEndpoint(address.address), 80, target),
+      )
     for (const rule of rules) {
-      if (memo(emptyListsOf).has(rule)) continue
+      if (memo(findEmptyRuleLists).has(rule)) continue
       for (const { ipBlock } of rule.peers) {
-        if (!ipBlock || (parseCidr(ipBlock.cidr)?.prefix ?? 32) > WIDE || !includesRange(ipBlock)(address)) continue
+        if (!ipBlock || (parseCidr(ipBlock.cidr)?.prefix ?? 32) > WIDE || !createBlockRangeTest(ipBlock)(address))
+          continue
         if (isDenied()) return
-        const fixes = [{ title: `Exclude ${ADDRESS}`, changes: exceptFrom(ipBlock, [ADDRESS]) }]
+        const fixes = [{ title: `Exclude ${ADDRESS}`, changes: addExceptRanges(ipBlock, [ADDRESS]) }]
         report('reachable', atValue([...ipBlock.path, 'cidr']), {}, { fixes })
       }
     }

@@ -4,7 +4,7 @@ import { selectsAll } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import type { Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -54,7 +54,7 @@ ingress:
   },
   check(target, { report }) {
     const { policy } = target
-    if (policy.incomplete || !isolates(policy, 'Ingress')) return
+    if (policy.incomplete || !isolatesDirection(policy, 'Ingress')) return
     // A rule that allows everything is the larger problem.
     if (policy.ingress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
     for (const { peers } of policy.ingress) {
@@ -74,7 +74,7 @@ function onlyWhereTheyAre(peer: Peer, target: PolicyContext): FixPlan[] {
   const [only] = namespaces
   if (only === undefined || namespaces.length > 1 || !isDns1123Label(only)) return []
   const path = [...peer.path, 'namespaceSelector']
-  if (only === namespaceOf(target.policy)) {
+  if (only === namespaceOfPolicy(target.policy)) {
     return [{ title: 'Allow only pods from this namespace', changes: [{ op: 'remove', path }] }]
   }
   const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: only } }

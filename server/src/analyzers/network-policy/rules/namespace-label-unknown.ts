@@ -6,7 +6,7 @@ import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../rule.ts'
 import { networkPolicyExample } from '../example.ts'
-import { allRules } from '../parts.ts'
+import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 /** Created by the API server and its controllers, with no label except the one that contains their name. */
@@ -48,7 +48,7 @@ ingress:
       'This does not select namespace "{value}", which has no label "name". Use kubernetes.io/metadata.name, which always exists.',
   },
   check({ policy, cluster }, { report }) {
-    const selectors = allRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
+    const selectors = allPolicyRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
     for (const { value, at, change, hasOthers } of selectors.flatMap(nameConditions)) {
       if (hasPlaceholder(value) || isCarried(value, cluster)) continue
       const isKnown = cluster.namespaces.has(value)

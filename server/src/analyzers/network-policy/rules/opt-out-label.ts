@@ -1,12 +1,17 @@
-import { isFinal } from '../../../objects/object.ts'
-import { meets } from '../../../objects/selectors.ts'
+import { isFinalObject } from '../../../objects/object.ts'
+import { meetsRequirement } from '../../../objects/selectors.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { optOutsOf } from '../coverage.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
+import { listOptOutConditions } from '../coverage.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { DIRECTIONS } from '../parts.ts'
-import { isolatingPolicies, isRestrictedByOtherKind, isUnprotected, toEndpoint } from '../pod-policies.ts'
+import {
+  findIsolatingPolicies,
+  isRestrictedByOtherKind,
+  isWorkloadUnprotected,
+  toPodEndpoint,
+} from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
@@ -34,22 +39,23 @@ policyTypes: [Ingress]`,
   },
   check(target, { report }) {
     const { policy, object, cluster } = target
-    if (policy.incomplete || !isFinal(object)) return
-    const namespace = namespaceOf(policy)
-    const directions = DIRECTIONS.filter(direction => isolates(policy, direction))
-    const condition = optOutsOf(policy).find(({ key, values: [value = 'true'] }) => {
-      const pod = toEndpoint({ namespace, labels: new Map([[key, value]]) }, cluster)
+    if (policy.incomplete || !isFinalObject(object)) return
+    const namespace = namespaceOfPolicy(policy)
+    const directions = DIRECTIONS.filter(direction => isolatesDirection(policy, direction))
+    const condition = listOptOutConditions(policy).find(({ key, values: [value = 'true'] }) => {
+      const pod = toPodEndpoint({ namespace, labels: new Map([[key, value]]) }, cluster)
       return directions.some(
         direction =>
-          isolatingPolicies(pod, direction, target)?.length === 0 && !isRestrictedByOtherKind(pod, direction, target),
+          findIsolatingPolicies(pod, direction, target)?.length === 0 &&
+          !isRestrictedByOtherKind(pod, direction, target),
       )
     })
     if (!condition) return
     const users = cluster
       .workloadsIn(namespace)
       .slice(0)
-      .filter(({ labels }) => !meets(labels, condition))
-    const user = users.find(pod => directions.some(direction => isUnprotected(pod, direction, target)))
+      .filter(({ labels }) => !meetsRequirement(labels, condition))
+    const user = users.find(pod => directions.some(direction => isWorkloadUnprotected(pod, direction, target)))
     const data = { key: condition.key, ...(user && { kind: user.kind, name: user.name }) }
     report(user ? 'used' : 'open', atValue([...condition.path, 'key']), data, {
       fixes: [{ title: 'Select all pods', changes: [{ op: 'set', path: policy.podSelector.path, value: {} }] }],

@@ -1,28 +1,28 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { isFinal } from '../../../objects/object.ts'
+import { isFinalObject } from '../../../objects/object.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
-import { truthOf } from '../evaluate/decision.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
+import { truthOfReason } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
-import { isInBlock } from '../evaluate/peer.ts'
-import { type PolicyIndex, priorityOf } from '../evaluate/policies.ts'
-import { intersectionOf, unionOf } from '../evaluate/port-set.ts'
+import { isInIpBlock } from '../evaluate/peer.ts'
+import { type PolicyIndex, priorityOfPolicy } from '../evaluate/policies.ts'
+import { intersectPorts, unionOfPorts } from '../evaluate/port-set.ts'
 import { portsOfRule } from '../evaluate/ports.ts'
-import { sideOf } from '../evaluate/selection.ts'
-import { adminExample, webPortPolicy } from '../example.ts'
-import { type NetworkPolicyRule, ruleLabel } from '../model.ts'
-import { allRules } from '../parts.ts'
-import { decideFor, rulesFor } from '../pod-policies.ts'
+import { sideOfDirection } from '../evaluate/selection.ts'
+import { adminPolicyExample, webPortPolicyExample } from '../example.ts'
+import { type NetworkPolicyRule, networkRuleLabel } from '../model.ts'
+import { allPolicyRules } from '../parts.ts'
+import { decidePodTraffic, listRulesInTiers } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { anyPodOf, boundsOf, sampleAddress } from '../sample-ends.ts'
+import { boundsOfIpBlock, createOpenSamplePod, sampleAddressEndpoint } from '../sample-ends.ts'
 
 const example = (action: string): string =>
   joinDocuments(
-    `${webPortPolicy(8080)}      from:\n        - podSelector: {}\n`,
-    adminExample('Ingress', [[action, 'namespaces: {}']]),
+    `${webPortPolicyExample(8080)}      from:\n        - podSelector: {}\n`,
+    adminPolicyExample('Ingress', [[action, 'namespaces: {}']]),
   )
 
 export default defineRule<PolicyContext>()({
@@ -40,15 +40,15 @@ export default defineRule<PolicyContext>()({
   },
   check(target, { report }) {
     const { policy, object, cluster, index } = target
-    if (policy.incomplete || !isFinal(object) || !index.ofOtherKinds.some(({ tier }) => tier === 'Admin')) return
-    const pod = anyPodOf(policy, cluster, namespaceOf(policy))
+    if (policy.incomplete || !isFinalObject(object) || !index.ofOtherKinds.some(({ tier }) => tier === 'Admin')) return
+    const pod = createOpenSamplePod(policy, cluster, namespaceOfPolicy(policy))
     const context = { ...target, evaluator: adminTierOf(index) }
-    for (const rule of allRules(policy).filter(({ direction }) => isolates(policy, direction))) {
+    for (const rule of allPolicyRules(policy).filter(({ direction }) => isolatesDirection(policy, direction))) {
       const denials = endsOf(rule, pod, context).map(peerEndpoint => findDenial(rule, pod, peerEndpoint, context))
       const [first] = denials
       if (!first?.rule || denials.includes(undefined)) continue
       const { title, object } = first.indexed
-      const data = { rule: ruleLabel(first.rule), by: title, priority: priorityOf(first.indexed) }
+      const data = { rule: networkRuleLabel(first.rule), by: title, priority: priorityOfPolicy(first.indexed) }
       const related = [{ object, at: atEntry(first.rule.path), message: 'This rule denies it.' }]
       report('denied', atEntry(rule.path), data, { related })
     }
@@ -64,22 +64,22 @@ const ALL_IPV4 = { ipBlock: { path: [], cidr: '0.0.0.0/0', except: [], incomplet
 
 /** Ends that together represent all peers of a rule. */
 function endsOf({ peers, direction }: NetworkPolicyRule, pod: PodEndpoint, target: PolicyContext): Endpoint[] {
-  const others = rulesFor(target.evaluator.policies(sideOf(direction), pod), direction, ['Admin'])
-  const bounds = others.flatMap(rule => rule.peers.flatMap(({ ipBlock }) => (ipBlock ? boundsOf(ipBlock) : [])))
+  const others = listRulesInTiers(target.evaluator.policies(sideOfDirection(direction), pod), direction, ['Admin'])
+  const bounds = others.flatMap(rule => rule.peers.flatMap(({ ipBlock }) => (ipBlock ? boundsOfIpBlock(ipBlock) : [])))
   const listed = (peers.length > 0 ? peers : [ALL_IPV4]).flatMap(({ ipBlock, ...selectors }) =>
     ipBlock
-      ? [...boundsOf(ipBlock), ...bounds].filter(ip => isInBlock(ipBlock, ip)).map(sampleAddress)
-      : anyPodOf(selectors, target.cluster, pod.namespace),
+      ? [...boundsOfIpBlock(ipBlock), ...bounds].filter(ip => isInIpBlock(ipBlock, ip)).map(sampleAddressEndpoint)
+      : createOpenSamplePod(selectors, target.cluster, pod.namespace),
   )
-  return peers.length > 0 ? listed : [anyPodOf({}, target.cluster), ...listed]
+  return peers.length > 0 ? listed : [createOpenSamplePod({}, target.cluster), ...listed]
 }
 
 /** A rule of the Admin tier, if this tier certainly denies all ports of `rule`. */
 function findDenial(rule: NetworkPolicyRule, pod: PodEndpoint, peerEndpoint: Endpoint, target: PolicyContext) {
-  const { mayAllow, mayDeny } = decideFor(pod, rule.direction, peerEndpoint, target)
+  const { mayAllow, mayDeny } = decidePodTraffic(pod, rule.direction, peerEndpoint, target)
   const written = portsOfRule(rule, rule.direction === 'Egress' ? peerEndpoint : pod)
-  const ports = unionOf<never>(written.map(range => ({ ...range, reasons: [] })))
-  if (intersectionOf(ports, mayAllow).length > 0) return undefined
-  const reasons = intersectionOf(ports, mayDeny).flatMap(range => range.reasons)
-  return reasons.find(reason => truthOf(reason) === true)
+  const ports = unionOfPorts<never>(written.map(range => ({ ...range, reasons: [] })))
+  if (intersectPorts(ports, mayAllow).length > 0) return undefined
+  const reasons = intersectPorts(ports, mayDeny).flatMap(range => range.reasons)
+  return reasons.find(reason => truthOfReason(reason) === true)
 }

@@ -1,9 +1,9 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { evidenceIn, joinPair, pairOf } from '../or-pair.ts'
-import { allRules } from '../parts.ts'
+import { findFirstOrPair, findOrPairEvidence, joinOrPairFix } from '../or-pair.ts'
+import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
@@ -42,12 +42,17 @@ ingress:
       'This allows every pod in the selected namespaces: separate items are combined with OR. No pod in "{namespace}" has these labels, so put both selectors in one item.',
   },
   check(target, { report }) {
-    const namespace = namespaceOf(target.policy)
-    for (const rule of allRules(target.policy)) {
-      const pair = pairOf(rule)
-      const message = pair && evidenceIn(pair, target)
+    const namespace = namespaceOfPolicy(target.policy)
+    for (const rule of allPolicyRules(target.policy)) {
+      const pair = findFirstOrPair(rule)
+      const message = pair && findOrPairEvidence(pair, target)
       if (message)
-        report(message, atEntry(pair.pods.path), { namespace }, { fixes: [{ ...joinPair(pair), preferred: true }] })
+        report(
+          message,
+          atEntry(pair.pods.path),
+          { namespace },
+          { fixes: [{ ...joinOrPairFix(pair), preferred: true }] },
+        )
     }
   },
 })

@@ -1,7 +1,7 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { coversRule, hasExclusions } from '../covers.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfPolicy } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, SECTIONS } from '../parts.ts'
@@ -48,7 +48,7 @@ ingress:
   },
   check({ policy }, { report }) {
     if (policy.incomplete) return
-    const namespace = namespaceOf(policy)
+    const namespace = namespaceOfPolicy(policy)
     for (const direction of DIRECTIONS) {
       for (const { rule, by } of coveredIn(rulesForDirection(policy, direction), namespace)) {
         // netpol/except-undone reports this, and the wider rule is more likely to be the mistake.

@@ -1,10 +1,10 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { isolates } from '../defaults.ts'
+import { isolatesDirection } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { type Direction, type NetworkPolicy, rulesForDirection } from '../model.ts'
-import { DIRECTIONS, isSectionGiven, SECTIONS, sectionPath, specPath } from '../parts.ts'
+import { DIRECTIONS, hasDirectionSection, policySpecPath, SECTIONS, sectionPath } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { POLICY_TYPES } from '../words.ts'
 
@@ -44,7 +44,7 @@ ingress:
     // kube-apiserver rejects an unknown type, which may be a misspelling of the missing one.
     if (policy.incomplete || !policy.policyTypes.every(type => POLICY_TYPES.includes(type))) return
     for (const type of DIRECTIONS) {
-      if (isolates(policy, type) || !isSectionGiven(target, type)) continue
+      if (isolatesDirection(policy, type) || !hasDirectionSection(target, type)) continue
       const hasRules = rulesForDirection(policy, type).length > 0
       const isHabit = !hasRules && policy.policyTypes.length > 0
       report(
@@ -59,7 +59,7 @@ ingress:
 
 /** Not preferred: it isolates pods that accepted all traffic in this direction before. */
 function addType(policy: NetworkPolicy, type: Direction): FixPlan {
-  const spec = specPath(policy)
+  const spec = policySpecPath(policy)
   const types = [...spec, 'policyTypes']
   if (policy.policyTypes.length > 0) {
     return { title: `Add ${type} to policyTypes`, changes: [{ op: 'append', path: types, value: type }] }

@@ -1,9 +1,9 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { emptyListsOf } from '../empty-lists.ts'
+import { findEmptyRuleLists } from '../empty-lists.ts'
 import { networkPolicyExample } from '../example.ts'
-import { exposuresOf } from '../exposure.ts'
+import { findExposedPorts } from '../exposure.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -43,8 +43,8 @@ export default defineRule<PolicyContext>()({
     cluster: 'This opens {server} (TCP {port}) to every pod in every namespace. Allow only its clients.',
   },
   check(_, { report, memo }) {
-    for (const [rule, { audience, server, port, peer }] of memo(exposuresOf)) {
-      if (memo(emptyListsOf).has(rule)) continue
+    for (const [rule, { audience, server, port, peer }] of memo(findExposedPorts)) {
+      if (memo(findEmptyRuleLists).has(rule)) continue
       report(audience, atEntry((peer ?? rule).path), { server, port }, { fixes: onlyOwnNamespace(rule) })
     }
   },

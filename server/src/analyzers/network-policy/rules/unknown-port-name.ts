@@ -1,12 +1,12 @@
 import { portNameProblem } from '../../../kubernetes/names.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { protocolOf } from '../defaults.ts'
-import { WEB_DEPLOYMENT, webPortPolicy } from '../example.ts'
-import { namedPorts } from '../named-ports.ts'
+import { protocolOfPort } from '../defaults.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample } from '../example.ts'
+import { listNamedPorts } from '../named-ports.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 const unknownName = defineCheck<PolicyContext>()({
@@ -16,12 +16,12 @@ const unknownName = defineCheck<PolicyContext>()({
       'This port allows nothing: no container of these pods has a port named "{name}". Their named ports: {known}.',
   },
   check(target, { report }) {
-    for (const { port, name, listed, ports, wide } of namedPorts(target)) {
+    for (const { port, name, listed, ports, wide } of listNamedPorts(target)) {
       if (ports.some(containerPort => containerPort.name === name)) continue
       const known = [
         ...new Set(ports.flatMap(containerPort => (containerPort.name === '' ? [] : [containerPort.name]))),
       ]
-      const suggestion = nearest(
+      const suggestion = findNearestWord(
         name,
         known.filter(portName => portNameProblem(portName) === undefined),
       )
@@ -41,7 +41,7 @@ const unknownName = defineCheck<PolicyContext>()({
       report(
         known.length > 0 ? 'known' : 'none',
         atValue(path),
-        { name, known: formatShortList(known, identity) },
+        { name, known: formatShortList(known, unquoted) },
         { ...(wide && { severity: 'information' }), ...(isSpare && { severity: 'hint' }), fixes },
       )
     }
@@ -53,8 +53,8 @@ const otherProtocol = defineCheck<PolicyContext>()({
     other: 'This port allows nothing: "{name}" is {had} on these pods, not {protocol}.',
   },
   check(target, { report }) {
-    for (const { port, name, ports } of namedPorts(target)) {
-      const protocol = protocolOf(port)
+    for (const { port, name, ports } of listNamedPorts(target)) {
+      const protocol = protocolOfPort(port)
       const [first, ...more] = [
         ...new Set(
           ports.filter(containerPort => containerPort.name === name).map(containerPort => containerPort.protocol),
@@ -81,8 +81,8 @@ export default defineRule<PolicyContext>()({
     ignores:
       'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, an unknown name is information, because the files may not contain all of them. If the rule also lists the similar name that the pods have, it is a hint.',
     fixes: 'Changes the name to the one that was probably intended, or the protocol to that of the port.',
-    bad: joinDocuments(webPortPolicy('htpp\n      - port: control'), WEB_DEPLOYMENT),
-    good: joinDocuments(webPortPolicy('http\n      - port: control', 'UDP'), WEB_DEPLOYMENT),
+    bad: joinDocuments(webPortPolicyExample('htpp\n      - port: control'), WEB_DEPLOYMENT),
+    good: joinDocuments(webPortPolicyExample('http\n      - port: control', 'UDP'), WEB_DEPLOYMENT),
   },
   checks: [unknownName, otherProtocol],
 })

@@ -1,19 +1,19 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { isFinal, isSameObject } from '../../../objects/object.ts'
+import { isFinalObject, isSameObject } from '../../../objects/object.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule, type RuleContext } from '../../rule.ts'
-import { type NamespaceCoverage, namespaceCoverage, needsPolicy, optOutsOf } from '../coverage.ts'
+import { listOptOutConditions, type NamespaceCoverage, namespaceCoverage, needsPolicy } from '../coverage.ts'
 import { defaultDenyFixes, type Host } from '../default-deny.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
 import { CLUSTER_WIDE } from '../evaluate/policies.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import type { Direction } from '../model.ts'
-import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
+import { DIRECTIONS, policySpecPath, SECTIONS } from '../parts.ts'
 import { type ClusterContext, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
-import { serversOf } from '../sensitive-ports.ts'
+import { listSensitivePorts } from '../sensitive-ports.ts'
 import { findUnmatchedSelector } from '../unmatched-selector.ts'
 
 const example = (selector: string): string =>
@@ -45,7 +45,7 @@ export default defineRule<PolicyContext>()({
   ...DEFINITION,
   check(target, { report }) {
     const { policy, object } = target
-    const namespace = namespaceOf(policy)
+    const namespace = namespaceOfPolicy(policy)
     const leading = target.leadingPolicyIn(namespace)
     if (!leading || isOtherPolicy(target, leading) || policy.incomplete) return
     // Unrelated files without a namespace all count as "default".
@@ -55,7 +55,13 @@ export default defineRule<PolicyContext>()({
       workload => namespace !== 'default' || target.areTogether(object, workload.object),
     )
     if (DIRECTIONS.every(direction => coverage[direction].length === 0) || hasOtherCause(target)) return
-    reportGaps({ namespace, object, metadata: policy.metadata }, atKey(specPath(policy)), coverage, target, report)
+    reportGaps(
+      { namespace, object, metadata: policy.metadata },
+      atKey(policySpecPath(policy)),
+      coverage,
+      target,
+      report,
+    )
   },
 })
 
@@ -73,7 +79,7 @@ export const withoutPolicies = defineRule<ClusterContext & { workload: Workload 
 function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: ClusterContext, report: Report): void {
   const { namespace } = host
   const local = target.index.around(namespace).filter(indexed => indexed.namespace !== CLUSTER_WIDE)
-  const isIsolated = (direction: Direction) => local.some(({ policy }) => isolates(policy, direction))
+  const isIsolated = (direction: Direction) => local.some(({ policy }) => isolatesDirection(policy, direction))
   const hasPolicies = DIRECTIONS.some(isIsolated)
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (direction: Direction) =>
@@ -113,16 +119,17 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: 
 const namesOf = (workloads: readonly { name: string }[]): string =>
   [...workloads.slice(0, 2).map(({ name }) => name), ...(workloads.length > 2 ? ['…'] : [])].join(', ')
 
-const serversIn = (pod: Workload) => serversOf(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
+const serversIn = (pod: Workload) =>
+  listSensitivePorts(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
 
 /** Other rules report a misspelled selector, and a label that avoids the default deny. A patch can change a selector. */
 const hasOtherCause = (target: PolicyContext): boolean =>
   target.lookup
-    .policiesIn(namespaceOf(target.policy))
+    .policiesIn(namespaceOfPolicy(target.policy))
     .slice(0)
     .some(
       ({ policy, namespace, object }) =>
-        !isFinal(object) ||
-        optOutsOf(policy).length > 0 ||
+        !isFinalObject(object) ||
+        listOptOutConditions(policy).length > 0 ||
         findUnmatchedSelector(policy.podSelector, [namespace], target),
     )

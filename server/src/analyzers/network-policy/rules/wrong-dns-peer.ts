@@ -1,9 +1,9 @@
 import { labelsAddedToSelectors } from '../../../objects/object.ts'
-import { selects } from '../../../objects/selectors.ts'
+import { selectsLabels } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfPolicy } from '../defaults.ts'
 import { isDnsSelector } from '../dns.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import { networkPolicyExample } from '../example.ts'
@@ -15,7 +15,7 @@ const inOwnNamespace = defineCheck<PolicyContext>()({
     own: 'This peer matches no pod: the DNS pods run in kube-system, not in "{namespace}". Add a namespaceSelector to the same item.',
   },
   check({ policy, cluster }, { report }) {
-    const namespace = namespaceOf(policy)
+    const namespace = namespaceOfPolicy(policy)
     if (policy.metadata.namespace === '' || policy.metadata.incomplete || namespace === 'kube-system') return
     // A policy for the DNS pods is in their namespace.
     if (isDnsSelector(policy.podSelector)) return
@@ -23,7 +23,11 @@ const inOwnNamespace = defineCheck<PolicyContext>()({
       // netpol/peers-or-not-and reports two items that were meant as one.
       if (incomplete || peers.some(({ namespaceSelector, podSelector }) => namespaceSelector && !podSelector)) continue
       for (const peer of peers.filter(isOwnDns)) {
-        if (cluster.workloadsIn(namespace).some(({ labels }) => peer.podSelector && selects(peer.podSelector, labels)))
+        if (
+          cluster
+            .workloadsIn(namespace)
+            .some(({ labels }) => peer.podSelector && selectsLabels(peer.podSelector, labels))
+        )
           continue
         const value = { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } }
         const fix = {

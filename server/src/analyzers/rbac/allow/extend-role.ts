@@ -6,7 +6,7 @@ import type { IndexedRole, PolicyRule, RuleList } from '../model.ts'
 import { rulesOnGroup, rulesOnResource } from './grantee.ts'
 
 /** The ways to add the rules, the shortest first: as items of similar rules, and as rules of their own. */
-export function waysToExtend(role: IndexedRole, rules: readonly GrantedRule[]): Change[][] {
+export function listRoleExtensions(role: IndexedRole, rules: readonly GrantedRule[]): Change[][] {
   const appended = rules.map(rule => appendRule(role, rule))
   const unused = new Set(role.model.rules)
   const widened = rules.map(wanted => {

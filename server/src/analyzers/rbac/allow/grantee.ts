@@ -2,9 +2,9 @@
 
 import type { PermissionChange } from '../../../api/diff.ts'
 import type { GrantedRule } from '../../../api/request.ts'
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
-import { aggregatedInto, isStoredDefault } from '../default-roles.ts'
-import { accountOf } from '../defaults.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
+import { findAggregationTarget, isStoredDefault } from '../default-roles.ts'
+import { userOfAccountSubject } from '../defaults.ts'
 import type { AnyRole, IndexedBinding, IndexedRole, PolicyRule } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -18,20 +18,20 @@ export interface Grantee {
 }
 
 export function subjectOfUser(user: string): PermissionChange['subject'] {
-  const account = serviceAccountOf(user)
+  const account = parseServiceAccountUser(user)
   if (account) return { kind: 'ServiceAccount', name: account.name, namespace: account.namespace }
   return { ...{ apiGroup: RBAC_GROUP }, kind: 'User', name: user }
 }
 
-export const isOnlyFor = (user: string, { model }: IndexedBinding): boolean =>
+export const bindsOnlyUser = (user: string, { model }: IndexedBinding): boolean =>
   model.subjects.every(subject =>
     subject.kind === 'ServiceAccount'
-      ? accountOf(subject, model) === user
+      ? userOfAccountSubject(subject, model) === user
       : subject.kind === 'User' && subject.name === user,
   )
 
 /** The roles in the files whose rules apply to the user in the namespace. An aggregated role is replaced by those that it collects. */
-export function applicableRoles({ user, namespace, index }: Grantee): IndexedRole[] {
+export function findApplicableRoles({ user, namespace, index }: Grantee): IndexedRole[] {
   const bindings = index.boundUser(user).map(({ binding }) => binding)
   const roles = bindings
     .filter(binding => binding.namespace === '' || binding.namespace === namespace)
@@ -51,16 +51,16 @@ const isOfKubernetes = (role: IndexedRole, { defaults }: RbacIndex): boolean =>
 
 /** Whether a rule in this role reaches no one but the user. */
 export function isPrivateRole(role: IndexedRole, { user, index }: Grantee): boolean {
-  if (aggregatedInto(role.model) !== undefined) return false
+  if (findAggregationTarget(role.model) !== undefined) return false
   const collecting = index.roles.filter(
     candidate => isAggregated(candidate) && index.rulesOf(candidate).some(({ from }) => from === role),
   )
-  return [role, ...collecting].flatMap(index.bindingsOf).every(binding => isOnlyFor(user, binding))
+  return [role, ...collecting].flatMap(index.bindingsOf).every(binding => bindsOnlyUser(user, binding))
 }
 
 /** The roles in which a rule grants only what it names: to this user, and in this namespace. */
-export const exactRoles = (grantee: Grantee): IndexedRole[] =>
-  applicableRoles(grantee).filter(role => {
+export const findExactRoles = (grantee: Grantee): IndexedRole[] =>
+  findApplicableRoles(grantee).filter(role => {
     const bindings = grantee.index.bindingsOf(role)
     const hasScope = bindings.length > 0 && bindings.every(({ namespace }) => namespace === grantee.namespace)
     return hasScope && isPrivateRole(role, grantee)
@@ -77,7 +77,7 @@ export const rulesOnGroup = ({ rules }: AnyRole, { apiGroups = [] }: GrantedRule
   rules.filter(rule => rule.apiGroups.some(group => apiGroups.includes(group)))
 
 /** The role with the most verbs on the resource, and else the one with the most rules. This is what maintainers choose. */
-export function bestRoleFor(wanted: GrantedRule, roles: readonly IndexedRole[]): IndexedRole | undefined {
+export function findBestRole(wanted: GrantedRule, roles: readonly IndexedRole[]): IndexedRole | undefined {
   const verbsIn = (role: IndexedRole, widen: boolean) =>
     new Set(rulesOnResource(role, wanted, widen).flatMap(({ verbs }) => verbs)).size
   return roles.toSorted(

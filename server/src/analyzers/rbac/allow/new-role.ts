@@ -2,20 +2,20 @@
 
 import type { GrantedRule } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { podTexts } from '../../../cluster/read-containers.ts'
-import { impliedGroups, serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { readPodTexts } from '../../../cluster/read-containers.ts'
+import { impliedGroups, parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { ExplainContext } from '../../context.ts'
-import { subjectName } from '../../granted-rule.ts'
-import { freeName, type NewObject, type Remedy } from '../../remedy.ts'
+import { formatSubjectName } from '../../granted-rule.ts'
+import { type NewObject, pickUnusedName, type Remedy } from '../../remedy.ts'
 import type { IndexedBinding } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { type Grantee, isOnlyFor, subjectOfUser } from './grantee.ts'
+import { bindsOnlyUser, type Grantee, subjectOfUser } from './grantee.ts'
 
 /** `what` are the rules in words, and `metadata` is what the role has in addition to its name. */
-export function withNewRole(
+export function buildNewRoleRemedy(
   rules: readonly GrantedRule[],
   what: string,
   grantee: Grantee,
@@ -27,7 +27,7 @@ export function withNewRole(
   const subject = subjectOfUser(user)
   const [resource = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
   const taken = takenNames(index)
-  const name = freeName([subject.name, resource], candidate => taken.has(candidate))
+  const name = pickUnusedName([subject.name, resource], candidate => taken.has(candidate))
   const header = (kind: string, more = {}): NewObject => ({
     apiVersion: `${RBAC_GROUP}/v1`,
     kind,
@@ -39,8 +39,8 @@ export function withNewRole(
   ]
   const place = ['', FILES_NAMESPACE, subject.namespace].includes(namespace) ? '' : ` in ${namespace}`
   return {
-    title: `Grant ${what} to ${subjectName(subject)} (new ${kind}${place})`,
-    edits: [{ values, near: objectsOfUser(grantee, cluster), account: serviceAccountOf(user), items: rules }],
+    title: `Grant ${what} to ${formatSubjectName(subject)} (new ${kind}${place})`,
+    edits: [{ values, near: objectsOfUser(grantee, cluster), account: parseServiceAccountUser(user), items: rules }],
   }
 }
 
@@ -54,9 +54,9 @@ const takenNames = ({ roles, bindings }: RbacIndex): Set<string> =>
 function objectsOfUser({ user, groups, namespace, index }: Grantee, cluster: ManifestCluster): KubernetesObject[] {
   const teams = groups.filter(group => !impliedGroups(user).includes(group))
   const bindings = [...teams.flatMap(index.boundGroup), ...index.boundUser(user)].map(({ binding }) => binding)
-  const exclusive = bindings.filter(binding => isOnlyFor(user, binding))
+  const exclusive = bindings.filter(binding => bindsOnlyUser(user, binding))
   const inNamespace = (binding: IndexedBinding) => binding.namespace === namespace
-  const account = serviceAccountOf(user)
+  const account = parseServiceAccountUser(user)
   const ofAccount = account ? objectsOfAccount(account, index, cluster) : []
   const shared = ofAccount.length > 0 ? [] : [...bindings.filter(inNamespace).slice(-1), ...bindings.slice(-1)]
   const located = [...exclusive.filter(inNamespace).slice(-1), ...exclusive.slice(-1), ...shared]
@@ -72,6 +72,8 @@ export function objectsOfAccount(
   const accounts = serviceAccounts.filter(
     account => account.namespace === namespace && account.model.metadata.name === name,
   )
-  const workloads = cluster.workloadsIn(namespace).filter(workload => podTexts(workload).serviceAccountName === name)
+  const workloads = cluster
+    .workloadsIn(namespace)
+    .filter(workload => readPodTexts(workload).serviceAccountName === name)
   return [...accounts, ...workloads].map(({ object }) => object)
 }

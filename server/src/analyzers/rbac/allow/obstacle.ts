@@ -2,61 +2,68 @@
 
 import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
 import { listAnd, withoutPeriod } from '../../../base/wording.ts'
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import type { ExplainContext } from '../../context.ts'
-import { permissionsInWords, subjectName } from '../../granted-rule.ts'
+import { formatSubjectName, permissionsInWords } from '../../granted-rule.ts'
 import { type Obstacle, type Remedy, zipAlternatives } from '../../remedy.ts'
-import { mistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
-import { indexUnguarded } from '../deployed-index.ts'
-import { joinRules } from '../diff/join-rules.ts'
-import { dangerOf, singleRule, uncoveredParts } from '../diff/single-permissions.ts'
-import { unknownAccount } from '../explain/unknown-account.ts'
+import { listNameMistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
+import { indexUnguardedRbac } from '../deployed-index.ts'
+import { joinGrantedRules } from '../diff/join-rules.ts'
+import { describeDanger, findUncoveredPermissions, toSingleRule } from '../diff/single-permissions.ts'
+import { findUnknownAccount } from '../explain/unknown-account.ts'
 import { type IndexedRole, toPolicyRule } from '../model.ts'
-import { grantsOf } from '../permissions/grants.ts'
+import { collectGrants } from '../permissions/grants.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { addBucket, annotationFor, missingBuckets } from './buckets.ts'
-import { waysToExtend } from './extend-role.ts'
-import { applicableRoles, bestRoleFor, exactRoles, type Grantee, isPrivateRole, subjectOfUser } from './grantee.ts'
-import { missingPermissions } from './needed.ts'
-import { withNewRole } from './new-role.ts'
-import { type Need, rulesForProgram } from './program.ts'
-import { correctSubjects } from './wrong-subject.ts'
+import { addBucketToRole, buildBucketAnnotation, findMissingBuckets } from './buckets.ts'
+import { listRoleExtensions } from './extend-role.ts'
+import {
+  findApplicableRoles,
+  findBestRole,
+  findExactRoles,
+  type Grantee,
+  isPrivateRole,
+  subjectOfUser,
+} from './grantee.ts'
+import { findMissingPermissions } from './needed.ts'
+import { buildNewRoleRemedy } from './new-role.ts'
+import { assignRulesToRoles, type Need } from './program.ts'
+import { buildSubjectRemedies } from './wrong-subject.ts'
 
 const NO_USER = 'It names no user. Add one with --as'
 
-export function permissionObstacle(
+export function findPermissionObstacle(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
   requests: readonly Request[],
 ): Obstacle | undefined {
-  const index = indexUnguarded(objects, context)
+  const index = indexUnguardedRbac(objects, context)
   const apiRequests = requests.filter((request): request is ApiRequest => 'verb' in request)
   const rejected = apiRequests.find(({ rejection }) => rejection !== undefined)
   if (rejected?.rejection)
     return { key: rejected.rejection, requests: [rejected], remedies: [], reason: withoutPeriod(rejected.rejection) }
   const allNeeds = apiRequests.flatMap(request =>
-    missingPermissions(request, index, context).map((permission): Need => ({ request, permission })),
+    findMissingPermissions(request, index, context).map((permission): Need => ({ request, permission })),
   )
   const [first] = allNeeds
   if (!first) {
-    const [bucket] = missingBuckets(apiRequests, objects, index, context)
+    const [bucket] = findMissingBuckets(apiRequests, objects, index, context)
     return bucket && bucketObstacle(bucket, index, context)
   }
   const { user, namespace } = first.permission
   const needs = allNeeds.filter(({ permission }) => permission.user === user && permission.namespace === namespace)
   const obstacle = { key: `${user} ${namespace}`, requests: needs.map(({ request }) => request), remedies: [] }
   if (user === undefined || user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
-  const unknown = unknownAccount(user, index, context.cluster)
-  if (mistakeReasons(unknown).length > 0) return { ...obstacle, reason: unknownNamesInWords(unknown) }
+  const unknown = findUnknownAccount(user, index, context.cluster)
+  if (listNameMistakeReasons(unknown).length > 0) return { ...obstacle, reason: unknownNamesInWords(unknown) }
 
   const grantee = { user, groups: first.permission.groups, namespace, index }
   const grant = createGrant(grantee, context)
   const remedies = [
-    ...correctSubjects(first.permission, grantee, context.cluster),
-    ...(serviceAccountOf(user) ? remediesForProgram(needs, grantee, grant) : []),
+    ...buildSubjectRemedies(first.permission, grantee, context.cluster),
+    ...(parseServiceAccountUser(user) ? remediesForProgram(needs, grantee, grant) : []),
     ...remediesForRequests(needs, grantee, grant),
   ]
   return { ...obstacle, remedies, isPromising: text => needs.some(({ permission }) => canGrant(text, permission)) }
@@ -68,14 +75,14 @@ const canGrant = (text: string, { resource, verb, path }: RequestAttributes): bo
   (text.includes(verb) && !text.includes('resources'))
 
 function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Grant): Remedy[] {
-  const byRole = rulesForProgram(needs, grantee)
+  const byRole = assignRulesToRoles(needs, grantee)
   const forNewRole = byRole.get(undefined)
   const inRoles = [...byRole].flatMap(([role, rules]) => (role ? { role, rules } : []))
   const rules = [...byRole.values()].flat()
   // Not every role can be edited, such as one in a downloaded chart.
   const usual = [...(forNewRole ? [] : grant.inRoles(inRoles)), grant.inNewRole(rules)]
-  const shared = applicableRoles(grantee).filter(role => !isPrivateRole(role, grantee))
-  const sharedRole = rules[0] && bestRoleFor(rules[0], shared)
+  const shared = findApplicableRoles(grantee).filter(role => !isPrivateRole(role, grantee))
+  const sharedRole = rules[0] && findBestRole(rules[0], shared)
   return [
     ...usual.map(remedy => ({ ...remedy, isUsual: true })),
     ...(forNewRole && sharedRole ? grant.inRoles([{ role: sharedRole, rules }]) : []),
@@ -84,13 +91,13 @@ function remediesForProgram(needs: readonly Need[], grantee: Grantee, grant: Gra
 
 /** These grant exactly what is missing. A person is also offered the same without the names of the objects. */
 function remediesForRequests(needs: readonly Need[], grantee: Grantee, grant: Grant): Remedy[] {
-  const exact = needs.map(({ permission }) => singleRule(permission, permission.name !== ''))
+  const exact = needs.map(({ permission }) => toSingleRule(permission, permission.name !== ''))
   const nameless = exact.map(({ resourceNames, ...rule }) => rule)
-  const isAnyNameOffered = !serviceAccountOf(grantee.user) && exact.some(({ resourceNames }) => resourceNames)
+  const isAnyNameOffered = !parseServiceAccountUser(grantee.user) && exact.some(({ resourceNames }) => resourceNames)
   return [exact, ...(isAnyNameOffered ? [nameless] : [])]
-    .map(joinRules)
+    .map(joinGrantedRules)
     .flatMap(rules => [
-      ...exactRoles(grantee).flatMap(role => grant.inRoles([{ role, rules }])),
+      ...findExactRoles(grantee).flatMap(role => grant.inRoles([{ role, rules }])),
       grant.inNewRole(rules),
     ])
 }
@@ -108,14 +115,14 @@ interface Grant {
 
 function createGrant(grantee: Grantee, context: ExplainContext): Grant {
   const { user, groups, index } = grantee
-  const held = () => grantsOf(user, groups, index).rules.map(({ effective }) => effective.rule)
+  const held = () => collectGrants(user, groups, index).rules.map(({ effective }) => effective.rule)
   const describe = (rules: readonly GrantedRule[], namespace: string): Pick<Remedy, 'danger' | 'isStated'> => ({
     danger:
-      rules.map(rule => dangerOf(rule, namespace, held, index, `User ${user}`)).find(Boolean) ??
+      rules.map(rule => describeDanger(rule, namespace, held, index, `User ${user}`)).find(Boolean) ??
       (rules.some(hasWildcard) ? 'do all that the wildcard matches' : undefined),
     isStated: change =>
-      subjectName(change.subject) === subjectName(subjectOfUser(user)) &&
-      uncoveredParts(toPolicyRule(change.rule), change.namespace, rules.map(toPolicyRule)).length === 0,
+      formatSubjectName(change.subject) === formatSubjectName(subjectOfUser(user)) &&
+      findUncoveredPermissions(toPolicyRule(change.rule), change.namespace, rules.map(toPolicyRule)).length === 0,
   })
   const scopeOf = (role: IndexedRole) =>
     index.bindingsOf(role).some(binding => binding.namespace === grantee.namespace) ? grantee.namespace : ''
@@ -129,12 +136,12 @@ function createGrant(grantee: Grantee, context: ExplainContext): Grant {
       namespace,
     )
     const ways = extensions.map(({ role, rules }) =>
-      waysToExtend(role, rules).map(changes => ({ object: role.object, changes, addedRules: rules })),
+      listRoleExtensions(role, rules).map(changes => ({ object: role.object, changes, addedRules: rules })),
     )
     return zipAlternatives(ways).map(edits => ({ title, edits, ...described }))
   }
   const inNewRole = (rules: readonly GrantedRule[]): Remedy => ({
-    ...withNewRole(rules, rulesInWords(rules), grantee, context),
+    ...buildNewRoleRemedy(rules, rulesInWords(rules), grantee, context),
     ...describe(rules, grantee.namespace),
   })
   return { inRoles, inNewRole }
@@ -147,7 +154,7 @@ const hasWildcard = ({ resourceNames, ...lists }: GrantedRule): boolean =>
 
 /** The webhook reads the annotations of all roles that are bound to the user by name. */
 function bucketObstacle(
-  { request, write, rule }: ReturnType<typeof missingBuckets>[number],
+  { request, write, rule }: ReturnType<typeof findMissingBuckets>[number],
   index: RbacIndex,
   context: ExplainContext,
 ): Obstacle {
@@ -156,10 +163,10 @@ function bucketObstacle(
   if (user === DEFAULT_USER) return { ...obstacle, reason: NO_USER }
   const grantee = { user, groups: [], namespace, index }
   const what = `bucket ${bucket} of ${resource}`
-  const inRoles = exactRoles(grantee).map(role => ({
+  const inRoles = findExactRoles(grantee).map(role => ({
     title: `Add ${what} to the annotation of ${role.title}`,
-    edits: [{ object: role.object, changes: addBucket(role, write) }],
+    edits: [{ object: role.object, changes: addBucketToRole(role, write) }],
   }))
-  const inNewRole = withNewRole([rule], what, grantee, context, { annotations: annotationFor(write) })
+  const inNewRole = buildNewRoleRemedy([rule], what, grantee, context, { annotations: buildBucketAnnotation(write) })
   return { ...obstacle, remedies: [...inRoles, inNewRole] }
 }

@@ -6,11 +6,11 @@
 import type { ApiRequest, GrantedRule } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { joinRules } from '../diff/join-rules.ts'
-import { singleRule } from '../diff/single-permissions.ts'
+import { joinGrantedRules } from '../diff/join-rules.ts'
+import { toSingleRule } from '../diff/single-permissions.ts'
 import { authorize } from '../evaluate/decide.ts'
 import type { IndexedRole } from '../model.ts'
-import { applicableRoles, bestRoleFor, type Grantee, isPrivateRole, rulesOnResource } from './grantee.ts'
+import { findApplicableRoles, findBestRole, type Grantee, isPrivateRole, rulesOnResource } from './grantee.ts'
 
 /** A permission that is missing, and the request that needs it. */
 export interface Need {
@@ -19,13 +19,16 @@ export interface Need {
 }
 
 /** The rules that a program needs, by the role that gets them; undefined is a new role. */
-export function rulesForProgram(needs: readonly Need[], grantee: Grantee): Map<IndexedRole | undefined, GrantedRule[]> {
-  const roles = applicableRoles(grantee).filter(role => isPrivateRole(role, grantee))
-  const byRole = groupBy(needs, ({ permission }) => bestRoleFor(singleRule(permission, false), roles))
+export function assignRulesToRoles(
+  needs: readonly Need[],
+  grantee: Grantee,
+): Map<IndexedRole | undefined, GrantedRule[]> {
+  const roles = findApplicableRoles(grantee).filter(role => isPrivateRole(role, grantee))
+  const byRole = groupBy(needs, ({ permission }) => findBestRole(toSingleRule(permission, false), roles))
   return new Map(
     Array.from(byRole, ([role, roleNeeds]) => [
       role,
-      joinRules(roleNeeds.flatMap(need => usualRules(need, role, grantee))),
+      joinGrantedRules(roleNeeds.flatMap(need => usualRules(need, role, grantee))),
     ]),
   )
 }
@@ -36,7 +39,7 @@ function usualRules(need: Need, role: IndexedRole | undefined, { index }: Grante
   const isMissing = (verb: string) => verb === permission.verb || !authorize({ ...permission, verb }, index).allowed
   return verbsThatBelongTogether(permission)
     .filter(isMissing)
-    .map(verb => singleRule({ ...permission, verb }, isNamed))
+    .map(verb => toSingleRule({ ...permission, verb }, isNamed))
 }
 
 /** An informer lists and then watches. The event recorder of client-go creates an Event, and patches it when it repeats. */
@@ -52,7 +55,7 @@ function keepsName({ request, permission }: Need, role: IndexedRole | undefined)
   if (permission.resource === 'secrets' || VERBS_ON_IDENTITIES.includes(permission.verb)) return true
   // To write a role, a program needs that role's rules as they are.
   if (permission.resource !== request.resource) return true
-  const rules = role ? rulesOnResource(role, singleRule(permission, false)) : []
+  const rules = role ? rulesOnResource(role, toSingleRule(permission, false)) : []
   const withVerb = rules.filter(({ verbs }) => verbs.includes(permission.verb))
   return (withVerb.length > 0 ? withVerb : rules).some(({ resourceNames }) => resourceNames.length > 0)
 }

@@ -2,25 +2,25 @@
 
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { mayProvide } from '../../../cluster/gap.ts'
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { subjectName } from '../../granted-rule.ts'
+import { formatSubjectName } from '../../granted-rule.ts'
 import type { Remedy } from '../../remedy.ts'
-import { ruleAllows } from '../evaluate/match.ts'
-import { isCertainSubject, setSubject } from '../lint/set-subject.ts'
+import { roleRuleAllows } from '../evaluate/match.ts'
+import { changeSubjectFix, isCertainSubject } from '../lint/set-subject.ts'
 import type { IndexedBinding, Subject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import type { Grantee } from './grantee.ts'
 import { objectsOfAccount } from './new-role.ts'
 
 /** Corrects the bindings for an account that does not exist, if the user has its name and needs one of their roles. */
-export function correctSubjects(
+export function buildSubjectRemedies(
   permission: RequestAttributes,
   { user, index }: Grantee,
   cluster: ManifestCluster,
 ): Remedy[] {
-  const account = serviceAccountOf(user)
+  const account = parseServiceAccountUser(user)
   if (!account || objectsOfAccount(account, index, cluster).length === 0) return []
   const isMistaken = (subject: Subject, binding: IndexedBinding) => {
     if (subject.name !== account.name || subject.kind === 'Group' || !isCertainSubject(subject)) return false
@@ -34,10 +34,10 @@ export function correctSubjects(
   const intended = { kind: 'ServiceAccount', ...account } as const
   return [
     {
-      title: `Change the subject of ${listAnd(mistakes.map(({ binding }) => binding.title))} to ServiceAccount ${subjectName(intended)}`,
+      title: `Change the subject of ${listAnd(mistakes.map(({ binding }) => binding.title))} to ServiceAccount ${formatSubjectName(intended)}`,
       edits: mistakes.map(({ binding, subject }) => ({
         object: binding.object,
-        changes: setSubject(subject, intended).changes,
+        changes: changeSubjectFix(subject, intended).changes,
       })),
       isUsual: true,
       isStated: ({ subject }) => subject.name === account.name,
@@ -49,8 +49,8 @@ export function correctSubjects(
 const canExist = (account: { namespace: string; name: string }, index: RbacIndex, cluster: ManifestCluster): boolean =>
   account.name === 'default' ||
   objectsOfAccount(account, index, cluster).length > 0 ||
-  mayProvide(cluster, ['ServiceAccount'], account.namespace)
+  mayBeInGap(cluster, ['ServiceAccount'], account.namespace)
 
 const grants = (binding: IndexedBinding, permission: RequestAttributes, index: RbacIndex): boolean =>
   ['', permission.namespace].includes(binding.namespace) &&
-  index.grantedRules(binding).some(({ rule }) => ruleAllows(rule, permission) === true)
+  index.grantedRules(binding).some(({ rule }) => roleRuleAllows(rule, permission) === true)

@@ -5,7 +5,9 @@ import type { AnyObject } from '../model.ts'
 import type { AnnotatedKind } from './known-annotation.ts'
 
 /** The annotations of a role, binding or service account, except those that a template or a script writes. */
-export function annotationsOf(model: AnyObject): { key: string; value: string; path: Path; holder: AnnotatedKind }[] {
+export function listRbacAnnotations(
+  model: AnyObject,
+): { key: string; value: string; path: Path; holder: AnnotatedKind }[] {
   const { kind, metadata } = model
   if (kind === 'GuardedObject') return []
   return [...metadata.annotations].flatMap(([key, value]) =>

@@ -1,9 +1,9 @@
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Spot } from '../../../yaml/spot.ts'
 import type { KeySuggestion } from '../../editing.ts'
 import type { AnyObject } from '../model.ts'
-import { KNOWN_ANNOTATIONS, knownAnnotation } from './table.ts'
+import { findKnownAnnotation, KNOWN_ANNOTATIONS } from './table.ts'
 import type { ValueSyntax } from './value-syntax.ts'
 
 /** The annotations that have an effect on a kind of object, with their valid values. */
@@ -37,8 +37,8 @@ export function annotationKeyHover(
 ): string | undefined {
   const [first, holder, key, ...rest] = path.slice(start.length)
   if (first !== 'metadata' || (holder !== 'annotations' && holder !== 'labels')) return undefined
-  const known = rest.length === 0 && part === 'key' ? knownAnnotation(String(key)) : undefined
+  const known = rest.length === 0 && part === 'key' ? findKnownAnnotation(String(key)) : undefined
   if (!known || (known.label === true) !== (holder === 'labels')) return undefined
-  const needs = known.needs === undefined ? undefined : `Has no effect without ${code(known.needs)}.`
-  return paragraphs(escapeMarkdown(known.means), `Read on ${escapeMarkdown(known.belongs)}.`, needs)
+  const needs = known.needs === undefined ? undefined : `Has no effect without ${inlineCode(known.needs)}.`
+  return joinParagraphs(escapeMarkdown(known.means), `Read on ${escapeMarkdown(known.belongs)}.`, needs)
 }

@@ -1,8 +1,8 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import { atKey, type Place } from '../../../yaml/path.ts'
-import { isDefaultName } from '../default-roles.ts'
+import { isDefaultRoleName } from '../default-roles.ts'
 import type { AnyObject } from '../model.ts'
-import { annotationsOf } from './annotations-of.ts'
+import { listRbacAnnotations } from './annotations-of.ts'
 
 export type LeftOverType = 'last-applied' | 'bootstrapping' | 'tracking' | 'local' | 'deprecated'
 
@@ -18,14 +18,14 @@ const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Annotations for internal use by kustomize and kpt, which have no effect in a cluster. */
 const LOCAL = /^(?:internal\.)?config\.kubernetes\.io\//
 
-export function leftOvers(model: AnyObject, version: Minor): LeftOver[] {
+export function findLeftoverMetadata(model: AnyObject, version: Minor): LeftOver[] {
   if (model.kind === 'GuardedObject') return []
   const { metadata } = model
-  const leftovers = annotationsOf(model).flatMap(({ key, value, path }): LeftOver[] => {
+  const leftovers = listRbacAnnotations(model).flatMap(({ key, value, path }): LeftOver[] => {
     const type = leftOverType(key, value, model, version)
     return type ? [{ type, key, at: atKey(path) }] : []
   })
-  const bootstrapping = metadata.labels.get(BOOTSTRAPPING) === 'rbac-defaults' && !isDefaultName(metadata.name)
+  const bootstrapping = metadata.labels.get(BOOTSTRAPPING) === 'rbac-defaults' && !isDefaultRoleName(metadata.name)
   const path = [...metadata.path, 'labels', BOOTSTRAPPING]
   return [
     ...leftovers,

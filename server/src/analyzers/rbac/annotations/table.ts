@@ -288,7 +288,7 @@ const BY_KEY: ReadonlyMap<string, KnownAnnotation> = new Map(KNOWN_ANNOTATIONS.m
 
 const PREFIXES = KNOWN_ANNOTATIONS.filter(({ key }) => key.endsWith('.'))
 
-export const knownAnnotation = (key: string): KnownAnnotation | undefined =>
+export const findKnownAnnotation = (key: string): KnownAnnotation | undefined =>
   BY_KEY.get(key) ?? PREFIXES.find(({ key: start }) => key.startsWith(start) && key.length > start.length)
 
 /** Whether service accounts are the only RBAC objects on which it has an effect. */

@@ -1,7 +1,7 @@
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { parseDocument } from '../../../yaml/parse-document.ts'
-import { formatShortList, identity, joined } from '../../quoting.ts'
+import { formatShortList, joinShortList, unquoted } from '../../quoting.ts'
 import type { ValueSyntax } from './value-syntax.ts'
 
 /** Why a value is not valid. */
@@ -16,7 +16,7 @@ export interface ValueProblem {
   better?: string
 }
 
-export function valueProblem(text: string, syntax: ValueSyntax): ValueProblem | undefined {
+export function findAnnotationValueProblem(text: string, syntax: ValueSyntax): ValueProblem | undefined {
   switch (syntax.type) {
     case 'choice':
       return syntax.of.includes(text) ? undefined : choiceProblem(text, syntax.of)
@@ -33,10 +33,10 @@ export function valueProblem(text: string, syntax: ValueSyntax): ValueProblem | 
   }
 }
 
-const choiceWords = (of: readonly string[]): string => joined(of, 'or', word => `"${word}"`)
+const choiceWords = (of: readonly string[]): string => joinShortList(of, 'or', word => `"${word}"`)
 
 function choiceProblem(text: string, of: readonly string[]): ValueProblem {
-  const better = of.find(word => word === text.trim().toLowerCase()) ?? nearest(text.trim(), of)
+  const better = of.find(word => word === text.trim().toLowerCase()) ?? findNearestWord(text.trim(), of)
   return { takes: choiceWords(of), ...(better !== undefined && { better }) }
 }
 
@@ -60,14 +60,14 @@ function listProblem(text: string, { of, separator, gone = {} }: Of<'list'>): Va
   const right = items.map(item => (of.includes(item) ? item : (gone[item] ?? sameWord(item, of))))
   const isPlain = right.every(item => item !== undefined && item !== '')
   return {
-    takes: `a list of ${joined(of, 'and', identity)}`,
+    takes: `a list of ${joinShortList(of, 'and', unquoted)}`,
     odd,
     ...(isPlain && { better: [...new Set(right)].join(separator) }),
   }
 }
 
 const sameWord = (word: string, of: readonly string[]): string | undefined =>
-  of.find(known => known.toLowerCase() === word.toLowerCase()) ?? nearest(word, of)
+  of.find(known => known.toLowerCase() === word.toLowerCase()) ?? findNearestWord(word, of)
 
 function optionsProblem(text: string, { of }: Of<'options'>): ValueProblem | undefined {
   const options = text.split(',').map(option => option.trim())
@@ -78,8 +78,8 @@ function optionsProblem(text: string, { of }: Of<'options'>): ValueProblem | und
   const values = suggestion === undefined ? undefined : of[suggestion]
   const takes =
     suggestion === undefined
-      ? `a list of ${formatShortList(Object.keys(of), identity)}`
-      : joined(values?.map(value => optionOf(suggestion, value)) ?? [], 'or', identity)
+      ? `a list of ${formatShortList(Object.keys(of), unquoted)}`
+      : joinShortList(values?.map(value => optionOf(suggestion, value)) ?? [], 'or', unquoted)
   const right = options.map(option => (isOption(option, of) ? option : mendedOption(option, of)))
   return { takes, odd, ...(right.every(option => option !== undefined) && { better: right.join(',') }) }
 }

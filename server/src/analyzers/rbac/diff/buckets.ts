@@ -5,14 +5,14 @@ import type { Suspect, Version } from '../../../objects/changes.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { annotationOf } from '../sdewan/annotation.ts'
-import { evaluateBinding } from '../sdewan/explain/evaluate-binding.ts'
+import { readBucketAnnotation } from '../sdewan/annotation.ts'
+import { evaluateBucketBinding } from '../sdewan/explain/evaluate-binding.ts'
 import type { GuardedWrite } from '../sdewan/explain/results.ts'
 import type { BucketNames } from '../sdewan/names.ts'
-import { covers } from '../sdewan/pattern.ts'
-import { allowedPatterns, UNKNOWN_BUCKETS } from '../sdewan/writable.ts'
-import { appliesIn, type Holding, nameOf, rulesIn } from './holdings.ts'
-import { uncoveredParts } from './single-permissions.ts'
+import { bucketPatternCovers } from '../sdewan/pattern.ts'
+import { allowedBucketPatterns, UNKNOWN_BUCKETS } from '../sdewan/writable.ts'
+import { appliesInNamespace, type Holding, nameOfHolder, rulesOfHoldings } from './holdings.ts'
+import { findUncoveredPermissions } from './single-permissions.ts'
 
 /** The webhook fails for deletecollection, whatever the bucket is. */
 const WRITES = ['create', 'update', 'patch', 'delete']
@@ -27,7 +27,7 @@ export interface BucketGrant {
   suspects: [Suspect, ...Suspect[]]
 }
 
-export function bucketGrants(
+export function listBucketGrants(
   holdings: readonly Holding[],
   version: Version,
   index: RbacIndex,
@@ -35,7 +35,7 @@ export function bucketGrants(
 ): BucketGrant[] {
   const grants = holdings.flatMap(({ holder, namespace, bound }) => {
     const role = bound && holder.startsWith('User ') && index.role(namespace, bound.binding.model.roleRef.name)
-    const annotation = role && annotationOf(role.object, names.annotation)
+    const annotation = role && readBucketAnnotation(role.object, names.annotation)
     if (!annotation) return []
     const { binding, subject } = bound
     const suspects: BucketGrant['suspects'] = [
@@ -44,9 +44,10 @@ export function bucketGrants(
       { version, object: role.object, path: annotation.path },
     ]
     return names.resources.flatMap(resource => {
-      const write = { user: nameOf(holder), groups: [], resource, namespace, bucket: '', names }
-      const evaluated = evaluateBinding(binding, write, index, () => annotation)
-      const patterns = evaluated?.result === 'unknown' ? [UNKNOWN_BUCKETS] : evaluated ? allowedPatterns(evaluated) : []
+      const write = { user: nameOfHolder(holder), groups: [], resource, namespace, bucket: '', names }
+      const evaluated = evaluateBucketBinding(binding, write, index, () => annotation)
+      const patterns =
+        evaluated?.result === 'unknown' ? [UNKNOWN_BUCKETS] : evaluated ? allowedBucketPatterns(evaluated) : []
       return patterns.length > 0 ? { holder, namespace, resource, patterns, suspects } : []
     })
   })
@@ -55,12 +56,14 @@ export function bucketGrants(
 
 const patternsIn = (grants: readonly BucketGrant[], namespace: string, resource: string): string[] => [
   ...new Set(
-    grants.flatMap(grant => (grant.resource === resource && appliesIn(grant, namespace) ? grant.patterns : [])),
+    grants.flatMap(grant =>
+      grant.resource === resource && appliesInNamespace(grant, namespace) ? grant.patterns : [],
+    ),
   ),
 ]
 
 /** The buckets of a single permission; undefined if the webhook does not limit it, or not alike for all members or resources. */
-export function bucketsOf(
+export function bucketsOfPermission(
   single: GrantedRule,
   { holder, namespace }: Holding,
   grants: readonly BucketGrant[],
@@ -83,24 +86,28 @@ interface Writer {
 }
 
 /** The buckets that only `own` can write, without those that `bucketsOf` shows with a changed permission. */
-export const changedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
+export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
   writer.grants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
     writer.all.flatMap(holding => {
       const namespace = holding.namespace || grant.namespace
-      if (!appliesIn(grant, namespace)) return []
+      if (!appliesInNamespace(grant, namespace)) return []
       const old = patternsIn(otherWriter.grants, namespace, resource)
-      const fresh = patterns.filter(grantedPattern => !old.some(pattern => covers(pattern, grantedPattern)))
+      const fresh = patterns.filter(
+        grantedPattern => !old.some(pattern => bucketPatternCovers(pattern, grantedPattern)),
+      )
       const isNarrower = namespace !== holding.namespace
       if (fresh.length === 0 && !isNarrower) return []
-      const others = rulesIn(otherWriter.all.filter(otherHolding => appliesIn(otherHolding, namespace)))
+      const others = rulesOfHoldings(
+        otherWriter.all.filter(otherHolding => appliesInNamespace(otherHolding, namespace)),
+      )
       return writesOf(holding, group, resource).flatMap(({ rule, effective }) => {
-        const isNew = uncoveredParts(toPolicyRule(rule), namespace, others).length > 0
+        const isNew = findUncoveredPermissions(toPolicyRule(rule), namespace, others).length > 0
         const wantedFor = (bucket: string) =>
           writer.wantedBuckets.flatMap(({ write, rule }) =>
             write.namespace === namespace && write.bucket === bucket ? toPolicyRule(rule) : [],
           )
         const buckets = (isNew ? (isNarrower ? patterns : []) : fresh).filter(
-          bucket => uncoveredParts(toPolicyRule(rule), namespace, wantedFor(bucket)).length > 0,
+          bucket => findUncoveredPermissions(toPolicyRule(rule), namespace, wantedFor(bucket)).length > 0,
         )
         const dependsOn = buckets.includes(UNKNOWN_BUCKETS) ? [FILLED_IN.on] : []
         return buckets.length > 0
@@ -115,6 +122,6 @@ const writesOf = (holding: Holding, group: string, resource: string) =>
     const { resourceNames } = effective.rule
     const target = { apiGroups: [group], resources: [resource], ...(resourceNames.length > 0 && { resourceNames }) }
     return WRITES.map(verb => ({ effective, rule: { ...target, verbs: [verb] } })).filter(
-      ({ rule }) => uncoveredParts(toPolicyRule(rule), '', [effective.rule]).length === 0,
+      ({ rule }) => findUncoveredPermissions(toPolicyRule(rule), '', [effective.rule]).length === 0,
     )
   })

@@ -5,15 +5,15 @@ import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { groupsOfUser, impliedGroups } from '../../../kubernetes/identities.ts'
-import { canDiffer } from '../../../objects/object.ts'
+import { canDifferFromText } from '../../../objects/object.ts'
 import { USER_FACING_ROLES } from '../default-roles.ts'
-import { accountOf, namespaceOf } from '../defaults.ts'
-import { distinctRules } from '../distinct-rules.ts'
-import { unknownInWords } from '../explain/trace/binding-step.ts'
+import { namespaceOfRbacObject, userOfAccountSubject } from '../defaults.ts'
+import { distinctRoleRules } from '../distinct-rules.ts'
+import { unknownRoleInWords } from '../explain/trace/binding-step.ts'
 import type { PolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
-import { possibleSubjects } from '../templated.ts'
+import { listPossibleSubjects } from '../templated.ts'
 
 /** A role that a subject has. */
 export interface Holding {
@@ -29,19 +29,19 @@ export interface Holding {
 }
 
 /** By holder. */
-export function holdingsIn(index: RbacIndex): ReadonlyMap<string, Holding[]> {
+export function groupHoldingsByHolder(index: RbacIndex): ReadonlyMap<string, Holding[]> {
   const bound = index.bindings.flatMap(binding => {
     const { namespace, model } = binding
     const given = index.roleOf(binding)
-    const holdings = possibleSubjects(binding).flatMap((subject): Holding[] => {
-      const user = subject.kind === 'ServiceAccount' ? accountOf(subject, model) : subject.name
+    const holdings = listPossibleSubjects(binding).flatMap((subject): Holding[] => {
+      const user = subject.kind === 'ServiceAccount' ? userOfAccountSubject(subject, model) : subject.name
       const holder = `${subject.kind === 'Group' ? 'Group' : 'User'} ${user}`
       return user ? [{ holder, namespace, given, bound: { binding, subject } }] : []
     })
     return distinctBy(holdings, ({ holder }) => holder)
   })
   const byDefault = [...index.defaults.values()].flatMap(({ model, subjects }) => {
-    const namespace = namespaceOf(model)
+    const namespace = namespaceOfRbacObject(model)
     const given = () => index.resolve({ kind: model.kind, name: model.metadata.name }, namespace)
     return subjects.map(holder => ({ holder, namespace, given: given(), bound: undefined }))
   })
@@ -70,11 +70,11 @@ function restoredHolding(holding: Holding, index: RbacIndex): Holding[] {
 }
 
 /** Whether what is bound in one namespace, or in all, counts in this one. */
-export const appliesIn = (bound: { namespace: string }, namespace: string): boolean =>
+export const appliesInNamespace = (bound: { namespace: string }, namespace: string): boolean =>
   bound.namespace === '' || bound.namespace === namespace
 
 /** Finds the holdings that count in a namespace, in their order, without reading those of other namespaces. */
-export function indexByNamespace(holdings: readonly Holding[]): (namespace: string) => readonly Holding[] {
+export function indexHoldingsByNamespace(holdings: readonly Holding[]): (namespace: string) => readonly Holding[] {
   const byNamespace = groupBy([...holdings.entries()], ([, { namespace }]) => namespace)
   return memoize(namespace =>
     [...new Set(['', namespace])]
@@ -85,9 +85,9 @@ export function indexByNamespace(holdings: readonly Holding[]): (namespace: stri
 }
 
 /** Why the role can grant more than its known rules. */
-export function unknownIn({ given, bound }: Holding): string[] {
+export function describeHoldingGaps({ given, bound }: Holding): string[] {
   if (bound) return given.complete ? [] : [unknownGrantReason({ ...bound, given })]
-  return given.isCut ? [`the rules of ${given.title}, ${unknownInWords(given)}`] : []
+  return given.isCut ? [`the rules of ${given.title}, ${unknownRoleInWords(given)}`] : []
 }
 
 /** Leaves out each holding that grants the same role in the same namespace as an earlier one, and is as certain. */
@@ -95,8 +95,8 @@ export const distinctHoldings = memoizeByObject((holdings: readonly Holding[]): 
   const numberOf = createNumbering()
   return distinctBy(holdings, holding => {
     const { given, namespace, bound } = holding
-    const isTemplate = bound !== undefined && canDiffer(bound.binding.object)
-    return JSON.stringify([numberOf(given.role), given.title, namespace, isTemplate, unknownIn(holding)])
+    const isTemplate = bound !== undefined && canDifferFromText(bound.binding.object)
+    return JSON.stringify([numberOf(given.role), given.title, namespace, isTemplate, describeHoldingGaps(holding)])
   })
 })
 
@@ -107,15 +107,15 @@ function createNumbering(): (role: GrantedRole['role']) => number {
 }
 
 /** Without repetitions. */
-export const rulesIn = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] => {
+export const rulesOfHoldings = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] => {
   const lists = new Set(holdings.map(({ given }) => given.rules))
-  return distinctRules([...lists].flatMap(list => list.map(({ rule }) => rule)))
+  return distinctRoleRules([...lists].flatMap(list => list.map(({ rule }) => rule)))
 })
 
-export const nameOf = (holder: string): string => holder.slice(holder.indexOf(' ') + 1)
+export const nameOfHolder = (holder: string): string => holder.slice(holder.indexOf(' ') + 1)
 
-export function subjectOf(holder: string): PermissionChange['subject'] {
-  const name = nameOf(holder)
+export function subjectOfHolder(holder: string): PermissionChange['subject'] {
+  const name = nameOfHolder(holder)
   if (holder.startsWith('Group ')) return { kind: 'Group', name }
   if (holder === holderOfRole(name)) return { kind: 'ClusterRole', name }
   // The namespace can be that of the files, or one that a template fills in, so it is not validated.
@@ -124,8 +124,8 @@ export function subjectOf(holder: string): PermissionChange['subject'] {
 }
 
 /** The holder, and the groups that all of its members are in. */
-export function withGroups(holder: string): string[] {
-  const name = nameOf(holder)
+export function listHolderAndGroups(holder: string): string[] {
+  const name = nameOfHolder(holder)
   if (holder === holderOfRole(name)) return [holder]
   const groups = holder.startsWith('User ')
     ? impliedGroups(name)

@@ -5,7 +5,7 @@ import type { RuleList } from '../model.ts'
 const LISTS: readonly RuleList[] = ['verbs', 'resourceNames', 'resources', 'nonResourceURLs']
 
 /** Fewer rules that grant exactly the same: two are joined if they differ in only one list. API groups stay apart. */
-export const joinRules = (rules: readonly GrantedRule[]): GrantedRule[] => LISTS.reduce(joinList, [...rules])
+export const joinGrantedRules = (rules: readonly GrantedRule[]): GrantedRule[] => LISTS.reduce(joinList, [...rules])
 
 function joinList(rules: GrantedRule[], list: RuleList): GrantedRule[] {
   // A rule without names is for all names.

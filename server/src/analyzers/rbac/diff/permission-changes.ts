@@ -12,41 +12,41 @@ import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
 import { userOfAccount } from '../../../kubernetes/identities.ts'
 import {
-  forVersions,
+  mapVersions,
   type ObjectChanges,
   otherVersion,
   type Suspect,
   type Version,
   type Versions,
 } from '../../../objects/changes.ts'
-import { canDiffer } from '../../../objects/object.ts'
+import { canDifferFromText } from '../../../objects/object.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { countPermissions } from '../../granted-rule.ts'
 import { FILLED_IN } from '../../truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { missingBuckets } from '../allow/buckets.ts'
-import { missingPermissions } from '../allow/needed.ts'
+import { findMissingBuckets } from '../allow/buckets.ts'
+import { findMissingPermissions } from '../allow/needed.ts'
 import { USER_FACING_ROLES } from '../default-roles.ts'
-import { indexUnguarded } from '../deployed-index.ts'
-import { ruleKey } from '../distinct-rules.ts'
+import { indexUnguardedRbac } from '../deployed-index.ts'
+import { roleRuleKey } from '../distinct-rules.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { type BucketNames, bucketNames } from '../sdewan/names.ts'
-import { type BucketGrant, bucketGrants, bucketsOf, changedBuckets } from './buckets.ts'
+import { type BucketNames, resolveBucketNames } from '../sdewan/names.ts'
+import { type BucketGrant, bucketsOfPermission, findChangedBuckets, listBucketGrants } from './buckets.ts'
 import {
+  describeHoldingGaps,
   distinctHoldings,
+  groupHoldingsByHolder,
   type Holding,
   holderOfRole,
-  holdingsIn,
-  indexByNamespace,
-  rulesIn,
-  subjectOf,
-  unknownIn,
-  withGroups,
+  indexHoldingsByNamespace,
+  listHolderAndGroups,
+  rulesOfHoldings,
+  subjectOfHolder,
 } from './holdings.ts'
-import { joinRules } from './join-rules.ts'
-import { dangerOf, namesAllowedBy, singleRule, uncoveredParts } from './single-permissions.ts'
-import { type AccountSwitch, findAccountSwitches, unknownPartOf } from './switched-accounts.ts'
+import { joinGrantedRules } from './join-rules.ts'
+import { describeDanger, findUncoveredPermissions, listAllowedNames, toSingleRule } from './single-permissions.ts'
+import { type AccountSwitch, findAccountSwitches, findAccountSwitchGaps } from './switched-accounts.ts'
 import { noteUnboundRoles } from './unbound-roles.ts'
 
 type Entry = EntryDraft<PermissionChange>
@@ -61,7 +61,7 @@ interface Holder {
   grants: readonly BucketGrant[]
   /** What is not listed in a namespace: it is meant to gain it, or another entry implies it. */
   leftOut(namespace: string): readonly PolicyRule[]
-  wantedBuckets: ReturnType<typeof missingBuckets>
+  wantedBuckets: ReturnType<typeof findMissingBuckets>
   /** The place where a workload switches from one holder to another. */
   switchedAt?: Suspect
 }
@@ -74,18 +74,18 @@ interface Comparison {
   names: BucketNames
 }
 
-export function* permissionChanges(compared: Compared): Task<DiffDraft> {
+export function* diffPermissions(compared: Compared): Task<DiffDraft> {
   const { changes } = compared
-  const indexes = forVersions(version => indexUnguarded(compared[version].objects, compared[version].context))
-  const holdings = forVersions(version => holdingsIn(indexes[version]))
-  const comparison = { indexes, holdings, changes, names: bucketNames(compared.after.context.bucketPermission) }
+  const indexes = mapVersions(version => indexUnguardedRbac(compared[version].objects, compared[version].context))
+  const holdings = mapVersions(version => groupHoldingsByHolder(indexes[version]))
+  const comparison = { indexes, holdings, changes, names: resolveBucketNames(compared.after.context.bucketPermission) }
   const switches = findAccountSwitches(compared)
   return {
     permissions: [
       ...(yield* changesOfHolders(comparison, compared)),
       ...(yield* flatMapTask(switches, accountSwitch => changesOfWorkload(accountSwitch, comparison))),
     ],
-    notCompared: switches.flatMap(accountSwitch => unknownPartOf(accountSwitch, indexes.after, compared)),
+    notCompared: switches.flatMap(accountSwitch => findAccountSwitchGaps(accountSwitch, indexes.after, compared)),
     notes: noteUnboundRoles(indexes, holdings.after, changes),
   }
 }
@@ -95,16 +95,16 @@ function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Ent
   const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
   const { objects, context } = compared.before
   const except = compared.except.filter(request => 'verb' in request)
-  const needed = except.flatMap(request => missingPermissions(request, indexes.before, context))
-  const buckets = except.length > 0 ? missingBuckets(except, objects, indexes.before, context) : []
+  const needed = except.flatMap(request => findMissingPermissions(request, indexes.before, context))
+  const buckets = except.length > 0 ? findMissingBuckets(except, objects, indexes.before, context) : []
   const changed = [...holders].filter(name => !isSameHoldings(holdings.before.get(name), holdings.after.get(name)))
   return yield* flatMapTask(changed, name => {
     const wantedIn = (namespace: string) =>
       needed
         .filter(request => `User ${request.user}` === name && request.namespace === namespace)
-        .map(request => toPolicyRule(singleRule(request, request.name !== '')))
+        .map(request => toPolicyRule(toSingleRule(request, request.name !== '')))
     const wantedBuckets = buckets.filter(({ write }) => `User ${write.user}` === name)
-    const versions = forVersions((version): Holder => {
+    const versions = mapVersions((version): Holder => {
       const implied = changedInWeakerRole(name, version, comparison)
       const leftOut = (namespace: string) => [...wantedIn(namespace), ...implied]
       return { ...holderIn(version, name, comparison), leftOut, wantedBuckets }
@@ -117,7 +117,7 @@ function* changesOfHolders(comparison: Comparison, compared: Compared): Task<Ent
 function changedInWeakerRole(holder: string, version: Version, { holdings }: Comparison): PolicyRule[] {
   const weaker = USER_FACING_ROLES.find(({ name }) => holderOfRole(name) === holder)?.weaker
   if (weaker === undefined) return []
-  const weakerHoldings = forVersions(side => holdings[side].get(holderOfRole(weaker)) ?? [])
+  const weakerHoldings = mapVersions(side => holdings[side].get(holderOfRole(weaker)) ?? [])
   return weakerHoldings[version]
     .flatMap(holding => rulesMissingIn(weakerHoldings[otherVersion(version)], holding))
     .map(({ rule }) => rule)
@@ -125,7 +125,7 @@ function changedInWeakerRole(holder: string, version: Version, { holdings }: Com
 
 function changesOfWorkload({ workload, accounts, suspect }: AccountSwitch, comparison: Comparison): Entry[] {
   const { name, namespace, object } = workload
-  const versions = forVersions(version => ({
+  const versions = mapVersions(version => ({
     ...holderIn(version, `User ${userOfAccount(namespace, accounts[version])}`, comparison),
     switchedAt: suspect,
   }))
@@ -140,8 +140,8 @@ function holderIn(version: Version, name: string, { indexes, holdings, names }: 
     version,
     index,
     own: distinctHoldings(ownHoldings),
-    all: withGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? [])),
-    grants: bucketGrants(ownHoldings, version, index, names),
+    all: listHolderAndGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? [])),
+    grants: listBucketGrants(ownHoldings, version, index, names),
     leftOut: () => [],
     wantedBuckets: [],
   }
@@ -165,7 +165,9 @@ function isSameHolding(a: Holding, b: Holding): boolean {
   return hasSameObjects && hasSameRules && a.given.complete === b.given.complete
 }
 
-const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => ruleKey(rule))))
+const ruleKeys = memoizeByObject(
+  (rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => roleRuleKey(rule))),
+)
 
 /** What only this version gives to the holder. */
 function entriesOf(holder: Holder, otherHolder: Holder, changes: ObjectChanges, names: BucketNames): Entry[] {
@@ -173,7 +175,7 @@ function entriesOf(holder: Holder, otherHolder: Holder, changes: ObjectChanges, 
   const granted = grantedParts(holder, otherHolder, names)
   const switchSuspects = holder.switchedAt ? [holder.switchedAt] : []
   const seen = new Set<string>()
-  const attributedParts = [...granted, ...changedBuckets(holder, otherHolder, names)].flatMap((part: HeldPart) => {
+  const attributedParts = [...granted, ...findChangedBuckets(holder, otherHolder, names)].flatMap((part: HeldPart) => {
     const key = JSON.stringify([part.holding.namespace, part.rule, part.dependsOn, part.buckets])
     const [suspect, ...more] = seen.has(key)
       ? []
@@ -189,9 +191,9 @@ function entriesOf(holder: Holder, otherHolder: Holder, changes: ObjectChanges, 
     ])
     .flatMap(same => {
       const [{ holding, causes, danger, keptFor = [], dependsOn, buckets }] = same as [(typeof same)[number]]
-      return joinRules(same.map(({ rule }) => rule)).map(rule => ({
+      return joinGrantedRules(same.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
-        subject: subjectOf(holding.holder),
+        subject: subjectOfHolder(holding.holder),
         namespace: holding.namespace,
         rule,
         ...(buckets && { buckets }),
@@ -218,9 +220,9 @@ const TOO_MANY = `permissions that are not compared, because the changed rules o
 
 /** The permissions of the holder's own roles that the other version lacks. */
 function grantedParts(holder: Holder, otherHolder: Holder, names: BucketNames): HeldPart[] {
-  const othersIn = indexByNamespace(otherHolder.all)
+  const othersIn = indexHoldingsByNamespace(otherHolder.all)
   // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
-  const writtenIn = indexByNamespace(otherHolder.all.filter(({ isRestored }) => !isRestored))
+  const writtenIn = indexHoldingsByNamespace(otherHolder.all.filter(({ isRestored }) => !isRestored))
   const comparedIn = memoize((_namespace: string) => new Set<string>())
   return holder.own.flatMap(holding => {
     const others = (holding.isRestored ? othersIn : writtenIn)(holding.namespace)
@@ -230,7 +232,7 @@ function grantedParts(holder: Holder, otherHolder: Holder, names: BucketNames): 
       count += countPermissions(effective.rule)
       if (count > INPUT_LIMITS.listedPermissions) return [{ effective, rule: { verbs: [] }, dependsOn: [TOO_MANY] }]
       // A permission is only listed with the first rule that grants it, so a repeated rule adds nothing.
-      const key = `${isTemplated(effective, holding)} ${ruleKey(effective.rule)}`
+      const key = `${isTemplated(effective, holding)} ${roleRuleKey(effective.rule)}`
       if (compared.has(key)) return []
       compared.add(key)
       return partsOf(effective, holding, others, holder)
@@ -238,7 +240,7 @@ function grantedParts(holder: Holder, otherHolder: Holder, names: BucketNames): 
     return [...parts, ...unknownPart(holding, others)].map(part => ({
       ...part,
       holding,
-      buckets: bucketsOf(part.rule, holding, holder.grants, names),
+      buckets: bucketsOfPermission(part.rule, holding, holder.grants, names),
     }))
   })
 }
@@ -250,23 +252,26 @@ const ruleFinderOf = memoizeByObject((holdings: readonly Holding[]) =>
 
 function rulesMissingIn(others: readonly Holding[], { given }: Holding): EffectiveRule[] {
   const hasRule = ruleFinderOf(others)
-  return given.rules.filter(({ rule }) => !hasRule(ruleKey(rule)))
+  return given.rules.filter(({ rule }) => !hasRule(roleRuleKey(rule)))
 }
 
 const isTemplated = ({ from }: EffectiveRule, { given, bound }: Holding): boolean =>
-  [from ?? given.role, bound?.binding].some(source => source && canDiffer(source.object))
+  [from ?? given.role, bound?.binding].some(source => source && canDifferFromText(source.object))
 
 function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Holding[], holder: Holder): Part[] {
   const { namespace } = holding
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
-  const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
+  const unknown = holder.version === 'before' ? others.flatMap(describeHoldingGaps) : []
   const dependsOn = [...new Set([...(isTemplated(effective, holding) ? [FILLED_IN.on] : []), ...unknown])]
-  return uncoveredParts(effective.rule, namespace, [...rulesIn(others), ...holder.leftOut(namespace)]).map(rule => ({
+  return findUncoveredPermissions(effective.rule, namespace, [
+    ...rulesOfHoldings(others),
+    ...holder.leftOut(namespace),
+  ]).map(rule => ({
     effective,
     rule,
     ...(holder.version === 'after'
-      ? { danger: dangerOf(rule, namespace, () => rulesIn(holder.all), holder.index, holding.holder) }
-      : { keptFor: namesAllowedBy(rulesIn(others), rule) }),
+      ? { danger: describeDanger(rule, namespace, () => rulesOfHoldings(holder.all), holder.index, holding.holder) }
+      : { keptFor: listAllowedNames(rulesOfHoldings(others), rule) }),
     dependsOn,
   }))
 }
@@ -278,7 +283,7 @@ const incompleteTitles = memoizeByObject(
 /** A role whose rules are unknown, if the other version does not grant it as one. */
 function unknownPart(holding: Holding, others: readonly Holding[]): Part[] {
   const isInBoth = incompleteTitles(others).has(holding.given.title)
-  return isInBoth ? [] : unknownIn(holding).map(reason => ({ rule: { verbs: [] }, dependsOn: [reason] }))
+  return isInBoth ? [] : describeHoldingGaps(holding).map(reason => ({ rule: { verbs: [] }, dependsOn: [reason] }))
 }
 
 /** A new subject or binding causes all that its role grants. A label can make a role a part of another one. */

@@ -1,10 +1,10 @@
 /** The pods of a workload have the permissions of its account, so another account changes them. */
 
-import { mayProvide } from '../../../cluster/gap.ts'
-import { podSpecOf, podStorage } from '../../../cluster/read-pod-storage.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
+import { readPodSpec, readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { userOfAccount } from '../../../kubernetes/identities.ts'
-import { objectTitle, type Suspect, type Versions } from '../../../objects/changes.ts'
+import { formatKindAndName, type Suspect, type Versions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft } from '../../diff.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
@@ -23,23 +23,26 @@ export function findAccountSwitches({ before, after, changes }: Compared): Accou
     const counterpart = changes.isChanged('after', object) ? changes.counterpart('after', object) : undefined
     const earlier = counterpart && earlierWorkloads.get(counterpart)
     if (!earlier) return []
-    const accounts = { before: podStorage(earlier).serviceAccountName, after: podStorage(workload).serviceAccountName }
+    const accounts = {
+      before: readPodStorage(earlier).serviceAccountName,
+      after: readPodStorage(workload).serviceAccountName,
+    }
     if (accounts.before === accounts.after) return []
-    const path = [...podSpecOf(workload).path, 'serviceAccountName']
+    const path = [...readPodSpec(workload).path, 'serviceAccountName']
     return [{ workload, accounts, suspect: { version: 'after', object, path } }]
   })
 }
 
 /** A switch is only compared in part if the new account can have bindings that no file shows. */
-export function unknownPartOf(
+export function findAccountSwitchGaps(
   { workload, accounts, suspect }: AccountSwitch,
   index: RbacIndex,
   { after, changes }: Compared,
 ): NonNullable<DiffDraft['notCompared']> {
   const { namespace, object } = workload
-  const hasGap = mayProvide(after.context.cluster, ['RoleBinding', 'ClusterRoleBinding'], namespace)
+  const hasGap = mayBeInGap(after.context.cluster, ['RoleBinding', 'ClusterRoleBinding'], namespace)
   if (!hasGap && isInFiles(namespace, accounts.after, index)) return []
-  const reason = `what ${objectTitle(object)} can do as ServiceAccount ${accounts.after}, which may have bindings outside of these files`
+  const reason = `what ${formatKindAndName(object)} can do as ServiceAccount ${accounts.after}, which may have bindings outside of these files`
   return [{ reason, cause: changes.causes([suspect])[0] }]
 }
 

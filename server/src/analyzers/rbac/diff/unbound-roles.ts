@@ -1,7 +1,7 @@
 import type { ObjectChanges, Versions } from '../../../objects/changes.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 import { serializeRoleRule } from '../aggregate.ts'
-import { aggregatedInto } from '../default-roles.ts'
+import { findAggregationTarget } from '../default-roles.ts'
 import type { IndexedRole } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import type { Holding } from './holdings.ts'
@@ -22,11 +22,11 @@ export function noteUnboundRoles(
   const granted = new Set([...holdings.values()].flat().map(({ given }) => given.rules))
   const aggregated = new Set([...granted].flat().map(({ from }) => from))
   const titles = changed
-    .filter(role => after.bindingsOf(role).length === 0 && !aggregated.has(role) && !aggregatedInto(role.model))
+    .filter(role => after.bindingsOf(role).length === 0 && !aggregated.has(role) && !findAggregationTarget(role.model))
     .map(({ title }) => title)
   if (titles.length === 0) return []
-  return [`Changed, but no binding in these files grants it: ${formatShortList(titles, identity)}.`]
+  return [`Changed, but no binding in these files grants it: ${formatShortList(titles, unquoted)}.`]
 }
 
 const effectOf = (role: IndexedRole | undefined): string | undefined =>
-  role && [aggregatedInto(role.model), role.model.rules.map(serializeRoleRule).sort()].join()
+  role && [findAggregationTarget(role.model), role.model.rules.map(serializeRoleRule).sort()].join()

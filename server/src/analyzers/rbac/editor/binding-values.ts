@@ -1,14 +1,14 @@
 import type { Path } from '../../../yaml/path.ts'
-import { knownUsers, userGroupSuggestions } from '../../access-lists/editor/identity-words.ts'
+import { userGroupSuggestions, userSuggestions } from '../../access-lists/editor/identity-words.ts'
 import type { CheckContext } from '../../context.ts'
 import type { ValueSuggestion } from '../../editing.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfRbacObject } from '../defaults.ts'
 import type { AnyBinding, LocatedObject, Subject } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { namespaceValues } from './namespace-values.ts'
+import { suggestRbacNamespaces } from './namespace-values.ts'
 import { roleHover } from './role-hover.ts'
-import { userHover } from './subject-hover.ts'
+import { serviceAccountHover } from './subject-hover.ts'
 
 interface EditedBinding {
   binding: AnyBinding
@@ -19,7 +19,7 @@ interface EditedBinding {
 }
 
 /** Suggests roles, service accounts, users and groups from the files, and those of Kubernetes. */
-export function bindingValues([field, step, key]: Path, asked: EditedBinding): ValueSuggestion[] {
+export function suggestBindingValues([field, step, key]: Path, asked: EditedBinding): ValueSuggestion[] {
   const { binding, isWhole } = asked
   const roleRefSuggestions = field === 'roleRef' ? roleRefValues(step, asked) : []
   const subject = field === 'subjects' ? binding.subjects[Number(step)] : undefined
@@ -40,7 +40,7 @@ function roleRefValues(key: unknown, { binding, index }: EditedBinding): ValueSu
   if (key !== 'name') return []
   const isOfCluster = binding.kind === 'ClusterRoleBinding'
   const kind = isOfCluster ? 'ClusterRole' : binding.roleRef.kind
-  const namespace = namespaceOf(binding)
+  const namespace = namespaceOfRbacObject(binding)
   const isSuggested = (role: { namespace: string }) =>
     role.namespace === '' ? kind !== 'Role' : kind !== 'ClusterRole' && role.namespace === namespace
   const definedRoles = index.roles.filter(isSuggested).map(role => ({
@@ -64,7 +64,7 @@ function people({ kind }: Subject, { index }: EditedBinding): ValueSuggestion[] 
   const bound = index.bindings.flatMap(({ model, title }) =>
     model.subjects.filter(subject => subject.kind === kind).map(({ name }) => ({ value: name, detail: title })),
   )
-  return [...bound, ...(isGroup ? userGroupSuggestions() : knownUsers())]
+  return [...bound, ...(isGroup ? userGroupSuggestions() : userSuggestions())]
 }
 
 /** Service accounts in the subject's namespace, if it is set, followed by those that other bindings name. */
@@ -78,7 +78,7 @@ function accounts({ namespace }: Subject, { binding, index, isWhole, context }: 
       .filter(({ kind, namespace: of }) => kind === 'ServiceAccount' && isFit(of || otherBinding.namespace))
       .map(({ name }) => ({ value: name, detail: otherBinding.title })),
   )
-  const home = isWhole(namespace) ? namespace : namespaceOf(binding)
+  const home = isWhole(namespace) ? namespace : namespaceOfRbacObject(binding)
   const usual = { value: 'default', detail: home === '' ? 'in every namespace' : `ServiceAccount ${home}/default` }
   return [...definedAccounts, ...bound, usual]
 }
@@ -90,7 +90,7 @@ function accountOf(
 ): ValueSuggestion {
   const { name } = model.metadata
   const user = `system:serviceaccount:${namespace}:${name}`
-  const documentation = () => userHover(title, user, index, deployed !== undefined)
+  const documentation = () => serviceAccountHover(title, user, index, deployed !== undefined)
   return { value: name, detail: title, documentation }
 }
 
@@ -98,5 +98,5 @@ function accountOf(
 function namespacesFor(subject: Subject, { binding, index, isWhole, context }: EditedBinding): ValueSuggestion[] {
   const sameNameAccounts = index.serviceAccounts.filter(({ model }) => model.metadata.name === subject.name)
   const accountNamespaces = [...sameNameAccounts, ...index.serviceAccounts].map(({ namespace }) => namespace)
-  return namespaceValues([...accountNamespaces, namespaceOf(binding)], index, context, isWhole)
+  return suggestRbacNamespaces([...accountNamespaces, namespaceOfRbacObject(binding)], index, context, isWhole)
 }

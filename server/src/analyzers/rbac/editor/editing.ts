@@ -4,29 +4,29 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Outline } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
-import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
-import { namespaceOf } from '../defaults.ts'
-import { indexOfOthers } from '../deployed-index.ts'
-import { type AnyBinding, type AnyRole, isBinding, isRole } from '../model.ts'
-import { inAnnotation } from '../sdewan/editor/in-annotation.ts'
-import { ruleInWords, subjectInWords } from '../words.ts'
-import { bindingValues } from './binding-values.ts'
+import { formatShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { namespaceOfRbacObject } from '../defaults.ts'
+import { indexOtherRbacObjects } from '../deployed-index.ts'
+import { type AnyBinding, type AnyRole, isBindingModel, isRoleModel } from '../model.ts'
+import { findAnnotationEditing } from '../sdewan/editor/in-annotation.ts'
+import { roleRuleInWords, subjectInWords } from '../words.ts'
+import { suggestBindingValues } from './binding-values.ts'
 import type { EditedRule } from './edited-rule.ts'
-import { examples } from './examples.ts'
-import { hover } from './hover.ts'
-import { keys, metadataValues } from './metadata-words.ts'
-import { namespaceValues } from './namespace-values.ts'
-import { rbacObject } from './read-one.ts'
-import { requestLabels, requestNames } from './request-words.ts'
-import { ruleValues } from './rule-values.ts'
-import { questions, summary } from './summary.ts'
+import { listRbacExampleRequests } from './examples.ts'
+import { rbacHover } from './hover.ts'
+import { suggestRbacMetadataKeys, suggestRbacMetadataValues } from './metadata-words.ts'
+import { suggestRbacNamespaces } from './namespace-values.ts'
+import { readUnguardedRbac } from './read-one.ts'
+import { suggestBucketLabels, suggestRbacRequestNames } from './request-words.ts'
+import { suggestRoleRuleValues } from './rule-values.ts'
+import { listRbacQuestions, summarizeRbacObject } from './summary.ts'
 import { TEMPLATES } from './templates.ts'
 
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'rbac') return explanation.reason().text
   const { allowed, by, bucketPermission, dependsOn } = explanation.outcome
-  if (allowed === 'depends') return `depends on ${formatShortList(dependsOn, identity)}`
+  if (allowed === 'depends') return `depends on ${formatShortList(dependsOn, unquoted)}`
   if (bucketPermission?.rbac && bucketPermission.webhook !== 'not-called') {
     const via = bucketPermission.by.includes(' ') ? ` · ${bucketPermission.by}` : ''
     return allowed ? `allowed${via}` : 'denied by the webhook'
@@ -40,15 +40,15 @@ const ruleOf = (by: string): string => by.replace(/ rules\[(\d+)\]$/, (_, index)
 
 /** The rules of a role, or the role and subjects of a binding. */
 function outline(object: KubernetesObject, context: CheckContext): Outline[] {
-  const model = rbacObject(object, context)
+  const model = readUnguardedRbac(object, context)
   if (!model) return []
-  if (isRole(model)) return rulesOf(model)
-  return isBinding(model) ? subjectOutline(model) : []
+  if (isRoleModel(model)) return rulesOf(model)
+  return isBindingModel(model) ? subjectOutline(model) : []
 }
 
 const rulesOf = ({ rules }: AnyRole): Outline[] =>
   rules.map(rule => ({
-    name: `${rule.index + 1} · ${ruleInWords(rule)}`,
+    name: `${rule.index + 1} · ${roleRuleInWords(rule)}`,
     at: atEntry(rule.path),
     selection: atKey([...rule.path, 'verbs']),
     children: [],
@@ -66,7 +66,7 @@ function subjectOutline(binding: AnyBinding): Outline[] {
       ]
     : []
   const bound = subjects.map(subject => ({
-    name: `to ${subjectInWords(subject, namespaceOf(binding))}`,
+    name: `to ${subjectInWords(subject, namespaceOfRbacObject(binding))}`,
     path: subject.path,
     key: 'name',
   }))
@@ -90,37 +90,37 @@ const SNIPPETS: Readonly<Record<string, string>> = {
 const values: Editing['values'] = (object, cursor, context) => {
   const { path, mark } = cursor
   const [field, step, key] = path.slice(object.path.length)
-  const index = indexOfOthers(object, context)
+  const index = indexOtherRbacObjects(object, context)
   const isWhole = (text: string) => text !== '' && !text.includes(mark) && !hasPlaceholder(text)
   if (field === 'metadata') {
-    if (step === 'namespace') return namespaceValues([], index, context, isWhole)
-    return metadataValues(object, cursor, context)
+    if (step === 'namespace') return suggestRbacNamespaces([], index, context, isWhole)
+    return suggestRbacMetadataValues(object, cursor, context)
   }
-  const model = rbacObject(object, context)
+  const model = readUnguardedRbac(object, context)
   if (!model) return []
-  if (isRole(model)) {
+  if (isRoleModel(model)) {
     const rule = field === 'rules' ? model.rules[Number(step)] : undefined
     const asked: EditedRule | undefined = rule && { rule, role: model, index, isWhole, context }
-    if (!asked) return metadataValues(object, cursor, context)
-    return ruleValues(String(key), asked)
+    if (!asked) return suggestRbacMetadataValues(object, cursor, context)
+    return suggestRoleRuleValues(String(key), asked)
   }
-  if (!isBinding(model)) return []
-  return bindingValues(path.slice(object.path.length), { binding: model, index, isWhole, context })
+  if (!isBindingModel(model)) return []
+  return suggestBindingValues(path.slice(object.path.length), { binding: model, index, isWhole, context })
 }
 
 /** The editor features for roles, bindings and service accounts. */
 export const editing: Partial<Editing> = {
-  hover,
+  hover: rbacHover,
   outline,
   values,
-  keys,
-  inString: inAnnotation,
+  keys: suggestRbacMetadataKeys,
+  inString: findAnnotationEditing,
   snippets: () => SNIPPETS,
   templates: TEMPLATES,
-  summary,
-  questions,
-  requestNames,
-  requestLabels,
-  examples,
+  summary: summarizeRbacObject,
+  questions: listRbacQuestions,
+  requestNames: suggestRbacRequestNames,
+  requestLabels: suggestBucketLabels,
+  examples: listRbacExampleRequests,
   answer,
 }

@@ -2,43 +2,43 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
-import { resourceIn } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { defaultUser } from '../../../request/user.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
-import { accountOf, namespaceOf } from '../defaults.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { type AnyBinding, isBinding, isRole, type PolicyRule, type Subject } from '../model.ts'
-import { indexedRbac } from '../rbac-index.ts'
-import { annotationOf } from '../sdewan/annotation.ts'
+import { namespaceOfRbacObject, userOfAccountSubject } from '../defaults.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { type AnyBinding, isBindingModel, isRoleModel, type PolicyRule, type Subject } from '../model.ts'
+import { toLocatedObject } from '../rbac-index.ts'
+import { readBucketAnnotation } from '../sdewan/annotation.ts'
 import type { BucketEntry } from '../sdewan/entries.ts'
 import { resourcesMatchingKeys } from '../sdewan/keys.ts'
-import { type BucketNames, bucketNames } from '../sdewan/names.ts'
-import { isOfGroup, READ_VERBS } from '../sdewan/own-resources.ts'
-import { rbacObject } from './read-one.ts'
+import { type BucketNames, resolveBucketNames } from '../sdewan/names.ts'
+import { READ_VERBS, ruleHasGuardedGroup } from '../sdewan/own-resources.ts'
+import { readUnguardedRbac } from './read-one.ts'
 
 type Sender = Pick<ApiRequest, 'user' | 'groups'>
 
 /** Example requests that a role allows, or that a binding allows for its subjects. */
-export function examples(object: KubernetesObject, context: CheckContext): ApiRequest[] {
-  const model = rbacObject(object, context)
+export function listRbacExampleRequests(object: KubernetesObject, context: CheckContext): ApiRequest[] {
+  const model = readUnguardedRbac(object, context)
   if (!model) return []
-  const index = deployedIndex(object, context)
-  const placed = indexedRbac(object, model)
-  if (isRole(model)) {
+  const index = getDeployedRbacIndex(object, context)
+  const placed = toLocatedObject(object, model)
+  if (isRoleModel(model)) {
     const role = { ...placed, model }
     const [binding] = index.bindingsOf(role)
     const who = binding ? whoOf(binding.model) : undefined
     const rules = index.rulesOf(role).map(({ rule }) => rule)
-    const names = bucketNames(context.bucketPermission)
-    const entries = annotationOf(object, names.annotation)?.entries ?? []
+    const names = resolveBucketNames(context.bucketPermission)
+    const entries = readBucketAnnotation(object, names.annotation)?.entries ?? []
     const asked = entries.length > 0 ? rules.map(rule => writesOf(rule, names)) : rules
     return requestsFor(asked, who, binding?.namespace || placed.namespace).map(request =>
       withBucket(request, entries, names),
     )
   }
-  if (!isBinding(model)) return []
+  if (!isBindingModel(model)) return []
   const rules = index.grantedRules({ ...placed, model }).map(({ rule }) => rule)
   return requestsFor(rules, whoOf(model), placed.namespace)
 }
@@ -49,7 +49,7 @@ const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, name
 /** The annotation only decides about writes. */
 function writesOf(rule: PolicyRule, names: BucketNames): PolicyRule {
   const verbs = rule.verbs.includes('*') ? ['create'] : rule.verbs.filter(verb => !READ_VERBS.includes(verb))
-  return isOfGroup(rule, names) && verbs.length > 0 ? { ...rule, verbs } : rule
+  return ruleHasGuardedGroup(rule, names) && verbs.length > 0 ? { ...rule, verbs } : rule
 }
 
 /** With the label of a bucket that the annotation allows. */
@@ -71,7 +71,7 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
   const full = rule.resources.find(isPlain)
   if (group === undefined || full === undefined) return undefined
   const [resource = '', subresource] = full.split('/')
-  const isNamespaced = resourceIn(group, resource)?.namespaced ?? true
+  const isNamespaced = findResourceInGroup(group, resource)?.namespaced ?? true
   const [resourceName] = rule.resourceNames
   if (hasPlaceholder(resourceName ?? '')) return undefined
   const isNameless = ['list', 'watch', 'create', 'deletecollection'].includes(verb) && subresource === undefined
@@ -100,10 +100,15 @@ function whoOf(binding: AnyBinding): Sender | undefined {
 
 function subjectAsUser(subject: Subject, binding: AnyBinding): Sender | undefined {
   const { kind, name } = subject
-  if (name === '' || hasPlaceholder(name) || hasPlaceholder(subject.namespace) || hasPlaceholder(namespaceOf(binding)))
+  if (
+    name === '' ||
+    hasPlaceholder(name) ||
+    hasPlaceholder(subject.namespace) ||
+    hasPlaceholder(namespaceOfRbacObject(binding))
+  )
     return undefined
   if (kind === 'User') return { user: name, groups: impliedGroups(name) }
   if (kind === 'Group') return { user: 'someone', groups: [...new Set([name, 'system:authenticated'])] }
-  const account = kind === 'ServiceAccount' ? accountOf(subject, binding) : undefined
+  const account = kind === 'ServiceAccount' ? userOfAccountSubject(subject, binding) : undefined
   return account === undefined ? undefined : { user: account, groups: impliedGroups(account) }
 }

@@ -1,49 +1,59 @@
-import { paragraphs } from '../../../base/markdown.ts'
+import { joinParagraphs } from '../../../base/markdown.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { Spot } from '../../../yaml/spot.ts'
-import { plainName } from '../../access-lists/access-lists.ts'
-import { groupHover } from '../../access-lists/editor/group-hover.ts'
-import { nameHover, resourceHover } from '../../access-lists/editor/resource-hover.ts'
+import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import { apiGroupHover } from '../../access-lists/editor/group-hover.ts'
+import { resourceHover, resourceNameHover } from '../../access-lists/editor/resource-hover.ts'
 import { urlHover } from '../../access-lists/editor/url-hover.ts'
 import { verbHover } from '../../access-lists/editor/verb-hover.ts'
 import type { CheckContext } from '../../context.ts'
 import { annotationKeyHover } from '../annotations/editing.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { isClusterScoped } from '../lint/cluster-scoped.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { isClusterScopedItem } from '../lint/cluster-scoped.ts'
 import { ROLE_FORM } from '../lists.ts'
-import { type AnyRole, type IndexedBinding, isBinding, isRole, type LocatedObject, type PolicyRule } from '../model.ts'
-import { type GrantedRole, indexedRbac, type RbacIndex } from '../rbac-index.ts'
+import {
+  type AnyRole,
+  type IndexedBinding,
+  isBindingModel,
+  isRoleModel,
+  type LocatedObject,
+  type PolicyRule,
+} from '../model.ts'
+import { type GrantedRole, type RbacIndex, toLocatedObject } from '../rbac-index.ts'
 import { bucketNameHover } from '../sdewan/editor/annotation-hover.ts'
-import { rbacObject } from './read-one.ts'
-import { bindingHover, givenInWords, roleHover, ruleHover } from './role-hover.ts'
-import { subjectHover, userHover } from './subject-hover.ts'
-import { requestKindOf, specialInWords } from './verbs-for.ts'
+import { readUnguardedRbac } from './read-one.ts'
+import { bindingHover, grantedRoleInWords, roleHover, roleRuleHover } from './role-hover.ts'
+import { serviceAccountHover, subjectHover } from './subject-hover.ts'
+import { requestKindOfRoleRule, specialVerbInWords } from './verbs-for.ts'
 
 type HoverText = string | undefined
 
 const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name'])
 
 /** The hover for a place, in addition to the description of its field. */
-export function hover(object: KubernetesObject, spot: Omit<Spot, 'span'>, context: CheckContext): HoverText {
+export function rbacHover(object: KubernetesObject, spot: Omit<Spot, 'span'>, context: CheckContext): HoverText {
   const bucket = bucketNameHover(object, spot, context) ?? annotationKeyHover(object, spot)
   if (bucket !== undefined) return bucket
-  const model = rbacObject(object, context)
+  const model = readUnguardedRbac(object, context)
   if (!model) return undefined
   const relativePath = spot.path.slice(object.path.length)
   const isWhole = WHOLE.has(relativePath.join('.'))
-  const placed = indexedRbac(object, model)
-  if (isRole(model)) {
+  const placed = toLocatedObject(object, model)
+  if (isRoleModel(model)) {
     if (isWhole)
-      return roleHover(indexed({ ...placed, model }, deployedIndex(object, context)), deployedIndex(object, context))
+      return roleHover(
+        indexed({ ...placed, model }, getDeployedRbacIndex(object, context)),
+        getDeployedRbacIndex(object, context),
+      )
     return relativePath[0] === 'rules' ? inRule(model, relativePath.slice(1), spot, context) : undefined
   }
-  if (isBinding(model)) return inBinding({ ...placed, model }, isWhole, relativePath, object, context)
+  if (isBindingModel(model)) return inBinding({ ...placed, model }, isWhole, relativePath, object, context)
   if (!isWhole) return undefined
   const user = `system:serviceaccount:${placed.namespace}:${model.metadata.name}`
-  return userHover(placed.title, user, deployedIndex(object, context), context.deployed !== undefined)
+  return serviceAccountHover(placed.title, user, getDeployedRbacIndex(object, context), context.deployed !== undefined)
 }
 
 /** The role's own place in the index, which the index's functions expect. */
@@ -58,7 +68,7 @@ function inRule(
 ): HoverText {
   const rule = role.rules[Number(number)]
   if (!rule || number === undefined) return undefined
-  if (list === undefined) return ruleHover(rule)
+  if (list === undefined) return roleRuleHover(rule)
   if (item === undefined || part === 'key') return undefined
   return ruleValueHover(String(list), Number(item), rule, role, version)
 }
@@ -70,7 +80,7 @@ function inBinding(
   object: KubernetesObject,
   context: CheckContext,
 ): HoverText {
-  const index = deployedIndex(object, context)
+  const index = getDeployedRbacIndex(object, context)
   const grantedRole = index.roleOf(binding)
   // If a document is checked alone, the contents of other files are unknown.
   const given = context.deployed || grantedRole.isDefault ? grantedRole : undefined
@@ -81,7 +91,7 @@ function inBinding(
 }
 
 const roleRefHover = (given: GrantedRole, index: RbacIndex): string =>
-  given.role ? roleHover(given.role, index) : givenInWords(given)
+  given.role ? roleHover(given.role, index) : grantedRoleInWords(given)
 
 /** The meaning of an entry in one of a rule's lists; undefined if a template fills it in. */
 function ruleValueHover(
@@ -95,15 +105,15 @@ function ruleValueHover(
   if (text === undefined || hasPlaceholder(text)) return undefined
   switch (list) {
     case 'verbs':
-      return verbHover(text, requestKindOf(rule), specialInWords(text))
+      return verbHover(text, requestKindOfRoleRule(rule), specialVerbInWords(text))
     case 'apiGroups':
-      return groupHover(text, version, ROLE_FORM)
+      return apiGroupHover(text, version, ROLE_FORM)
     case 'resources':
-      return paragraphs(resourceHover(text, rule.apiGroups, ROLE_FORM, version), lostInWords(text, rule, role))
+      return joinParagraphs(resourceHover(text, rule.apiGroups, ROLE_FORM, version), lostInWords(text, rule, role))
     case 'nonResourceURLs':
       return urlHover(text, version)
     default:
-      return nameHover(text)
+      return resourceNameHover(text)
   }
 }
 
@@ -113,7 +123,7 @@ const isList = (list: string): list is (typeof LISTS)[number] => LISTS.some(list
 
 /** A Role only covers namespaced resources, and get, update, patch and delete of its own namespace. */
 function lostInWords(item: string, rule: PolicyRule, role: AnyRole): string | undefined {
-  return role.kind === 'Role' && plainName(item) !== 'namespaces' && isClusterScoped(rule, item)
+  return role.kind === 'Role' && withoutSubresource(item) !== 'namespaces' && isClusterScopedItem(rule, item)
     ? 'Cluster-scoped, so a Role cannot grant it. Use a ClusterRole and a ClusterRoleBinding.'
     : undefined
 }

@@ -3,26 +3,26 @@ import type { Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, KeySuggestion, ValueSuggestion } from '../../editing.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
 import { annotationSuggestions } from '../annotations/editing.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { isRole } from '../model.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { isRoleModel } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { knownBuckets } from '../sdewan/editor/known-buckets.ts'
-import { isGuarded } from '../sdewan/guarded-object.ts'
-import { bucketNames } from '../sdewan/names.ts'
-import { rbacObject } from './read-one.ts'
+import { listKnownBuckets } from '../sdewan/editor/known-buckets.ts'
+import { isGuardedObject } from '../sdewan/guarded-object.ts'
+import { resolveBucketNames } from '../sdewan/names.ts'
+import { readUnguardedRbac } from './read-one.ts'
 
 /** Suggests labels and annotations that affect permissions. */
-export const keys: Editing['keys'] = (object, { path, mark }, context) =>
+export const suggestRbacMetadataKeys: Editing['keys'] = (object, { path, mark }, context) =>
   wordsAt(object, path, context)
     .filter(({ key }) => isWhole(key, mark))
     .map(suggestion => ({ ...suggestion, values: suggestion.values.filter(value => isWhole(value, mark)) }))
 
 /** Suggests the values of such a label or annotation. */
-export const metadataValues: Editing['values'] = (object, cursor, context): ValueSuggestion[] => {
+export const suggestRbacMetadataValues: Editing['values'] = (object, cursor, context): ValueSuggestion[] => {
   const key = cursor.path.at(-1)
-  const keySuggestion = keys(object, cursor, context).find(suggestion => suggestion.key === key)
+  const keySuggestion = suggestRbacMetadataKeys(object, cursor, context).find(suggestion => suggestion.key === key)
   return keySuggestion ? keySuggestion.values.map(value => ({ value })) : []
 }
 
@@ -33,18 +33,18 @@ function wordsAt(object: KubernetesObject, path: Path, context: CheckContext): K
   const relativePath = path.slice(object.path.length)
   const [first, second] = relativePath
   const list = relativePath.length === 3 && first === 'metadata' ? second : undefined
-  if (isGuarded(object, context.bucketPermission)) return list === 'labels' ? bucketLabel(object, context) : []
-  const model = rbacObject(object, context)
+  if (isGuardedObject(object, context.bucketPermission)) return list === 'labels' ? bucketLabel(object, context) : []
+  const model = readUnguardedRbac(object, context)
   if (!model) return []
   const { kind } = model
-  if (list === 'labels') return kind === 'ClusterRole' ? aggregationLabels(deployedIndex(object, context)) : []
+  if (list === 'labels') return kind === 'ClusterRole' ? aggregationLabels(getDeployedRbacIndex(object, context)) : []
   if (list === 'annotations') {
     const others = annotationSuggestions(kind).filter(({ key }) => key !== AUTOUPDATE.key)
     if (kind === 'ServiceAccount') return others
-    return isRole(model) ? [AUTOUPDATE, permission(context), ...others] : [AUTOUPDATE, ...others]
+    return isRoleModel(model) ? [AUTOUPDATE, permission(context), ...others] : [AUTOUPDATE, ...others]
   }
   const isSelector = first === 'aggregationRule' && relativePath.at(-2) === 'matchLabels'
-  return isSelector ? selectedLabels(deployedIndex(object, context)) : []
+  return isSelector ? selectedLabels(getDeployedRbacIndex(object, context)) : []
 }
 
 const AUTOUPDATE: KeySuggestion = {
@@ -56,7 +56,7 @@ const AUTOUPDATE: KeySuggestion = {
 }
 
 function permission({ bucketPermission }: CheckContext): KeySuggestion {
-  const { annotation, label } = bucketNames(bucketPermission)
+  const { annotation, label } = resolveBucketNames(bucketPermission)
   return {
     key: annotation,
     values: [],
@@ -98,16 +98,16 @@ function merged(labels: readonly { key: string; value: string; detail: string }[
   return keys.map(key => {
     const same = labels.filter(label => label.key === key)
     const details = [...new Set(same.map(({ detail }) => detail))]
-    return { key, values: [...new Set(same.map(({ value }) => value))], detail: formatShortList(details, identity) }
+    return { key, values: [...new Set(same.map(({ value }) => value))], detail: formatShortList(details, unquoted) }
   })
 }
 
 function bucketLabel(object: KubernetesObject, context: CheckContext): KeySuggestion[] {
-  const names = bucketNames(context.bucketPermission)
+  const names = resolveBucketNames(context.bucketPermission)
   return [
     {
       key: names.label,
-      values: knownBuckets(deployedIndex(object, context), context, names),
+      values: listKnownBuckets(getDeployedRbacIndex(object, context), context, names),
       detail: 'the bucket',
       documentation: () => `Writing the object requires a role whose \`${names.annotation}\` allows this value.`,
     },

@@ -4,7 +4,7 @@ import type { ValueSuggestion } from '../../editing.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
 /** `first`, then the namespaces that the files mention, then those that every cluster has. */
-export function namespaceValues(
+export function suggestRbacNamespaces(
   first: readonly string[],
   { roles, bindings, serviceAccounts }: RbacIndex,
   { deployed }: CheckContext,

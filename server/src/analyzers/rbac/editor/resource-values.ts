@@ -1,21 +1,25 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { shorten } from '../../../base/wording.ts'
-import { groupsServedAt, resourceIn, resourcesServedAt } from '../../../kubernetes/resources.ts'
-import { type Minor, minorOf } from '../../../kubernetes/version.ts'
+import { truncate } from '../../../base/wording.ts'
+import { findResourceInGroup, groupsServedAt, resourcesServedAt } from '../../../kubernetes/resources.ts'
+import { type Minor, minorOfVersion } from '../../../kubernetes/version.ts'
 import { virtualResources } from '../../../kubernetes/well-known.ts'
 import { resourceHover } from '../../access-lists/editor/resource-hover.ts'
-import { patternWords, resourceWords, type SuggestedValue } from '../../access-lists/editor/resource-values.ts'
+import {
+  resourcePatternSuggestions,
+  resourceSuggestions,
+  type SuggestedValue,
+} from '../../access-lists/editor/resource-values.ts'
 import type { ValueSuggestion } from '../../editing.ts'
 import { ROLE_FORM } from '../lists.ts'
 import type { AnyRole } from '../model.ts'
-import { bucketNames } from '../sdewan/names.ts'
+import { resolveBucketNames } from '../sdewan/names.ts'
 import type { EditedRule } from './edited-rule.ts'
 
 /**
  * The resources in the groups of the rule, each followed by its subresources; known custom resources;
  * names that only authorizers use; wildcards.
  */
-export function resourceValues(asked: EditedRule): ValueSuggestion[] {
+export function suggestRoleResources(asked: EditedRule): ValueSuggestion[] {
   const { rule, role, isWhole, context } = asked
   const { version } = context
   const given = rule.apiGroups.filter(group => isWhole(group) || group === '')
@@ -24,10 +28,10 @@ export function resourceValues(asked: EditedRule): ValueSuggestion[] {
     .flatMap(group => resourcesServedAt(version, group))
     .filter(({ namespaced }) => namespaced || role.kind === 'ClusterRole')
   const words: SuggestedValue[] = [
-    ...resourceWords(served, ROLE_FORM, version),
+    ...resourceSuggestions(served, ROLE_FORM, version),
     ...groups.flatMap(group => [...guardedIn(group, asked), ...grantedIn(group, asked)]),
     ...groups.flatMap(group => virtualIn(group, role, version)),
-    ...patternWords(served, version),
+    ...resourcePatternSuggestions(served, version),
   ]
   return words.map(word => ({
     ...word,
@@ -36,7 +40,7 @@ export function resourceValues(asked: EditedRule): ValueSuggestion[] {
 }
 
 function guardedIn(group: string, { context }: EditedRule): SuggestedValue[] {
-  const names = bucketNames(context.bucketPermission)
+  const names = resolveBucketNames(context.bucketPermission)
   if (group !== names.group) return []
   return [
     ...names.resources.map(value => ({ value, detail: 'guarded by label permissions' })),
@@ -57,6 +61,8 @@ const grantedIn = (group: string, { index, isWhole }: EditedRule): SuggestedValu
 const virtualIn = (group: string, { kind }: AnyRole, version: Minor): SuggestedValue[] =>
   virtualResources
     .filter(resource => resource.group === group && !resource.resource.includes('<'))
-    .filter(({ since }) => since === undefined || minorOf(since) <= version)
-    .filter(({ resource }) => kind === 'ClusterRole' || resourceIn(group, resource.split('/')[0] ?? '')?.namespaced)
-    .map(({ resource, what }) => ({ value: resource, detail: shorten(what, DISPLAY_LIMITS.valueLength) }))
+    .filter(({ since }) => since === undefined || minorOfVersion(since) <= version)
+    .filter(
+      ({ resource }) => kind === 'ClusterRole' || findResourceInGroup(group, resource.split('/')[0] ?? '')?.namespaced,
+    )
+    .map(({ resource, what }) => ({ value: resource, detail: truncate(what, DISPLAY_LIMITS.valueLength) }))

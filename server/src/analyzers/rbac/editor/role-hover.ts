@@ -1,15 +1,15 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { capital } from '../../../base/wording.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { capitalize } from '../../../base/wording.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { unknownInWords } from '../explain/trace/binding-step.ts'
+import { unknownRoleInWords } from '../explain/trace/binding-step.ts'
 import type { AnyRole, IndexedBinding, LocatedObject, PolicyRule } from '../model.ts'
 import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
-import { ruleInWords, subjectsInWords } from '../words.ts'
+import { roleRuleInWords, subjectsInWords } from '../words.ts'
 
 /** What a role grants in plain words, and the subjects of its bindings in the files. */
 export function roleHover(role: LocatedObject<AnyRole>, index: RbacIndex): string {
-  return paragraphs(
+  return joinParagraphs(
     `**${escapeMarkdown(role.title)}**`,
     aggregationInWords(role.model, index.rulesOf(role)),
     rulesInWords(index.rulesOf(role), role.model.incomplete),
@@ -18,8 +18,8 @@ export function roleHover(role: LocatedObject<AnyRole>, index: RbacIndex): strin
 }
 
 /** One rule of a role. */
-export const ruleHover = (rule: PolicyRule): string =>
-  paragraphs(`**Rule ${rule.index + 1}**`, escapeMarkdown(`${sentence(ruleInWords(rule))}.`))
+export const roleRuleHover = (rule: PolicyRule): string =>
+  joinParagraphs(`**Rule ${rule.index + 1}**`, escapeMarkdown(`${sentence(roleRuleInWords(rule))}.`))
 
 /** What a binding grants, where, and to which subjects; `given` is the role, if other files were checked. */
 export function bindingHover(binding: IndexedBinding, index: RbacIndex, given: GrantedRole | undefined): string {
@@ -27,21 +27,21 @@ export function bindingHover(binding: IndexedBinding, index: RbacIndex, given: G
   const { title: role } = index.roleOf(binding)
   const where = namespace === '' ? 'in the whole cluster' : `only in namespace ${namespace}`
   const words = `Grants ${role} to ${subjectsInWords(model.subjects, namespace)}, ${where}.`
-  return paragraphs(`**${escapeMarkdown(title)}**`, escapeMarkdown(words), given && givenInWords(given))
+  return joinParagraphs(`**${escapeMarkdown(title)}**`, escapeMarkdown(words), given && grantedRoleInWords(given))
 }
 
 /** The rules of a granted role, and what is unknown about it. */
-export function givenInWords(given: GrantedRole): string {
-  const unknown = given.complete ? undefined : `Unknown: ${given.title}, ${unknownInWords(given)}.`
+export function grantedRoleInWords(given: GrantedRole): string {
+  const unknown = given.complete ? undefined : `Unknown: ${given.title}, ${unknownRoleInWords(given)}.`
   const rules = given.rules.length > 0 ? rulesInWords(given.rules, false) : undefined
-  return paragraphs(rules, unknown && escapeMarkdown(unknown))
+  return joinParagraphs(rules, unknown && escapeMarkdown(unknown))
 }
 
 function rulesInWords(rules: readonly EffectiveRule[], incomplete: boolean): string {
   if (rules.length === 0) return incomplete ? '' : 'It grants nothing.'
   const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ rule, from }) => {
     const origin = from ? ` (from ${from.title})` : ''
-    return `- ${escapeMarkdown(`${ruleInWords(rule)}${origin}`)}`
+    return `- ${escapeMarkdown(`${roleRuleInWords(rule)}${origin}`)}`
   })
   const more = rules.length > DISPLAY_LIMITS.items ? [`- and ${rules.length - DISPLAY_LIMITS.items} more rules`] : []
   return [...lines, ...more].join('\n')
@@ -51,7 +51,7 @@ function aggregationInWords(role: AnyRole, rules: readonly EffectiveRule[]): str
   if (role.kind === 'Role' || !role.aggregationRule) return undefined
   const from = [...new Set(rules.flatMap(({ from: source }) => (source ? [source.title] : [])))]
   const absenceNote = from.length === 0 ? ' These files have none of them.' : ''
-  return `Kubernetes replaces its rules with those of the ClusterRoles that ${code('aggregationRule')} selects.${absenceNote}`
+  return `Kubernetes replaces its rules with those of the ClusterRoles that ${inlineCode('aggregationRule')} selects.${absenceNote}`
 }
 
 function holdersInWords(bindings: readonly IndexedBinding[]): string | undefined {
@@ -65,4 +65,4 @@ function holdersInWords(bindings: readonly IndexedBinding[]): string | undefined
 }
 
 /** Capitalizes "every verb" and "no verb" at the start, but not verbs, which are case-sensitive. */
-const sentence = (text: string): string => text.replace(/^(every|no) verb /, (_, word) => `${capital(word)} verb `)
+const sentence = (text: string): string => text.replace(/^(every|no) verb /, (_, word) => `${capitalize(word)} verb `)

@@ -3,9 +3,9 @@ import {
   isBuiltInGroup,
   knownGroups,
   resourcesNamed,
-  servedNamed,
+  servedResourcesNamed,
 } from '../../../kubernetes/resources.ts'
-import { groupSuggestion } from '../../access-lists/editor/group-hover.ts'
+import { apiGroupSuggestion } from '../../access-lists/editor/group-hover.ts'
 import { urlSuggestions } from '../../access-lists/editor/url-hover.ts'
 import { verbSuggestion } from '../../access-lists/editor/verb-hover.ts'
 import type { CheckContext } from '../../context.ts'
@@ -13,24 +13,24 @@ import type { ValueSuggestion } from '../../editing.ts'
 import { ROLE_FORM } from '../lists.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { bucketNames, bucketResources } from '../sdewan/names.ts'
+import { bucketResources, resolveBucketNames } from '../sdewan/names.ts'
 import { DEFAULT_ROLES } from './binding-values.ts'
 import type { EditedRule } from './edited-rule.ts'
-import { resourceValues } from './resource-values.ts'
-import { requestKindOf, specialInWords, supportedVerbs } from './verbs-for.ts'
+import { suggestRoleResources } from './resource-values.ts'
+import { listSupportedVerbs, requestKindOfRoleRule, specialVerbInWords } from './verbs-for.ts'
 
 /** Suggests values for an item in one of a rule's lists. */
-export function ruleValues(list: string, asked: EditedRule): ValueSuggestion[] {
+export function suggestRoleRuleValues(list: string, asked: EditedRule): ValueSuggestion[] {
   const { rule, isWhole, context } = asked
   switch (list) {
     case 'verbs':
-      return supportedVerbs(rule, isWhole, context.version).map(verb =>
-        verbSuggestion(verb, requestKindOf(rule), specialInWords(verb)),
+      return listSupportedVerbs(rule, isWhole, context.version).map(verb =>
+        verbSuggestion(verb, requestKindOfRoleRule(rule), specialVerbInWords(verb)),
       )
     case 'apiGroups':
       return groupValues(asked)
     case 'resources':
-      return resourceValues(asked)
+      return suggestRoleResources(asked)
     case 'resourceNames':
       return resourceNameValues(asked)
     case 'nonResourceURLs':
@@ -49,7 +49,7 @@ function groupValues({ rule, role, index, isWhole, context }: EditedRule): Value
   const custom = elsewhere.filter(group => isWhole(group) && group !== '*')
   const others = knownGroups.filter(group => !isBuiltInGroup(group))
   return [...haveIt.keys(), '', ...roleGroups, ...custom, ...groupsServedAt(version), '*', ...others].map(group =>
-    groupSuggestion(group, version, ROLE_FORM, haveIt.get(group)),
+    apiGroupSuggestion(group, version, ROLE_FORM, haveIt.get(group)),
   )
 }
 
@@ -58,12 +58,12 @@ function resourcesByGroup(
   resources: readonly string[],
   { version, bucketPermission }: CheckContext,
 ): Map<string, string[]> {
-  const names = bucketNames(bucketPermission)
+  const names = resolveBucketNames(bucketPermission)
   const guarded = new Set(bucketResources(names))
   const groups = new Map<string, string[]>()
   for (const item of new Set(resources)) {
     const [plural = ''] = item.split('/')
-    const served = servedNamed(plural, version)
+    const served = servedResourcesNamed(plural, version)
     const known = served.length > 0 ? served : resourcesNamed(plural)
     const owningGroups = [...known.map(({ group }) => group), ...(guarded.has(plural) ? [names.group] : [])]
     for (const group of owningGroups) groups.set(group, [...(groups.get(group) ?? []), item])

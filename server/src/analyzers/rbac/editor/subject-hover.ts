@@ -1,13 +1,13 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { membersInWords, userInWords } from '../../access-lists/editor/identity-words.ts'
-import { accountOf } from '../defaults.ts'
+import { groupMembersInWords, wellKnownUserInWords } from '../../access-lists/editor/identity-words.ts'
+import { userOfAccountSubject } from '../defaults.ts'
 import type { IndexedBinding, Subject } from '../model.ts'
-import { type Granted, grantsOf } from '../permissions/grants.ts'
+import { collectGrants, type Granted } from '../permissions/grants.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { ruleInWords, subjectInWords } from '../words.ts'
+import { roleRuleInWords, subjectInWords } from '../words.ts'
 
 /** Who a subject is, and all its permissions in the files. */
 export function subjectHover(
@@ -20,14 +20,18 @@ export function subjectHover(
   if (name === '' || hasPlaceholder(name)) return undefined
   const title = subjectInWords(subject, binding.namespace)
   if (kind === 'Group')
-    return permissionsHover(title, membersInWords(name), known(grantsOf(undefined, [name], index), hasDeployed))
-  const user = kind === 'ServiceAccount' ? accountOf(subject, binding.model) : name
-  return user === undefined ? undefined : userHover(title, user, index, hasDeployed)
+    return permissionsHover(
+      title,
+      groupMembersInWords(name),
+      known(collectGrants(undefined, [name], index), hasDeployed),
+    )
+  const user = kind === 'ServiceAccount' ? userOfAccountSubject(subject, binding.model) : name
+  return user === undefined ? undefined : serviceAccountHover(title, user, index, hasDeployed)
 }
 
 /** The same for a service account's own object. */
-export const userHover = (title: string, user: string, index: RbacIndex, hasDeployed: boolean): string =>
-  permissionsHover(title, userWords(title, user), known(grantsOf(user, impliedGroups(user), index), hasDeployed))
+export const serviceAccountHover = (title: string, user: string, index: RbacIndex, hasDeployed: boolean): string =>
+  permissionsHover(title, userWords(title, user), known(collectGrants(user, impliedGroups(user), index), hasDeployed))
 
 /** If a document is checked alone, the contents of other files are unknown. */
 const known = ({ unknown, ...granted }: Granted, hasDeployed: boolean): Granted => ({
@@ -36,17 +40,19 @@ const known = ({ unknown, ...granted }: Granted, hasDeployed: boolean): Granted 
 })
 
 function userWords(title: string, user: string): string | undefined {
-  return title.startsWith('ServiceAccount') ? `In requests it is the user ${code(user)}.` : userInWords(user)
+  return title.startsWith('ServiceAccount')
+    ? `In requests it is the user ${inlineCode(user)}.`
+    : wellKnownUserInWords(user)
 }
 
 function permissionsHover(title: string, who: string | undefined, { rules, leftOut, unknown }: Granted): string {
   const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ effective, binding }) => {
     const where = binding.namespace === '' ? '' : `in ${binding.namespace}: `
-    return `- ${escapeMarkdown(`${where}${ruleInWords(effective.rule)} (${binding.title})`)}`
+    return `- ${escapeMarkdown(`${where}${roleRuleInWords(effective.rule)} (${binding.title})`)}`
   })
   const more = rules.length > DISPLAY_LIMITS.items ? [`- and ${rules.length + leftOut - lines.length} more`] : []
   const missing = [...new Set(unknown.map(({ given }) => given.title))]
-  return paragraphs(
+  return joinParagraphs(
     `**${escapeMarkdown(title)}**`,
     who,
     lines.length > 0 ? ['Permissions in these files', ...lines, ...more].join('\n') : undefined,

@@ -1,35 +1,35 @@
-import { counted } from '../../../base/wording.ts'
+import { countInWords } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Question } from '../../editing.ts'
-import { identity, joined, quoteIfNeeded } from '../../quoting.ts'
-import { namespaceOf } from '../defaults.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { type AnyRole, isBinding, isRole, type LocatedObject, type ServiceAccount } from '../model.ts'
-import { indexedRbac, type RbacIndex } from '../rbac-index.ts'
-import { readGuarded } from '../sdewan/guarded-object.ts'
-import { bucketNames, suggestPlural } from '../sdewan/names.ts'
-import { ruleInWords, subjectInWords } from '../words.ts'
-import { rbacObject } from './read-one.ts'
+import { joinShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
+import { namespaceOfRbacObject } from '../defaults.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { type AnyRole, isBindingModel, isRoleModel, type LocatedObject, type ServiceAccount } from '../model.ts'
+import { type RbacIndex, toLocatedObject } from '../rbac-index.ts'
+import { readGuardedObject } from '../sdewan/guarded-object.ts'
+import { resolveBucketNames, suggestPlural } from '../sdewan/names.ts'
+import { roleRuleInWords, subjectInWords } from '../words.ts'
+import { readUnguardedRbac } from './read-one.ts'
 
 /** Prefers what other objects contribute, because the reader cannot see that in this one. */
-export const summary: Editing['summary'] = (object, context) => {
-  const model = rbacObject(object, context)
+export const summarizeRbacObject: Editing['summary'] = (object, context) => {
+  const model = readUnguardedRbac(object, context)
   if (!model) {
-    const bucket = readGuarded(object).metadata.labels.get(bucketNames(context.bucketPermission).label)
+    const bucket = readGuardedObject(object).metadata.labels.get(resolveBucketNames(context.bucketPermission).label)
     return bucket ? `In bucket ${quoteIfNeeded(bucket)}` : undefined
   }
   if (!context.deployed || hasPlaceholder(model.metadata.name)) return undefined
-  const index = deployedIndex(object, context)
-  const placed = indexedRbac(object, model)
-  if (isRole(model)) return roleSummary({ ...placed, model }, index)
-  if (!isBinding(model)) return accountSummary(model, index)
+  const index = getDeployedRbacIndex(object, context)
+  const placed = toLocatedObject(object, model)
+  if (isRoleModel(model)) return roleSummary({ ...placed, model }, index)
+  if (!isBindingModel(model)) return accountSummary(model, index)
   if (model.roleRef.name === '') return undefined
   const { title, complete, rules } = index.roleOf({ ...placed, model })
   const [first] = rules
   if (!first || !complete) return `Grants ${title}`
-  return `Grants ${ruleInWords(first.rule)}${rules.length > 1 ? `, and ${counted(rules.length - 1, 'more rule')}` : ''}`
+  return `Grants ${roleRuleInWords(first.rule)}${rules.length > 1 ? `, and ${countInWords(rules.length - 1, 'more rule')}` : ''}`
 }
 
 function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | undefined {
@@ -42,7 +42,7 @@ function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | u
   const subjects = bindings.flatMap(({ model, namespace }) =>
     model.subjects.map(subject => subjectInWords(subject, namespace)),
   )
-  return `Used by ${counted(bindings.length, 'binding')}${subjects.length > 0 ? `, for ${listed(subjects)}` : ''}`
+  return `Used by ${countInWords(bindings.length, 'binding')}${subjects.length > 0 ? `, for ${listed(subjects)}` : ''}`
 }
 
 function accountSummary(account: ServiceAccount, index: RbacIndex): string | undefined {
@@ -60,13 +60,13 @@ const unbound = ({ metadata }: AnyRole | ServiceAccount, named: readonly { name:
     ? undefined
     : 'No binding in these files names it'
 
-const listed = (words: readonly string[]): string => joined([...new Set(words)], 'and', identity)
+const listed = (words: readonly string[]): string => joinShortList([...new Set(words)], 'and', unquoted)
 
 const userOf = (account: ServiceAccount): string =>
-  `system:serviceaccount:${namespaceOf(account)}:${account.metadata.name}`
+  `system:serviceaccount:${namespaceOfRbacObject(account)}:${account.metadata.name}`
 
-export const questions: Editing['questions'] = (object, context) => {
-  const model = rbacObject(object, context)
+export const listRbacQuestions: Editing['questions'] = (object, context) => {
+  const model = readUnguardedRbac(object, context)
   if (!model) return guardedQuestions(object, context)
   if (model.kind !== 'ServiceAccount') return [{ title: 'Who has access to...', page: 'holders' }]
   const { name } = model.metadata
@@ -76,8 +76,8 @@ export const questions: Editing['questions'] = (object, context) => {
 }
 
 function guardedQuestions(object: KubernetesObject, { bucketPermission }: CheckContext): Question[] {
-  const names = bucketNames(bucketPermission)
-  const { of, metadata, incomplete } = readGuarded(object)
+  const names = resolveBucketNames(bucketPermission)
+  const { of, metadata, incomplete } = readGuardedObject(object)
   const { name, namespace, labels } = metadata
   const resource = suggestPlural(of, names)
   if (incomplete || resource === undefined || name === '') return []

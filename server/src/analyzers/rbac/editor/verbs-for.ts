@@ -1,15 +1,15 @@
 import { escapeMarkdown } from '../../../base/markdown.ts'
-import { isKnownGroup, lookUp, resourcesNamed } from '../../../kubernetes/resources.ts'
-import { type Minor, minorOf } from '../../../kubernetes/version.ts'
-import { specialVerbs, virtualResource } from '../../../kubernetes/well-known.ts'
+import { isKnownGroup, lookUpResource, resourcesNamed } from '../../../kubernetes/resources.ts'
+import { type Minor, minorOfVersion } from '../../../kubernetes/version.ts'
+import { findVirtualResource, specialVerbs } from '../../../kubernetes/well-known.ts'
 import type { RequestKind } from '../../access-lists/access-lists.ts'
-import { verbsOf } from '../../access-lists/editor/verb-hover.ts'
+import { verbsOfRequestKind } from '../../access-lists/editor/verb-hover.ts'
 import type { PolicyRule } from '../model.ts'
 
 /** The verbs that a rule's resources support, in the usual order; all verbs if that is unknown. */
-export function supportedVerbs(rule: PolicyRule, isWhole: (text: string) => boolean, version: Minor): string[] {
-  if (rule.nonResourceURLs.some(isWhole)) return [...verbsOf('url'), '*']
-  const usual = verbsOf('resource')
+export function listSupportedVerbs(rule: PolicyRule, isWhole: (text: string) => boolean, version: Minor): string[] {
+  if (rule.nonResourceURLs.some(isWhole)) return [...verbsOfRequestKind('url'), '*']
+  const usual = verbsOfRequestKind('resource')
   const resources = rule.resources.filter(isWhole)
   const groups = [...new Set(rule.apiGroups)].filter(group => group === '*' || isKnownGroup(group))
   const verbLists = resources.map(resource => supported(resource, groups, version))
@@ -22,11 +22,11 @@ export function supportedVerbs(rule: PolicyRule, isWhole: (text: string) => bool
 /** A former verb, whose URLs no longer exist. */
 const OLD = 'proxy'
 
-export const requestKindOf = ({ nonResourceURLs }: PolicyRule): RequestKind =>
+export const requestKindOfRoleRule = ({ nonResourceURLs }: PolicyRule): RequestKind =>
   nonResourceURLs.length > 0 ? 'url' : 'resource'
 
 /** The meaning of "*" and of verbs that only authorizers use; undefined for any other verb. */
-export function specialInWords(verb: string): string | undefined {
+export function specialVerbInWords(verb: string): string | undefined {
   if (verb === '*') return 'All verbs, including future ones.'
   const known = specialVerbs.find(specialVerb => specialVerb.verb === verb)
   if (!known) return undefined
@@ -39,7 +39,7 @@ export function specialInWords(verb: string): string | undefined {
 /** Special verbs of the resources: bind and escalate on roles, impersonate on users, and similar. */
 const supported = (name: string, apiGroups: readonly string[], version: Minor): string[] =>
   groupsWithResource(name, apiGroups).flatMap(group => {
-    const definition = lookUp(group, name)
+    const definition = lookUpResource(group, name)
     const servedVerbs = definition ? (definition.subresource ?? definition.resource).verbs : []
     return [...servedVerbs, ...(definition ? [] : virtualVerbs(group, name)), ...specialFor(group, name, version)]
   })
@@ -48,11 +48,11 @@ const groupsWithResource = (name: string, apiGroups: readonly string[]): readonl
   apiGroups.includes('*') ? resourcesNamed(name.split('/')[0] ?? '').map(({ group }) => group) : apiGroups
 
 const virtualVerbs = (group: string, name: string): readonly string[] =>
-  name.endsWith('/finalizers') ? [] : (virtualResource(group, name)?.verbs ?? [])
+  name.endsWith('/finalizers') ? [] : (findVirtualResource(group, name)?.verbs ?? [])
 
 const specialFor = (group: string, resource: string, version: Minor): string[] =>
   specialVerbs.flatMap(({ verb, resources, since }) => {
-    const isThere = since === undefined || minorOf(since) <= version
+    const isThere = since === undefined || minorOfVersion(since) <= version
     const isSuggested =
       resources !== 'any' && resources.some(target => target.resource === resource && target.group === group)
     return isThere && isSuggested && !verb.includes('<') ? [verb] : []

@@ -4,7 +4,7 @@ import type { RequestAttributes } from '../../../request/normalize.ts'
 import { resourceOfKind } from '../../../request/resource-words.ts'
 
 /** CertificateApproval, which is on by default, requires one of these: for the signer, or for all of its domain. */
-export function signerPermissions(
+export function listSignerPermissions(
   request: RequestAttributes,
   signerName = '',
 ): [RequestAttributes, ...RequestAttributes[]] {
@@ -13,7 +13,7 @@ export function signerPermissions(
 }
 
 /** OwnerReferencesPermissionEnforcement requires all of these to set the owners. A new object needs no delete. */
-export function ownerPermissions(
+export function listOwnerPermissions(
   request: RequestAttributes,
   { name = request.name, ownerReferences = [] }: RequestBody,
 ): RequestAttributes[] {

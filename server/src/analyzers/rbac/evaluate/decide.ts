@@ -7,11 +7,11 @@ import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/normaliz
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { type DefaultRole, isStoredDefault, mayBeExtended } from '../default-roles.ts'
+import { canOperatorsExtendRole, type DefaultRole, isStoredDefault } from '../default-roles.ts'
 import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
-import { evaluateRule } from './evaluate-rule.ts'
-import { ruleAllows } from './match.ts'
+import { evaluateRoleRule } from './evaluate-rule.ts'
+import { roleRuleAllows } from './match.ts'
 import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision } from './results.ts'
 
 /** Its members bypass authorization (k8s.io/apiserver, privilegedGroupAuthorizer). */
@@ -32,7 +32,7 @@ export function authorize(request: RequestAttributes, index: RbacIndex): RbacDec
     .sort((a, b) => orderOf(index, a) - orderOf(index, b))
   const allowed = bindings.some(({ answer }) => answer === true)
   if (allowed) return { ...none, allowed, bypass: false, bindings }
-  const [byDefault] = defaultGrants(index, { who: request, request })
+  const [byDefault] = listDefaultGrants(index, { who: request, request })
   if (byDefault) return { ...none, allowed: true, bypass: false, byDefault }
   return { allowed, bypass: false, bindings, ...nearMisses(request, index, evaluate, subjects, reachable) }
 }
@@ -47,7 +47,7 @@ export function evaluateBindings(request: RequestAttributes, index: RbacIndex): 
  * What every cluster grants with its own bindings, to one user or all, and for one request or all. kube-apiserver restores
  * these bindings when it starts, whatever the files contain.
  */
-export function defaultGrants(
+export function listDefaultGrants(
   index: RbacIndex,
   { who, request }: { who?: Pick<RequestAttributes, 'user' | 'groups'>; request?: RequestAttributes },
 ): DefaultGrant[] {
@@ -81,7 +81,9 @@ function nearMisses(
     !binding.model.subjects.some(({ name }) => name === request.user?.split(':').at(-1))
   const forOthers = () =>
     index.bindings
-      .filter(binding => !subjects.has(binding) && matchNamespace(binding, request) !== false && !isUnrelated(binding))
+      .filter(
+        binding => !subjects.has(binding) && matchBindingNamespace(binding, request) !== false && !isUnrelated(binding),
+      )
       .map(binding => evaluate(binding, undefined))
       .filter(({ rule }) => rule)
   const isBound = (role: IndexedRole): boolean => index.bindingsOf(role).length > 0
@@ -127,7 +129,7 @@ function createBindingEvaluator(request: RequestAttributes, index: RbacIndex): E
   const evaluateRole = createRoleEvaluator(request, index)
   return (binding, subject) => {
     const { answer, ...asked } = evaluateRole(binding)
-    const scope = matchNamespace(binding, request)
+    const scope = matchBindingNamespace(binding, request)
     const isSure = scope === true && subject !== undefined && !isOpen(subject)
     return { ...asked, binding, subject, scope, answer: answer === true && !isSure ? IF_FILLED_IN : answer }
   }
@@ -138,7 +140,7 @@ function createBindingEvaluator(request: RequestAttributes, index: RbacIndex): E
  * roles are incomplete for the request.
  */
 function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole {
-  if (!given.isDefault || !mayBeExtended(given.title, request)) return given
+  if (!given.isDefault || !canOperatorsExtendRole(given.title, request)) return given
   const isExtended = given.rules.some(({ rule }) => rule.apiGroups.includes(request.apiGroup))
   return isExtended ? given : { ...given, complete: false }
 }
@@ -152,7 +154,7 @@ function firstAllowing(
 ): { answer: Truth; rule: EffectiveRule | undefined } {
   let answer: Truth = false
   for (const effective of rules) {
-    const ruleAnswer = ruleAllows(effective.rule, request)
+    const ruleAnswer = roleRuleAllows(effective.rule, request)
     if (ruleAnswer === true) return { answer: ruleAnswer, rule: effective }
     if (hasConditions(ruleAnswer)) answer = ruleAnswer
   }
@@ -178,7 +180,7 @@ function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): Read
 }
 
 /** A RoleBinding applies only to requests in its namespace, never to requests without one. */
-export function matchNamespace({ namespace, model, object }: IndexedBinding, request: RequestAttributes): Truth {
+export function matchBindingNamespace({ namespace, model, object }: IndexedBinding, request: RequestAttributes): Truth {
   if (hasPlaceholder(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return IF_FILLED_IN
   if (model.kind === 'ClusterRoleBinding' || namespace === request.namespace) return true
   return hasPlaceholder(namespace) && request.namespace !== '' ? IF_FILLED_IN : false
@@ -190,7 +192,7 @@ const orderOf = ({ order }: RbacIndex, { binding }: BindingResult): number => or
 function nearestRule(rules: readonly EffectiveRule[], request: RequestAttributes): NearRule | undefined {
   let best: (NearRule & { rank: number }) | undefined
   for (const effective of rules) {
-    const evaluated = evaluateRule(effective, request)
+    const evaluated = evaluateRoleRule(effective, request)
     const list = evaluated.near ? evaluated.lists.find(({ answer }) => answer === false) : undefined
     if (list && (!best || rankOf(list) > best.rank)) best = { rule: evaluated, list, rank: rankOf(list) }
   }

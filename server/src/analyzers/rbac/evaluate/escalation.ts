@@ -5,16 +5,16 @@
 
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
-import { checkedBody } from '../../../request/body.ts'
+import { findBodyCheck } from '../../../request/body.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { countPermissions } from '../../granted-rule.ts'
 import { FILLED_IN } from '../../truth.ts'
-import { reasonOf } from '../explain/trace/binding-step.ts'
+import { describeBindingUncertainty } from '../explain/trace/binding-step.ts'
 import type { LocatedObject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { defaultGrants, evaluateBindings, MASTERS } from './decide.ts'
-import { grantedBy, type RoleRef } from './granted.ts'
+import { evaluateBindings, listDefaultGrants, MASTERS } from './decide.ts'
+import { type RoleRef, resolveGrantedRules } from './granted.ts'
 import type { BindingResult } from './results.ts'
 
 /** Why a write is not certain to pass. */
@@ -33,13 +33,13 @@ export interface Escalation {
 type Held = boolean | string[]
 
 /** The permission to grant more than one has. Without a roleRef, it is that for all ClusterRoles. */
-export function bypassOf(request: RequestAttributes, roleRef?: RoleRef): RequestAttributes {
-  if (checkedBody(request) === 'role') return { ...request, verb: 'escalate' }
+export function escalationBypassPermission(request: RequestAttributes, roleRef?: RoleRef): RequestAttributes {
+  if (findBodyCheck(request) === 'role') return { ...request, verb: 'escalate' }
   const resource = roleRef?.kind === 'Role' ? 'roles' : 'clusterroles'
   return { ...request, verb: 'bind', resource, name: roleRef?.name ?? '' }
 }
 
-export const writtenBy =
+export const createWrittenObjectTest =
   (request: RequestAttributes, { name }: RequestBody) =>
   ({ model, namespace }: LocatedObject): boolean =>
     `${model.kind.toLowerCase()}s` === request.resource &&
@@ -54,15 +54,15 @@ export function checkEscalation(
 ): Escalation | 'passes' | 'unknown' {
   // Only an error leaves the namespace of a Role or RoleBinding open.
   const isAnywhere = request.namespace === '' && !request.resource.startsWith('cluster')
-  const isWritten = writtenBy(request, body)
+  const isWritten = createWrittenObjectTest(request, body)
   // What is changed exists, and what is created is only in the index if it is stored.
   const mayBeNew = (located: LocatedObject) => !body.change && !located.object.isStored && isWritten(located)
   const roleRef = body.roleRef ?? index.bindings.find(isWritten)?.model.roleRef
   const holds = (permission: RequestAttributes) => holdsPermission(permission, index, mayBeNew, isAnywhere)
-  const bypass = bypassOf(request, roleRef)
+  const bypass = escalationBypassPermission(request, roleRef)
   const bypasses = request.groups.includes(MASTERS) || holds(bypass)
   if (bypasses === true) return 'passes'
-  const granted = grantedBy(request, body, roleRef, index)
+  const granted = resolveGrantedRules(request, body, roleRef, index)
   if (!granted) return 'unknown'
   const { absentRole, atMost } = granted
   // An update that only changes these fields is not checked (IsOnlyMutatingGCFields).
@@ -71,7 +71,7 @@ export function checkEscalation(
   if (granted.rules.reduce((sum, rule) => sum + countPermissions(rule), 0) > INPUT_LIMITS.listedPermissions)
     return { missing: [], bypass, dependsOn: [TOO_MANY] }
   const results = granted.rules
-    .flatMap(rule => breakDown(rule, request))
+    .flatMap(rule => breakDownRule(rule, request))
     .map(permission => ({ permission, held: holds({ ...permission, name: permission.name || EVERY_NAME }) }))
     .map(check => (check.held === false && isTemplated(check.permission) ? { ...check, held: [FILLED_IN.on] } : check))
     .filter(({ held }) => held !== true)
@@ -102,7 +102,7 @@ const bindsSomeRole = (bypass: RequestAttributes, index: RbacIndex): boolean =>
   evaluateBindings(bypass, index).some(({ given }) => given.rules.some(({ rule }) => rule.verbs.includes('bind')))
 
 /** BreakdownRule of k8s.io/component-helpers auth/rbac/validation. A wildcard is only covered by a wildcard. */
-export function breakDown(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {
+export function breakDownRule(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   if (verbs.length === 0) return []
   const none = { ...request, apiGroup: '', apiVersion: '', resource: '', subresource: '', name: '', path: '' }
@@ -127,14 +127,14 @@ function holdsPermission(
   const doubtOf = (result: BindingResult): string | undefined => {
     const { binding, given, scope, answer } = result
     if (scope === false) return `whether the object is in the namespace of ${binding.title}`
-    if (answer !== true) return reasonOf(result)
+    if (answer !== true) return describeBindingUncertainty(result)
     const newObject = [binding, given.role].find(located => located && mayBeNew(located))
     return newObject && `whether ${newObject.title} is already applied`
   }
   const doubts = evaluateBindings(permission, index)
     .filter(({ scope, answer }) => answer !== false && (scope !== false || isAnywhere))
     .map(doubtOf)
-  if (doubts.includes(undefined) || defaultGrants(index, { who: permission, request: permission }).length > 0)
+  if (doubts.includes(undefined) || listDefaultGrants(index, { who: permission, request: permission }).length > 0)
     return true
   return doubts.length > 0 && doubts.filter(doubt => doubt !== undefined)
 }

@@ -1,18 +1,18 @@
-import { nearest } from '../../../kubernetes/nearest.ts'
-import { namelessInWords, type RequestAttributes } from '../../../request/normalize.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
+import { namelessRequestInWords, type RequestAttributes } from '../../../request/normalize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { itemPath, type PolicyRule, type RuleList } from '../model.ts'
-import { combined, listsFor, matchesItem, matchList, ruleAllows } from './match.ts'
+import { type PolicyRule, type RuleList, ruleItemPath } from '../model.ts'
+import { joinSubresource, matchesRuleItem, matchRuleList, roleRuleAllows, selectRuleLists } from './match.ts'
 import type { ListResult, MismatchCause, RuleResult } from './results.ts'
 
 /** Compares each list of a rule with the request. */
-export function evaluateRule(effective: EffectiveRule, request: RequestAttributes): RuleResult {
+export function evaluateRoleRule(effective: EffectiveRule, request: RequestAttributes): RuleResult {
   const { rule } = effective
-  const lists = listsFor(rule, request).map(list => evaluateList(rule, list, request))
+  const lists = selectRuleLists(rule, request).map(list => evaluateList(rule, list, request))
   const failed = lists.filter(({ answer }) => answer !== true)
   const [only, ...more] = failed
   const near = only?.answer === false && more.length === 0 && isSameTarget(only, lists)
-  return { effective, lists, near, answer: ruleAllows(rule, request) }
+  return { effective, lists, near, answer: roleRuleAllows(rule, request) }
 }
 
 /** A rule for other resources or URLs is about something else, even if its verbs match. A typo is not. */
@@ -20,21 +20,21 @@ function isSameTarget({ list, cause, had, wanted }: ListResult, lists: readonly 
   if (cause.type !== 'plain') return cause.type !== 'other-scope'
   if (list === 'verbs' || list === 'resourceNames') return true
   const namesResource = lists.some(listResult => listResult.list === 'resources' && listResult.item === listResult.had)
-  return namesResource || nearest(had, wanted) !== undefined
+  return namesResource || findNearestWord(had, wanted) !== undefined
 }
 
 function evaluateList(rule: PolicyRule, list: RuleList, request: RequestAttributes): ListResult {
   const wanted = rule[list]
-  const answer = matchList(rule, list, request)
+  const answer = matchRuleList(rule, list, request)
   const had = hadOf(list, request)
-  const fitting = wanted.findIndex(item => matchesItem(list, item, request))
+  const fitting = wanted.findIndex(item => matchesRuleItem(list, item, request))
   if (fitting >= 0) {
-    const at = itemPath(rule, list, fitting)
+    const at = ruleItemPath(rule, list, fitting)
     return { list, answer, at, wanted, had, item: wanted[fitting], cause: { type: 'plain' } }
   }
   const cause = causeOf(rule, list, request)
   const near = 'item' in cause ? wanted.indexOf(cause.item) : -1
-  const at = near < 0 ? [...rule.path, list] : itemPath(rule, list, near)
+  const at = near < 0 ? [...rule.path, list] : ruleItemPath(rule, list, near)
   return { list, answer, at, wanted, had, item: undefined, cause }
 }
 
@@ -46,7 +46,7 @@ function hadOf(list: RuleList, request: RequestAttributes): string {
     case 'apiGroups':
       return request.apiGroup
     case 'resources':
-      return combined(request.resource, request.subresource)
+      return joinSubresource(request.resource, request.subresource)
     case 'resourceNames':
       return request.name
     case 'nonResourceURLs':
@@ -57,7 +57,7 @@ function hadOf(list: RuleList, request: RequestAttributes): string {
 function causeOf(rule: PolicyRule, list: RuleList, request: RequestAttributes): MismatchCause {
   const wanted = rule[list]
   if (list === 'resourceNames')
-    return request.name === '' ? { type: 'nameless', why: namelessInWords(request) } : { type: 'plain' }
+    return request.name === '' ? { type: 'nameless', why: namelessRequestInWords(request) } : { type: 'plain' }
   if (wanted.length === 0 && !rule.incomplete && list !== 'verbs') return { type: 'other-scope' }
   const had = hadOf(list, request)
   const cased = wanted.find(item => item.toLowerCase() === had.toLowerCase())
@@ -80,7 +80,7 @@ function withoutVersion(text: string): string {
 }
 
 function resourceCause(wanted: readonly string[], { resource, subresource }: RequestAttributes): MismatchCause {
-  const full = combined(resource, subresource)
+  const full = joinSubresource(resource, subresource)
   const pattern = wanted.find(item => isPatternFor(item, full) && !isPattern(item))
   if (pattern !== undefined) return { type: 'no-pattern', item: pattern }
   const part = wanted.find(item => item.split('/')[0] === resource || isPattern(item))

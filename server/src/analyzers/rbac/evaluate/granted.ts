@@ -1,6 +1,6 @@
 /** What the role or binding that a request writes grants afterwards. */
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
-import { checkedBody } from '../../../request/body.ts'
+import { findBodyCheck } from '../../../request/body.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { FILLED_IN } from '../../truth.ts'
 import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
@@ -26,7 +26,7 @@ const EVERYTHING: readonly GrantedRule[] = [
 const anything = (atMost: string): Granted => ({ rules: EVERYTHING, gaps: [], atMost })
 
 /** The roleRef of a binding is immutable, so it also holds after an unknown change. */
-export function grantedBy(
+export function resolveGrantedRules(
   request: RequestAttributes,
   { name = '', rules, isAggregated, isIncomplete, change }: RequestBody,
   roleRef: RoleRef | undefined,
@@ -35,23 +35,23 @@ export function grantedBy(
   if (rules) return { rules: isAggregated ? EVERYTHING : rules, gaps: isIncomplete ? [FILLED_IN.on] : [] }
   if (roleRef) return rulesOf(index.resolve(roleRef, request.namespace))
   if (!change) return undefined
-  if (checkedBody(request) === 'binding') return anything('the role of the binding')
+  if (findBodyCheck(request) === 'binding') return anything('the role of the binding')
   if (change === 'unknown') return anything('what is written')
   if (name === '') return anything('the rules of the selected roles')
   const role = index.resolve({ kind: request.resource === 'roles' ? 'Role' : 'ClusterRole', name }, request.namespace)
   const model = (role.role ?? index.defaults.get(role.title))?.model
-  if (!model && !role.complete) return anything(`the rules of ${role.title}, ${absenceOfRules(role)}`)
+  if (!model && !role.complete) return anything(`the rules of ${role.title}, ${absentRulesInWords(role)}`)
   const selectors = model?.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
   return selectors.length > 0 ? { rules: EVERYTHING, gaps: [] } : rulesOf(role)
 }
 
-export const absenceOfRules = ({ isUnread }: GrantedRole): string =>
+export const absentRulesInWords = ({ isUnread }: GrantedRole): string =>
   isUnread ? 'which are not readable in this context' : 'which are not in these files'
 
 function rulesOf(given: GrantedRole): Granted {
   const { role, isDefault, complete, title, rules } = given
   const isFound = role !== undefined || isDefault
   if (complete && !isFound) return { rules: [], gaps: [], absentRole: title }
-  const gap = isFound ? 'which are not all known' : absenceOfRules(given)
+  const gap = isFound ? 'which are not all known' : absentRulesInWords(given)
   return { rules: rules.map(({ rule }) => rule), gaps: complete ? [] : [`the rules of ${title}, ${gap}`] }
 }

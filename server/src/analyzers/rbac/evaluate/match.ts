@@ -1,12 +1,12 @@
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { subresourceOf } from '../../access-lists/access-lists.ts'
-import { pathMatches } from '../../access-lists/url-patterns.ts'
+import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { PolicyRule, RuleList } from '../model.ts'
 
 /** The lists that a request is compared with, in the order of RuleAllows (pkg/registry/rbac/validation/evaluation_helpers.go). */
-export function listsFor(rule: PolicyRule, { resourceRequest }: RequestAttributes): readonly RuleList[] {
+export function selectRuleLists(rule: PolicyRule, { resourceRequest }: RequestAttributes): readonly RuleList[] {
   if (!resourceRequest) return URL_LISTS
   return rule.resourceNames.length > 0 ? NAMED_LISTS : RESOURCE_LISTS
 }
@@ -16,10 +16,10 @@ const RESOURCE_LISTS = ['verbs', 'apiGroups', 'resources'] as const
 const NAMED_LISTS = [...RESOURCE_LISTS, 'resourceNames'] as const
 
 /** Whether the rule allows the request: RuleAllows. */
-export function ruleAllows(rule: PolicyRule, request: RequestAttributes): Truth {
+export function roleRuleAllows(rule: PolicyRule, request: RequestAttributes): Truth {
   let answer: Truth = true
-  for (const list of listsFor(rule, request)) {
-    const listAnswer = matchList(rule, list, request)
+  for (const list of selectRuleLists(rule, request)) {
+    const listAnswer = matchRuleList(rule, list, request)
     if (listAnswer === false) return false
     if (hasConditions(listAnswer)) answer = IF_FILLED_IN
   }
@@ -27,17 +27,17 @@ export function ruleAllows(rule: PolicyRule, request: RequestAttributes): Truth 
 }
 
 /** A list matches if one of its items does. */
-export function matchList(rule: PolicyRule, list: RuleList, request: RequestAttributes): Truth {
+export function matchRuleList(rule: PolicyRule, list: RuleList, request: RequestAttributes): Truth {
   let answer: Truth = false
   for (const item of rule[list]) {
-    if (matchesItem(list, item, request)) return true
+    if (matchesRuleItem(list, item, request)) return true
     if (hasPlaceholder(item)) answer = IF_FILLED_IN
   }
   // If a template fills in a list or it could not be read, its contents are unknown.
   return answer === false && rule.incomplete && rule[list].length === 0 ? IF_FILLED_IN : answer
 }
 
-export function matchesItem(list: RuleList, item: string, request: RequestAttributes): boolean {
+export function matchesRuleItem(list: RuleList, item: string, request: RequestAttributes): boolean {
   switch (list) {
     case 'verbs':
       return item === '*' || item === request.verb
@@ -48,12 +48,12 @@ export function matchesItem(list: RuleList, item: string, request: RequestAttrib
     case 'resourceNames':
       return item === request.name
     case 'nonResourceURLs':
-      return pathMatches(item, request.path)
+      return urlPatternMatches(item, request.path)
   }
 }
 
 const resourceFits = (item: string, { resource, subresource }: RequestAttributes): boolean =>
-  patternsForResource(combined(resource, subresource), subresource).includes(item)
+  patternsForResource(joinSubresource(resource, subresource), subresource).includes(item)
 
 /** The entries of `resources` that match a resource such as "pods/log". ResourceMatches has no other wildcards. */
 export const patternsForResource = (resource: string, subresource = subresourceOf(resource)): string[] =>
@@ -63,5 +63,5 @@ export const patternsForResource = (resource: string, subresource = subresourceO
 export const LIVE_PATTERN = /^(?:\*|(?:\*|[^\s*/,;]+)\/[^\s*/,;]+|[^\s*/,;]+)$/
 
 /** "pods/log" */
-export const combined = (resource: string, subresource: string): string =>
+export const joinSubresource = (resource: string, subresource: string): string =>
   subresource === '' ? resource : `${resource}/${subresource}`

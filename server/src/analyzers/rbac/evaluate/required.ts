@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../../api/request.ts'
-import { isEnabled } from '../../../kubernetes/feature-gates.ts'
-import { furtherVerb } from '../../../kubernetes/further-verbs.ts'
-import { impersonatedGroups, serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { isGateEnabled } from '../../../kubernetes/feature-gates.ts'
+import { findFurtherVerb } from '../../../kubernetes/further-verbs.ts'
+import { impersonatedGroups, parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { isDefaultUser } from '../../../request/user.ts'
@@ -9,7 +9,7 @@ import type { CheckContext } from '../../context.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { authorize, MASTERS } from './decide.ts'
-import { combined } from './match.ts'
+import { joinSubresource } from './match.ts'
 
 /** A permission that is required in addition to that for the request itself. */
 export interface Required {
@@ -25,7 +25,7 @@ export interface Required {
  * allow it (k8s.io/apiserver 1.36, filters/impersonation/mode.go). If none does, these are the permissions of a mode that
  * the user has in part, or else those with the verb impersonate.
  */
-export function impersonationOf(
+export function listImpersonationPermissions(
   request: ApiRequest,
   index: RbacIndex,
   { version, gates }: Pick<CheckContext, 'version' | 'gates'>,
@@ -33,11 +33,11 @@ export function impersonationOf(
   const { actingAs } = request
   if (!actingAs || isDefaultUser(request)) return []
   const { name } = actingAs
-  const isConstrained = isEnabled('ConstrainedImpersonation', version, gates)
+  const isConstrained = isGateEnabled('ConstrainedImpersonation', version, gates)
   const implied = impersonatedGroups(name, undefined, isConstrained)
   const groups = (actingAs.groups ?? []).filter(group => !implied.includes(group))
   const sent = normalizeRequest(request)
-  const account = serviceAccountOf(name)
+  const account = parseServiceAccountUser(name)
   const target: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
   const legacy = [target, ...groups.map(groupNamed)].map(identity => requireIdentity(sent, 'impersonate', '', identity))
   if (!isConstrained) return legacy
@@ -86,20 +86,20 @@ function constrainedModes(sent: RequestAttributes, target: Identity, groups: rea
   const ownNode = `whether the token is that of a pod on node ${quoteIfNeeded(node)}`
   return [
     mode('arbitrary-node', [{ resource: 'nodes', name: node }]),
-    ...(serviceAccountOf(sent.user ?? '')
+    ...(parseServiceAccountUser(sent.user ?? '')
       ? [mode('associated-node', [{ resource: 'nodes', name: '*' }], ownNode)]
       : []),
   ]
 }
 
 /** The permission for the verb that some requests require in addition to their own. */
-export function furtherOf(
+export function findAdditionalPermission(
   request: RequestAttributes,
   { version, gates }: Pick<CheckContext, 'version' | 'gates'>,
 ): Required | undefined {
   const { verb, apiGroup, resource, subresource } = request
-  const what = combined(resource, subresource)
-  const further = furtherVerb(verb, apiGroup, what, version, gates)
+  const what = joinSubresource(resource, subresource)
+  const further = findFurtherVerb(verb, apiGroup, what, version, gates)
   if (!further) return undefined
   const reason = `Kubernetes ${formatMinor(further.since)} and later also requires ${further.verb} on ${what}`
   return { asked: { ...request, verb: further.verb }, label: further.verb, reason }

@@ -63,7 +63,7 @@ export interface BindingResult {
 }
 
 /** The index of the rule in the role; undefined for a default role that is not in the files. */
-export const numberOf = ({ given, rule }: BindingResult): number | undefined => given.role && rule?.index
+export const ruleIndexOfResult = ({ given, rule }: BindingResult): number | undefined => given.role && rule?.index
 
 /** A default role that every cluster grants: "ClusterRole system:discovery", "Group system:authenticated". */
 export interface DefaultGrant {

@@ -1,9 +1,9 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { isBody } from '../../../request/body.ts'
-import { authorizedRequest } from '../../../request/normalize.ts'
+import { isRequestBody } from '../../../request/body.ts'
+import { toAuthorizationAttributes } from '../../../request/normalize.ts'
 import { evaluateBindings } from '../evaluate/decide.ts'
-import { writtenBy } from '../evaluate/escalation.ts'
+import { createWrittenObjectTest } from '../evaluate/escalation.ts'
 import type { LocatedObject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
@@ -11,11 +11,11 @@ import type { RbacIndex } from '../rbac-index.ts'
  * The objects that grant nothing yet because the request creates them, or their role; none if the user does not depend on
  * them. An error does not say whether its request was a create, and kubectl apply also writes existing objects.
  */
-export function notYetInEffect(request: ApiRequest, index: RbacIndex): ReadonlySet<KubernetesObject> {
+export function findObjectsNotYetInEffect(request: ApiRequest, index: RbacIndex): ReadonlySet<KubernetesObject> {
   const { verb, body, onlyIf } = request
-  if (verb !== 'create' || onlyIf || !isBody(body) || body.isAuthorized) return new Set()
-  const attributes = authorizedRequest(request)
-  const isWritten = writtenBy(attributes, body)
+  if (verb !== 'create' || onlyIf || !isRequestBody(body) || body.isAuthorized) return new Set()
+  const attributes = toAuthorizationAttributes(request)
+  const isWritten = createWrittenObjectTest(attributes, body)
   const isNew = (located: LocatedObject | undefined): located is LocatedObject =>
     located !== undefined && !located.object.isStored && isWritten(located)
   const newObjects = evaluateBindings(attributes, index).flatMap(({ binding, given }): LocatedObject[] =>

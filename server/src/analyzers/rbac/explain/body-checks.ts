@@ -5,30 +5,30 @@ import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { checkedBody } from '../../../request/body.ts'
+import { findBodyCheck } from '../../../request/body.ts'
 import { formatResource } from '../../../request/format-request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../explanation.ts'
-import { joined, quoteIfNeeded } from '../../quoting.ts'
-import { ownerPermissions, signerPermissions } from '../evaluate/admission.ts'
+import { joinShortList, quoteIfNeeded } from '../../quoting.ts'
+import { listOwnerPermissions, listSignerPermissions } from '../evaluate/admission.ts'
 import { authorize, evaluateBindings } from '../evaluate/decide.ts'
-import { bypassOf, checkEscalation, type Escalation } from '../evaluate/escalation.ts'
-import { combined, ruleAllows } from '../evaluate/match.ts'
+import { checkEscalation, type Escalation, escalationBypassPermission } from '../evaluate/escalation.ts'
+import { joinSubresource, roleRuleAllows } from '../evaluate/match.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { targetInWords as ruleTargetInWords } from '../words.ts'
-import { reasonOf } from './trace/binding-step.ts'
-import { traceOf } from './trace/trace.ts'
-import { decisionInWords } from './trace/verdict.ts'
+import { roleRuleTargetInWords as ruleTargetInWords } from '../words.ts'
+import { describeBindingUncertainty } from './trace/binding-step.ts'
+import { buildRbacTrace } from './trace/trace.ts'
+import { rbacDecisionInWords } from './trace/verdict.ts'
 
 /** An answer that replaces that of RBAC, or else sentences to add to it. */
-export function checkBody(
+export function checkRequestBody(
   request: RequestAttributes,
   body: RequestBody | undefined,
   index: RbacIndex,
   object: KubernetesObject,
 ): ExplanationDraft | string[] {
-  const checked = checkedBody(request)
+  const checked = findBodyCheck(request)
   if (checked === 'approval') return body ? checkSigner(request, body, index, object) : []
   const result = checked ? checkGrants(request, body, index, object) : []
   return Array.isArray(result) && body ? [...result, ...checkOwners(request, body, index)] : result
@@ -47,7 +47,7 @@ function checkGrants(
     const reason = () => ({ text: `${user} can grant the permissions in the error` })
     return { kind: 'rbac', object, reason, outcome: { allowed: true, dependsOn: [] }, trace: () => [] }
   }
-  const isOpen = result === 'unknown' && !authorize(bypassOf(request), index).allowed
+  const isOpen = result === 'unknown' && !authorize(escalationBypassPermission(request), index).allowed
   return isOpen ? [`${user} also needs the permissions that the role grants`] : []
 }
 
@@ -66,7 +66,7 @@ function explainEscalation(
   const create = bypass.verb === 'bind' ? `Create it first, or grant ${instead}` : 'Create it first'
   const [first] = missing
   const why = (asked: RequestAttributes) =>
-    `For ${permissionsInWords([asked])}: ${decisionInWords(authorize(asked, index), asked).text}`
+    `For ${permissionsInWords([asked])}: ${rbacDecisionInWords(authorize(asked, index), asked).text}`
   const denial = absentRole
     ? { text: `${absentRole} does not exist`, remarks: [create] }
     : { text: limit, remarks: [`${user} lacks ${lacks}`, `Grant these, or ${instead}`] }
@@ -84,7 +84,7 @@ function checkSigner(
   index: RbacIndex,
   object: KubernetesObject,
 ): ExplanationDraft | [] {
-  const either = signerPermissions(request, signerName)
+  const either = listSignerPermissions(request, signerName)
   if (either.some(asked => authorize(asked, index).allowed)) return []
   const [asked] = either
   const bindings = either
@@ -92,10 +92,10 @@ function checkSigner(
     .filter(({ scope }) => scope !== false)
   const signers = (signerName ? [] : bindings)
     .flatMap(({ given }) => given.rules)
-    .flatMap(({ rule }) => (ruleAllows({ ...rule, resourceNames: [] }, asked) === true ? rule.resourceNames : []))
+    .flatMap(({ rule }) => (roleRuleAllows({ ...rule, resourceNames: [] }, asked) === true ? rule.resourceNames : []))
   const dependsOn = [
-    ...(signers.length > 0 ? [`whether the signerName is ${joined([...new Set(signers)], 'or')}`] : []),
-    ...new Set(bindings.filter(({ answer }) => answer !== false).map(reasonOf)),
+    ...(signers.length > 0 ? [`whether the signerName is ${joinShortList([...new Set(signers)], 'or')}`] : []),
+    ...new Set(bindings.filter(({ answer }) => answer !== false).map(describeBindingUncertainty)),
   ]
   const needs = `${quoteIfNeeded(request.user ?? '')} also needs ${permissionsInWords([asked])}`
   const limit = signerName ? needs : `${needs} for the signerName of the request`
@@ -109,7 +109,7 @@ function checkSigner(
 
 /** No file shows whether the plugin is on. It is off by default, so it does not change the outcome. */
 function checkOwners(request: RequestAttributes, body: RequestBody, index: RbacIndex): string[] {
-  const missing = ownerPermissions(request, body).filter(asked => !authorize(asked, index).allowed)
+  const missing = listOwnerPermissions(request, body).filter(asked => !authorize(asked, index).allowed)
   if (missing.length === 0) return []
   const change = request.verb === 'create' ? '' : ' and the ownerReferences change'
   const needs = listAnd([...new Set(missing.map(asked => permissionsInWords([asked])))])
@@ -138,7 +138,7 @@ function answerOf(
     reason: `needs ${permissionsInWords(permissions)}`,
     at: atEntry(object.path),
     object,
-    steps: permissions.slice(0, 1).flatMap(asked => traceOf(authorize(asked, index), asked, object)),
+    steps: permissions.slice(0, 1).flatMap(asked => buildRbacTrace(authorize(asked, index), asked, object)),
   })
   return {
     kind: 'rbac',
@@ -155,7 +155,7 @@ function targetInWords(request: RequestAttributes): string {
   if (resourceRequest ? apiGroup === '*' || resource === '*' : path.endsWith('*')) {
     return ruleTargetInWords({
       apiGroups: [apiGroup],
-      resources: [combined(resource, subresource)],
+      resources: [joinSubresource(resource, subresource)],
       resourceNames: name === '' ? [] : [name],
       nonResourceURLs: resourceRequest ? [] : [path],
     })
@@ -166,5 +166,5 @@ function targetInWords(request: RequestAttributes): string {
 /** "create and update on leases.coordination.k8s.io" */
 function permissionsInWords(permissions: readonly RequestAttributes[]): string {
   const verbs = [...new Set(permissions.map(({ verb }) => verb))]
-  return `${verbs.includes('*') ? 'every verb' : joined(verbs, 'and')} on ${permissions.slice(0, 1).map(targetInWords).join()}`
+  return `${verbs.includes('*') ? 'every verb' : joinShortList(verbs, 'and')} on ${permissions.slice(0, 1).map(targetInWords).join()}`
 }

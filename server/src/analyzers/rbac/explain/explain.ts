@@ -4,39 +4,39 @@ import type { Task } from '../../../base/task.ts'
 import { withoutPeriod } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { isBody } from '../../../request/body.ts'
-import { authorizedRequest, type RequestAttributes } from '../../../request/normalize.ts'
+import { isRequestBody } from '../../../request/body.ts'
+import { type RequestAttributes, toAuthorizationAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { CheckContext, ExplainContext } from '../../context.ts'
 import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
 import { hasConditions } from '../../truth.ts'
-import { mistakeReasons, type UnknownName, withUnknownNames } from '../../unknown-names.ts'
+import { listNameMistakeReasons, type UnknownName, withUnknownNames } from '../../unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
-import { furtherOf, impersonationOf, type Required } from '../evaluate/required.ts'
-import { type BindingResult, numberOf, type RbacDecision } from '../evaluate/results.ts'
+import { findAdditionalPermission, listImpersonationPermissions, type Required } from '../evaluate/required.ts'
+import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../evaluate/results.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
 import { createBucketEvaluator, type EvaluateBucket } from '../sdewan/explain/evaluate.ts'
-import { isDeciding, withBucket, withWebhook } from '../sdewan/explain/outcome.ts'
-import { isGuarded } from '../sdewan/guarded-object.ts'
-import { notYetInEffect } from './before-creation.ts'
-import { checkBody } from './body-checks.ts'
-import { reasonOf } from './trace/binding-step.ts'
-import { traceOf } from './trace/trace.ts'
-import { decisionInWords } from './trace/verdict.ts'
-import { unknownAccount, withMeantAccount } from './unknown-account.ts'
-import { withUnknownGroups } from './unknown-groups.ts'
-import { withUnknownNamespace } from './unknown-namespace.ts'
+import { isWebhookDeciding, withBucketOutcome, withWebhookReason } from '../sdewan/explain/outcome.ts'
+import { isGuardedObject } from '../sdewan/guarded-object.ts'
+import { findObjectsNotYetInEffect } from './before-creation.ts'
+import { checkRequestBody } from './body-checks.ts'
+import { describeBindingUncertainty } from './trace/binding-step.ts'
+import { buildRbacTrace } from './trace/trace.ts'
+import { rbacDecisionInWords } from './trace/verdict.ts'
+import { findUnknownAccount, withSuggestedAccount } from './unknown-account.ts'
+import { explainWithUnknownGroups } from './unknown-groups.ts'
+import { explainRbacInUnknownNamespace } from './unknown-namespace.ts'
 
 /**
  * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. A cluster without
  * roles and bindings denies all but what the default bindings allow. Only files without a cluster have no answer.
  */
-export function rbacExplainer(
+export function createRbacExplainer(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
 ): (request: Request) => Task<ExplanationDraft[]> {
-  const isOfWebhook = (object: KubernetesObject) => isGuarded(object, context.bucketPermission)
+  const isOfWebhook = (object: KubernetesObject) => isGuardedObject(object, context.bucketPermission)
   const guarded = objects.filter(isOfWebhook)
   const rbacObjects = objects.filter(object => !isOfWebhook(object))
   const index = indexRbac(rbacObjects, context.version)
@@ -48,7 +48,7 @@ export function rbacExplainer(
     firstObject(context.cluster) ??
     context.anyPolicy
   const indexFor = (request: ApiRequest): RbacIndex => {
-    const absent = notYetInEffect(request, index)
+    const absent = findObjectsNotYetInEffect(request, index)
     if (absent.size === 0) return index
     const existing = rbacObjects.filter(object => !absent.has(index.placeOf(object)?.object ?? object))
     return indexRbac(existing, context.version)
@@ -56,10 +56,12 @@ export function rbacExplainer(
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
     if (request.rejection !== undefined) return [explainRejection(request.rejection, fallback)]
-    const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
+    const unknown = findUnknownAccount(toAuthorizationAttributes(request).user, index, context.cluster)
     const explain = (asked: ApiRequest) =>
       withUnknownAccount(explanationOf(asked, indexFor(asked), evaluateBucket, fallback, context), unknown, request)
-    const answer = withUnknownNamespace(request, index, asked => withUnknownGroups(asked, index, explain))
+    const answer = explainRbacInUnknownNamespace(request, index, asked =>
+      explainWithUnknownGroups(asked, index, explain),
+    )
     yield
     const { fallbackVerb } = request
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
@@ -83,10 +85,10 @@ function withUnknownAccount(
   const { outcome } = answer
   const unknown =
     outcome.allowed === true ? unknownNames.map(unknownName => ({ ...unknownName, isMistake: false })) : unknownNames
-  const reasons = mistakeReasons(unknown)
+  const reasons = listNameMistakeReasons(unknown)
   const named = {
     ...answer,
-    reason: () => withUnknownNames(answer.reason(), unknown, withMeantAccount(request, unknown)),
+    reason: () => withUnknownNames(answer.reason(), unknown, withSuggestedAccount(request, unknown)),
   }
   const dependsOn = [...reasons, ...outcome.dependsOn]
   return reasons.length > 0
@@ -105,25 +107,25 @@ function explanationOf(
   fallback: KubernetesObject,
   context: CheckContext,
 ): ExplanationDraft {
-  const attributes = authorizedRequest(request)
+  const attributes = toAuthorizationAttributes(request)
   const decision = authorize(attributes, index)
-  const further = decision.allowed ? furtherOf(attributes, context) : undefined
-  const required = [...impersonationOf(request, index, context), ...(further ? [further] : [])]
+  const further = decision.allowed ? findAdditionalPermission(attributes, context) : undefined
+  const required = [...listImpersonationPermissions(request, index, context), ...(further ? [further] : [])]
   const rejected = rejectedFor(required, index, fallback)
   if (rejected) return rejected
   const object = answering(decision) ?? fallback
   const dependsOn = decision.allowed ? required.flatMap(requirement => requirement.dependsOn ?? []) : []
   if (dependsOn.length > 0) {
     const reason = () => ({ text: `The answer depends on ${dependsOn.join(' and ')}` })
-    const trace = () => traceOf(decision, attributes, object)
+    const trace = () => buildRbacTrace(decision, attributes, object)
     return { kind: 'rbac', object, reason, outcome: { allowed: 'depends', dependsOn }, trace }
   }
   const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
   const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
   const bucket = evaluateBucket({ ...request, ...identityOf(attributes) }, decision.allowed)
-  const body = isBody(request.body) ? request.body : undefined
+  const body = isRequestBody(request.body) ? request.body : undefined
   const isAuthorized = body?.isAuthorized || outcomeOf(decision).allowed !== false
-  const limits = isAuthorized ? checkBody(attributes, body, index, object) : []
+  const limits = isAuthorized ? checkRequestBody(attributes, body, index, object) : []
   // A check that rejects the request decides even if its authorization is open.
   const isRejected = !Array.isArray(limits) && limits.kind === 'rbac' && limits.outcome.allowed === false
   if (!Array.isArray(limits) && (isRejected || decision.allowed || body?.isAuthorized)) return limits
@@ -132,11 +134,11 @@ function explanationOf(
     kind: 'rbac',
     object,
     reason: () =>
-      withRemarks(withWebhook(decisionInWords(decision, attributes), bucket), ...listing, ...added, ...note),
-    outcome: withBucket(outcomeOf(decision), bucket),
+      withRemarks(withWebhookReason(rbacDecisionInWords(decision, attributes), bucket), ...listing, ...added, ...note),
+    outcome: withBucketOutcome(outcomeOf(decision), bucket),
     trace() {
-      const [rbacSteps, webhook] = [traceOf(decision, attributes, object), bucket?.steps ?? []]
-      return isDeciding(bucket) ? [...webhook, ...rbacSteps] : [...rbacSteps, ...webhook]
+      const [rbacSteps, webhook] = [buildRbacTrace(decision, attributes, object), bucket?.steps ?? []]
+      return isWebhookDeciding(bucket) ? [...webhook, ...rbacSteps] : [...rbacSteps, ...webhook]
     },
   }
 }
@@ -167,11 +169,11 @@ function rejectedFor(
       object,
       reason: () => ({
         text: reason,
-        remarks: [decisionInWords(decision, asked).text],
+        remarks: [rbacDecisionInWords(decision, asked).text],
       }),
       outcome: { allowed, dependsOn },
       trace: () => [
-        { label, result, reason, at: atEntry(object.path), object, steps: traceOf(decision, asked, object) },
+        { label, result, reason, at: atEntry(object.path), object, steps: buildRbacTrace(decision, asked, object) },
       ],
     }
   }
@@ -189,13 +191,13 @@ function outcomeOf({ allowed, bypass, byDefault, bindings }: RbacDecision): Rbac
   if (bypass) return { allowed, dependsOn: [], by: MASTERS }
   if (byDefault) return { allowed, dependsOn: [], by: byDefault.role }
   const open = allowed ? [] : bindings.filter(({ answer }) => hasConditions(answer))
-  if (open.length > 0) return { allowed: 'depends', dependsOn: open.map(reasonOf) }
+  if (open.length > 0) return { allowed: 'depends', dependsOn: open.map(describeBindingUncertainty) }
   const [first, ...others] = bindings.filter(({ answer }) => answer === true).map(grantOf)
   return { allowed, dependsOn: [], ...first, ...(others.length > 0 && { alsoBy: others }) }
 }
 
 function grantOf(evaluation: BindingResult): { by: string; via: string } {
   const { given, binding } = evaluation
-  const number = numberOf(evaluation)
+  const number = ruleIndexOfResult(evaluation)
   return { by: `${given.title}${number === undefined ? '' : ` rules[${number}]`}`, via: binding.title }
 }

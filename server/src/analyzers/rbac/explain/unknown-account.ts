@@ -1,34 +1,40 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { mayProvide } from '../../../cluster/gap.ts'
-import { podTexts } from '../../../cluster/read-containers.ts'
-import { impliedGroups, serviceAccountOf, userOfAccount } from '../../../kubernetes/identities.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
+import { readPodTexts } from '../../../cluster/read-containers.ts'
+import { impliedGroups, parseServiceAccountUser, userOfAccount } from '../../../kubernetes/identities.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../../../kubernetes/names.ts'
-import { similarName } from '../../../kubernetes/similar-name.ts'
-import { titleIn } from '../../../objects/applied-to.ts'
-import { authorizedRequest } from '../../../request/normalize.ts'
+import { findSimilarlyNamed } from '../../../kubernetes/similar-name.ts'
+import { formatNamespacedName } from '../../../objects/applied-to.ts'
+import { toAuthorizationAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
-import { canBecome } from '../../../yaml/placeholder.ts'
-import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
-import { defaultGrants } from '../evaluate/decide.ts'
+import { canBecomeText } from '../../../yaml/placeholder.ts'
+import { describeUnknownName, type UnknownName } from '../../unknown-names.ts'
+import { listDefaultGrants } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
 /**
  * The user, if it is a service account that no object defines, binds or runs with, and that not every cluster has. Also a user
  * that no binding names, and whose name is like that of an account.
  */
-export function unknownAccount(user: string | undefined, index: RbacIndex, cluster: ManifestCluster): UnknownName[] {
+export function findUnknownAccount(
+  user: string | undefined,
+  index: RbacIndex,
+  cluster: ManifestCluster,
+): UnknownName[] {
   if (user === undefined || index.boundUser(user).length > 0 || index.possiblyBound(user, []).length > 0) return []
-  const asked = serviceAccountOf(user)
+  const asked = parseServiceAccountUser(user)
   if (!asked) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster), cluster)
-  if (asked.name === 'default' || defaultGrants(index, { who: { user, groups: [] } }).length > 0) return []
-  if (mayProvide(cluster, ['ServiceAccount'], asked.namespace)) return []
+  if (asked.name === 'default' || listDefaultGrants(index, { who: { user, groups: [] } }).length > 0) return []
+  if (mayBeInGap(cluster, ['ServiceAccount'], asked.namespace)) return []
   const known = accountsIn(index, cluster)
-  if (known.some(account => canBecome(account.namespace, asked.namespace) && canBecome(account.name, asked.name)))
+  if (
+    known.some(account => canBecomeText(account.namespace, asked.namespace) && canBecomeText(account.name, asked.name))
+  )
     return []
   return [
     {
-      ...describeUnknown(`ServiceAccount ${titleIn(asked.namespace, asked.name)}`, asked, known),
+      ...describeUnknownName(`ServiceAccount ${formatNamespacedName(asked.namespace, asked.name)}`, asked, known),
       isStored: cluster.isStored,
     },
   ]
@@ -41,7 +47,7 @@ function similarAccount(
   { isStored }: ManifestCluster,
 ): UnknownName[] {
   const [name = '', namespace] = user.split('/').reverse()
-  const closestAccount = user.includes(':') ? undefined : similarName({ namespace, name }, known)
+  const closestAccount = user.includes(':') ? undefined : findSimilarlyNamed({ namespace, name }, known)
   if (!closestAccount || !isDns1123Subdomain(closestAccount.name)) return []
   const isPlaced = isDns1123Label(closestAccount.namespace)
   const suggestion = isPlaced
@@ -51,10 +57,10 @@ function similarAccount(
 }
 
 /** The request as sent by the account that is suggested. One without a namespace is in that of the question. */
-export function withMeantAccount(request: ApiRequest, [unknown]: readonly UnknownName[]): ApiRequest {
+export function withSuggestedAccount(request: ApiRequest, [unknown]: readonly UnknownName[]): ApiRequest {
   if (!unknown?.meant) return request
   const { actingAs, user, groups, ...target } = request
-  const asked = serviceAccountOf(authorizedRequest(request).user ?? '')
+  const asked = parseServiceAccountUser(toAuthorizationAttributes(request).user ?? '')
   const { namespace, name } = unknown.meant
   const home = isDns1123Label(namespace) ? namespace : (asked?.namespace ?? (request.namespace || 'default'))
   const account = userOfAccount(home, name)
@@ -72,4 +78,4 @@ const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestC
 ]
 
 const accountsOfPods = ({ workloads }: ManifestCluster) =>
-  workloads.map(workload => ({ namespace: workload.namespace, name: podTexts(workload).serviceAccountName }))
+  workloads.map(workload => ({ namespace: workload.namespace, name: readPodTexts(workload).serviceAccountName }))

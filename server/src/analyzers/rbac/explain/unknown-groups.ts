@@ -7,7 +7,7 @@ import { authorize, MASTERS } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
 /** The answer for a user who can have further groups: it depends on them if a binding for a group allows the request. */
-export function withUnknownGroups(
+export function explainWithUnknownGroups(
   request: ApiRequest,
   index: RbacIndex,
   explain: (request: ApiRequest) => ExplanationDraft,

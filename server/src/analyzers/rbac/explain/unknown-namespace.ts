@@ -1,35 +1,37 @@
 import type { ApiRequest } from '../../../api/request.ts'
-import { counted } from '../../../base/wording.ts'
-import { authorizedRequest } from '../../../request/normalize.ts'
+import { countInWords } from '../../../base/wording.ts'
+import { toAuthorizationAttributes } from '../../../request/normalize.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
-import { namespaceName } from '../../quoting.ts'
+import { formatNamespaceName } from '../../quoting.ts'
 import { evaluateBindings } from '../evaluate/decide.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
 const REASON = 'the namespaces of the pods'
 
 /** The answer for a request whose namespace only the cluster knows: it depends on it if only RoleBindings allow the request. */
-export function withUnknownNamespace(
+export function explainRbacInUnknownNamespace(
   request: ApiRequest,
   index: RbacIndex,
   explain: (request: ApiRequest) => ExplanationDraft,
 ): ExplanationDraft {
   const answer = explain(request)
   if (!request.hasUnknownNamespace || answer.kind !== 'rbac' || answer.outcome.allowed !== false) return answer
-  const bound = new Set(evaluateBindings(authorizedRequest(request), index).map(({ binding }) => binding.namespace))
+  const bound = new Set(
+    evaluateBindings(toAuthorizationAttributes(request), index).map(({ binding }) => binding.namespace),
+  )
   const [first, ...others] = [...bound].flatMap(namespace => {
     const inside = explain({ ...request, namespace })
     return inside.kind === 'rbac' && inside.outcome.allowed !== false ? [{ namespace, inside }] : []
   })
   if (!first) return answer
   const { namespace, inside } = first
-  const further = others.length > 0 ? ` or in ${counted(others.length, 'other namespace')}` : ''
+  const further = others.length > 0 ? ` or in ${countInWords(others.length, 'other namespace')}` : ''
   return {
     ...inside,
     reason: () => ({
       ...inside.reason(),
       ...(inside.outcome.allowed === true && { likely: 'allowed' }),
-      conditions: [`the pods are in ${namespaceName(namespace)}${further}`],
+      conditions: [`the pods are in ${formatNamespaceName(namespace)}${further}`],
     }),
     outcome: { allowed: 'depends', dependsOn: [REASON, ...inside.outcome.dependsOn] },
   }

@@ -1,15 +1,15 @@
-import { isKnownGroup, resourceIn, resourcesNamed } from '../../../kubernetes/resources.ts'
-import { virtualResource } from '../../../kubernetes/well-known.ts'
+import { findResourceInGroup, isKnownGroup, resourcesNamed } from '../../../kubernetes/resources.ts'
+import { findVirtualResource } from '../../../kubernetes/well-known.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { plainName } from '../../access-lists/access-lists.ts'
+import { withoutSubresource } from '../../access-lists/access-lists.ts'
 import type { PolicyRule } from '../model.ts'
 
 /** Names that only authorizers use. They are always checked without a namespace. */
 const VIRTUAL = new Set(['users', 'groups', 'uids', 'signers'])
 
 /** Whether requests for an item have no namespace, in every group of the rule that has it; false if that is not known. */
-export function isClusterScoped({ apiGroups }: PolicyRule, item: string): boolean {
-  const name = plainName(item)
+export function isClusterScopedItem({ apiGroups }: PolicyRule, item: string): boolean {
+  const name = withoutSubresource(item)
   if (name === '*' || hasPlaceholder(item)) return false
   // system:basic-user grants these reviews to everyone, so their scope does not matter.
   if (name.startsWith('selfsubject')) return false
@@ -22,8 +22,8 @@ function scopesIn(group: string, item: string, name: string): boolean[] {
     const namespacedFlags = resourcesNamed(name).map(({ namespaced }) => namespaced)
     return namespacedFlags.length > 0 ? namespacedFlags : [true]
   }
-  if (virtualResource(group, item) && (VIRTUAL.has(item) || item.startsWith('userextras/'))) return [false]
-  const resource = resourceIn(group, name)
+  if (findVirtualResource(group, item) && (VIRTUAL.has(item) || item.startsWith('userextras/'))) return [false]
+  const resource = findResourceInGroup(group, name)
   if (resource) return [resource.namespaced]
   return isKnownGroup(group) ? [] : [true]
 }
@@ -33,9 +33,10 @@ const BIND: ReadonlySet<string> = new Set(['bind'])
 const USE: ReadonlySet<string> = new Set(['use'])
 
 /** The verbs on a cluster-scoped item that are checked in a namespace nevertheless; undefined if there are none. */
-export function ownNamespaceVerbs({ apiGroups, verbs }: PolicyRule, item: string): ReadonlySet<string> | undefined {
+export function findNamespacedVerbs({ apiGroups, verbs }: PolicyRule, item: string): ReadonlySet<string> | undefined {
   // The request "get namespaces/shop" has the namespace shop (RequestInfo).
-  if (plainName(item) === 'namespaces' && (apiGroups.includes('') || apiGroups.includes('*'))) return OBJECT_VERBS
+  if (withoutSubresource(item) === 'namespaces' && (apiGroups.includes('') || apiGroups.includes('*')))
+    return OBJECT_VERBS
   // "bind" is checked in the namespace of the RoleBinding that is written.
   if (item === 'clusterroles' && verbs.includes('bind')) return BIND
   return item === 'podsecuritypolicies' || item === 'securitycontextconstraints' ? USE : undefined

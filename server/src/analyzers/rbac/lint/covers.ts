@@ -1,5 +1,5 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { pathMatches } from '../../access-lists/url-patterns.ts'
+import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import { patternsForResource } from '../evaluate/match.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 
@@ -37,4 +37,4 @@ const coversResources = (a: readonly string[], b: readonly string[]): boolean =>
   b.every(item => !hasPlaceholder(item) && patternsForResource(item).some(pattern => a.includes(pattern)))
 
 const coversUrl = (urls: readonly string[], url: string): boolean =>
-  !hasPlaceholder(url) && urls.some(pattern => !hasPlaceholder(pattern) && pathMatches(pattern, url))
+  !hasPlaceholder(url) && urls.some(pattern => !hasPlaceholder(pattern) && urlPatternMatches(pattern, url))

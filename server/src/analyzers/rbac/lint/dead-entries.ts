@@ -1,8 +1,8 @@
 import { normalizeRequest } from '../../../request/normalize.ts'
 import type { Finding } from '../../finding.ts'
-import { memoFor, type Rule } from '../../rule.ts'
-import { ruleAllows } from '../evaluate/match.ts'
-import { isRole, type PolicyRule } from '../model.ts'
+import { createRuleMemo, type Rule } from '../../rule.ts'
+import { roleRuleAllows } from '../evaluate/match.ts'
+import { isRoleModel, type PolicyRule } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -11,9 +11,9 @@ import type { RbacContext } from '../rbac-context.ts'
  * it grants, and kube-apiserver compares them literally. So in a role that can do that, such an entry may have an effect:
  * hints are left out, and the other problems say so.
  */
-export const aboutDeadEntries = (rule: Rule<RbacContext>): Rule<RbacContext> => ({
+export const withDeadEntryCaveat = (rule: Rule<RbacContext>): Rule<RbacContext> => ({
   ...rule,
-  run(target, version, memo = memoFor(target, version)) {
+  run(target, version, memo = createRuleMemo(target, version)) {
     const findings = rule.run(target, version, memo)
     if (findings.length === 0 || !memo(grantsOwnEntries)) return findings
     return findings.filter(({ severity }) => severity !== 'hint').map(withCaveat)
@@ -37,7 +37,7 @@ const EXEMPTIONS = [
 ]
 
 function grantsOwnEntries({ model }: RbacContext): boolean {
-  if (!isRole(model)) return false
+  if (!isRoleModel(model)) return false
   const forEveryName = model.rules.filter(({ resourceNames }) => resourceNames.length === 0)
   return EXEMPTIONS.some(
     ({ written, verb, on }) =>
@@ -49,5 +49,5 @@ function grantsOwnEntries({ model }: RbacContext): boolean {
 /** Whether the rules allow it for at least one name. */
 function allows(rules: readonly PolicyRule[], verb: string, resource: string): boolean {
   const request = normalizeRequest({ user: '', verb, apiGroup: RBAC_GROUP, resource })
-  return rules.some(rule => ruleAllows({ ...rule, resourceNames: [] }, request) === true)
+  return rules.some(rule => roleRuleAllows({ ...rule, resourceNames: [] }, request) === true)
 }

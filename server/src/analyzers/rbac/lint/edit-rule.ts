@@ -3,13 +3,13 @@ import type { TextList } from '../../lists.ts'
 import type { AnyRole, PolicyRule, RuleList } from '../model.ts'
 import type { RuleOfRole } from './resource-rules.ts'
 
-export const editableList = (rule: PolicyRule, list: RuleList): TextList => ({
+export const toEditableRuleList = (rule: PolicyRule, list: RuleList): TextList => ({
   path: [...rule.path, list],
   items: rule[list],
 })
 
 /** Removes items from a list, or the rule if none would be left; undefined if the role would have no rule left. */
-export function removeItems(
+export function removeRoleRuleItems(
   { role, rule }: RuleOfRole,
   list: RuleList,
   indexes: readonly number[],

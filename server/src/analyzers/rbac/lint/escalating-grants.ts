@@ -4,8 +4,14 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
 import type { MatchedSubject, RbacIndex } from '../rbac-index.ts'
-import { canGrant, type Escalating, type Escalation, escalatingIn, hasTrait } from './escalations.ts'
-import { limitToName, strongAccounts } from './strong-targets.ts'
+import {
+  canGrantEscalation,
+  type Escalating,
+  type Escalation,
+  findEscalations,
+  hasEscalationTrait,
+} from './escalations.ts'
+import { createNameLimiter, findEscalatingAccounts } from './strong-targets.ts'
 
 /** The subjects that include everyone, by kind and name. */
 export const EVERYBODY: ReadonlyMap<string, 'anonymous' | 'authenticated' | 'accounts'> = new Map([
@@ -27,27 +33,27 @@ export interface EscalatingGrant extends MatchedSubject {
 
 const escalatingInRules = memoizeByObject((index: RbacIndex) =>
   memoizeByObject((rules: readonly EffectiveRule[]) =>
-    escalatingIn(
+    findEscalations(
       rules.map(({ rule }) => rule),
-      limitToName(index),
+      createNameLimiter(index),
     ),
   ),
 )
 
 /** The escalations that a binding grants, the strongest first. */
-export const escalatingThrough = (binding: IndexedBinding, index: RbacIndex): Escalating[] =>
+export const listBindingEscalations = (binding: IndexedBinding, index: RbacIndex): Escalating[] =>
   escalatingInRules(index)(index.grantedRules(binding)).filter(permission =>
-    canGrant(binding.namespace, permission.escalation),
+    canGrantEscalation(binding.namespace, permission.escalation),
   )
 
 /** If a template fills in the role's name, no binding is known to grant it. */
-export const grantingBindings = (role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] =>
+export const findGrantingBindings = (role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] =>
   hasPlaceholder(role.model.metadata.name) ? [] : index.bindingsOf(role)
 
 /** Projects repeat the names of roles, so bindings in the same file come first. */
-export function nearestBindings(role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] {
+export function findNearestBindings(role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] {
   const bindings = index.bindingsOf(role)
-  return byFile(bindings).get(role.object.uri) ?? grantingBindings(role, index)
+  return byFile(bindings).get(role.object.uri) ?? findGrantingBindings(role, index)
 }
 
 const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) => groupBy(bindings, ({ object }) => object.uri))
@@ -56,11 +62,11 @@ const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) => groupBy(
  * The most dangerous grant of an escalation by some bindings. "reported" if rbac/granted-to-everybody or
  * rbac/default-service-account warns about all of its subjects. It is cached, because many roles can share the bindings.
  */
-export const worstGrant = memoizeByObject((index: RbacIndex) =>
+export const createWorstGrantFinder = memoizeByObject((index: RbacIndex) =>
   memoizeByObject((bindings: readonly IndexedBinding[]) =>
     memoize((escalation: Escalation): EscalatingGrant | 'reported' | undefined => {
       const boundSubjects = bindings
-        .filter(({ namespace }) => canGrant(namespace, escalation))
+        .filter(({ namespace }) => canGrantEscalation(namespace, escalation))
         .flatMap(binding => binding.model.subjects.map(subject => ({ binding, subject })))
         .filter(({ subject }) => subject.name !== '')
       const grants = boundSubjects
@@ -75,24 +81,24 @@ export const worstGrant = memoizeByObject((index: RbacIndex) =>
   ),
 )
 
-export const isDangerous = (grant: EscalatingGrant | 'reported' | undefined): boolean =>
+export const isDangerousGrant = (grant: EscalatingGrant | 'reported' | undefined): boolean =>
   typeof grant === 'object' && grant.isDangerous
 
 const isReported = ({ binding, subject }: MatchedSubject, index: RbacIndex): boolean =>
   (EVERYBODY.has(`${subject.kind} ${subject.name}`) || isDefaultAccount(subject)) &&
-  escalatingThrough(binding, index).length > 0
+  listBindingEscalations(binding, index).length > 0
 
 function evaluate(grant: MatchedSubject, escalation: Escalation, index: RbacIndex): EscalatingGrant {
   if (grant.binding.namespace === '') return { ...grant, isDangerous: true }
-  const stronger = hasTrait(escalation, 'accounts') ? findStronger(grant, escalation, index) : undefined
+  const stronger = hasEscalationTrait(escalation, 'accounts') ? findStronger(grant, escalation, index) : undefined
   return stronger
     ? { ...grant, isDangerous: true, stronger }
-    : { ...grant, isDangerous: hasTrait(escalation, 'isolation') }
+    : { ...grant, isDangerous: hasEscalationTrait(escalation, 'isolation') }
 }
 
 function findStronger({ binding, subject }: MatchedSubject, { account }: Escalation, index: RbacIndex) {
   const { namespace } = binding.model.metadata
-  const names = strongAccounts(index).get(namespace)
+  const names = findEscalatingAccounts(index).get(namespace)
   const subjectAccountName =
     subject.kind === 'ServiceAccount' && (subject.namespace || namespace) === namespace && subject.name
   for (const name of account ? [account.name] : (names ?? []))

@@ -38,11 +38,12 @@ type Trait =
   /** It lifts limits that others have set for a namespace. */
   | 'isolation'
 
-export const hasTrait = ({ traits }: Escalation, trait: Trait): boolean => traits.includes(trait)
+export const hasEscalationTrait = ({ traits }: Escalation, trait: Trait): boolean => traits.includes(trait)
 
 /** Whether a binding in this namespace can grant it; "" for a ClusterRoleBinding. */
-export const canGrant = (namespace: string, escalation: Escalation): boolean =>
-  namespace === '' || (!hasTrait(escalation, 'cluster') && (escalation.account?.namespaces.has(namespace) ?? true))
+export const canGrantEscalation = (namespace: string, escalation: Escalation): boolean =>
+  namespace === '' ||
+  (!hasEscalationTrait(escalation, 'cluster') && (escalation.account?.namespaces.has(namespace) ?? true))
 
 /** The strongest comes first. */
 export const ESCALATIONS: readonly Escalation[] = table
@@ -59,9 +60,9 @@ export interface Escalating {
 export type LimitToName = (row: Escalation, name: string) => Escalation | undefined
 
 /** Each escalation of the rules once, the strongest first. */
-export function escalatingIn(rules: readonly PolicyRule[], limit?: LimitToName): Escalating[] {
+export function findEscalations(rules: readonly PolicyRule[], limit?: LimitToName): Escalating[] {
   const permissionByEscalation = new Map<Escalation, Escalating>()
-  const matches = rules.flatMap(matchRows)
+  const matches = rules.flatMap(matchEscalationTable)
   for (const row of ESCALATIONS) {
     const ofRow = matches.filter(({ escalation }) => escalation === row)
     const { needs } = row
@@ -77,7 +78,9 @@ export function escalatingIn(rules: readonly PolicyRule[], limit?: LimitToName):
   return [...permissionByEscalation.values()]
 }
 
-export const matchRows = memoizeByObject((rule: PolicyRule) => ESCALATIONS.flatMap(row => match(row, rule) ?? []))
+export const matchEscalationTable = memoizeByObject((rule: PolicyRule) =>
+  ESCALATIONS.flatMap(row => match(row, rule) ?? []),
+)
 
 function match(escalation: Escalation, rule: PolicyRule): Escalating | undefined {
   const verb = findEntry(rule.verbs, escalation.verbs)

@@ -1,11 +1,11 @@
-import { groupAbsence } from '../../../kubernetes/api-groups.ts'
-import { resourceFault } from '../../../kubernetes/resource-fault.ts'
-import { homeOf } from '../../../kubernetes/resource-home.ts'
+import { findGroupAbsence } from '../../../kubernetes/api-groups.ts'
+import { findResourceFault } from '../../../kubernetes/resource-fault.ts'
+import { findCurrentGroup } from '../../../kubernetes/resource-home.ts'
 import type { GroupResource } from '../../../kubernetes/resource-table.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AccessLists } from '../../access-lists/access-lists.ts'
-import { servedGroups } from '../../access-lists/dead-groups.ts'
+import { servedGroupsOfList } from '../../access-lists/dead-groups.ts'
 import { isOfRemovedGroup } from '../../access-lists/faulty-items.ts'
 import type { AnyRole } from '../model.ts'
 import type { RuleOfRole, RuleResources } from './resource-rules.ts'
@@ -21,17 +21,17 @@ export interface AbsentItem extends RuleOfRole {
 }
 
 /** Leaves out items that another rule of the role grants in their new group: such roles are for old and new clusters. */
-export function absentItems({ resources, live }: AccessLists<RuleResources>, minor: Minor): AbsentItem[] {
+export function findAbsentResources({ resources, live }: AccessLists<RuleResources>, minor: Minor): AbsentItem[] {
   return resources.flatMap(list => {
     const { role, rule } = list
-    const gone = [...new Set(list.groups)].filter(group => groupAbsence(group, minor))
-    const living = servedGroups(list, minor)
+    const gone = [...new Set(list.groups)].filter(group => findGroupAbsence(group, minor))
+    const living = servedGroupsOfList(list, minor)
     if (gone.length === 0) return []
     return rule.resources.flatMap((item, index) => {
       if (hasPlaceholder(item) || !live.test(item) || item.startsWith('*')) return []
       // Items that only the served groups could have are reported as faults of these groups.
       if (living.length > 0 && !isOfRemovedGroup(list, item, minor)) return []
-      if (living.some(group => !resourceFault(group, item, minor))) return []
+      if (living.some(group => !findResourceFault(group, item, minor))) return []
       const homes = gone.map(group => ({ group, home: servedHome(group, item, minor) }))
       const { group, home } = homes.find(move => move.home) ?? homes[0] ?? { group: '', home: undefined }
       if (home && isListed(role, home)) return []
@@ -42,8 +42,8 @@ export function absentItems({ resources, live }: AccessLists<RuleResources>, min
 
 /** The group that serves all of "deployments/rollback": the subresource may not have moved with its resource. */
 function servedHome(group: string, item: string, minor: Minor): GroupResource | undefined {
-  const home = homeOf(group, item, minor)
-  return home && !resourceFault(home.group, home.resource, minor) ? home : undefined
+  const home = findCurrentGroup(group, item, minor)
+  return home && !findResourceFault(home.group, home.resource, minor) ? home : undefined
 }
 
 const isListed = ({ rules }: AnyRole, { group, resource }: GroupResource): boolean =>

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
-import { indexDeployedObjects } from '../deployed-index.ts'
+import { indexDeployedRbac } from '../deployed-index.ts'
 import type { AnyBinding, Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -19,10 +19,10 @@ export interface KnownAccounts {
 }
 
 /** For `deployed.memo`. */
-export function knownAccounts(deployed: DeployedObjects): KnownAccounts {
+export function indexKnownAccounts(deployed: DeployedObjects): KnownAccounts {
   const byName = new Map<string, KnownAccount[]>()
   const byNamespace = new Map<string, KnownAccount[]>()
-  for (const { model, title, object } of deployed.memo(indexDeployedObjects).serviceAccounts) {
+  for (const { model, title, object } of deployed.memo(indexDeployedRbac).serviceAccounts) {
     const { name, namespace } = model.metadata
     const account = { name, namespace, title, object }
     add(byName, name, account)
@@ -45,6 +45,6 @@ export function suggestAccount(
 ): KnownAccount | undefined {
   const where = namespace || metadata.namespace
   if (!context.deployed || kind !== 'User' || where === '') return undefined
-  const accounts = context.deployed().memo(knownAccounts).named(name)
+  const accounts = context.deployed().memo(indexKnownAccounts).named(name)
   return accounts.find(account => account.namespace === where)
 }

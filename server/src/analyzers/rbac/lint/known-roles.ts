@@ -2,13 +2,13 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { isOpenShiftRole } from '../../../cluster/read-access.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
-import { isDefaultName } from '../default-roles.ts'
-import { indexDeployedObjects } from '../deployed-index.ts'
+import { isDefaultRoleName } from '../default-roles.ts'
+import { indexDeployedRbac } from '../deployed-index.ts'
 import type { IndexedRole } from '../model.ts'
 
 /** The roles of every cluster and of kubeadm, which need not be in the files. */
 export const isBuiltInRole = (name: string): boolean =>
-  isDefaultName(name) || name.startsWith('kubeadm:') || name === 'extension-apiserver-authentication-reader'
+  isDefaultRoleName(name) || name.startsWith('kubeadm:') || name === 'extension-apiserver-authentication-reader'
 
 /** The roles in the files, by name, and the known parts of names that a template fills in. */
 export interface KnownRoles {
@@ -24,10 +24,10 @@ export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<str
   new Set(access.filter(({ object }) => isOpenShiftRole(object)).map(({ name }) => name))
 
 /** For `deployed.memo`. */
-export function knownRoles(deployed: DeployedObjects): KnownRoles {
+export function indexKnownRoles(deployed: DeployedObjects): KnownRoles {
   const byName = new Map<string, IndexedRole[]>()
   const open: KnownRoles['open'][number][] = []
-  for (const role of deployed.memo(indexDeployedObjects).roles) {
+  for (const role of deployed.memo(indexDeployedRbac).roles) {
     const { name } = role.model.metadata
     const parts = name.split(PLACEHOLDER)
     const ofName = byName.get(name)
@@ -38,7 +38,7 @@ export function knownRoles(deployed: DeployedObjects): KnownRoles {
   return { byName, candidates: [...byName.values()].flat(), open }
 }
 
-export const isTemplatedName = ({ open }: KnownRoles, kind: string, name: string): boolean =>
+export const matchesTemplatedRoleName = ({ open }: KnownRoles, kind: string, name: string): boolean =>
   open.some(
     namePattern => namePattern.kind === kind && name.startsWith(namePattern.start) && name.endsWith(namePattern.end),
   )

@@ -1,19 +1,19 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { areInOneFile } from '../../context.ts'
-import { accountOf } from '../defaults.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { type IndexedRole, isRole, type PolicyRule } from '../model.ts'
+import { userOfAccountSubject } from '../defaults.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { type IndexedRole, isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { indexedRbac } from '../rbac-index.ts'
-import { nearestBindings } from './escalating-grants.ts'
+import { toLocatedObject } from '../rbac-index.ts'
+import { findNearestBindings } from './escalating-grants.ts'
 
 /** The roles that the only service account of a role, if it has one, has in all namespaces. */
 function holderRoles({ object, context, model }: RbacContext): (IndexedRole | undefined)[] {
-  if (!isRole(model)) return []
-  const index = deployedIndex(object, context)
+  if (!isRoleModel(model)) return []
+  const index = getDeployedRbacIndex(object, context)
   const [account, ...others] = new Set(
-    nearestBindings(indexedRbac(object, model), index).flatMap(({ model }) =>
-      model.subjects.map(subject => accountOf(subject, model)),
+    findNearestBindings(toLocatedObject(object, model), index).flatMap(({ model }) =>
+      model.subjects.map(subject => userOfAccountSubject(subject, model)),
     ),
   )
   const bound = account === undefined || others.length > 0 ? [] : index.boundUser(account)
@@ -26,7 +26,7 @@ const rulesOf = (role: IndexedRole | undefined): PolicyRule[] => role?.model.rul
  * The rules that the role's service account has in all namespaces. If they grant what a faulty entry means, the entry does no
  * harm. Roles of other deployments are left out, because they may be for another cluster.
  */
-export function holderRules(target: RbacContext): PolicyRule[] {
+export function listRulesOfRoleHolder(target: RbacContext): PolicyRule[] {
   const { areTogether = areInOneFile } = target.context
   return holderRoles(target)
     .filter(role => role && areTogether(target.object, role.object))
@@ -34,9 +34,9 @@ export function holderRules(target: RbacContext): PolicyRule[] {
 }
 
 /** For a Role, the same with the ClusterRole of which it may be the limited alternative. */
-export function clusterWideRules(target: RbacContext): PolicyRule[] {
+export function listClusterWideRules(target: RbacContext): PolicyRule[] {
   const { object, context, model } = target
   const { name } = model.metadata
-  const namesake = hasPlaceholder(name) ? undefined : deployedIndex(object, context).role('', name)
+  const namesake = hasPlaceholder(name) ? undefined : getDeployedRbacIndex(object, context).role('', name)
   return [namesake, ...holderRoles(target)].flatMap(rulesOf)
 }

@@ -1,7 +1,7 @@
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ResourceList } from '../../access-lists/access-lists.ts'
-import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
+import { type AnyRole, isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 /**
@@ -22,22 +22,22 @@ export interface RuleOfRole {
 export interface RuleResources extends ResourceList, RuleOfRole {}
 
 /** The rules of a role that are not partly written by a template. */
-export const certainRules = ({ model }: RbacContext): RuleOfRole[] =>
-  isRole(model) ? model.rules.filter(({ incomplete }) => !incomplete).map(rule => ({ role: model, rule })) : []
+export const listUntemplatedRules = ({ model }: RbacContext): RuleOfRole[] =>
+  isRoleModel(model) ? model.rules.filter(({ incomplete }) => !incomplete).map(rule => ({ role: model, rule })) : []
 
 /** Each resource is looked up in each group. rbac/unknown-resource reports the rules that are too large for that. */
-export const hasTooManyPairs = ({ apiGroups, resources }: PolicyRule): boolean =>
+export const hasTooManyResourcePairs = ({ apiGroups, resources }: PolicyRule): boolean =>
   apiGroups.length * resources.length > INPUT_LIMITS.resourcePairs
 
 /** The rules for resources whose groups are not filled in by a template. */
-export const resourceRules = (target: RbacContext): RuleOfRole[] =>
-  certainRules(target).filter(
+export const listResourceRules = (target: RbacContext): RuleOfRole[] =>
+  listUntemplatedRules(target).filter(
     ({ rule }) =>
       rule.resources.length > 0 &&
-      !hasTooManyPairs(rule) &&
+      !hasTooManyResourcePairs(rule) &&
       !rule.apiGroups.some(hasPlaceholder) &&
       !hasOwnSyntax(rule),
   )
 
-export const urlRules = (target: RbacContext): RuleOfRole[] =>
-  certainRules(target).filter(({ rule }) => rule.resources.length === 0 && rule.nonResourceURLs.length > 0)
+export const listUrlRules = (target: RbacContext): RuleOfRole[] =>
+  listUntemplatedRules(target).filter(({ rule }) => rule.resources.length === 0 && rule.nonResourceURLs.length > 0)

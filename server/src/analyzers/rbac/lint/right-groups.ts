@@ -1,13 +1,13 @@
 import { listAnd } from '../../../base/wording.ts'
-import { resourceFault } from '../../../kubernetes/resource-fault.ts'
+import { findResourceFault } from '../../../kubernetes/resource-fault.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { Change, FixPlan } from '../../../yaml/change.ts'
-import { type CorrectedResource, plainName } from '../../access-lists/access-lists.ts'
+import { type CorrectedResource, withoutSubresource } from '../../access-lists/access-lists.ts'
 import { addRoleRule } from './edit-rule.ts'
 import type { RuleOfRole } from './resource-rules.ts'
 
 /** Grants items of a rule in the groups that have them, without granting anything else. */
-export function moveToGroups(roleRule: RuleOfRole, moves: readonly CorrectedResource[], minor: Minor): FixPlan[] {
+export function roleGroupMoveFixes(roleRule: RuleOfRole, moves: readonly CorrectedResource[], minor: Minor): FixPlan[] {
   const { role, rule } = roleRule
   const groups = [...new Set(moves.map(({ to }) => to.group))]
   const [group] = groups
@@ -50,7 +50,7 @@ function widens({ rule }: RuleOfRole, group: string, moves: readonly CorrectedRe
   if (rule.apiGroups.includes(group)) return true
   const moved = new Set(moves.filter(({ to }) => to.group === group).map(({ index }) => index))
   return rule.resources.some((item, index) => {
-    const name = plainName(item)
-    return !moved.has(index) && (name.includes('*') || !resourceFault(group, item, minor))
+    const name = withoutSubresource(item)
+    return !moved.has(index) && (name.includes('*') || !findResourceFault(group, item, minor))
   })
 }

@@ -1,7 +1,7 @@
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import type { Change, FixPlan } from '../../../yaml/change.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { type IdentityList, identityMistake, type Suggestion } from '../../access-lists/identities.ts'
+import { findIdentityMistake, type IdentityList, type Suggestion } from '../../access-lists/identities.ts'
 import type { Subject } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 
@@ -12,33 +12,36 @@ export interface IntendedSubject {
   namespace?: string
 }
 
-export function principalOf({ list, name }: Suggestion): IntendedSubject {
+export function subjectOfSuggestion({ list, name }: Suggestion): IntendedSubject {
   if (list === 'userGroups') return { kind: 'Group', name }
-  const account = serviceAccountOf(name)
+  const account = parseServiceAccountUser(name)
   return account ? { kind: 'ServiceAccount', ...account } : { kind: 'User', name }
 }
 
 /** The list of an audit rule that would have the subject; undefined for service accounts, which have short names. */
-export const identityList = ({ kind }: Subject): IdentityList | undefined =>
+export const identityListOfSubject = ({ kind }: Subject): IdentityList | undefined =>
   kind === 'User' ? 'users' : kind === 'Group' ? 'userGroups' : undefined
 
 /** The intended subject if the name is of another kind: a group listed as a user, or a user listed as a group. */
-export function otherKind(subject: Subject): IntendedSubject | undefined {
-  const list = identityList(subject)
-  const mistake = list && identityMistake(list, subject.name)
+export function suggestOtherSubjectKind(subject: Subject): IntendedSubject | undefined {
+  const list = identityListOfSubject(subject)
+  const mistake = list && findIdentityMistake(list, subject.name)
   const isOther = mistake?.why === 'group-in-users' || mistake?.why === 'user-in-groups'
-  return isOther ? principalOf(mistake.suggestion) : undefined
+  return isOther ? subjectOfSuggestion(mistake.suggestion) : undefined
 }
 
 /** A name like "dev-*". Patterns for service accounts have their own message, with the group to use. */
 export const isLiteralWildcard = (subject: Subject): boolean =>
-  identityList(subject) !== undefined &&
+  identityListOfSubject(subject) !== undefined &&
   subject.name.includes('*') &&
   !subject.name.startsWith('system:serviceaccount') &&
   isCertainSubject(subject)
 
 /** Changes a subject into another one. */
-export function setSubject({ path, name, namespace, apiGroup, kind }: Subject, suggestion: IntendedSubject): FixPlan {
+export function changeSubjectFix(
+  { path, name, namespace, apiGroup, kind }: Subject,
+  suggestion: IntendedSubject,
+): FixPlan {
   const changes: Change[] = []
   if (suggestion.kind !== kind) changes.push({ op: 'set', path: [...path, 'kind'], value: suggestion.kind })
   if (suggestion.name !== name) changes.push({ op: 'set', path: [...path, 'name'], value: suggestion.name })

@@ -1,14 +1,14 @@
-import { distance } from '../../../kubernetes/nearest.ts'
+import { editDistance } from '../../../kubernetes/nearest.ts'
 
 /** Shorter parts of a name usually distinguish different objects: team-a, team-b. */
 const SHORTEST = 3
 
 /** Whether one name is the other with a typo. Names that differ in a number or a single letter are different objects. */
-export function isTypo(written: string, suggestion: string): boolean {
+export function isNameTypo(written: string, suggestion: string): boolean {
   if (
     written === suggestion ||
     !sharesHalf(written, suggestion) ||
-    distance(written, suggestion, 1) === undefined ||
+    editDistance(written, suggestion, 1) === undefined ||
     digits(written) !== digits(suggestion)
   )
     return false
@@ -33,7 +33,7 @@ const digits = (text: string): string => text.replaceAll(/[^0-9]/g, '')
  * Whether one name is the other with a prefix or suffix, as after a renaming. Unrelated objects also share words, so this
  * only means something within one deployment.
  */
-export const isRenamed = (written: string, name: string): boolean =>
+export const isNameVariant = (written: string, name: string): boolean =>
   extendsName(name, written) || extendsName(written, name)
 
 const extendsName = (long: string, short: string): boolean =>

@@ -1,12 +1,18 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { namespaceOf } from '../defaults.ts'
+import { namespaceOfRbacObject } from '../defaults.ts'
 import type { IndexedBinding } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { canGrant, type Escalation, escalatingIn, hasTrait, type LimitToName } from './escalations.ts'
+import {
+  canGrantEscalation,
+  type Escalation,
+  findEscalations,
+  hasEscalationTrait,
+  type LimitToName,
+} from './escalations.ts'
 
 /** A role or an identity that has escalations. */
 interface StrongTarget {
@@ -19,12 +25,12 @@ interface StrongTarget {
 }
 
 const escalationsOf = memoizeByObject((rules: readonly EffectiveRule[]) =>
-  escalatingIn(rules.map(({ rule }) => rule)).map(({ escalation }) => escalation),
+  findEscalations(rules.map(({ rule }) => rule)).map(({ escalation }) => escalation),
 )
 
 const grantOf = (namespace: string, rules: readonly EffectiveRule[]) => ({
   isClusterWide: namespace === '',
-  escalations: escalationsOf(rules).filter(escalation => canGrant(namespace, escalation)),
+  escalations: escalationsOf(rules).filter(escalation => canGrantEscalation(namespace, escalation)),
 })
 
 const isStrong = ({ name, namespace, escalations }: StrongTarget): boolean =>
@@ -36,7 +42,7 @@ const strongTargets = memoizeByObject((index: RbacIndex): StrongTarget[] => {
     kind: model.kind,
     name: model.metadata.name,
     namespace: '',
-    ...grantOf(namespaceOf(model), index.rulesOf({ model })),
+    ...grantOf(namespaceOfRbacObject(model), index.rulesOf({ model })),
   }))
   return [...roles.filter(isStrong), ...strongIdentities(index, index.bindings)]
 })
@@ -53,19 +59,19 @@ function strongIdentities(index: RbacIndex, bindings: readonly IndexedBinding[])
   const boundByDefault = [...index.defaults.values()].flatMap(({ model, subjects }) =>
     subjects.map(subject => {
       const [kind = '', name = ''] = subject.split(' ')
-      return { ...identity(kind, name, ''), ...grantOf(namespaceOf(model), index.rulesOf({ model })) }
+      return { ...identity(kind, name, ''), ...grantOf(namespaceOfRbacObject(model), index.rulesOf({ model })) }
     }),
   )
   return [...bound, ...boundByDefault].filter(isStrong)
 }
 
 function identity(kind: string, name: string, namespace: string) {
-  const account = kind === 'ServiceAccount' ? { name, namespace } : kind === 'User' && serviceAccountOf(name)
+  const account = kind === 'ServiceAccount' ? { name, namespace } : kind === 'User' && parseServiceAccountUser(name)
   return account ? { kind: 'ServiceAccount', ...account } : { kind, name, namespace: '' }
 }
 
 /** The names of the service accounts that have an escalation in all namespaces, by their namespace. */
-export const strongAccounts = memoizeByObject((index: RbacIndex): ReadonlyMap<string, ReadonlySet<string>> => {
+export const findEscalatingAccounts = memoizeByObject((index: RbacIndex): ReadonlyMap<string, ReadonlySet<string>> => {
   const clusterWide = index.bindings.filter(({ namespace }) => namespace === '')
   const accounts = strongIdentities(index, clusterWide).filter(
     ({ namespace, isClusterWide }) => namespace !== '' && isClusterWide,
@@ -80,7 +86,7 @@ export const strongAccounts = memoizeByObject((index: RbacIndex): ReadonlyMap<st
 })
 
 /** resourceNames do not make a rule harmless if they name a role or an identity that has an escalation itself. */
-export const limitToName = memoizeByObject((index: RbacIndex): LimitToName => {
+export const createNameLimiter = memoizeByObject((index: RbacIndex): LimitToName => {
   const ofRow = memoize((row: Escalation) => {
     const targets = strongTargets(index).filter(({ kind }) => kind === row.target)
     const byName = groupBy(targets, ({ name }) => name)
@@ -94,7 +100,7 @@ function limitToTargets(row: Escalation, targets: readonly StrongTarget[]): Esca
   if (!first) return undefined
   const { kind, name, escalations } = first
   const isRole = kind.endsWith('Role')
-  const local = escalations.filter(escalation => !hasTrait(escalation, 'cluster'))
+  const local = escalations.filter(escalation => !hasEscalationTrait(escalation, 'cluster'))
   const [strongest] = isRole && local.length > 0 ? local : escalations
   const what = `${isRole ? 'grant' : 'act as'} ${kind} ${name}, and so ${strongest?.what}`
   if (isRole) return { ...row, what, traits: strongest?.traits.filter(trait => trait !== 'edit') ?? [] }

@@ -1,20 +1,20 @@
 import { quotedOr } from '../../../base/wording.ts'
-import { groupAbsence } from '../../../kubernetes/api-groups.ts'
+import { findGroupAbsence } from '../../../kubernetes/api-groups.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AccessLists } from '../../access-lists/access-lists.ts'
-import { faultyItems } from '../../access-lists/faulty-items.ts'
-import { joined, quoteValue } from '../../quoting.ts'
+import { findFaultyResources } from '../../access-lists/faulty-items.ts'
+import { joinShortList, quoteValue } from '../../quoting.ts'
 import { defineCheck } from '../../rule.ts'
-import { listsOf } from '../lists.ts'
+import { accessListsOfRole } from '../lists.ts'
 import type { PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { removeItems } from './edit-rule.ts'
-import { absentItems } from './gone.ts'
+import { removeRoleRuleItems } from './edit-rule.ts'
+import { findAbsentResources } from './gone.ts'
 import type { RuleOfRole, RuleResources } from './resource-rules.ts'
-import { isForAnyResource, isKnownVerb, verbsOfResource } from './verbs.ts'
+import { isKnownVerb, isVerbForAnyResource, verbsOfResource } from './verbs.ts'
 
 /** Verbs that no resource of a rule supports, or a resource or a whole rule for which no verb is supported. */
 interface UnsupportedVerbs {
@@ -33,11 +33,11 @@ const MESSAGES = {
 }
 
 /** The check for the mistakes among them, which are recommended, or for the rest, which is only untidy. */
-export const unsupportedVerbs = ({ isMistake }: { isMistake: boolean }) =>
+export const createUnsupportedVerbsCheck = ({ isMistake }: { isMistake: boolean }) =>
   defineCheck<RbacContext>()({
     messages: MESSAGES,
     check(_, { report, memo }) {
-      for (const problem of memo(listsOf).memo(findUnsupportedVerbs)) {
+      for (const problem of memo(accessListsOfRole).memo(findUnsupportedVerbs)) {
         if (problem.isMistake === isMistake) report(problem.what, problem.at, problem.data, { fixes: problem.fixes })
       }
     },
@@ -45,17 +45,17 @@ export const unsupportedVerbs = ({ isMistake }: { isMistake: boolean }) =>
 
 function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
   const problems: UnsupportedVerbs[] = []
-  const faulty = memo(faultyItems).map(({ list, index }) => ({ rule: list.rule, index }))
-  const told = new Set([...faulty, ...memo(absentItems)].map(({ rule, index }) => `${rule.index} ${index}`))
+  const faulty = memo(findFaultyResources).map(({ list, index }) => ({ rule: list.rule, index }))
+  const told = new Set([...faulty, ...memo(findAbsentResources)].map(({ rule, index }) => `${rule.index} ${index}`))
   for (const resourceList of resources) {
     const { rule } = resourceList
     if (
-      rule.verbs.some(verb => verb === '*' || hasPlaceholder(verb) || isForAnyResource(verb)) ||
+      rule.verbs.some(verb => verb === '*' || hasPlaceholder(verb) || isVerbForAnyResource(verb)) ||
       !rule.verbs.some(isKnownVerb)
     )
       continue
     // No verb has a meaning in a group that is not served.
-    if (rule.apiGroups.every(group => groupAbsence(group, version))) continue
+    if (rule.apiGroups.every(group => findGroupAbsence(group, version))) continue
     const items = rule.resources.flatMap((item, index) =>
       told.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
     )
@@ -81,7 +81,7 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
     const [verb] = idle
     if (verb === undefined) continue
     const data = {
-      verbs: joined(idle, 'and', quoteValue),
+      verbs: joinShortList(idle, 'and', quoteValue),
       grants: idle.length > 1 ? 'grant' : 'grants',
       item: first.item,
       group,
@@ -102,10 +102,10 @@ const isCopiedToStatus = ({ verbs }: PolicyRule, item: string): boolean =>
 const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])
 
 const supportedInWords = (verbs: ReadonlySet<string> = new Set()): string =>
-  verbs.size < 4 ? `only ${joined([...verbs], 'and')}` : joined([...verbs], 'and')
+  verbs.size < 4 ? `only ${joinShortList([...verbs], 'and')}` : joinShortList([...verbs], 'and')
 
 function removal(roleRule: RuleOfRole, verbs: readonly string[]): FixPlan[] {
   const indexes = roleRule.rule.verbs.flatMap((verb, index) => (verbs.includes(verb) ? [index] : []))
-  const changes = removeItems(roleRule, 'verbs', indexes)
-  return changes ? [{ title: `Remove ${joined(verbs, 'and')} (no effect)`, preferred: true, changes }] : []
+  const changes = removeRoleRuleItems(roleRule, 'verbs', indexes)
+  return changes ? [{ title: `Remove ${joinShortList(verbs, 'and')} (no effect)`, preferred: true, changes }] : []
 }

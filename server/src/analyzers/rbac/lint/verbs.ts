@@ -1,6 +1,6 @@
-import { isBuiltInGroup, lookUp } from '../../../kubernetes/resources.ts'
-import { resourceVerbs, specialVerbs, virtualResource, virtualResources } from '../../../kubernetes/well-known.ts'
-import { isSent } from '../../access-lists/verb-mistakes.ts'
+import { isBuiltInGroup, lookUpResource } from '../../../kubernetes/resources.ts'
+import { findVirtualResource, resourceVerbs, specialVerbs, virtualResources } from '../../../kubernetes/well-known.ts'
+import { isRequestVerb } from '../../access-lists/verb-mistakes.ts'
 import type { PolicyRule } from '../model.ts'
 
 const SPECIAL: ReadonlySet<string> = new Set([
@@ -13,12 +13,12 @@ export const isKnownVerb = (verb: string): boolean =>
   verb === '*' || resourceVerbs.has(verb) || SPECIAL.has(verb) || verb.startsWith('impersonate-on:')
 
 /** Authorizers check these verbs on resources that do not list them. */
-export const isForAnyResource = (verb: string): boolean =>
+export const isVerbForAnyResource = (verb: string): boolean =>
   verb.startsWith('impersonate-on:') ||
   specialVerbs.some(special => special.verb === verb && special.resources === 'any')
 
 export const isUrlVerb = (verb: string): boolean =>
-  verb === '*' || (verb !== '' && isSent(verb, 'url')) || verb.startsWith('impersonate-on:')
+  verb === '*' || (verb !== '' && isRequestVerb(verb, 'url')) || verb.startsWith('impersonate-on:')
 
 /** These are never requested: authorizers check them, with a few verbs. */
 const ASKED_ONLY: ReadonlySet<string> = new Set(['users', 'groups', 'uids', 'signers'])
@@ -28,10 +28,10 @@ export function verbsOfResource({ apiGroups }: PolicyRule, item: string): Readon
   const verbs = new Set<string>()
   for (const group of apiGroups) {
     if (!isBuiltInGroup(group)) return undefined
-    const asked = virtualResource(group, item)
+    const asked = findVirtualResource(group, item)
     if (asked && !ASKED_ONLY.has(item)) return undefined
     for (const verb of asked?.verbs ?? []) verbs.add(verb)
-    const definition = lookUp(group, item)
+    const definition = lookUpResource(group, item)
     if (!definition) continue
     for (const verb of (definition.subresource ?? definition.resource).verbs) verbs.add(verb)
     if (!definition.subresource) for (const verb of specialFor(group, item)) verbs.add(verb)

@@ -5,7 +5,7 @@
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { createGrantTest, splitRules } from './permissions.ts'
+import { createGrantTest, splitGrantedRules } from './permissions.ts'
 
 export interface RoleCandidate {
   rules: readonly GrantedRule[]
@@ -22,7 +22,7 @@ export interface MarkerFile {
 const LEAST_SIMILARITY = { bare: 0.5, other: 0.9 }
 
 /** For each role that is generated, its files. Of roles that are equally likely, the earlier one is taken. */
-export function matchRoles<Role extends RoleCandidate, File extends MarkerFile>(
+export function matchRolesToMarkerFiles<Role extends RoleCandidate, File extends MarkerFile>(
   roles: readonly Role[],
   files: readonly File[],
 ): Map<Role, File[]> {
@@ -47,7 +47,7 @@ export function matchRoles<Role extends RoleCandidate, File extends MarkerFile>(
   return withoutForeignFiles(generated)
 }
 
-const permissionsIn = memoizeByObject(({ rules }: MarkerFile) => splitRules(rules))
+const permissionsIn = memoizeByObject(({ rules }: MarkerFile) => splitGrantedRules(rules))
 const grantTestOf = memoizeByObject(({ rules }: MarkerFile) => createGrantTest(rules))
 
 function shareIn(role: RoleCandidate, markers: MarkerFile): number {
@@ -59,7 +59,7 @@ function compareWithFiles<Role extends RoleCandidate, File extends MarkerFile>(r
   const related = files.filter(candidate => shareIn(role, candidate) >= LEAST_SIMILARITY.bare)
   const rules = related.flatMap(candidate => candidate.rules)
   const common = permissionsIn(role).filter(createGrantTest(rules)).length
-  const onlyInMarkers = splitRules(rules).filter(permission => !grantTestOf(role)(permission)).length
+  const onlyInMarkers = splitGrantedRules(rules).filter(permission => !grantTestOf(role)(permission)).length
   const different = permissionsIn(role).length - common + onlyInMarkers
   return { role, related, similarity: common / Math.max(common + different, 1), score: common - different }
 }

@@ -2,12 +2,12 @@
 
 import { listOr } from '../../../base/wording.ts'
 import type { Definition } from '../../../cluster/read-definition.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
-import { breakOf, lineStart } from '../../../yaml/edit/lines.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
+import { detectLineEnding, lineStart } from '../../../yaml/edit/lines.ts'
 import { deletion, insertion, type SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { Span } from '../../../yaml/tree.ts'
-import { ARGUMENT_NAMES, argumentOf, MARKER_PREFIX, type Marker } from './parse.ts'
-import { formatItem } from './write.ts'
+import { ARGUMENT_NAMES, findMarkerArgument, MARKER_PREFIX, type Marker } from './parse.ts'
+import { formatMarkerItem } from './write.ts'
 
 export interface MarkerMistake {
   span: Span
@@ -17,7 +17,7 @@ export interface MarkerMistake {
 }
 
 /** Why controller-gen does not read a marker. */
-export function whyIgnored(marker: Marker, text: string): MarkerMistake {
+export function explainIgnoredMarker(marker: Marker, text: string): MarkerMistake {
   const { comment, prefix } = marker
   const ignored = (reason: string, fix?: MarkerMistake['fix']): MarkerMistake => ({
     span: marker,
@@ -51,7 +51,7 @@ function separateFromDeclaration(marker: Marker, text: string): MarkerMistake['f
   if (hasDocumentation) return moveToTopLevel(marker, text)
   return {
     title: 'Add an empty line after the markers',
-    edits: [insertion(endOfMarkerLines(marker, text), breakOf(text))],
+    edits: [insertion(endOfMarkerLines(marker, text), detectLineEnding(text))],
   }
 }
 
@@ -73,7 +73,7 @@ function moveToTopLevel({ comment }: Marker, text: string): MarkerMistake['fix']
   const start = lineStart(text, comment.start)
   if (text.slice(start, comment.start).trim() !== '') return undefined
   const top = startOfCommentLines(text, comment.declarationStart)
-  const lineBreak = breakOf(text)
+  const lineBreak = detectLineEnding(text)
   return {
     title: 'Move the marker above the declaration',
     edits: [
@@ -108,7 +108,7 @@ function findUnknownArgument(marker: Marker): MarkerMistake | undefined {
       edits,
     })
   }
-  const meant = unknown.name === 'apiGroups' ? 'groups' : nearest(unknown.name, ARGUMENT_NAMES)
+  const meant = unknown.name === 'apiGroups' ? 'groups' : findNearestWord(unknown.name, ARGUMENT_NAMES)
   const span = { start: unknown.start, end: unknown.start + unknown.name.length }
   if (meant === undefined) return rejected(span, `"${unknown.name}" is not an argument. Use ${listOr(ARGUMENT_NAMES)}.`)
   const fix = { title: `Rename to "${meant}"`, edits: [{ span, newText: meant }] }
@@ -116,11 +116,13 @@ function findUnknownArgument(marker: Marker): MarkerMistake | undefined {
 }
 
 const findMissingVerbs = (marker: Marker): MarkerMistake | undefined =>
-  argumentOf(marker, 'verbs') ? undefined : rejected(marker, 'it has no "verbs". Add them, as in verbs=get;list.')
+  findMarkerArgument(marker, 'verbs')
+    ? undefined
+    : rejected(marker, 'it has no "verbs". Add them, as in verbs=get;list.')
 
 function findMissingGroup(marker: Marker): MarkerMistake | undefined {
   if (marker.rule.apiGroups || !marker.rule.resources) return undefined
-  const groups = argumentOf(marker, 'groups')
+  const groups = findMarkerArgument(marker, 'groups')
   const edit = groups ? insertion(groups.end, '""') : insertion(marker.prefix.end, 'groups="",')
   return {
     span: groups ?? marker,
@@ -138,14 +140,18 @@ const LITERAL_VALUES: readonly { pattern: RegExp; cause: string; repair(text: st
     cause: 'a comment after a marker is part of its last value',
     repair: text => text.replace(/\s+\/\/.*/, ''),
   },
-  { pattern: /^'.*'$/, cause: 'single quotes are part of the value', repair: text => formatItem(text.slice(1, -1)) },
+  {
+    pattern: /^'.*'$/,
+    cause: 'single quotes are part of the value',
+    repair: text => formatMarkerItem(text.slice(1, -1)),
+  },
   {
     pattern: /[;,]/,
     cause: 'a quoted list is one value',
     repair: text =>
       text
         .split(/\s*[;,]\s*/)
-        .map(formatItem)
+        .map(formatMarkerItem)
         .join(';'),
   },
 ]
@@ -174,9 +180,11 @@ export function findWrongCustomGroup(
 ): MarkerMistake | undefined {
   const resources = (marker.rule.resources ?? []).map(name => name.replace(/\/.*/, ''))
   const meant = definitions.filter(definition => resources.includes(definition.resource) && !isGranted(definition))
-  for (const item of argumentOf(marker, 'groups')?.items ?? []) {
+  for (const item of findMarkerArgument(marker, 'groups')?.items ?? []) {
     if (definitions.some(({ group }) => group === item.text)) continue
-    const definition = meant.find(({ group }) => item.text.startsWith(`${group}.`) || nearest(item.text, [group]))
+    const definition = meant.find(
+      ({ group }) => item.text.startsWith(`${group}.`) || findNearestWord(item.text, [group]),
+    )
     if (!definition) continue
     const { group, resource } = definition
     const message = `This marker grants nothing: the CRD of ${resource} has the group "${group}", not "${item.text}".`

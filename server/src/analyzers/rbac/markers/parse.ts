@@ -1,7 +1,7 @@
 /** The markers "// +kubebuilder:rbac:…" of a Go file (controller-tools 0.21: pkg/rbac/parser.go and pkg/markers/parse.go). */
 
 import type { GrantedRule } from '../../../api/request.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import type { RuleList } from '../model.ts'
 import { findGoComments, type GoComment } from './go-comments.ts'
@@ -48,7 +48,8 @@ export function parseMarkers(text: string): Marker[] {
   return findGoComments(text).flatMap(comment =>
     Array.from(text.slice(comment.start, comment.end).matchAll(CANDIDATE)).flatMap(match => {
       const [line, lead = '', prefix = ''] = match
-      if (!nearest(prefix.replace(/[+ ]/g, '').toLowerCase(), [MARKER_PREFIX.slice(1)]) && !isPrefix(prefix)) return []
+      if (!findNearestWord(prefix.replace(/[+ ]/g, '').toLowerCase(), [MARKER_PREFIX.slice(1)]) && !isPrefix(prefix))
+        return []
       const start = comment.start + match.index
       const prefixSpan = { start: start + lead.length, end: start + lead.length + prefix.length, text: prefix }
       const end = start + line.replace(/\s*(?:\*\/)?\s*$/, '').length
@@ -102,7 +103,7 @@ function parseItems(value: string, offset: number, hasBraces: boolean): MarkerIt
   }))
 }
 
-export const argumentOf = (marker: Marker, name: string): MarkerArgument | undefined =>
+export const findMarkerArgument = (marker: Marker, name: string): MarkerArgument | undefined =>
   marker.arguments.findLast(argument => argument.name === name)
 
 /** Whether controller-gen reads it at all. */
@@ -110,7 +111,7 @@ export const isReadByGenerator = ({ comment, prefix }: Marker): boolean =>
   comment.place === 'free' && prefix.text.trimEnd() === MARKER_PREFIX
 
 /** Whether controller-gen turns it into a rule. */
-export const isEffective = (marker: Marker): boolean =>
+export const isEffectiveMarker = (marker: Marker): boolean =>
   isReadByGenerator(marker) &&
-  argumentOf(marker, 'verbs') !== undefined &&
+  findMarkerArgument(marker, 'verbs') !== undefined &&
   marker.arguments.every(({ name, hasValue }) => hasValue && ARGUMENT_NAMES.includes(name))

@@ -4,13 +4,13 @@ import type { GrantedRule } from '../../../api/request.ts'
 import { distinctBy } from '../../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { permissionsInWords } from '../../granted-rule.ts'
-import { formatShortList, identity } from '../../quoting.ts'
-import { joinRules } from '../diff/join-rules.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
+import { joinGrantedRules } from '../diff/join-rules.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { toPolicyRule } from '../model.ts'
 
 /** Rules with one verb, and one resource or URL. Names stay together. */
-export function splitRule({
+export function splitGrantedRule({
   verbs = [],
   apiGroups = [],
   resources = [],
@@ -27,8 +27,8 @@ export function splitRule({
   return targets.flatMap(target => verbs.map(verb => ({ ...target, verbs: [verb] })))
 }
 
-export const splitRules = (rules: readonly GrantedRule[]): GrantedRule[] =>
-  distinctBy(rules.flatMap(splitRule), permission => JSON.stringify(permission))
+export const splitGrantedRules = (rules: readonly GrantedRule[]): GrantedRule[] =>
+  distinctBy(rules.flatMap(splitGrantedRule), permission => JSON.stringify(permission))
 
 /** Returns whether one of the rules grants a single permission. */
 export function createGrantTest(rules: readonly GrantedRule[]): (permission: GrantedRule) => boolean {
@@ -39,12 +39,12 @@ export function createGrantTest(rules: readonly GrantedRule[]): (permission: Gra
   }
 }
 
-export const withoutNames = ({ resourceNames, ...rule }: GrantedRule): GrantedRule => rule
+export const withoutResourceNames = ({ resourceNames, ...rule }: GrantedRule): GrantedRule => rule
 
 /** "get and list on pods" for the single permissions of one rule, and "permissions on pods, events" for several rules. */
-export function describePermissions(permissions: readonly GrantedRule[]): string {
-  const [rule, ...further] = joinRules(permissions)
+export function summarizePermissions(permissions: readonly GrantedRule[]): string {
+  const [rule, ...further] = joinGrantedRules(permissions)
   if (rule && further.length === 0) return permissionsInWords(rule)
   const targets = permissions.flatMap(({ resources = [], nonResourceURLs = [] }) => [...resources, ...nonResourceURLs])
-  return `permissions on ${formatShortList([...new Set(targets)], identity)}`
+  return `permissions on ${formatShortList([...new Set(targets)], unquoted)}`
 }

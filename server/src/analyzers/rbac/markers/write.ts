@@ -2,10 +2,10 @@
 
 import type { GrantedRule } from '../../../api/request.ts'
 import { isSameJson } from '../../../yaml/edit/difference.ts'
-import { breakOf } from '../../../yaml/edit/lines.ts'
+import { detectLineEnding } from '../../../yaml/edit/lines.ts'
 import { insertion, type SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { RuleList } from '../model.ts'
-import { argumentOf, LIST_ARGUMENTS, MARKER_PREFIX, type Marker } from './parse.ts'
+import { findMarkerArgument, LIST_ARGUMENTS, MARKER_PREFIX, type Marker } from './parse.ts'
 
 /** The line of a marker. `like` gives it its style and its role. */
 export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: string }): string {
@@ -15,7 +15,7 @@ export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: s
     ? 'core'
     : '""'
   const lists = Object.entries(LIST_ARGUMENTS).flatMap(([name, list]) => {
-    const items = (rule[list] ?? []).map(item => (item === '' ? coreGroup : formatItem(item)))
+    const items = (rule[list] ?? []).map(item => (item === '' ? coreGroup : formatMarkerItem(item)))
     return items.length > 0 ? `${name}=${items.join(';')}` : []
   })
   const target = Object.entries({ namespace, roleName }).flatMap(([name, value]) =>
@@ -25,10 +25,10 @@ export function formatMarker(rule: GrantedRule, like?: { marker: Marker; text: s
 }
 
 /** A name from a pasted error can contain anything, also a line break. */
-export const formatItem = (item: string): string => (/^[\w*./-]+$/.test(item) ? item : JSON.stringify(item))
+export const formatMarkerItem = (item: string): string => (/^[\w*./-]+$/.test(item) ? item : JSON.stringify(item))
 
 /** How well a marker suits as the neighbor of a rule: 3 if it only lacks the verbs, 2 for the same resource, 1 for the same group. */
-export function closenessTo(rule: GrantedRule, marker: Marker): number {
+export function scoreMarkerCloseness(rule: GrantedRule, marker: Marker): number {
   if (isForSameObjects(rule, marker)) return 3
   const shares = (list: RuleList, nameOf = (item: string) => item) =>
     (rule[list] ?? []).some(item => marker.rule[list]?.some(candidate => nameOf(candidate) === nameOf(item)))
@@ -41,10 +41,10 @@ const isForSameObjects = ({ verbs: _, ...wanted }: GrantedRule, { rule: { verbs,
 
 /** Adds verbs to the marker if that is all that it lacks, and otherwise a line after it. */
 export function addToMarkers(rule: GrantedRule, marker: Marker, text: string): SpanEdit {
-  const verbs = argumentOf(marker, 'verbs')
+  const verbs = findMarkerArgument(marker, 'verbs')
   const lastVerb = verbs?.items.at(-1)
   if (!lastVerb || !isForSameObjects(rule, marker))
-    return insertion(marker.comment.end, breakOf(text) + formatMarker(rule, { marker, text }))
+    return insertion(marker.comment.end, detectLineEnding(text) + formatMarker(rule, { marker, text }))
   const separator = verbs?.hasBraces ? ',' : ';'
-  return insertion(lastVerb.end, (rule.verbs ?? []).map(verb => separator + formatItem(verb)).join(''))
+  return insertion(lastVerb.end, (rule.verbs ?? []).map(verb => separator + formatMarkerItem(verb)).join(''))
 }

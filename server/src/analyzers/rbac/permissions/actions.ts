@@ -4,11 +4,11 @@ import { groupBy } from '../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
-import { dangerOf, uncoveredParts } from '../diff/single-permissions.ts'
-import { distinctRules } from '../distinct-rules.ts'
+import { describeDanger, findUncoveredPermissions } from '../diff/single-permissions.ts'
+import { distinctRoleRules } from '../distinct-rules.ts'
 import { toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { targetInWords } from '../words.ts'
+import { roleRuleTargetInWords } from '../words.ts'
 import type { GrantedRule } from './grants.ts'
 
 /** Splits the rules of one user by verb and target. Beyond the limit, the targets of a rule stay together. */
@@ -19,9 +19,9 @@ export function createActionLister(
   let room: number = INPUT_LIMITS.listedPermissions
   const byNamespace = groupBy(grantedRules, ({ binding }) => binding.namespace)
   const boundIn = memoize((namespace: string) =>
-    distinctRules((byNamespace.get(namespace) ?? []).map(({ effective }) => effective.rule)),
+    distinctRoleRules((byNamespace.get(namespace) ?? []).map(({ effective }) => effective.rule)),
   )
-  const heldIn = memoize((namespace: string) => distinctRules([...boundIn(''), ...boundIn(namespace)]))
+  const heldIn = memoize((namespace: string) => distinctRoleRules([...boundIn(''), ...boundIn(namespace)]))
   return ({ effective: { rule }, binding: { namespace } }) => {
     const { apiGroups, resources, resourceNames, nonResourceURLs } = rule
     const verbs = rule.verbs.includes('*') ? [...USUAL_VERBS, '*'] : rule.verbs
@@ -29,11 +29,11 @@ export function createActionLister(
     const parts =
       room < 0
         ? verbs.map(verb => ({ apiGroups, resources, resourceNames, nonResourceURLs, verbs: [verb] }))
-        : uncoveredParts({ ...rule, verbs }, namespace, [])
+        : findUncoveredPermissions({ ...rule, verbs }, namespace, [])
     return parts.map(part => {
-      const danger = dangerOf(part, namespace, () => heldIn(namespace), index)
+      const danger = describeDanger(part, namespace, () => heldIn(namespace), index)
       const verb = displayText(part.verbs?.[0] ?? '')
-      return { verb, target: targetInWords(toPolicyRule(part)), ...(danger && { danger }) }
+      return { verb, target: roleRuleTargetInWords(toPolicyRule(part)), ...(danger && { danger }) }
     })
   }
 }

@@ -18,7 +18,7 @@ export interface Granted {
 }
 
 /** Every rule of every binding that matches the user or one of the groups, in the order of the bindings. */
-export function grantsOf(user: string | undefined, groups: readonly string[], index: RbacIndex): Granted {
+export function collectGrants(user: string | undefined, groups: readonly string[], index: RbacIndex): Granted {
   const bound = [
     ...(user === undefined ? [] : index.boundUser(user)),
     ...groups.flatMap(group => index.boundGroup(group)),

@@ -1,4 +1,4 @@
-import { holderName } from '../../../api/answer-notes.ts'
+import { formatHolderName } from '../../../api/answer-notes.ts'
 import type { Holder } from '../../../api/permissions.ts'
 import type { ApiRequest } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -9,15 +9,15 @@ import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { HoldersDraft, WithLocation } from '../../permissions.ts'
 import { hasConditions } from '../../truth.ts'
-import { createRoleEvaluator, defaultGrants, matchNamespace } from '../evaluate/decide.ts'
-import { furtherOf } from '../evaluate/required.ts'
+import { createRoleEvaluator, listDefaultGrants, matchBindingNamespace } from '../evaluate/decide.ts'
+import { findAdditionalPermission } from '../evaluate/required.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
 import type { IndexedBinding, Subject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { defaultsInWords, grantedRuleTitle, unknownGrantReason } from './permissions.ts'
+import { defaultGrantsInWords, grantedRuleTitle, unknownGrantReason } from './permissions.ts'
 
 /** Everyone who can send such a request, whatever user the request has. */
-export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
+export function findPermissionHolders(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
   const { fallbackVerb: verb, ...first } = asked
   const request = normalizeRequest(first)
   const verbHolders = holdersOfAttributes(request, context, index)
@@ -29,9 +29,9 @@ export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacI
 }
 
 function isAmong(known: readonly Draft[], { namespace }: RequestAttributes): (holder: Draft) => boolean {
-  const bySubject = groupBy(known, holderName)
+  const bySubject = groupBy(known, formatHolderName)
   return holder =>
-    bySubject.get(holderName(holder))?.some(knownHolder => covers(knownHolder, holder, namespace)) ?? false
+    bySubject.get(formatHolderName(holder))?.some(knownHolder => covers(knownHolder, holder, namespace)) ?? false
 }
 
 function withOtherVerbs(draft: HoldersDraft, request: RequestAttributes, index: RbacIndex): HoldersDraft {
@@ -59,14 +59,14 @@ function verbsWithSameData({ resourceRequest, verb, apiGroup, resource, subresou
 function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): HoldersDraft {
   const draft = {
     ...holdersOfVerb(request, index),
-    byDefault: defaultsInWords(defaultGrants(index, { request }).filter(isForPeople)),
+    byDefault: defaultGrantsInWords(listDefaultGrants(index, { request }).filter(isForPeople)),
   }
-  const further = furtherOf(request, context)
+  const further = findAdditionalPermission(request, context)
   if (!further) return draft
   const second = holdersOfVerb(further.asked, index)
-  const also = groupBy(second.holders, holderName)
+  const also = groupBy(second.holders, formatHolderName)
   const holders = draft.holders.flatMap(holder => {
-    const furtherGrants = also.get(holderName(holder)) ?? []
+    const furtherGrants = also.get(formatHolderName(holder)) ?? []
     if (furtherGrants.some(furtherGrant => covers(furtherGrant, holder, request.namespace))) return [holder]
     // Both verbs are needed in the same namespace.
     const places = holder.grantedIn === '' ? new Set(furtherGrants.map(({ grantedIn }) => grantedIn)) : []
@@ -97,7 +97,7 @@ function holdersOfVerb(
   const dependsOn = new Set<string>()
   const evaluateRole = createRoleEvaluator(request, index)
   for (const binding of index.bindings) {
-    const scope = request.namespace === ANY_NAMESPACE || matchNamespace(binding, request)
+    const scope = request.namespace === ANY_NAMESPACE || matchBindingNamespace(binding, request)
     if (scope === false) continue
     const { given, rule, answer } = evaluateRole(binding)
     if (answer === false) continue

@@ -1,36 +1,36 @@
 import type { Action, Permission } from '../../../api/permissions.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { counted, listAnd } from '../../../base/wording.ts'
+import { countInWords, listAnd } from '../../../base/wording.ts'
 import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { PermissionsDraft, WithLocation } from '../../permissions.ts'
-import { mistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
+import { listNameMistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { defaultGrants } from '../evaluate/decide.ts'
+import { listDefaultGrants } from '../evaluate/decide.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
-import { unknownInWords } from '../explain/trace/binding-step.ts'
-import { unknownAccount } from '../explain/unknown-account.ts'
+import { unknownRoleInWords } from '../explain/trace/binding-step.ts'
+import { findUnknownAccount } from '../explain/unknown-account.ts'
 import type { IndexedBinding } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
-import { bucketNames } from '../sdewan/names.ts'
+import { resolveBucketNames } from '../sdewan/names.ts'
 import { type BucketLimits, createBucketLimits } from '../sdewan/writable.ts'
-import { ruleInWords, subjectInWords } from '../words.ts'
+import { roleRuleInWords, subjectInWords } from '../words.ts'
 import { createActionLister } from './actions.ts'
-import { type GrantedRule, grantsOf } from './grants.ts'
+import { collectGrants, type GrantedRule } from './grants.ts'
 
 /** The permissions of a user or group, with the lines that grant them. */
-export function permissionsOf(
+export function listUserPermissions(
   user: string,
   groups: readonly string[],
   index: RbacIndex,
   { bucketPermission, cluster }: Pick<ExplainContext, 'bucketPermission' | 'cluster'>,
 ): PermissionsDraft {
-  const limitsOf = createBucketLimits(user, groups, index, bucketNames(bucketPermission))
-  const { rules, leftOut, unknown } = grantsOf(user, groups, index)
+  const limitsOf = createBucketLimits(user, groups, index, resolveBucketNames(bucketPermission))
+  const { rules, leftOut, unknown } = collectGrants(user, groups, index)
   const actionsOf = createActionLister(rules, index)
-  const absent = unknownAccount(user, index, cluster)
+  const absent = findUnknownAccount(user, index, cluster)
   return {
     notes: absent.map(unknownName => unknownNamesInWords([unknownName])),
     user,
@@ -38,18 +38,18 @@ export function permissionsOf(
     permissions: rules.map(rule => permissionOf(rule, actionsOf(rule), limitsOf)),
     dependsOn: [
       ...new Set([
-        ...mistakeReasons(absent),
+        ...listNameMistakeReasons(absent),
         ...unknown.map(unknownGrantReason),
         ...rules.flatMap(({ binding }) => namespaceReason(binding) ?? []),
-        ...(leftOut > 0 ? [`${counted(leftOut, 'more permission')}, for which the list is too long`] : []),
+        ...(leftOut > 0 ? [`${countInWords(leftOut, 'more permission')}, for which the list is too long`] : []),
       ]),
     ],
-    byDefault: defaultsInWords(defaultGrants(index, { who: { user, groups } })),
+    byDefault: defaultGrantsInWords(listDefaultGrants(index, { who: { user, groups } })),
   }
 }
 
 /** "Group system:authenticated has ClusterRole system:discovery and ClusterRole system:basic-user" */
-export const defaultsInWords = (grants: readonly DefaultGrant[]): string[] =>
+export const defaultGrantsInWords = (grants: readonly DefaultGrant[]): string[] =>
   Array.from(
     groupBy(grants, ({ subject }) => subject),
     ([subject, subjectGrants]) => `${subject} has ${listAnd(subjectGrants.map(({ role }) => role))}`,
@@ -64,7 +64,7 @@ function permissionOf(
   const limits = limitsOf(effective.rule, binding.namespace)
   return {
     ...{ verbs, apiGroups, resources, resourceNames, nonResourceURLs },
-    words: [ruleInWords(effective.rule), ...limits].join('; '),
+    words: [roleRuleInWords(effective.rule), ...limits].join('; '),
     actions,
     ...(limits.length > 0 && { limits }),
     namespace: namespaceReason(binding) === undefined ? binding.namespace : null,
@@ -96,7 +96,7 @@ export function unknownGrantReason({ binding, subject, given }: MatchedSubject &
   const who = subjectInWords(subject, binding.namespace)
   return given.complete
     ? `what a template fills in where ${binding.title} grants ${given.title} to ${who}`
-    : `what ${binding.title} grants to ${who} with ${given.title}, ${unknownInWords(given)}`
+    : `what ${binding.title} grants to ${who} with ${given.title}, ${unknownRoleInWords(given)}`
 }
 
 /** Why the namespace of a binding is unknown; undefined if it is known. */

@@ -1,5 +1,5 @@
 import { atKey } from '../../../yaml/path.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -16,7 +16,7 @@ export default defineRule<RbacContext>()({
     finds: 'A ClusterRole with both "rules" and an aggregationRule.',
     why: 'A controller replaces the rules of such a role with those of the selected ClusterRoles, so its own rules only apply until a ClusterRole with rules is selected.',
     ignores: 'Objects that were read from a cluster (with a uid), which show the rules that the controller wrote.',
-    bad: `${roleExample([ruleExample('[""]', '[pods]', '[get]')])}${SELECTOR}`,
+    bad: `${roleExample([roleRuleExample('[""]', '[pods]', '[get]')])}${SELECTOR}`,
     good: `${roleExample([]).replace('rules:\n', 'rules: []\n')}${SELECTOR}`,
   },
   messages: {

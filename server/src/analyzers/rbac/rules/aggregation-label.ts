@@ -1,17 +1,17 @@
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
 import { defineRule } from '../../rule.ts'
-import { aggregatedInto } from '../default-roles.ts'
-import { indexDeployedObjects } from '../deployed-index.ts'
-import { isRole } from '../model.ts'
+import { findAggregationTarget } from '../default-roles.ts'
+import { indexDeployedRbac } from '../deployed-index.ts'
+import { isRoleModel } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 const role = (label: string) =>
-  roleExample([ruleExample('[shop.example.com]', '[orders]', '[get]')]).replace(
+  roleExample([roleRuleExample('[shop.example.com]', '[orders]', '[get]')]).replace(
     'rules:',
     `  labels:\n    ${label}\nrules:`,
   )
@@ -36,8 +36,8 @@ export default defineRule<RbacContext>()({
     key: 'This label has no effect: no role aggregates it. Did you mean {suggestion}?',
   },
   check({ model, object, context }, { report }) {
-    if (!isRole(model)) return
-    const target = aggregatedInto(model)
+    if (!isRoleModel(model)) return
+    const target = findAggregationTarget(model)
     const urls = target && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
     if (urls) report('urls', atKey([...urls.path, 'nonResourceURLs']), { target }, { severity: 'information' })
     for (const [key, value] of model.metadata.labels) {
@@ -73,15 +73,15 @@ function suggestLabel(key: string): string | undefined {
   const [domain = ''] = key.split('/', 1)
   const end = key.slice(domain.length)
   if (domain !== 'rbac.authorization.k8s.io' && /^rbac\.auth/.test(domain)) {
-    return LABELS.find(label => label.endsWith(end)) ?? nearest(`rbac.authorization.k8s.io${end}`, LABELS)
+    return LABELS.find(label => label.endsWith(end)) ?? findNearestWord(`rbac.authorization.k8s.io${end}`, LABELS)
   }
-  return nearest(key, LABELS)
+  return findNearestWord(key, LABELS)
 }
 
 /** The labels that aggregationRules in the files select; for `deployed.memo`. */
 function aggregatedLabels(deployed: DeployedObjects): ReadonlySet<string> {
   const labels = new Set<string>()
-  for (const { model } of deployed.memo(indexDeployedObjects).roles) {
+  for (const { model } of deployed.memo(indexDeployedRbac).roles) {
     const selectors = model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
     for (const { matchLabels, matchExpressions } of selectors) {
       for (const key of matchLabels.keys()) labels.add(key)

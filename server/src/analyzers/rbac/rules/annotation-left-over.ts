@@ -1,6 +1,6 @@
 import { defineRule } from '../../rule.ts'
 import { clusterRoleExample } from '../annotations/examples.ts'
-import { leftOvers } from '../annotations/left-overs.ts'
+import { findLeftoverMetadata } from '../annotations/left-overs.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -27,7 +27,7 @@ export default defineRule<RbacContext>()({
       '{key} is deprecated in Kubernetes 1.32 and later. Use separate namespaces to limit which Secrets pods can mount.',
   },
   check({ model }, { report, version }) {
-    for (const { type, at, key } of leftOvers(model, version)) {
+    for (const { type, at, key } of findLeftoverMetadata(model, version)) {
       const changes = [{ op: 'remove' as const, path: at.path }]
       const fixes = type === 'deprecated' ? [] : [{ title: `Remove ${key}`, preferred: true, changes }]
       report(type, at, { key }, { fixes, ...(type === 'bootstrapping' && { tags: ['unnecessary'] }) })

@@ -1,10 +1,10 @@
 import { atValue } from '../../../yaml/path.ts'
 import { quoteValue } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { annotationsOf } from '../annotations/annotations-of.ts'
+import { listRbacAnnotations } from '../annotations/annotations-of.ts'
 import { accountExample } from '../annotations/examples.ts'
-import { knownAnnotation } from '../annotations/table.ts'
-import { valueProblem } from '../annotations/value-problem.ts'
+import { findKnownAnnotation } from '../annotations/table.ts'
+import { findAnnotationValueProblem } from '../annotations/value-problem.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -22,9 +22,9 @@ export default defineRule<RbacContext>()({
     found: 'The value {odd} is not valid for {key}. Use {takes}{why}.',
   },
   check({ model }, { report }) {
-    for (const { key, value, path } of annotationsOf(model)) {
-      const known = knownAnnotation(key)
-      const problem = known?.value && !known.label ? valueProblem(value, known.value) : undefined
+    for (const { key, value, path } of listRbacAnnotations(model)) {
+      const known = findKnownAnnotation(key)
+      const problem = known?.value && !known.label ? findAnnotationValueProblem(value, known.value) : undefined
       if (!problem) continue
       const { better, takes, odd = value, why } = problem
       const changes = [{ op: 'set' as const, path, value: better ?? '' }]

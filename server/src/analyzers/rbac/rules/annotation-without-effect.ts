@@ -1,26 +1,26 @@
-import { podPlaceOf } from '../../../cluster/pod-places.ts'
+import { findPodPath } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
-import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../../objects/struct-reader.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { annotationsOf } from '../annotations/annotations-of.ts'
+import { listRbacAnnotations } from '../annotations/annotations-of.ts'
 import { accountExample, clusterRoleExample } from '../annotations/examples.ts'
-import { isOnlyForAccounts, KNOWN_ANNOTATIONS, knownAnnotation, MISTAKEN } from '../annotations/table.ts'
+import { findKnownAnnotation, isOnlyForAccounts, KNOWN_ANNOTATIONS, MISTAKEN } from '../annotations/table.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { moveTo } from '../sdewan/move-annotation.ts'
+import { moveMetadataEntry } from '../sdewan/move-annotation.ts'
 
 const misspelled = defineCheck<RbacContext>()({
   messages: {
     found: '{key} has no effect. Did you mean {suggestion}?',
   },
   check({ model }, { report }) {
-    const annotations = annotationsOf(model)
+    const annotations = listRbacAnnotations(model)
     for (const { key, path } of annotations) {
-      if (knownAnnotation(key) || OTHERS.has(key)) continue
-      const suggestion = MISTAKEN.get(key)?.key ?? nearest(key, NAMES)
+      if (findKnownAnnotation(key) || OTHERS.has(key)) continue
+      const suggestion = MISTAKEN.get(key)?.key ?? findNearestWord(key, NAMES)
       if (suggestion === undefined) continue
       const isThere = annotations.some(annotation => annotation.key === suggestion)
       const changes = [{ op: 'rename' as const, path, to: suggestion }]
@@ -41,8 +41,8 @@ const wrongKind = defineCheck<RbacContext>()({
     use: 'azure.workload.identity/use has no effect here: version 1.0 and later of the webhook reads it on pods. It belongs in the pod template.',
   },
   check({ model }, { report }) {
-    for (const { key, path, holder } of annotationsOf(model)) {
-      const known = knownAnnotation(key)
+    for (const { key, path, holder } of listRbacAnnotations(model)) {
+      const known = findKnownAnnotation(key)
       if (!known || known.label || known.on.includes(holder)) continue
       // On the account itself, it only repeats the name.
       const isHarmless = key === 'kubernetes.io/service-account.name' && holder === 'ServiceAccount'
@@ -65,12 +65,12 @@ const labelAsAnnotation = defineCheck<RbacContext>()({
     found: '{key} has no effect as an annotation. It is a label and belongs on {belongs}.',
   },
   check({ model, object }, { report }) {
-    for (const { key, path, holder } of annotationsOf(model)) {
-      const known = knownAnnotation(key)
+    for (const { key, path, holder } of listRbacAnnotations(model)) {
+      const known = findKnownAnnotation(key)
       if (!known?.label) continue
       const canMove = known.on.includes(holder) && !model.metadata.labels.has(key)
       const fixes = canMove
-        ? [{ title: 'Move to metadata.labels', preferred: true, changes: moveTo(object, 'labels', path) }]
+        ? [{ title: 'Move to metadata.labels', preferred: true, changes: moveMetadataEntry(object, 'labels', path) }]
         : []
       report('found', atKey(path), { key, belongs: known.belongs }, { fixes })
     }
@@ -86,9 +86,9 @@ const withoutPartner = defineCheck<RbacContext>()({
   check({ model, object }, { report }) {
     const { metadata } = model
     if (metadata.incomplete) return
-    const annotations = annotationsOf(model)
+    const annotations = listRbacAnnotations(model)
     for (const { key, path } of annotations) {
-      const needs = knownAnnotation(key)?.needs
+      const needs = findKnownAnnotation(key)?.needs
       if (needs === undefined || metadata.annotations.has(needs)) continue
       report('partner', atKey(path), { key, needs }, { severity: needs === 'helm.sh/hook' ? 'information' : 'warning' })
     }
@@ -147,15 +147,15 @@ export const annotationsOnWorkload = defineRule<Workload>()({
     found: '{key} has no effect on a {holder}. It belongs on {belongs}.',
   },
   check({ object, kind }, { report }) {
-    const steps = podPlaceOf(object) ?? []
-    let reader: StructReader | undefined = readerOf(object.root, object.path)
+    const steps = findPodPath(object) ?? []
+    let reader: StructReader | undefined = createReader(object.root, object.path)
     for (let depth = 0; reader; depth++) {
       const step: string | undefined = steps[depth]
       const isPod = step === undefined
       const holder = depth === 0 ? kind : isPod ? 'pod template' : 'job template'
       const { annotations, path } = readObjectMeta(reader)
       for (const key of annotations.keys()) {
-        const known = knownAnnotation(key)
+        const known = findKnownAnnotation(key)
         if (!known || known.label || (known.isReadOnPods ? isPod : !isOnlyForAccounts(known))) continue
         report('found', atKey([...path, 'annotations', key]), { key, holder, belongs: known.belongs })
       }

@@ -1,19 +1,19 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { plainName } from '../../access-lists/access-lists.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
-import { joined } from '../../quoting.ts'
+import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
+import { joinShortList } from '../../quoting.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { findNamespacedVerbs, isClusterScopedItem } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
-import { removeItems } from '../lint/edit-rule.ts'
-import { clusterWideRules } from '../lint/other-rules.ts'
-import { hasTooManyPairs, type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
+import { removeRoleRuleItems } from '../lint/edit-rule.ts'
+import { listClusterWideRules } from '../lint/other-rules.ts'
+import { hasTooManyResourcePairs, listResourceRules, type RuleOfRole } from '../lint/resource-rules.ts'
 import type { PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { indexedRbac } from '../rbac-index.ts'
+import { toLocatedObject } from '../rbac-index.ts'
 
 const inRole = defineCheck<RbacContext>()({
   messages: {
@@ -26,27 +26,28 @@ const inRole = defineCheck<RbacContext>()({
   check(target, { report, memo }) {
     // The model only guesses a kind that a template fills in.
     if (target.object.kind !== 'Role') return
-    for (const roleRule of resourceRules(target)) {
+    for (const roleRule of listResourceRules(target)) {
       const { rule } = roleRule
       const listed = new Set(rule.resources)
       rule.resources.forEach((item, index) => {
-        if (!isClusterScoped(rule, item)) return
+        if (!isClusterScopedItem(rule, item)) return
         const at = atValue([...rule.path, 'resources', index])
-        const namespacedVerbs = ownNamespaceVerbs(rule, item)
+        const namespacedVerbs = findNamespacedVerbs(rule, item)
         const verbs = namespacedVerbs
           ? rule.verbs.filter(verb => verb !== '*' && !namespacedVerbs.has(verb))
           : rule.verbs
         // The problem of a resource also covers its subresources.
-        if (verbs.length === 0 || (item.includes('/') && (namespacedVerbs || listed.has(plainName(item))))) return
+        if (verbs.length === 0 || (item.includes('/') && (namespacedVerbs || listed.has(withoutSubresource(item)))))
+          return
         const isWhole = verbs.length === rule.verbs.length
         const fixes = namespacedVerbs ? [] : removal(roleRule, index)
         if (
-          memo(clusterWideRules).some(otherRule => roleRuleCovers(otherRule, { ...rule, verbs, resources: [item] }))
+          memo(listClusterWideRules).some(otherRule => roleRuleCovers(otherRule, { ...rule, verbs, resources: [item] }))
         ) {
           if (isWhole) report('granted', at, { item }, { fixes, severity: 'hint' })
           return
         }
-        const data = { item, verbs: joined(verbs, 'and') }
+        const data = { item, verbs: joinShortList(verbs, 'and') }
         report(namespacedVerbs ? 'namespaces' : 'found', at, data, {
           fixes,
           severity: isWhole ? 'warning' : 'information',
@@ -57,7 +58,7 @@ const inRole = defineCheck<RbacContext>()({
 })
 
 function removal(roleRule: RuleOfRole, index: number): FixPlan[] {
-  const changes = removeItems(roleRule, 'resources', [index])
+  const changes = removeRoleRuleItems(roleRule, 'resources', [index])
   return changes ? [{ title: `Remove "${roleRule.rule.resources[index]}" (grants nothing)`, changes }] : []
 }
 
@@ -69,8 +70,8 @@ const throughRoleBinding = defineCheck<RbacContext>()({
   check({ model, object, context, hasDeployed }, { report }) {
     if (!hasDeployed || model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return
     if (object.kind !== model.kind || hasPlaceholder(model.roleRef.name)) return
-    const index = deployedIndex(object, context)
-    const { role, rules: effective } = index.roleOf(indexedRbac(object, model))
+    const index = getDeployedRbacIndex(object, context)
+    const { role, rules: effective } = index.roleOf(toLocatedObject(object, model))
     if (!role || role.model.incomplete) return
     const rules = effective.map(({ rule }) => rule)
     const lost = rules.flatMap(rule => lostOf(rule).map(item => ({ rule, item })))
@@ -78,7 +79,7 @@ const throughRoleBinding = defineCheck<RbacContext>()({
     const isAll = rules.every(isLost)
     const writtenRule = lost.find(({ rule }) => role.model.rules.includes(rule))?.rule
     if (!isAll && (!writtenRule || index.bindingsOf(role).some(({ namespace }) => namespace === ''))) return
-    const what = joined([...new Set(lost.map(({ item }) => item))], 'and')
+    const what = joinShortList([...new Set(lost.map(({ item }) => item))], 'and')
     const are = new Set(lost.map(({ item }) => item)).size > 1 || !what.startsWith('/') ? 'are' : 'is'
     const related = writtenRule ? [{ at: atEntry(writtenRule.path), message: 'The rule.', object: role.object }] : []
     const at = atValue([...model.roleRef.path, 'name'])
@@ -93,8 +94,8 @@ const isLost = (rule: PolicyRule): boolean =>
 /** The resources and URLs of a rule that are not in a namespace. */
 const lostOf = (rule: PolicyRule): string[] => [
   ...rule.nonResourceURLs,
-  ...(hasTooManyPairs(rule) ? [] : rule.resources).filter(
-    item => isClusterScoped(rule, item) && !ownNamespaceVerbs(rule, item),
+  ...(hasTooManyResourcePairs(rule) ? [] : rule.resources).filter(
+    item => isClusterScopedItem(rule, item) && !findNamespacedVerbs(rule, item),
   ),
 ]
 
@@ -108,8 +109,8 @@ export default defineRule<RbacContext>()({
     ignores:
       'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and unknown custom resources. The severity is hint if a related ClusterRole grants the same, and information if a RoleBinding loses only some rules of its role.',
     fixes: 'Removes the resource from a Role. Not applied automatically, because the access may be needed.',
-    bad: roleExample([ruleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
-    good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
+    bad: roleExample([roleRuleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
+    good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
   },
   checks: [inRole, throughRoleBinding],
 })

@@ -3,10 +3,10 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { roleExample } from '../../access-lists/examples.ts'
-import { replaceItem } from '../../lists.ts'
+import { replaceListItem } from '../../lists.ts'
 import { defineRule } from '../../rule.ts'
-import { editableList } from '../lint/edit-rule.ts'
-import { urlRules } from '../lint/resource-rules.ts'
+import { toEditableRuleList } from '../lint/edit-rule.ts'
+import { listUrlRules } from '../lint/resource-rules.ts'
 import type { PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -32,7 +32,7 @@ export default defineRule<RbacContext>()({
     below: '"{url}" grants everything below {parent}, but not {parent} itself.',
   },
   check(target, { report }) {
-    for (const { rule } of urlRules(target)) {
+    for (const { rule } of listUrlRules(target)) {
       const granted = new Set(rule.nonResourceURLs)
       rule.nonResourceURLs.forEach((url, index) => {
         if (hasPlaceholder(url)) return
@@ -52,7 +52,7 @@ export default defineRule<RbacContext>()({
 
 function fixesFor(rule: PolicyRule, index: number, { instead }: DeadUrl): FixPlan[] {
   if (instead === undefined) return []
-  const changes = replaceItem(editableList(rule, 'nonResourceURLs'), index, [instead])
+  const changes = replaceListItem(toEditableRuleList(rule, 'nonResourceURLs'), index, [instead])
   return [{ title: `Change to "${instead}"`, preferred: true, changes }]
 }
 

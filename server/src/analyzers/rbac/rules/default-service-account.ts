@@ -1,11 +1,11 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { escalatingThrough, isDefaultAccount } from '../lint/escalating-grants.ts'
-import { isBinding } from '../model.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { isDefaultAccount, listBindingEscalations } from '../lint/escalating-grants.ts'
+import { isBindingModel } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { indexedRbac } from '../rbac-index.ts'
+import { toLocatedObject } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/default-service-account',
@@ -22,9 +22,10 @@ export default defineRule<RbacContext>()({
       'This grants {role} to every pod in the namespace that does not set a service account. Create a service account for the pod that needs it.',
   },
   check({ model, object, context }, { report }) {
-    if (!isBinding(model)) return
+    if (!isBindingModel(model)) return
     for (const { path } of model.subjects.filter(isDefaultAccount)) {
-      const isStrong = escalatingThrough(indexedRbac(object, model), deployedIndex(object, context)).length > 0
+      const isStrong =
+        listBindingEscalations(toLocatedObject(object, model), getDeployedRbacIndex(object, context)).length > 0
       const role = model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`
       report('found', atValue([...path, 'name']), { role }, { severity: isStrong ? 'warning' : 'information' })
     }

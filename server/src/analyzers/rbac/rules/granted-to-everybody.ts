@@ -1,12 +1,12 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { EVERYBODY, escalatingThrough } from '../lint/escalating-grants.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { EVERYBODY, listBindingEscalations } from '../lint/escalating-grants.ts'
 import { describePermission } from '../lint/escalations.ts'
-import { type IndexedBinding, isBinding } from '../model.ts'
+import { type IndexedBinding, isBindingModel } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { indexedRbac, type RbacIndex } from '../rbac-index.ts'
+import { type RbacIndex, toLocatedObject } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/granted-to-everybody',
@@ -32,7 +32,7 @@ export default defineRule<RbacContext>()({
       'This grants the role {role}{where} to every pod in the cluster: {name} contains all service accounts.{allows}',
   },
   check({ model, object }, { report, memo }) {
-    if (!isBinding(model)) return
+    if (!isBindingModel(model)) return
     for (const { kind, name, path } of model.subjects) {
       const who = EVERYBODY.get(`${kind} ${name}`)
       if (!who) continue
@@ -50,11 +50,11 @@ export default defineRule<RbacContext>()({
 
 /** The strongest permission that a binding grants, and the subjects that have its role in every cluster. */
 function analyzeRole({ model, object, context }: RbacContext) {
-  if (!isBinding(model)) return {}
-  const index = deployedIndex(object, context)
-  const binding = indexedRbac(object, model)
+  if (!isBindingModel(model)) return {}
+  const index = getDeployedRbacIndex(object, context)
+  const binding = toLocatedObject(object, model)
   return {
-    strong: escalatingThrough(binding, index)[0] ?? findWrite(binding, index),
+    strong: listBindingEscalations(binding, index)[0] ?? findWrite(binding, index),
     defaultSubjects: index.defaults.get(index.roleOf(binding).title)?.subjects,
   }
 }

@@ -2,11 +2,11 @@ import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { resourceRules } from '../lint/resource-rules.ts'
+import { listResourceRules } from '../lint/resource-rules.ts'
 import { isLiteralWildcard } from '../lint/set-subject.ts'
-import { isBinding, type PolicyRule, type Subject } from '../model.ts'
+import { isBindingModel, type PolicyRule, type Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -18,9 +18,9 @@ export default defineRule<RbacContext>()({
     ignores:
       'Names of signers and audiences, which do support "*"; names of service accounts (see rbac/wrong-subject-kind). For custom resources the severity is information.',
     fixes: 'Removes resourceNames if "*" is meant as every name. This grants more, so it is not applied automatically.',
-    bad: roleExample([ruleExample('[""]', '[configmaps]', '[get]', '["shop-*"]')], { kind: 'Role' }),
+    bad: roleExample([roleRuleExample('[""]', '[configmaps]', '[get]', '["shop-*"]')], { kind: 'Role' }),
     good: joinDocuments(
-      roleExample([ruleExample('[""]', '[configmaps]', '[get]', '[shop-settings]')], { kind: 'Role' }),
+      roleExample([roleRuleExample('[""]', '[configmaps]', '[get]', '[shop-settings]')], { kind: 'Role' }),
       bindingExample('{kind: Group, name: developers, apiGroup: rbac.authorization.k8s.io}'),
     ),
   },
@@ -32,7 +32,7 @@ export default defineRule<RbacContext>()({
       '"*" is not a wildcard here, so no user matches. To match every user, use the group system:authenticated.',
   },
   check(target, { report }) {
-    for (const { rule } of resourceRules(target)) {
+    for (const { rule } of listResourceRules(target)) {
       if (rule.resources.every(item => !hasLiteralNames(item))) continue
       rule.resourceNames.forEach((name, index) => {
         if (!name.includes('*') || hasPlaceholder(name)) return
@@ -60,4 +60,4 @@ const everyName = (rule: PolicyRule): FixPlan[] => [
 ]
 
 const subjectsOf = ({ model }: RbacContext): Subject[] =>
-  isBinding(model) ? model.subjects.filter(isLiteralWildcard) : []
+  isBindingModel(model) ? model.subjects.filter(isLiteralWildcard) : []

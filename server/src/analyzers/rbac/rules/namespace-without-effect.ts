@@ -4,7 +4,7 @@ import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { suggestAccount } from '../lint/known-accounts.ts'
 import { isCertainSubject } from '../lint/set-subject.ts'
-import { isBinding } from '../model.ts'
+import { isBindingModel } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -37,11 +37,11 @@ export default defineRule<RbacContext>()({
         kind === 'ClusterRole' ? 'the role exists for the whole cluster' : 'the binding grants access in all namespaces'
       report('object', atEntry(path), { kind, effect }, { fixes: remove(path) })
     }
-    for (const subject of isBinding(model) ? model.subjects.filter(isCertainSubject) : []) {
+    for (const subject of isBindingModel(model) ? model.subjects.filter(isCertainSubject) : []) {
       if (subject.kind === 'ServiceAccount' || subject.namespace === '' || hasPlaceholder(subject.namespace)) continue
       if (subject.kind !== 'User' && subject.kind !== 'Group') continue
       // The intended subject is a service account, which has a namespace: rbac/wrong-subject-kind reports it.
-      if (isBinding(model) && suggestAccount(target, model, subject)) continue
+      if (isBindingModel(model) && suggestAccount(target, model, subject)) continue
       const path = [...subject.path, 'namespace']
       report('subject', atEntry(path), { kind: subject.kind }, { fixes: remove(path) })
     }

@@ -1,13 +1,13 @@
 import { hasUnknownChanges } from '../../../objects/object.ts'
 import { fieldOf } from '../../../yaml/fields.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
-import { repeatedEntry } from '../../access-lists/checks/repeated-entry.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { repeatedEntryCheck } from '../../access-lists/checks/repeated-entry.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
-import { faultyRules } from '../lint/faulty-rules.ts'
-import { listsOf } from '../lists.ts'
-import { isBinding, isRole, type PolicyRule } from '../model.ts'
+import { findFaultyRoleRules } from '../lint/faulty-rules.ts'
+import { accessListsOfRole } from '../lists.ts'
+import { isBindingModel, isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 const redundantRule = defineCheck<RbacContext>()({
@@ -17,8 +17,8 @@ const redundantRule = defineCheck<RbacContext>()({
     same: 'This rule has no effect: it repeats rule {other}.',
   },
   check({ model }, { report, memo }) {
-    if (!isRole(model) || model.incomplete) return
-    const faulty = memo(listsOf).memo(faultyRules)
+    if (!isRoleModel(model) || model.incomplete) return
+    const faulty = memo(accessListsOfRole).memo(findFaultyRoleRules)
     const gone = new Set<PolicyRule>()
     for (const rule of model.rules) {
       if (faulty.has(rule)) continue
@@ -51,7 +51,7 @@ const noSubjects = defineCheck<RbacContext>()({
     found: 'This binding grants nothing because it has no subjects.',
   },
   check({ model, object }, { report }) {
-    if (!isBinding(model) || model.incomplete || hasUnknownChanges(object) || model.subjects.length > 0) return
+    if (!isBindingModel(model) || model.incomplete || hasUnknownChanges(object) || model.subjects.length > 0) return
     if (model.metadata.name.startsWith('system:')) return
     if (model.metadata.annotations.get('rbac.authorization.kubernetes.io/autoupdate') === 'false') return
     if (fieldOf(object.root, 'subjects')?.value?.type === 'sequence') return
@@ -72,10 +72,10 @@ export default defineRule<RbacContext>()({
       'Permissions that other roles grant; rules with another problem; objects partly written by a template or a patch. Bindings that are empty on purpose: those of Kubernetes (system:node), those with autoupdate: "false", and an empty list, [], which a program usually fills in.',
     fixes: 'Removes the rule or the entry. If "*" is the mistake, remove that instead.',
     bad: roleExample([
-      ruleExample('[""]', '[pods, services, pods]', '[get, list]'),
-      ruleExample('[""]', '[pods]', '[get]'),
+      roleRuleExample('[""]', '[pods, services, pods]', '[get, list]'),
+      roleRuleExample('[""]', '[pods]', '[get]'),
     ]),
-    good: roleExample([ruleExample('[""]', '[pods, services]', '[get, list]')]),
+    good: roleExample([roleRuleExample('[""]', '[pods, services]', '[get, list]')]),
   },
-  checks: [noSubjects, redundantRule, repeatedEntry('rbac', listsOf)],
+  checks: [noSubjects, redundantRule, repeatedEntryCheck('rbac', accessListsOfRole)],
 })

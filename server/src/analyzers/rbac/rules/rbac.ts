@@ -1,5 +1,5 @@
-import { byId, type Rule } from '../../rule.ts'
-import { aboutDeadEntries } from '../lint/dead-entries.ts'
+import { compareRulesById, type Rule } from '../../rule.ts'
+import { withDeadEntryCaveat } from '../lint/dead-entries.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import aggregatedRulesOverwritten from './aggregated-rules-overwritten.ts'
 import aggregationLabel from './aggregation-label.ts'
@@ -24,8 +24,8 @@ import wrongSubjectKind from './wrong-subject-kind.ts'
 export const rbacRules: readonly Rule<RbacContext>[] = [
   aggregatedRulesOverwritten,
   aggregationLabel,
-  aboutDeadEntries(clusterScopedInRole),
-  aboutDeadEntries(deadUrl),
+  withDeadEntryCaveat(clusterScopedInRole),
+  withDeadEntryCaveat(deadUrl),
   defaultServiceAccount,
   escalatingGrant,
   grantedToEverybody,
@@ -33,11 +33,11 @@ export const rbacRules: readonly Rule<RbacContext>[] = [
   namespaceWithoutEffect,
   noEffect,
   resourceNamesNameless,
-  aboutDeadEntries(resourceNotServed),
+  withDeadEntryCaveat(resourceNotServed),
   roleNotFound,
   serviceAccountNotFound,
-  aboutDeadEntries(unknownResource),
-  aboutDeadEntries(unknownVerb),
-  aboutDeadEntries(verbWithoutMeaning),
+  withDeadEntryCaveat(unknownResource),
+  withDeadEntryCaveat(unknownVerb),
+  withDeadEntryCaveat(verbWithoutMeaning),
   wrongSubjectKind,
-].sort(byId)
+].sort(compareRulesById)

@@ -2,18 +2,18 @@ import { quotedOr } from '../../../base/wording.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
-import { areOnlyObjects, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
+import { hasOnlyPlainResources, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
 import { defineRule } from '../../rule.ts'
-import { deployedIndex } from '../deployed-index.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
 import { grantsEveryName, roleRuleCovers } from '../lint/covers.ts'
 import { addRoleRule } from '../lint/edit-rule.ts'
-import { nearestBindings } from '../lint/escalating-grants.ts'
-import { holderRules } from '../lint/other-rules.ts'
-import { type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
-import { isRole, type PolicyRule } from '../model.ts'
+import { findNearestBindings } from '../lint/escalating-grants.ts'
+import { listRulesOfRoleHolder } from '../lint/other-rules.ts'
+import { listResourceRules, type RuleOfRole } from '../lint/resource-rules.ts'
+import { isRoleModel, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { indexedRbac } from '../rbac-index.ts'
+import { toLocatedObject } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/resource-names-nameless',
@@ -26,10 +26,10 @@ export default defineRule<RbacContext>()({
       'Subresources, whose create requests have a name (pods/exec); rules with only get and create for the gateways of Loki and Tempo; lists that contain ""; verbs that another rule of the role allows for every name; get and watch for service accounts, whose clients send the field selector. If a ClusterRole of the same service account allows the verb, the severity is hint. For list and watch it is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, unless the other verbs show that the client does not use server-side apply.',
     fixes:
       'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
-    bad: roleExample([ruleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
+    bad: roleExample([roleRuleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
     good: roleExample([
-      ruleExample('[""]', '[configmaps]', '[get]', '[leader]'),
-      ruleExample('[""]', '[configmaps]', '[create]'),
+      roleRuleExample('[""]', '[configmaps]', '[get]', '[leader]'),
+      roleRuleExample('[""]', '[configmaps]', '[create]'),
     ]),
   },
   messages: {
@@ -42,16 +42,16 @@ export default defineRule<RbacContext>()({
     rarely: 'With resourceNames, {verbs} is denied unless the request has the field selector metadata.name=NAME.',
   },
   check(target, { report, memo }) {
-    for (const roleRule of resourceRules(target).filter(isNamed)) {
+    for (const roleRule of listResourceRules(target).filter(isNamed)) {
       const { rule, role } = roleRule
       const open = (verb: string) => rule.verbs.includes(verb) && !grantsEveryName(role, rule, verb)
       for (const verb of NEVER_NAMED.filter(open)) {
-        if (verb === 'create' && (!areOnlyObjects(rule.resources) || isForGateway(rule))) continue
+        if (verb === 'create' && (!hasOnlyPlainResources(rule.resources) || isForGateway(rule))) continue
         const isApply = verb === 'create' && rule.verbs.includes('patch')
         // A client that updates does not use server-side apply, unless the rule just lists every verb.
         const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list') && !rule.verbs.includes('delete')
         const unnamed = { ...rule, verbs: [verb], resourceNames: [] }
-        const isGranted = memo(holderRules).some(otherRule => roleRuleCovers(otherRule, unnamed))
+        const isGranted = memo(listRulesOfRoleHolder).some(otherRule => roleRuleCovers(otherRule, unnamed))
         const extra = {
           fixes: fixesFor(roleRule, [verb]),
           ...((isGranted || (isApply && !isNeeded)) && { severity: 'hint' as const }),
@@ -70,7 +70,9 @@ export default defineRule<RbacContext>()({
 
 /** Client libraries watch a single object with the field selector. People who run "kubectl get" do not. */
 function isForPrograms({ object, context, model }: RbacContext): boolean {
-  const bindings = isRole(model) ? nearestBindings(indexedRbac(object, model), deployedIndex(object, context)) : []
+  const bindings = isRoleModel(model)
+    ? findNearestBindings(toLocatedObject(object, model), getDeployedRbacIndex(object, context))
+    : []
   return bindings[0]?.model.subjects.every(({ kind }) => kind === 'ServiceAccount') ?? false
 }
 

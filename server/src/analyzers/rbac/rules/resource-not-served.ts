@@ -1,16 +1,21 @@
-import { groupAbsence } from '../../../kubernetes/api-groups.ts'
-import { lookUp, resourceIn } from '../../../kubernetes/resources.ts'
+import { findGroupAbsence } from '../../../kubernetes/api-groups.ts'
+import { findResourceInGroup, lookUpResource } from '../../../kubernetes/resources.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { type AccessLists, plainName } from '../../access-lists/access-lists.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
-import { type FaultyItem, faultyItems, type UnservedTime, unservedTime } from '../../access-lists/faulty-items.ts'
+import { type AccessLists, withoutSubresource } from '../../access-lists/access-lists.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
+import {
+  describeUnservedTime,
+  type FaultyItem,
+  findFaultyResources,
+  type UnservedTime,
+} from '../../access-lists/faulty-items.ts'
 import { defineRule } from '../../rule.ts'
-import { removeItems } from '../lint/edit-rule.ts'
-import { type AbsentItem, absentItems } from '../lint/gone.ts'
+import { removeRoleRuleItems } from '../lint/edit-rule.ts'
+import { type AbsentItem, findAbsentResources } from '../lint/gone.ts'
 import type { RuleOfRole, RuleResources } from '../lint/resource-rules.ts'
-import { listsOf } from '../lists.ts'
+import { accessListsOfRole } from '../lists.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -25,10 +30,10 @@ export default defineRule<RbacContext>()({
     fixes:
       'Removes resources that no longer exist. Not applied automatically, because anyone who creates a role with them needs them.',
     bad: roleExample([
-      ruleExample('[policy]', '[podsecuritypolicies]', '[use]', '[restricted]'),
-      ruleExample('[policy]', '[poddisruptionbudgets]', '[get]'),
+      roleRuleExample('[policy]', '[podsecuritypolicies]', '[use]', '[restricted]'),
+      roleRuleExample('[policy]', '[poddisruptionbudgets]', '[get]'),
     ]),
-    good: roleExample([ruleExample('[policy]', '[poddisruptionbudgets]', '[get]')]),
+    good: roleExample([roleRuleExample('[policy]', '[poddisruptionbudgets]', '[get]')]),
   },
   messages: {
     gone: '"{item}" grants nothing: it was removed{from} in Kubernetes {minor}.{instead}',
@@ -37,13 +42,13 @@ export default defineRule<RbacContext>()({
   },
   check({ object, context }, { report, memo }) {
     if (context.isVersionAssumed && object.document.template) return
-    for (const unserved of memo(listsOf).memo(unservedItems)) {
+    for (const unserved of memo(accessListsOfRole).memo(unservedItems)) {
       const { rule, index, item, when, minor, group = '' } = unserved
       const instead = unserved.instead === '' ? '' : ` Replacement: ${unserved.instead}.`
       const at = atValue([...rule.path, 'resources', index])
       const extra = when === 'comes' ? {} : { fixes: removal(unserved) }
       report(
-        when === 'gone' && group && !resourceIn(group, plainName(item)) ? 'group' : when,
+        when === 'gone' && group && !findResourceInGroup(group, withoutSubresource(item)) ? 'group' : when,
         at,
         { item, group, from: group ? ` from group "${group}"` : '', minor: formatMinor(minor), instead },
         extra,
@@ -53,7 +58,7 @@ export default defineRule<RbacContext>()({
 })
 
 function removal(unserved: UnservedItem): FixPlan[] {
-  const changes = removeItems(unserved, 'resources', [unserved.index])
+  const changes = removeRoleRuleItems(unserved, 'resources', [unserved.index])
   return changes ? [{ title: `Remove "${unserved.item}" (grants nothing)`, preferred: true, changes }] : []
 }
 
@@ -67,22 +72,25 @@ interface UnservedItem extends RuleOfRole, UnservedTime {
 
 /** Leaves out resources that moved to another group; for `shared`. */
 const unservedItems = ({ memo }: AccessLists<RuleResources>, minor: Minor): UnservedItem[] => [
-  ...memo(faultyItems).flatMap(faultyItem => ofLivingGroup(faultyItem, minor)),
-  ...memo(absentItems).flatMap(absentItem => (absentItem.home ? [] : ofAbsentGroup(absentItem, minor))),
+  ...memo(findFaultyResources).flatMap(faultyItem => ofLivingGroup(faultyItem, minor)),
+  ...memo(findAbsentResources).flatMap(absentItem => (absentItem.home ? [] : ofAbsentGroup(absentItem, minor))),
 ]
 
 function ofLivingGroup(
   { fault, list: { role, rule }, index, item }: FaultyItem<RuleResources>,
   minor: Minor,
 ): UnservedItem[] {
-  return fault.fault === 'not-served' ? [{ role, rule, index, item, ...unservedTime(fault, minor) }] : []
+  return fault.fault === 'not-served' ? [{ role, rule, index, item, ...describeUnservedTime(fault, minor) }] : []
 }
 
 function ofAbsentGroup({ role, rule, index, item, group }: AbsentItem, minor: Minor): UnservedItem[] {
-  const absence = groupAbsence(group, minor)
+  const absence = findGroupAbsence(group, minor)
   if (!absence) return []
   const itemFields = { role, rule, index, item, group, instead: '' }
   if ('comes' in absence) return [{ ...itemFields, when: 'comes', minor: absence.comes }]
-  const gone = lookUp(group, item)?.subresource?.removed ?? resourceIn(group, plainName(item))?.removed ?? absence.gone
+  const gone =
+    lookUpResource(group, item)?.subresource?.removed ??
+    findResourceInGroup(group, withoutSubresource(item))?.removed ??
+    absence.gone
   return [{ ...itemFields, when: 'gone', minor: gone }]
 }

@@ -1,24 +1,24 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { mayProvide } from '../../../cluster/gap.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
 import { isPathSegmentName } from '../../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { areInOneFile } from '../../context.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
 import { defineRule } from '../../rule.ts'
-import { aggregatedInto } from '../default-roles.ts'
-import { deployedIndex, indexDeployedObjects } from '../deployed-index.ts'
-import { isBuiltInRole, isTemplatedName, knownRoles, openShiftRoleNames } from '../lint/known-roles.ts'
-import { isRenamed, isTypo } from '../lint/similar-names.ts'
-import { type AnyBinding, type IndexedRole, isBinding } from '../model.ts'
+import { findAggregationTarget } from '../default-roles.ts'
+import { getDeployedRbacIndex, indexDeployedRbac } from '../deployed-index.ts'
+import { indexKnownRoles, isBuiltInRole, matchesTemplatedRoleName, openShiftRoleNames } from '../lint/known-roles.ts'
+import { isNameTypo, isNameVariant } from '../lint/similar-names.ts'
+import { type AnyBinding, type IndexedRole, isBindingModel } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { rbacObjectTitle } from '../rbac-index.ts'
 
-const PODS = ruleExample('[""]', '[pods]', '[get, list]')
+const PODS = roleRuleExample('[""]', '[pods]', '[get, list]')
 const ROLE = roleExample([PODS], { kind: 'Role', name: 'pod-reader' })
 const SUBJECT = '{kind: Group, name: developers, apiGroup: rbac.authorization.k8s.io}'
 
@@ -49,7 +49,7 @@ export default defineRule<RbacContext>()({
     none: 'This binding grants nothing unless {title} exists, and it is not in these files.',
   },
   check({ model, object, context }, { report }) {
-    if (!context.deployed || !isBinding(model) || model.incomplete) return
+    if (!context.deployed || !isBindingModel(model) || model.incomplete) return
     const { areTogether = areInOneFile } = context
     const missing = missingRole(model, otherObject => areTogether(object, otherObject), context.deployed())
     if (!missing) return
@@ -57,13 +57,15 @@ export default defineRule<RbacContext>()({
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
     if (missing.why === 'none') {
       // Platforms and operators install ClusterRoles for others to bind.
-      if (kind === 'Role' || filesWithUnboundRole(deployedIndex(object, context)).has(object.uri))
+      if (kind === 'Role' || filesWithUnboundRole(getDeployedRbacIndex(object, context)).has(object.uri))
         report('none', atValue([...path, 'name']), { title })
       return
     }
     const { why, other: similarRole } = missing
     const isSure =
-      why === 'near' ? isUnbound(similarRole, deployedIndex(object, context)) : similarRole.object.uri === object.uri
+      why === 'near'
+        ? isUnbound(similarRole, getDeployedRbacIndex(object, context))
+        : similarRole.object.uri === object.uri
     const related = [
       {
         at: atKey([...similarRole.object.path, 'metadata', 'name']),
@@ -84,7 +86,7 @@ const filesWithUnboundRole = memoizeByObject(
 )
 
 const isUnbound = (role: IndexedRole, index: RbacIndex): boolean =>
-  index.bindingsOf(role).length === 0 && !aggregatedInto(role.model)
+  index.bindingsOf(role).length === 0 && !findAggregationTarget(role.model)
 
 function fixesFor({ kind, roleRef: { path } }: AnyBinding, missing: MissingRole): FixPlan[] {
   if (missing.why === 'none' || missing.why === 'namespace') return []
@@ -110,10 +112,10 @@ function missingRole(
 ): MissingRole | undefined {
   const { name, kind } = binding.roleRef
   if (name === '' || hasPlaceholder(name) || hasPlaceholder(kind) || isBuiltInRole(name)) return undefined
-  if (mayProvide(deployed.cluster, [kind], kind === 'Role' ? binding.metadata.namespace : '')) return undefined
-  const known = deployed.memo(knownRoles)
+  if (mayBeInGap(deployed.cluster, [kind], kind === 'Role' ? binding.metadata.namespace : '')) return undefined
+  const known = deployed.memo(indexKnownRoles)
   const named = known.byName.get(name) ?? []
-  if (named.some(role => canGive(binding, role)) || isTemplatedName(known, kind, name)) return undefined
+  if (named.some(role => canGive(binding, role)) || matchesTemplatedRoleName(known, kind, name)) return undefined
   if (deployed.cluster.memo(openShiftRoleNames).has(name)) return undefined
   const ofOtherKind = named.find(role => canGive(withKind(binding, role.model.kind), role))
   if (ofOtherKind) return { why: 'kind', other: ofOtherKind }
@@ -124,14 +126,15 @@ function missingRole(
   const isValid = ({ model }: IndexedRole) => isPathSegmentName(model.metadata.name)
   const renamed = given.filter(
     role =>
-      isRenamed(name, role.model.metadata.name) &&
+      isNameVariant(name, role.model.metadata.name) &&
       isNear(role.object) &&
       isValid(role) &&
-      isUnbound(role, deployed.memo(indexDeployedObjects)),
+      isUnbound(role, deployed.memo(indexDeployedRbac)),
   )
   // A name that is part of several others, such as "reader", does not point to one of them.
   const near =
-    given.find(role => isTypo(name, role.model.metadata.name) && isValid(role)) ?? (renamed.length === 1 && renamed[0])
+    given.find(role => isNameTypo(name, role.model.metadata.name) && isValid(role)) ??
+    (renamed.length === 1 && renamed[0])
   if (near) return { why: 'near', other: near }
   return given.length > 0 ? { why: 'none' } : undefined
 }

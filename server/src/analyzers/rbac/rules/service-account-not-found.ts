@@ -1,4 +1,4 @@
-import { mayProvide } from '../../../cluster/gap.ts'
+import { mayBeInGap } from '../../../cluster/gap.ts'
 import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
 import { hasUnknownChanges, type KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
@@ -7,10 +7,10 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments } from '../../access-lists/examples.ts'
 import { areInOneFile } from '../../context.ts'
 import { defineRule } from '../../rule.ts'
-import { deployedIndex } from '../deployed-index.ts'
-import { type KnownAccount, knownAccounts } from '../lint/known-accounts.ts'
-import { isRenamed, isTypo } from '../lint/similar-names.ts'
-import { isBinding, type Subject } from '../model.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
+import { indexKnownAccounts, type KnownAccount } from '../lint/known-accounts.ts'
+import { isNameTypo, isNameVariant } from '../lint/similar-names.ts'
+import { isBindingModel, type Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 
@@ -39,13 +39,13 @@ export default defineRule<RbacContext>()({
     near: 'These files have no service account {name} in {namespace}. Did you mean {other}?',
   },
   check({ model, object, context }, { report }) {
-    if (!context.deployed || !isBinding(model) || hasUnknownChanges(object)) return
+    if (!context.deployed || !isBindingModel(model) || hasUnknownChanges(object)) return
     const { areTogether = areInOneFile } = context
-    const known = context.deployed().memo(knownAccounts)
+    const known = context.deployed().memo(indexKnownAccounts)
     for (const subject of model.subjects) {
       const { name, path } = subject
       const namespace = subject.namespace || model.metadata.namespace
-      if (!isCertain(subject, namespace) || mayProvide(context.deployed().cluster, ['ServiceAccount'], namespace))
+      if (!isCertain(subject, namespace) || mayBeInGap(context.deployed().cluster, ['ServiceAccount'], namespace))
         continue
       const same = known.named(name)
       if (same.some(account => account.namespace === namespace || isUnknownText(account.namespace))) continue
@@ -53,7 +53,7 @@ export default defineRule<RbacContext>()({
         ...same,
         ...findSimilar(name, known.in(namespace), otherObject => areTogether(object, otherObject)),
       ]
-      const [suggestion, second] = similar.filter(account => !isBound(account, deployedIndex(object, context)))
+      const [suggestion, second] = similar.filter(account => !isBound(account, getDeployedRbacIndex(object, context)))
       if (!suggestion) continue
       const related = [
         {
@@ -92,7 +92,7 @@ const findSimilar = (
   accounts
     .filter(
       ({ name, object }) =>
-        isTypo(written, name) || (accounts.length === 1 && isRenamed(written, name) && isNear(object)),
+        isNameTypo(written, name) || (accounts.length === 1 && isNameVariant(written, name) && isNear(object)),
     )
     // An account that the API server rejects has to change its own name.
     .filter(({ name }) => isDns1123Subdomain(name))

@@ -1,22 +1,27 @@
 import { INPUT_LIMITS } from '../../../base/limits.ts'
-import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
+import { apiGroupInWords } from '../../../kubernetes/api-groups.ts'
 import type { GroupResource } from '../../../kubernetes/resource-table.ts'
-import { groupGoneAt, resourceIn } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup, groupRemovedIn } from '../../../kubernetes/resources.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
-import { plainName } from '../../access-lists/access-lists.ts'
-import { deadResourcePattern } from '../../access-lists/checks/dead-resource-pattern.ts'
-import { unknownGroup } from '../../access-lists/checks/unknown-group.ts'
-import { unknownResource } from '../../access-lists/checks/unknown-resource.ts'
-import { wrongGroup } from '../../access-lists/checks/wrong-group.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { withoutSubresource } from '../../access-lists/access-lists.ts'
+import { deadResourcePatternCheck } from '../../access-lists/checks/dead-resource-pattern.ts'
+import { unknownGroupCheck } from '../../access-lists/checks/unknown-group.ts'
+import { unknownResourceCheck } from '../../access-lists/checks/unknown-resource.ts'
+import { wrongGroupCheck } from '../../access-lists/checks/wrong-group.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { type AbsentItem, absentItems } from '../lint/gone.ts'
-import { certainRules, hasTooManyPairs, type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
-import { moveToGroups } from '../lint/right-groups.ts'
+import { type AbsentItem, findAbsentResources } from '../lint/gone.ts'
+import {
+  hasTooManyResourcePairs,
+  listResourceRules,
+  listUntemplatedRules,
+  type RuleOfRole,
+} from '../lint/resource-rules.ts'
+import { roleGroupMoveFixes } from '../lint/right-groups.ts'
 import { isReadVerb } from '../lint/verbs.ts'
-import { listsOf } from '../lists.ts'
+import { accessListsOfRole } from '../lists.ts'
 import type { PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -26,7 +31,7 @@ const movedGroup = defineCheck<RbacContext>()({
   },
   check({ context }, { report, version, memo }) {
     const byRule = new Map<RuleOfRole['rule'], Moved[]>()
-    for (const item of memo(listsOf).memo(absentItems).filter(isMoved)) {
+    for (const item of memo(accessListsOfRole).memo(findAbsentResources).filter(isMoved)) {
       byRule.set(item.rule, [...(byRule.get(item.rule) ?? []), item])
     }
     for (const [rule, items] of byRule) {
@@ -36,16 +41,16 @@ const movedGroup = defineCheck<RbacContext>()({
       const isLeftover =
         context.isVersionAssumed &&
         rule.verbs.every(isReadVerb) &&
-        items.every(({ item }) => plainName(item) === 'ingresses') &&
+        items.every(({ item }) => withoutSubresource(item) === 'ingresses') &&
         byRule.size === 1 &&
         first.role.rules.length > 1
       const listed = new Set(rule.resources)
       const moves = items.map(({ index, home }) => ({ index, to: home }))
-      const fixes = moveToGroups(first, moves, version)
+      const fixes = roleGroupMoveFixes(first, moves, version)
       for (const { index, item, home, group } of items) {
-        if (index !== first.index && item !== plainName(item) && listed.has(plainName(item))) continue
-        const gone = resourceIn(group, plainName(item))?.removed ?? groupGoneAt(group) ?? version
-        const data = { item, right: nameOfGroup(home.group), group, minor: formatMinor(gone) }
+        if (index !== first.index && item !== withoutSubresource(item) && listed.has(withoutSubresource(item))) continue
+        const gone = findResourceInGroup(group, withoutSubresource(item))?.removed ?? groupRemovedIn(group) ?? version
+        const data = { item, right: apiGroupInWords(home.group), group, minor: formatMinor(gone) }
         const at = atValue([...rule.path, 'resources', index])
         report('moved', at, data, {
           fixes: index === first.index ? fixes : [],
@@ -65,7 +70,7 @@ const subresourceAsName = defineCheck<RbacContext>()({
     found: 'This covers only a pod named "{name}". For the subresource, add "pods/{name}" to "resources".',
   },
   check(target, { report }) {
-    for (const { rule } of resourceRules(target)) {
+    for (const { rule } of listResourceRules(target)) {
       const isOfPods = rule.resources.every(item => item === 'pods') && rule.apiGroups.includes('')
       if (!isOfPods) continue
       rule.resourceNames.forEach((name, index) => {
@@ -76,7 +81,7 @@ const subresourceAsName = defineCheck<RbacContext>()({
   },
 })
 
-const SUBRESOURCES = resourceIn('', 'pods')?.subresources
+const SUBRESOURCES = findResourceInGroup('', 'pods')?.subresources
 
 function fixesFor(rule: PolicyRule): FixPlan[] {
   if (!rule.resourceNames.every(name => SUBRESOURCES?.has(name))) return []
@@ -94,7 +99,7 @@ const tooManyPairs = defineCheck<RbacContext>()({
       'The entries of this rule are not checked: it has more than {most} pairs of an API group and a resource. Split it.',
   },
   check(target, { report }) {
-    for (const { rule } of certainRules(target).filter(({ rule }) => hasTooManyPairs(rule)))
+    for (const { rule } of listUntemplatedRules(target).filter(({ rule }) => hasTooManyResourcePairs(rule)))
       report(
         'skipped',
         atKey([...rule.path, 'resources']),
@@ -116,17 +121,19 @@ export default defineRule<RbacContext>()({
     fixes:
       'Changes it to the intended group, name or pattern, or moves the resource to a rule for its group. This changes what the role grants, so it is not applied automatically.',
     bad: roleExample([
-      ruleExample('[""]', '[Secret, pods/logs]', '[get]'),
-      ruleExample('[extensions]', '[deployments]', '[get]'),
+      roleRuleExample('[""]', '[Secret, pods/logs]', '[get]'),
+      roleRuleExample('[extensions]', '[deployments]', '[get]'),
     ]),
     good: roleExample([
-      ruleExample('[""]', '[secrets, pods/log]', '[get]'),
-      ruleExample('[apps]', '[deployments]', '[get]'),
+      roleRuleExample('[""]', '[secrets, pods/log]', '[get]'),
+      roleRuleExample('[apps]', '[deployments]', '[get]'),
     ]),
   },
   checks: [
     tooManyPairs,
-    ...[deadResourcePattern, unknownGroup, unknownResource, wrongGroup].map(check => check('rbac', listsOf)),
+    ...[deadResourcePatternCheck, unknownGroupCheck, unknownResourceCheck, wrongGroupCheck].map(check =>
+      check('rbac', accessListsOfRole),
+    ),
     movedGroup,
     subresourceAsName,
   ],

@@ -3,13 +3,13 @@ import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
-import { type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
-import { correctItemFix, isListed, replaceItem } from '../../lists.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
+import { diagnoseVerbMistake, type VerbMistake } from '../../access-lists/verb-mistakes.ts'
+import { correctItemFix, isListed, replaceListItem } from '../../lists.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { editableList } from '../lint/edit-rule.ts'
-import { resourceRules, urlRules } from '../lint/resource-rules.ts'
-import { unsupportedVerbs } from '../lint/unsupported-verbs.ts'
+import { toEditableRuleList } from '../lint/edit-rule.ts'
+import { listResourceRules, listUrlRules } from '../lint/resource-rules.ts'
+import { createUnsupportedVerbsCheck } from '../lint/unsupported-verbs.ts'
 import { isKnownVerb, isUrlVerb } from '../lint/verbs.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
@@ -25,11 +25,11 @@ const resourceVerb = defineCheck<RbacContext>()({
   },
   check(target, { report }) {
     // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
-    const hasOwnVerbs = resourceRules(target).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
-    for (const { rule, role } of resourceRules(target)) {
+    const hasOwnVerbs = listResourceRules(target).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
+    for (const { rule, role } of listResourceRules(target)) {
       rule.verbs.forEach((verb, index) => {
         if (isKnownVerb(verb) || hasPlaceholder(verb)) return
-        const fault = verbMistake(verb, 'resource', isKnownVerb)
+        const fault = diagnoseVerbMistake(verb, 'resource', isKnownVerb)
         // "connect" is an admission operation, and no authorizer checks it.
         // Programs name their own permissions like this.
         const isOwnWord = isCustom(rule) && (verb === 'view' || verb === 'apply')
@@ -40,7 +40,8 @@ const resourceVerb = defineCheck<RbacContext>()({
         const suggestion = quotedOr(fault.verbs) + (fault.on === undefined ? '' : ` on ${fault.on}`)
         const at = atValue([...rule.path, 'verbs', index])
         const preferred = why !== 'wildcard' && severity !== 'hint'
-        const fixes = fault.on === undefined ? correctItemFix(editableList(rule, 'verbs'), index, fault.verbs) : []
+        const fixes =
+          fault.on === undefined ? correctItemFix(toEditableRuleList(rule, 'verbs'), index, fault.verbs) : []
         report(why, at, { verb, suggestion }, { severity, fixes: fixes.map(fix => ({ ...fix, preferred })) })
       })
     }
@@ -68,11 +69,11 @@ const urlVerb = defineCheck<RbacContext>()({
     unclear: 'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing.',
   },
   check(target, { report }) {
-    for (const { rule } of urlRules(target)) {
+    for (const { rule } of listUrlRules(target)) {
       const isDead = rule.verbs.every(verb => !isUrlVerb(verb) && !hasPlaceholder(verb))
       rule.verbs.forEach((verb, index) => {
         if (isUrlVerb(verb) || hasPlaceholder(verb)) return
-        const suggestion = verbMistake(verb, 'url', isUrlVerb).verbs
+        const suggestion = diagnoseVerbMistake(verb, 'url', isUrlVerb).verbs
         const severity = isDead || verb !== verb.toLowerCase() ? 'warning' : 'hint'
         const at = atValue([...rule.path, 'verbs', index])
         const data = { verb, suggestion: quotedOr(suggestion) }
@@ -86,13 +87,13 @@ const urlVerb = defineCheck<RbacContext>()({
 })
 
 function fixesFor(rule: PolicyRule, index: number, suggestion: readonly string[]): FixPlan[] {
-  const list = editableList(rule, 'verbs')
+  const list = toEditableRuleList(rule, 'verbs')
   const missing = suggestion.filter(verb => !isListed(list, verb))
   const isLast = rule.verbs.length === 1
   if (missing.length === 0 && isLast) return []
   const verb = rule.verbs[index] ?? ''
   const title = missing.length > 0 ? `Change to ${quotedAnd(missing)}` : `Remove "${verb}"`
-  return [{ title, preferred: !suggestion.includes('*'), changes: replaceItem(list, index, missing) }]
+  return [{ title, preferred: !suggestion.includes('*'), changes: replaceListItem(list, index, missing) }]
 }
 
 export default defineRule<RbacContext>()({
@@ -105,8 +106,8 @@ export default defineRule<RbacContext>()({
     ignores:
       'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported. It is also hint next to the verbs that the word means.',
     fixes: 'Changes it to the verbs that such requests have, or removes it.',
-    bad: roleExample([ruleExample('[""]', '[pods]', '[GET, lsit]'), 'nonResourceURLs: [/metrics]\nverbs: [list]']),
-    good: roleExample([ruleExample('[""]', '[pods]', '[get, list]'), 'nonResourceURLs: [/metrics]\nverbs: [get]']),
+    bad: roleExample([roleRuleExample('[""]', '[pods]', '[GET, lsit]'), 'nonResourceURLs: [/metrics]\nverbs: [list]']),
+    good: roleExample([roleRuleExample('[""]', '[pods]', '[get, list]'), 'nonResourceURLs: [/metrics]\nverbs: [get]']),
   },
-  checks: [resourceVerb, urlVerb, unsupportedVerbs({ isMistake: true })],
+  checks: [resourceVerb, urlVerb, createUnsupportedVerbsCheck({ isMistake: true })],
 })

@@ -1,6 +1,6 @@
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { roleExample, roleRuleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { unsupportedVerbs } from '../lint/unsupported-verbs.ts'
+import { createUnsupportedVerbsCheck } from '../lint/unsupported-verbs.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -14,8 +14,8 @@ export default defineRule<RbacContext>()({
     ignores:
       'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; rules with create in metrics.k8s.io, which proxies check; "*"; roles that can create roles or bindings, which may need the verb to grant it to others. For a rule that grants nothing at all, see rbac/unknown-verb.',
     fixes: 'Removes the verbs. Not applied automatically, because anyone who creates a role with them needs them.',
-    bad: roleExample([ruleExample('[""]', '[pods/log]', '[get, list]')]),
-    good: roleExample([ruleExample('[""]', '[pods/log]', '[get]')]),
+    bad: roleExample([roleRuleExample('[""]', '[pods/log]', '[get, list]')]),
+    good: roleExample([roleRuleExample('[""]', '[pods/log]', '[get]')]),
   },
-  checks: [unsupportedVerbs({ isMistake: false })],
+  checks: [createUnsupportedVerbsCheck({ isMistake: false })],
 })

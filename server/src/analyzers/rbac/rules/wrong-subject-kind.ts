@@ -1,13 +1,13 @@
-import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { parseServiceAccountUser } from '../../../kubernetes/identities.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
-import { malformedIdentity } from '../../access-lists/checks/malformed-identity.ts'
+import { malformedIdentityCheck } from '../../access-lists/checks/malformed-identity.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule, type ReportExtra } from '../../rule.ts'
-import { deployedIndex } from '../deployed-index.ts'
+import { getDeployedRbacIndex } from '../deployed-index.ts'
 import { type KnownAccount, suggestAccount } from '../lint/known-accounts.ts'
-import { isCertainSubject, otherKind, setSubject } from '../lint/set-subject.ts'
-import { listsOf } from '../lists.ts'
-import { isBinding, type Subject } from '../model.ts'
+import { changeSubjectFix, isCertainSubject, suggestOtherSubjectKind } from '../lint/set-subject.ts'
+import { accessListsOfRole } from '../lists.ts'
+import { isBindingModel, type Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 const wrongKind = defineCheck<RbacContext>()({
@@ -21,18 +21,18 @@ const wrongKind = defineCheck<RbacContext>()({
   },
   check(target, { report }) {
     const { model } = target
-    for (const subject of isBinding(model) ? model.subjects.filter(isCertainSubject) : []) {
+    for (const subject of isBindingModel(model) ? model.subjects.filter(isCertainSubject) : []) {
       const { kind, name, path } = subject
       const at = atValue([...path, 'kind'])
-      const suggestion = otherKind(subject)
-      const account = kind === 'User' ? serviceAccountOf(name) : undefined
+      const suggestion = suggestOtherSubjectKind(subject)
+      const account = kind === 'User' ? parseServiceAccountUser(name) : undefined
       if (suggestion) {
         const message = ({ Group: 'group', User: 'user', ServiceAccount: 'account' } as const)[suggestion.kind]
-        report(message, at, { name }, { fixes: [setSubject(subject, suggestion)] })
+        report(message, at, { name }, { fixes: [changeSubjectFix(subject, suggestion)] })
       } else if (account) {
-        const fixes = [{ ...setSubject(subject, { kind: 'ServiceAccount', ...account }), preferred: false }]
+        const fixes = [{ ...changeSubjectFix(subject, { kind: 'ServiceAccount', ...account }), preferred: false }]
         report('long', at, { account: `${account.namespace}/${account.name}` }, { severity: 'hint', fixes })
-      } else if (isBinding(model) && (kind === 'User' || kind === 'Group')) {
+      } else if (isBindingModel(model) && (kind === 'User' || kind === 'Group')) {
         const known = suggestAccount(target, model, subject)
         const isBound =
           known &&
@@ -55,13 +55,15 @@ const aboutAccount = (subject: Subject, { name, namespace, title, object }: Know
   // A user has no namespace, so a subject with one is meant as a service account.
   severity: subject.namespace === '' ? 'information' : 'warning',
   related: [{ at: atKey([...object.path, 'metadata', 'name']), message: title, object }],
-  fixes: [{ ...setSubject(subject, { kind: 'ServiceAccount', name, namespace }), preferred: subject.namespace !== '' }],
+  fixes: [
+    { ...changeSubjectFix(subject, { kind: 'ServiceAccount', name, namespace }), preferred: subject.namespace !== '' },
+  ],
 })
 
 /** Whether other bindings use the name more often for the other kind; if equally often, the group is the mistake. */
 function isRarer({ object, context }: RbacContext, { kind, name }: Subject): boolean {
   if (!context.deployed) return false
-  const index = deployedIndex(object, context)
+  const index = getDeployedRbacIndex(object, context)
   const users = index.boundUser(name).length
   const groups = index.boundGroup(name).length
   return kind === 'Group' ? users >= groups && users > 0 : groups > users
@@ -84,5 +86,5 @@ export default defineRule<RbacContext>()({
       '{kind: Group, name: "system:serviceaccounts:shop"}\n  - {kind: Group, name: "system:serviceaccounts:dev"}',
     ),
   },
-  checks: [malformedIdentity('rbac', listsOf), wrongKind],
+  checks: [malformedIdentityCheck('rbac', accessListsOfRole), wrongKind],
 })

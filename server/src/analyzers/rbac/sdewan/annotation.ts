@@ -1,15 +1,15 @@
 import { memoize } from '../../../base/memoize.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hostSpan, type ScalarText } from '../../../yaml/embedded/runs.ts'
-import { scalarText } from '../../../yaml/embedded/scalar-text.ts'
+import { mapScalarText } from '../../../yaml/embedded/scalar-text.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { parseDocument } from '../../../yaml/parse-document.ts'
 import type { Path, Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { MappingNode, Node, ScalarNode, Span } from '../../../yaml/tree.ts'
-import { type BucketEntry, bucketEntriesOf, valuesByKey } from './entries.ts'
+import { type BucketEntry, decodeBucketsByKey, readBucketEntries } from './entries.ts'
 import type { FaultGroup } from './faults/fault.ts'
-import { findFaults } from './faults/find-faults.ts'
+import { findJsonFaults } from './faults/find-faults.ts'
 
 /**
  * How the webhook reads the annotation: "absent" as if it did not exist, "broken" ignored because of invalid JSON,
@@ -37,18 +37,18 @@ export interface Annotation {
 }
 
 /** The annotation `key` in `metadata.annotations`; undefined if it does not exist. */
-export const annotationOf = (object: KubernetesObject, key: string): Annotation | undefined =>
+export const readBucketAnnotation = (object: KubernetesObject, key: string): Annotation | undefined =>
   object.memo(annotationsByKey)(key)
 
 /** Each annotation is parsed only once. */
 const annotationsByKey = (object: KubernetesObject): ((key: string) => Annotation | undefined) =>
   memoize(key => {
-    const annotations = mappingIn(mappingIn(object.root, 'metadata'), 'annotations')
+    const annotations = mappingAtKey(mappingAtKey(object.root, 'metadata'), 'annotations')
     const node = annotations && fieldOf(annotations, key)?.value
     return node && readAnnotation(object, [...object.path, 'metadata', 'annotations', key], node)
   })
 
-export const mappingIn = (holder: MappingNode | undefined, key: string): MappingNode | undefined => {
+export const mappingAtKey = (holder: MappingNode | undefined, key: string): MappingNode | undefined => {
   const node = holder && deref(fieldOf(holder, key)?.value)
   return node?.type === 'mapping' ? node : undefined
 }
@@ -79,15 +79,15 @@ function readJson(object: KubernetesObject, path: Path, node: ScalarNode): Annot
   const { text } = node
   const { root, problems } = parseDocument(text, { format: 'json' })
   const [problem] = problems
-  const entries = bucketEntriesOf(deref(root))
-  const grants = problem ? undefined : valuesByKey(deref(root), entries)
-  const scalar = scalarText(object.document, node)
+  const entries = readBucketEntries(deref(root))
+  const grants = problem ? undefined : decodeBucketsByKey(deref(root), entries)
+  const scalar = mapScalarText(object.document, node)
   return {
     path,
     node,
     state: problem ? 'broken' : grants ? 'read' : 'misshapen',
     text,
-    faults: problem ? findFaults(text, problem) : [],
+    faults: problem ? findJsonFaults(text, problem) : [],
     json: root,
     entries,
     grants,

@@ -1,12 +1,12 @@
 import { memoize } from '../../../base/memoize.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
-import { deployedIndex, indexDeployedObjects } from '../deployed-index.ts'
+import { getDeployedRbacIndex, indexDeployedRbac } from '../deployed-index.ts'
 import type { IndexedBinding, IndexedRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { isIndexedBinding, isIndexedRole, type RbacIndex } from '../rbac-index.ts'
-import { type Annotation, annotationOf } from './annotation.ts'
-import { bucketNames } from './names.ts'
-import { isPattern, matches } from './pattern.ts'
+import { type Annotation, readBucketAnnotation } from './annotation.ts'
+import { resolveBucketNames } from './names.ts'
+import { isBucketPattern, matchesBucketPattern } from './pattern.ts'
 
 /** The roles, bindings and guarded objects in the files that are checked together. */
 export interface BucketCluster extends Annotated {
@@ -32,14 +32,14 @@ export interface AnnotatedRole {
  * The objects in the same files; undefined if the object is checked alone. They are only read when they are needed,
  * because a check that did not need them is not repeated when they change.
  */
-export function bucketCluster(target: RbacContext): BucketCluster | undefined {
+export function createBucketCluster(target: RbacContext): BucketCluster | undefined {
   const { deployed, bucketPermission } = target.context
   if (!deployed) return undefined
-  const { annotation } = bucketNames(bucketPermission)
+  const { annotation } = resolveBucketNames(bucketPermission)
   const annotated = () => deployed().memo(annotatedRoles)(annotation)
   return {
     get index() {
-      return deployedIndex(target.object, target.context)
+      return getDeployedRbacIndex(target.object, target.context)
     },
     get isUsed() {
       return annotated().isUsed
@@ -52,8 +52,8 @@ export function bucketCluster(target: RbacContext): BucketCluster | undefined {
 /** The index for the files, by the name of the annotation. */
 const annotatedRoles = (deployed: DeployedObjects): ((key: string) => Annotated) =>
   memoize(key => {
-    const roles = deployed.memo(indexDeployedObjects).roles.flatMap(role => {
-      const annotation = role.model.metadata.annotations.has(key) ? annotationOf(role.object, key) : undefined
+    const roles = deployed.memo(indexDeployedRbac).roles.flatMap(role => {
+      const annotation = role.model.metadata.annotations.has(key) ? readBucketAnnotation(role.object, key) : undefined
       return annotation ? [{ role, annotation }] : []
     })
     const byTitle = new Map(roles.map(annotatedRole => [annotatedRole.role.title, annotatedRole]))
@@ -66,17 +66,17 @@ const annotatedRoles = (deployed: DeployedObjects): ((key: string) => Annotated)
 
 function permittedBuckets(roles: readonly AnnotatedRole[], resource: string): string[] {
   const grants = roles.flatMap(({ annotation }) => [...(annotation.grants ?? [])])
-  const values = grants.filter(([key]) => matches(key, resource)).flatMap(([, listed]) => listed)
-  return [...new Set(values)].filter(value => value !== '' && !isPattern(value))
+  const values = grants.filter(([key]) => matchesBucketPattern(key, resource)).flatMap(([, listed]) => listed)
+  return [...new Set(values)].filter(value => value !== '' && !isBucketPattern(value))
 }
 
 /** The object's own place in the index. */
-export function indexedRole({ index }: BucketCluster, { object }: RbacContext): IndexedRole | undefined {
+export function findIndexedRole({ index }: BucketCluster, { object }: RbacContext): IndexedRole | undefined {
   const indexed = index.placeOf(object)
   return indexed && isIndexedRole(indexed) ? indexed : undefined
 }
 
-export function indexedBinding({ index }: BucketCluster, { object }: RbacContext): IndexedBinding | undefined {
+export function findIndexedBinding({ index }: BucketCluster, { object }: RbacContext): IndexedBinding | undefined {
   const indexed = index.placeOf(object)
   return indexed && isIndexedBinding(indexed) ? indexed : undefined
 }

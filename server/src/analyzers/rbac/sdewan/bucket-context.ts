@@ -1,11 +1,11 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { type AnyRole, isRole } from '../model.ts'
+import { type AnyRole, isRoleModel } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { type Annotation, annotationOf } from './annotation.ts'
+import { type Annotation, readBucketAnnotation } from './annotation.ts'
 import type { BucketEntry } from './entries.ts'
-import { type EvaluatedKey, evaluateKey } from './keys.ts'
-import { type BucketNames, bucketNames } from './names.ts'
-import { resourcesIn } from './own-resources.ts'
+import { type EvaluatedKey, evaluateBucketKey } from './keys.ts'
+import { type BucketNames, resolveBucketNames } from './names.ts'
+import { guardedResourcesOfRole } from './own-resources.ts'
 
 /** The input of the rules about label permissions. */
 export interface BucketContext {
@@ -28,13 +28,13 @@ export interface ReviewedEntry extends EvaluatedKey {
 }
 
 /** Computed once for all rules of an object: `shared(bucketReview)`. */
-export function bucketContext(target: RbacContext, _version?: Minor): BucketContext {
-  const names = bucketNames(target.context.bucketPermission)
-  const annotation = annotationOf(target.object, names.annotation)
-  const role = isRole(target.model) ? target.model : undefined
+export function createBucketContext(target: RbacContext, _version?: Minor): BucketContext {
+  const names = resolveBucketNames(target.context.bucketPermission)
+  const annotation = readBucketAnnotation(target.object, names.annotation)
+  const role = isRoleModel(target.model) ? target.model : undefined
   const isTold = annotation?.state === 'read' || annotation?.state === 'misshapen'
   const entries = isTold
-    ? annotation.entries.filter(({ lost }) => !lost).map(entry => ({ entry, ...evaluateKey(entry.key, names) }))
+    ? annotation.entries.filter(({ lost }) => !lost).map(entry => ({ entry, ...evaluateBucketKey(entry.key, names) }))
     : []
   return {
     names,
@@ -43,12 +43,13 @@ export function bucketContext(target: RbacContext, _version?: Minor): BucketCont
     role,
     entries,
     keys: new Set(entries.map(({ entry }) => entry.key)),
-    own: role ? resourcesIn(role, names, () => true) : new Set(),
+    own: role ? guardedResourcesOfRole(role, names, () => true) : new Set(),
   }
 }
 
 /** The annotation, if the object is a role: the webhook reads it only there. */
-export const roleAnnotation = ({ role, annotation }: BucketContext): Annotation | undefined => role && annotation
+export const bucketAnnotationOfRole = ({ role, annotation }: BucketContext): Annotation | undefined =>
+  role && annotation
 
 /** Whether the role has the annotation, a similar one, or the guarded group. Otherwise nothing is reported. */
 export function hasLabelPermission({

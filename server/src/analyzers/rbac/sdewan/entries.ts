@@ -25,7 +25,7 @@ export interface BucketValue {
   node: Node
 }
 
-export function bucketEntriesOf(root: Node | undefined): BucketEntry[] {
+export function readBucketEntries(root: Node | undefined): BucketEntry[] {
   if (root?.type !== 'mapping') return []
   const last = new Map(root.entries.map((entry, index) => [keyName(entry.key), index]))
   return root.entries.map((node, index) => {
@@ -50,20 +50,20 @@ function patternOf(node: Node): string | undefined {
   return node.value === null ? '' : typeof node.value === 'string' ? node.value : undefined
 }
 
-export const isNull = (node: Node): boolean => node.type === 'scalar' && node.value === null
+export const isNullNode = (node: Node): boolean => node.type === 'scalar' && node.value === null
 
 /**
  * The JSON as encoding/json decodes it into a map[string][]string: null is an empty map or list, and of repeated keys the
  * last one counts. undefined if a part has another type, because the webhook then ignores the whole annotation.
  */
-export function valuesByKey(
+export function decodeBucketsByKey(
   root: Node | undefined,
   entries: readonly BucketEntry[],
 ): ReadonlyMap<string, readonly string[]> | undefined {
-  if (!root || (root.type !== 'mapping' && !isNull(root))) return undefined
+  if (!root || (root.type !== 'mapping' && !isNullNode(root))) return undefined
   const grants = new Map<string, readonly string[]>()
   for (const { key, list, values, node } of entries) {
-    if (!list && !isNull(node.value)) return undefined
+    if (!list && !isNullNode(node.value)) return undefined
     const patterns = values.flatMap(({ pattern }) => (pattern === undefined ? [] : [pattern]))
     if (patterns.length < values.length) return undefined
     grants.set(key, patterns)

@@ -47,7 +47,7 @@ subjects:
 }
 
 /** A guarded object with these lines in its metadata. */
-export const objectExample = (metadata: string): string => `apiVersion: batch.sdewan.akraino.org/v1alpha1
+export const guardedObjectExample = (metadata: string): string => `apiVersion: batch.sdewan.akraino.org/v1alpha1
 kind: Mwan3Rule
 metadata:
   name: web
@@ -56,6 +56,6 @@ ${metadata}spec:
   policy: balance1
 `
 
-export const documents = (...texts: readonly string[]): string => texts.join('---\n')
+export const joinBucketExamples = (...texts: readonly string[]): string => texts.join('---\n')
 
 export const GOOD_ROLE = guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["app-intent"]}'`)

@@ -1,23 +1,23 @@
 import type { BucketPermission } from '../../../api/bucket-permission.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
-import { readerOf } from '../../../objects/struct-reader.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
 import type { GuardedObject } from '../model.ts'
 import { RBAC_GROUP, RBAC_KINDS } from '../names.ts'
-import { bucketNames } from './names.ts'
+import { resolveBucketNames } from './names.ts'
 
 /** Whether the object is in the group that the webhook guards, whatever its kind. */
-export const isGuarded = ({ apiVersion = '' }: KubernetesObject, given?: Partial<BucketPermission>): boolean =>
-  apiVersion.startsWith(`${bucketNames(given).group}/`)
+export const isGuardedObject = ({ apiVersion = '' }: KubernetesObject, given?: Partial<BucketPermission>): boolean =>
+  apiVersion.startsWith(`${resolveBucketNames(given).group}/`)
 
 /** Whether any webhook guards the object: such objects are the only ones here that have another group and kind than RBAC's. */
-export const isOfWebhook = ({ apiVersion = '', kind = '' }: KubernetesObject): boolean =>
+export const isGuardedByAnyWebhook = ({ apiVersion = '', kind = '' }: KubernetesObject): boolean =>
   apiVersion.includes('/') && !apiVersion.startsWith(`${RBAC_GROUP}/`) && !NAMES.includes(kind)
 
 const NAMES: readonly string[] = [...RBAC_KINDS, 'ServiceAccount']
 
-export function readGuarded(object: KubernetesObject): GuardedObject {
-  const reader = readerOf(object.root, object.path)
+export function readGuardedObject(object: KubernetesObject): GuardedObject {
+  const reader = createReader(object.root, object.path)
   const metadata = readObjectMeta(reader)
   const incomplete = object.document.problems.length > 0 || metadata.incomplete
   return { kind: 'GuardedObject', of: object.kind ?? '', path: object.path, metadata, incomplete }

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Change, FixPlan, Json } from '../../../yaml/change.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { atKey } from '../../../yaml/path.ts'
-import { toValue } from '../../../yaml/value.ts'
+import { nodeToValue } from '../../../yaml/value.ts'
 import type { RelatedPath } from '../../finding.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import type { RoleBinding } from '../model.ts'
@@ -20,7 +20,7 @@ export interface IgnoredClusterRole {
   fixes: FixPlan[]
 }
 
-export function ignoredClusterRole(
+export function findIgnoredClusterRole(
   { model, object }: RbacContext,
   clusterContext: BucketCluster,
   annotationKey: string,
@@ -60,7 +60,7 @@ function copyFix(
       ...(metadata.namespace !== '' && { namespace: metadata.namespace }),
       annotations: { [key]: annotation.text },
     },
-    rules: (toValue(deref(fieldOf(role.object.root, 'rules')?.value)) ?? []) as Json,
+    rules: (nodeToValue(deref(fieldOf(role.object.root, 'rules')?.value)) ?? []) as Json,
   }
   const changes: Change[] = [{ op: 'set', path: [...path, 'roleRef', 'kind'], value: 'Role' }]
   return [{ title: `Create and bind Role ${roleRef.name} with the annotation`, preferred: true, changes, beside }]

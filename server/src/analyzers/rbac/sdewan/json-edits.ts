@@ -6,9 +6,11 @@ import type { Annotation } from './annotation.ts'
 import type { BucketEntry, BucketValue } from './entries.ts'
 
 /** Edits in the annotation's JSON as a change of the document. */
-export const editJson = ({ path }: Annotation, edits: readonly SpanEdit[]): Change[] => [{ op: 'edit', path, edits }]
+export const editAnnotationJson = ({ path }: Annotation, edits: readonly SpanEdit[]): Change[] => [
+  { op: 'edit', path, edits },
+]
 
-export const replace = ({ start, end }: Span, newText: string): SpanEdit => ({ span: { start, end }, newText })
+export const replaceJsonSpan = ({ start, end }: Span, newText: string): SpanEdit => ({ span: { start, end }, newText })
 
 export const atEntryKey = (annotation: Annotation, { inside, node }: BucketEntry): Place =>
   annotation.at(inside, node.key)
@@ -24,12 +26,12 @@ function without(parts: readonly Span[], gone: readonly number[]): SpanEdit[] {
     const before = parts[first - 1]
     const start = next || !before ? parts[first]?.start : before.end
     const end = next?.start ?? parts[last]?.end
-    if (start !== undefined && end !== undefined) edits.push(replace({ start, end }, ''))
+    if (start !== undefined && end !== undefined) edits.push(replaceJsonSpan({ start, end }, ''))
   }
   return edits
 }
 
-export const removeEntries = ({ json }: Annotation, entries: readonly BucketEntry[]): SpanEdit[] =>
+export const removeBucketEntries = ({ json }: Annotation, entries: readonly BucketEntry[]): SpanEdit[] =>
   json?.type === 'mapping'
     ? without(
         json.entries,
@@ -37,23 +39,23 @@ export const removeEntries = ({ json }: Annotation, entries: readonly BucketEntr
       )
     : []
 
-export const removeEntry = (annotation: Annotation, entry: BucketEntry): SpanEdit[] =>
-  removeEntries(annotation, [entry])
+export const removeBucketEntry = (annotation: Annotation, entry: BucketEntry): SpanEdit[] =>
+  removeBucketEntries(annotation, [entry])
 
-export const removeValue = ({ list }: BucketEntry, { index }: BucketValue): SpanEdit[] =>
+export const removeBucketValue = ({ list }: BucketEntry, { index }: BucketValue): SpanEdit[] =>
   list ? without(list.items, [index]) : []
 
 /** A part of the JSON as written. */
 export const jsonTextAt = ({ text }: Annotation, { start, end }: Span): string => text.slice(start, end)
 
 /** Adds an entry after the last one, formatted like the others. */
-export function addEntry({ json, text }: Annotation, key: string, values: string): SpanEdit[] {
+export function addBucketEntry({ json, text }: Annotation, key: string, values: string): SpanEdit[] {
   if (json?.type !== 'mapping') return []
   const { entries } = json
   const last = entries.at(-1)
-  if (!last) return [replace({ start: json.start + 1, end: json.end - 1 }, `${JSON.stringify(key)}: ${values}`)]
+  if (!last) return [replaceJsonSpan({ start: json.start + 1, end: json.end - 1 }, `${JSON.stringify(key)}: ${values}`)]
   const before = entries.at(-2)
   const gap = before ? text.slice(before.end, last.start) : ', '
   const separator = /^\s*,\s*$/.test(gap) ? gap : ', '
-  return [replace({ start: last.end, end: last.end }, `${separator}${JSON.stringify(key)}: ${values}`)]
+  return [replaceJsonSpan({ start: last.end, end: last.end }, `${separator}${JSON.stringify(key)}: ${values}`)]
 }

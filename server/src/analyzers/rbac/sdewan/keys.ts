@@ -1,7 +1,7 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { type BucketNames, bucketResources, suggestPlural } from './names.ts'
-import { isPattern, matchesAll, matching } from './pattern.ts'
+import { filterByBucketPattern, isBucketPattern, isMatchAllPattern } from './pattern.ts'
 
 /** Why a key of the annotation matches no guarded resource. */
 export type KeyFault = WrongKey | { type: 'unguarded'; resource: string }
@@ -21,27 +21,29 @@ export interface EvaluatedKey {
   fault: KeyFault | undefined
 }
 
-export function evaluateKey(key: string, names: BucketNames): EvaluatedKey {
-  const matched = matching(key, names.resources)
+export function evaluateBucketKey(key: string, names: BucketNames): EvaluatedKey {
+  const matched = filterByBucketPattern(key, names.resources)
   return { matched, fault: matched.length > 0 ? undefined : faultOf(key, names) }
 }
 
 /** The guarded resources that keys match. */
 export const resourcesMatchingKeys = (keys: readonly string[], names: BucketNames): string[] =>
-  names.resources.filter(resource => keys.some(key => matching(key, [resource]).length > 0))
+  names.resources.filter(resource => keys.some(key => filterByBucketPattern(key, [resource]).length > 0))
 
 /** The intended keys; [] if the key is correct or the intention is unclear. */
-export function suggestFor(key: string, names: BucketNames): readonly string[] {
-  const { fault } = evaluateKey(key, names)
+export function suggestBucketKeys(key: string, names: BucketNames): readonly string[] {
+  const { fault } = evaluateBucketKey(key, names)
   return !fault || fault.type === 'unguarded' ? [] : fault.suggestion
 }
 
 function faultOf(key: string, names: BucketNames): KeyFault {
   const fault = mistakeIn(key, names) ?? typoIn(key, names)
-  const suggestion = fault.suggestion.filter(suggestedKey => matching(suggestedKey, names.resources).length > 0)
+  const suggestion = fault.suggestion.filter(
+    suggestedKey => filterByBucketPattern(suggestedKey, names.resources).length > 0,
+  )
   // The right spelling does not help if the webhook is never called for the resource.
   const [resource] = [key, ...(suggestion.length > 0 ? [] : fault.suggestion)].flatMap(spelling =>
-    matching(spelling, names.unguarded),
+    filterByBucketPattern(spelling, names.unguarded),
   )
   return resource === undefined ? { ...fault, suggestion } : { type: 'unguarded', resource }
 }
@@ -54,11 +56,12 @@ const mistakeIn = (key: string, names: BucketNames): WrongKey | undefined =>
   globIn(key, names)
 
 function typoIn(key: string, names: BucketNames): WrongKey {
-  const suggestion = nearest(key, bucketResources(names))
+  const suggestion = findNearestWord(key, bucketResources(names))
   return suggestion === undefined ? { type: 'unknown', suggestion: [] } : { type: 'typo', suggestion: [suggestion] }
 }
 
-const works = (key: string, names: BucketNames): boolean => matching(key, bucketResources(names)).length > 0
+const works = (key: string, names: BucketNames): boolean =>
+  filterByBucketPattern(key, bucketResources(names)).length > 0
 
 /** A mistake of this type, if the rest of the key works or has only mistakes that can be corrected. */
 function withRest(type: WrongKey['type'], rest: string, names: BucketNames): WrongKey | undefined {
@@ -78,9 +81,9 @@ function slashIn(key: string, names: BucketNames): WrongKey | undefined {
   const [first = '', ...others] = key.split('/', 4)
   if (others.length === 0) return undefined
   // In "pods/*" and "*/mwan3rules", the star is not the resource.
-  const resources = others.filter(part => isGroup(first, names) || !matchesAll(part))
+  const resources = others.filter(part => isGroup(first, names) || !isMatchAllPattern(part))
   const [afterGroup] = resources.flatMap(part => withRest('group', part, names) ?? [])
-  return (matchesAll(first) && afterGroup) || (withRest('subresource', first, names) ?? afterGroup)
+  return (isMatchAllPattern(first) && afterGroup) || (withRest('subresource', first, names) ?? afterGroup)
 }
 
 /** "mwan3rules.batch.sdewan.akraino.org" */
@@ -99,7 +102,7 @@ function isGroup(written: string, { group }: BucketNames): boolean {
 function suggestWord(key: string, names: BucketNames): WrongKey | undefined {
   const lower = key.toLowerCase()
   if (lower !== key && works(lower, names)) return { type: 'case', suggestion: [lower] }
-  const plural = isPattern(key) ? undefined : suggestPlural(key, names)
+  const plural = isBucketPattern(key) ? undefined : suggestPlural(key, names)
   return plural === undefined ? undefined : { type: 'singular', suggestion: [plural] }
 }
 

@@ -1,4 +1,4 @@
-import { matchesAll } from './pattern.ts'
+import { isMatchAllPattern } from './pattern.ts'
 
 /** Why no label value can match a pattern of the annotation. */
 export type ValueFault =
@@ -12,14 +12,14 @@ export type ValueFault =
 const MAX_LABEL_LENGTH = 63
 
 /** undefined if a label value can match. Label values: letters, digits, "-_.", with a letter or digit at both ends. */
-export function valueFault(pattern: string): ValueFault | undefined {
-  if (matchesAll(pattern)) return undefined
+export function findBucketValueFault(pattern: string): ValueFault | undefined {
+  if (isMatchAllPattern(pattern)) return undefined
   const trimmed = pattern.trim()
   if (trimmed === '') return { type: pattern === '' ? 'empty' : 'blanks' }
   const list = listIn(trimmed)
   if (list) return list
   const selector = /^[^=:]*(?:==?|:)\s*(.*)$/s.exec(trimmed)?.[1]
-  if (selector !== undefined && !/[=:]/.test(selector) && valueFault(selector) === undefined)
+  if (selector !== undefined && !/[=:]/.test(selector) && findBucketValueFault(selector) === undefined)
     return { type: 'selector', value: selector }
   if (trimmed !== pattern) return { type: 'blanks' }
   const odd = [...pattern].find(character => !/[A-Za-z0-9._*?-]/.test(character))
@@ -41,7 +41,7 @@ function listIn(text: string): ValueFault | undefined {
     .split(separatorEntry[0])
     .map(value => value.trim())
     .filter(value => value !== '')
-  return values.every(value => valueFault(value) === undefined)
+  return values.every(value => findBucketValueFault(value) === undefined)
     ? { type: 'list', values, separator: separatorEntry[1] }
     : { type: 'character', character: separatorEntry[0] }
 }

@@ -1,9 +1,9 @@
-import { distance } from '../../../kubernetes/nearest.ts'
+import { editDistance } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
-import { mappingIn } from './annotation.ts'
+import { mappingAtKey } from './annotation.ts'
 import type { BucketNames } from './names.ts'
 
 /** The permission annotation in a place where it is not read. */
@@ -13,12 +13,12 @@ export type MisplacedAnnotation =
   /** metadata.Annotations, or annotations at the root, with the annotation inside. */
   | { type: 'holder'; path: Path; holder: 'metadata' | 'root' }
 
-export function misplacedAnnotations({ root, path }: KubernetesObject, names: BucketNames): MisplacedAnnotation[] {
-  const metadata = mappingIn(root, 'metadata')
+export function findMisplacedAnnotations({ root, path }: KubernetesObject, names: BucketNames): MisplacedAnnotation[] {
+  const metadata = mappingAtKey(root, 'metadata')
   const inMetadata = [...path, 'metadata']
   const misplacements: MisplacedAnnotation[] = []
   if (metadata) {
-    if (has(mappingIn(metadata, 'labels'), names)) {
+    if (has(mappingAtKey(metadata, 'labels'), names)) {
       misplacements.push({ type: 'entry', path: [...inMetadata, 'labels', names.annotation], holder: 'labels' })
     }
     if (has(metadata, names))
@@ -46,4 +46,4 @@ function holdersIn(
   })
 }
 
-const isNearlyAnnotations = (key: string): boolean => distance(key.toLowerCase(), 'annotations', 2) !== undefined
+const isNearlyAnnotations = (key: string): boolean => editDistance(key.toLowerCase(), 'annotations', 2) !== undefined

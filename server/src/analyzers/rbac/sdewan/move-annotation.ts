@@ -3,15 +3,15 @@ import type { Change, Json } from '../../../yaml/change.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { toValue } from '../../../yaml/value.ts'
-import { mappingIn } from './annotation.ts'
+import { nodeToValue } from '../../../yaml/value.ts'
+import { mappingAtKey } from './annotation.ts'
 
 /**
  * Moves an entry of the metadata to `to`, "annotations" or "labels", and creates that if needed: by renaming the
  * mapping around the entry, if it contains nothing else.
  */
-export function moveTo(object: KubernetesObject, to: 'annotations' | 'labels', from: Path): Change[] {
-  const metadata = mappingIn(object.root, 'metadata')
+export function moveMetadataEntry(object: KubernetesObject, to: 'annotations' | 'labels', from: Path): Change[] {
+  const metadata = mappingAtKey(object.root, 'metadata')
   const inMetadata = [...object.path, 'metadata']
   const holderPath = from.slice(0, -1)
   const key = String(from.at(-1))
@@ -24,7 +24,7 @@ export function moveTo(object: KubernetesObject, to: 'annotations' | 'labels', f
   if (isAlone && into === undefined && holderPath.length === inMetadata.length + 1) {
     return [{ op: 'rename', path: holderPath, to }]
   }
-  const value = toValue(nodeAt(object.document.root, from)) as Json
+  const value = nodeToValue(nodeAt(object.document.root, from)) as Json
   const added: Change =
     into === undefined
       ? { op: 'insert', path: inMetadata, key: to, value: { [key]: value } }

@@ -25,7 +25,7 @@ export const SDEWAN: BucketNames = {
 }
 
 /** The configured names; for each one that is not set, the default of SD-EWAN. */
-export function bucketNames(given: Partial<BucketPermission> | undefined): BucketNames {
+export function resolveBucketNames(given: Partial<BucketPermission> | undefined): BucketNames {
   if (!given) return SDEWAN
   const { annotation, label, group, resources } = given
   const names = {

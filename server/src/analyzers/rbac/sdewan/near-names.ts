@@ -1,4 +1,4 @@
-import { distance } from '../../../kubernetes/nearest.ts'
+import { editDistance } from '../../../kubernetes/nearest.ts'
 
 /** Only letters and digits, in lowercase: "Sdewan_Bucket.Type" and "sdewan-bucket-type" are the same. */
 const letters = (name: string): string => name.toLowerCase().replace(/[^a-z0-9]/g, '')
@@ -11,5 +11,5 @@ export function isNearName(written: string, name: string): boolean {
   if (written === name) return false
   const writtenLetters = letters(written.slice(written.lastIndexOf('/') + 1))
   const intended = letters(name)
-  return distance(writtenLetters, intended, slips(intended.length)) !== undefined
+  return editDistance(writtenLetters, intended, slips(intended.length)) !== undefined
 }

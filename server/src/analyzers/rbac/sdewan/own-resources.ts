@@ -13,14 +13,14 @@ const WRITE_VERBS: readonly string[] = ['create', 'update', 'patch', 'delete', '
 
 export const READ_VERBS: readonly string[] = ['get', 'list', 'watch']
 
-export const isOfGroup = ({ apiGroups }: PolicyRule, { group }: BucketNames): boolean =>
+export const ruleHasGuardedGroup = ({ apiGroups }: PolicyRule, { group }: BucketNames): boolean =>
   apiGroups.includes(group) || apiGroups.includes('*')
 
 export const grantsWrites = ({ verbs }: PolicyRule): boolean =>
   verbs.some(verb => verb === '*' || WRITE_VERBS.includes(verb))
 
 /** The resources of the guarded group that the rules name, whatever their apiGroups. */
-export const guardedResourcesIn = (rules: readonly PolicyRule[], names: BucketNames): GuardedResourceUse[] =>
+export const findGuardedResourceUses = (rules: readonly PolicyRule[], names: BucketNames): GuardedResourceUse[] =>
   rules.flatMap(rule =>
     rule.resources.flatMap((resource, index) =>
       bucketResources(names).includes(resource) ? [{ rule, index, resource }] : [],
@@ -28,7 +28,7 @@ export const guardedResourcesIn = (rules: readonly PolicyRule[], names: BucketNa
   )
 
 /** The guarded resources of all rules that pass the test; "*" means all of them. */
-export function resourcesIn(
+export function guardedResourcesOfRole(
   { rules }: AnyRole,
   names: BucketNames,
   passes: (rule: PolicyRule) => boolean,

@@ -3,8 +3,8 @@
  * itself; anchored at both ends, by rune, case-sensitive. The original backtracks from every star; here only
  * from the last one, so that the cost is at most |pattern| x |text|.
  */
-export function matches(pattern: string, text: string): boolean {
-  if (!isPattern(pattern)) return pattern === text
+export function matchesBucketPattern(pattern: string, text: string): boolean {
+  if (!isBucketPattern(pattern)) return pattern === text
   const runes = [...pattern]
   const letters = [...text]
   let at = 0
@@ -29,13 +29,16 @@ export function matches(pattern: string, text: string): boolean {
 }
 
 /** Whether a pattern matches all that another one does. A `?` does not cover a star. */
-export const covers = (pattern: string, otherPattern: string): boolean =>
-  pattern.includes('?') && otherPattern.includes('*') ? pattern === otherPattern : matches(pattern, otherPattern)
+export const bucketPatternCovers = (pattern: string, otherPattern: string): boolean =>
+  pattern.includes('?') && otherPattern.includes('*')
+    ? pattern === otherPattern
+    : matchesBucketPattern(pattern, otherPattern)
 
-export const isPattern = (text: string): boolean => text.includes('*') || text.includes('?')
+export const isBucketPattern = (text: string): boolean => text.includes('*') || text.includes('?')
 
 /** Whether the pattern matches every string. */
-export const matchesAll = (pattern: string): boolean => pattern !== '' && [...pattern].every(rune => rune === '*')
+export const isMatchAllPattern = (pattern: string): boolean =>
+  pattern !== '' && [...pattern].every(rune => rune === '*')
 
-export const matching = (pattern: string, texts: readonly string[]): string[] =>
-  texts.filter(text => matches(pattern, text))
+export const filterByBucketPattern = (pattern: string, texts: readonly string[]): string[] =>
+  texts.filter(text => matchesBucketPattern(pattern, text))

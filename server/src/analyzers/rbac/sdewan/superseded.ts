@@ -3,16 +3,16 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Finding } from '../../finding.ts'
-import { misplacedAnnotations } from './misplaced-annotations.ts'
-import { bucketNames } from './names.ts'
+import { findMisplacedAnnotations } from './misplaced-annotations.ts'
+import { resolveBucketNames } from './names.ts'
 
 /** Errors of kube-apiserver about the permission annotation, for which specific rules have better messages. */
 export type SupersededErrors = ReadonlyMap<string, ApiServerVerdict>
 
-export const placeKey = (path: Path): string => JSON.stringify(path)
+export const serializePathKey = (path: Path): string => JSON.stringify(path)
 
 /** The findings without those that a rule about the annotation reports instead, and the removed errors. */
-export function withoutSuperseded(
+export function removeSupersededFindings(
   findings: readonly Finding[],
   object: KubernetesObject,
   { bucketPermission }: CheckContext,
@@ -20,11 +20,13 @@ export function withoutSuperseded(
   const verdicts = new Map<string, ApiServerVerdict>()
   // No rule reports anything about a document that cannot be parsed.
   if (object.document.problems.length > 0) return { findings: [...findings], verdicts }
-  const names = bucketNames(bucketPermission)
+  const names = resolveBucketNames(bucketPermission)
   const annotationPath = [...object.path, 'metadata', 'annotations', names.annotation]
-  const places = new Set([annotationPath, ...misplacedAnnotations(object, names).map(({ path }) => path)].map(placeKey))
+  const places = new Set(
+    [annotationPath, ...findMisplacedAnnotations(object, names).map(({ path }) => path)].map(serializePathKey),
+  )
   const kept = findings.filter(({ at, apiServer }) => {
-    const key = placeKey(at.path)
+    const key = serializePathKey(at.path)
     if (!apiServer || !places.has(key) || verdicts.has(key)) return true
     verdicts.set(key, apiServer)
     return false

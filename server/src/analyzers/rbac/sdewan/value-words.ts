@@ -2,11 +2,11 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { quoteValue } from '../../quoting.ts'
 import type { Annotation } from './annotation.ts'
 import type { BucketEntry, BucketValue } from './entries.ts'
-import { editJson, removeValue, replace } from './json-edits.ts'
-import { type ValueFault, valueFault } from './label-values.ts'
+import { editAnnotationJson, removeBucketValue, replaceJsonSpan } from './json-edits.ts'
+import { findBucketValueFault, type ValueFault } from './label-values.ts'
 
 /** Why no label value can match, for the end of a sentence. */
-export function valueInWords(fault: ValueFault): string {
+export function bucketValueFaultInWords(fault: ValueFault): string {
   switch (fault.type) {
     case 'empty':
       return 'objects without a label value are not checked'
@@ -25,7 +25,7 @@ export function valueInWords(fault: ValueFault): string {
   }
 }
 
-export function valueFixes(
+export function bucketValueFixes(
   annotation: Annotation,
   entry: BucketEntry,
   value: BucketValue,
@@ -36,14 +36,14 @@ export function valueFixes(
   const others = new Set(entry.values.flatMap(otherValue => (otherValue === value ? [] : [otherValue.pattern])))
   const fresh = better.filter(pattern => !others.has(pattern))
   if (fresh.length === 0) {
-    const edits = entry.values.length > 1 ? removeValue(entry, value) : []
+    const edits = entry.values.length > 1 ? removeBucketValue(entry, value) : []
     return edits.length > 0
-      ? [{ title: 'Remove the value', preferred: true, changes: editJson(annotation, edits) }]
+      ? [{ title: 'Remove the value', preferred: true, changes: editAnnotationJson(annotation, edits) }]
       : []
   }
   const text = fresh.map(pattern => JSON.stringify(pattern)).join(', ')
   const title = fresh.length === 1 ? `Change to ${text}` : `Split into ${text}`
-  return [{ title, preferred: true, changes: editJson(annotation, [replace(value.node, text)]) }]
+  return [{ title, preferred: true, changes: editAnnotationJson(annotation, [replaceJsonSpan(value.node, text)]) }]
 }
 
 /** The replacement values; [] to remove the value, undefined if the intention is unclear. */
@@ -53,7 +53,7 @@ function suggestion(pattern: string, fault: ValueFault): string[] | undefined {
       return []
     case 'blanks': {
       const trimmed = pattern.trim()
-      return trimmed === '' ? [] : valueFault(trimmed) ? undefined : [trimmed]
+      return trimmed === '' ? [] : findBucketValueFault(trimmed) ? undefined : [trimmed]
     }
     case 'selector':
       return [fault.value]

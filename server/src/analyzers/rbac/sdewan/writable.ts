@@ -3,11 +3,11 @@ import { memoize } from '../../../base/memoize.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { IndexedRole, PolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { annotationOf } from './annotation.ts'
-import { evaluateBinding } from './explain/evaluate-binding.ts'
+import { readBucketAnnotation } from './annotation.ts'
+import { evaluateBucketBinding } from './explain/evaluate-binding.ts'
 import type { EvaluatedBinding } from './explain/results.ts'
 import type { BucketNames } from './names.ts'
-import { grantsWrites, isOfGroup } from './own-resources.ts'
+import { grantsWrites, ruleHasGuardedGroup } from './own-resources.ts'
 
 /** How the webhook limits a rule that is granted in a namespace ("" for all): "writable buckets: ward and lab". */
 export type BucketLimits = (rule: PolicyRule, namespace: string) => string[]
@@ -20,17 +20,18 @@ export function createBucketLimits(
   names: BucketNames,
 ): BucketLimits {
   if (groups.includes('system:masters') && groups.includes('system:authenticated')) return () => []
-  const read = memoize((role: IndexedRole) => annotationOf(role.object, names.annotation))
+  const read = memoize((role: IndexedRole) => readBucketAnnotation(role.object, names.annotation))
   const isUsed = index.roles.some(role => read(role) !== undefined)
   const evaluated = names.resources.map(resource => ({
     resource,
     bindings: index.bindings.flatMap(binding => {
       const write = { user, groups, resource, namespace: binding.namespace, bucket: '', names }
-      return evaluateBinding(binding, write, index, read) ?? []
+      return evaluateBucketBinding(binding, write, index, read) ?? []
     }),
   }))
   return (rule, namespace) => {
-    if (!grantsWrites(rule) || !(isUsed ? isOfGroup(rule, names) : rule.apiGroups.includes(names.group))) return []
+    if (!grantsWrites(rule) || !(isUsed ? ruleHasGuardedGroup(rule, names) : rule.apiGroups.includes(names.group)))
+      return []
     const ruleEvaluations = evaluated.filter(
       ({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'),
     )
@@ -46,7 +47,7 @@ export const UNKNOWN_BUCKETS = 'what a template fills in'
 
 function bucketsInWords(bindings: readonly EvaluatedBinding[], namespace: string): string {
   const buckets = bindings.flatMap(evaluated => {
-    const patterns = evaluated.result === 'unknown' ? [UNKNOWN_BUCKETS] : allowedPatterns(evaluated)
+    const patterns = evaluated.result === 'unknown' ? [UNKNOWN_BUCKETS] : allowedBucketPatterns(evaluated)
     const where = evaluated.binding.namespace
     if (where === '' || where === namespace) return patterns
     return namespace === '' ? patterns.map(pattern => `${pattern} (in ${where})`) : []
@@ -55,7 +56,7 @@ function bucketsInWords(bindings: readonly EvaluatedBinding[], namespace: string
 }
 
 /** The patterns of all buckets that the binding allows for the judged resource. */
-export const allowedPatterns = ({ result, entries }: EvaluatedBinding): string[] =>
+export const allowedBucketPatterns = ({ result, entries }: EvaluatedBinding): string[] =>
   result === 'allows' || result === 'no entry'
     ? entries.flatMap(({ entry, keyFits }) => (keyFits ? entry.values.flatMap(({ pattern }) => pattern || []) : []))
     : []

@@ -1,5 +1,5 @@
 import type { ProblemTag, Severity } from '../../../api/problem.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import {
   cannotBeDisabled,
@@ -56,7 +56,7 @@ export function remarksOnRule(
 }
 
 function unknownRule(entry: SuppressionEntry, ruleIds: ReadonlySet<string>): SuppressionRemark {
-  const guess = nearest(entry.id, ruleIds)
+  const guess = findNearestWord(entry.id, ruleIds)
   const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
   return {
     rule: 'suppression/unknown-rule',

@@ -1,6 +1,6 @@
-import { schemaOf } from '../../../analyzers/schemas.ts'
+import { schemaOfKind } from '../../../analyzers/schemas.ts'
 import { type Schema, schemaAt } from '../../../objects/schema-terms.ts'
-import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { lineAt } from '../../../yaml/lines.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
@@ -11,9 +11,9 @@ import type { Cursor } from './cursor.ts'
 import { fieldCompletions } from './fields.ts'
 import { stringCompletions } from './in-string.ts'
 import { keyCompletions } from './keys.ts'
-import { indentFollowingLines, plainText } from './snippet.ts'
+import { indentFollowingLines, snippetToPlainText } from './snippet.ts'
 import { valueCompletions } from './strings.ts'
-import { type AuthorStyle, columnOf, styleOf } from './style.ts'
+import { type AuthorStyle, detectAuthorStyle, findColumnInDocument } from './style.ts'
 import { rangeBelowKey, type TypedWord, typedWordAt } from './token.ts'
 
 /** Everything known about the place of the cursor. */
@@ -26,19 +26,19 @@ interface CursorContext {
 }
 
 /** The keys and values that are allowed at the cursor. */
-export function completionsFor(cursor: Cursor, options: FeatureOptions): Completion[] {
+export function completeAtCursor(cursor: Cursor, options: FeatureOptions): Completion[] {
   const { object, analyzer, spot } = cursor
   const inString = stringCompletions(cursor, options)
   if (inString) return inString
-  const root = schemaOf(
+  const root = schemaOfKind(
     analyzer.id,
-    contextOf(options, analyzer, object).version,
+    createCheckContext(options, analyzer, object).version,
     analyzer.detection.schemaVariant?.(object),
   )
   const place: CursorContext = {
     cursor,
     token: typedWordAt(cursor),
-    style: styleOf(object.document, spot.path, cursor.offset),
+    style: detectAuthorStyle(object.document, spot.path, cursor.offset),
     options,
     schema: path => schemaAt(root, path.slice(object.path.length)),
   }
@@ -54,17 +54,17 @@ function outdented(
 ): Completion[] {
   const { text, lineStarts } = object.document
   const word = text.slice((lineStarts[lineAt(lineStarts, offset)] ?? 0) + token.column, offset).toLowerCase()
-  const likely = completions.filter(({ label }) => wordOf(label).toLowerCase().startsWith(word))
+  const likely = completions.filter(({ label }) => labelWithoutDash(label).toLowerCase().startsWith(word))
   for (const completion of likely) {
     const { start, end } = completion.range
     completion.range = { start: { ...start, character: start.character - outdent }, end }
-    if (dash !== '') completion.filterText = `${dash}${completion.filterText ?? wordOf(completion.label)}`
+    if (dash !== '') completion.filterText = `${dash}${completion.filterText ?? labelWithoutDash(completion.label)}`
   }
   return likely
 }
 
 /** The label without the dash of a new item. */
-export const wordOf = (label: string): string => label.replace(/^- /, '')
+export const labelWithoutDash = (label: string): string => label.replace(/^- /, '')
 
 function suggestKeysAt(place: CursorContext, path: Path): Completion[] {
   const mapping = deref(nodeAt(place.cursor.object.document.root, path))
@@ -75,7 +75,7 @@ function suggestKeysAt(place: CursorContext, path: Path): Completion[] {
 function isAligned({ cursor, token }: CursorContext, mapping: MappingNode): boolean {
   const { document } = cursor.object
   const otherEntry = mapping.entries.find(({ key }) => key.start > cursor.offset || key.end < cursor.offset)
-  return otherEntry === undefined || columnOf(document, otherEntry.start) === token.column
+  return otherEntry === undefined || findColumnInDocument(document, otherEntry.start) === token.column
 }
 
 function suggestValuesAt(place: CursorContext, path: Path): Completion[] {
@@ -129,8 +129,8 @@ function structure(place: CursorContext, path: Path): Completion[] {
   if (lines === undefined) return []
   const columns = dashColumn(place, path)
   const snippet = `\n${' '.repeat(columns)}${indentFollowingLines(lines, columns)}`
-  const label = /^.*?(?=:? *(?:\n|$))/.exec(plainText(lines))?.[0] ?? ''
-  return [{ label, kind: 'snippet', ...rangeBelowKey(token), newText: plainText(snippet), snippet }]
+  const label = /^.*?(?=:? *(?:\n|$))/.exec(snippetToPlainText(lines))?.[0] ?? ''
+  return [{ label, kind: 'snippet', ...rangeBelowKey(token), newText: snippetToPlainText(snippet), snippet }]
 }
 
 /** Columns of a new list below its key, from the start of the cursor's line. */
@@ -138,6 +138,6 @@ function dashColumn({ cursor: { object }, token, style }: CursorContext, path: P
   const holder = deref(nodeAt(object.document.root, path.slice(0, -1)))
   const list = nodeAt(object.document.root, path)
   const entry = holder?.type === 'mapping' ? holder.entries.find(({ value }) => value === list) : undefined
-  const key = entry ? columnOf(object.document, entry.start) : 0
+  const key = entry ? findColumnInDocument(object.document, entry.start) : 0
   return Math.max(0, key - token.indent + style.listOffset)
 }

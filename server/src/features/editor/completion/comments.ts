@@ -1,16 +1,16 @@
 import type { Position, Range } from '../../../api/text.ts'
 import { rulePages } from '../../../rules/index.ts'
-import { ruleMarkdown } from '../../../rules/markdown.ts'
+import { formatRuleMarkdown } from '../../../rules/markdown.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { type SupportedObject, supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { rangeOf } from '../../../yaml/lines.ts'
+import { rangeOfSpan } from '../../../yaml/lines.ts'
 import { offsetAt } from '../../../yaml/position.ts'
 import type { Comment, Span } from '../../../yaml/tree.ts'
 import { cannotBeDisabled } from '../../check/suppression/comment.ts'
 import { ANSWER_WORDS } from '../../query/comments/answer-words.ts'
 import { innermostObjectAt } from '../object-at.ts'
-import { requestExamplesOf } from '../request-examples.ts'
+import { listRequestExamples } from '../request-examples.ts'
 import type { Completion } from './completion.ts'
 
 /** Completions in "explain" and "disable" comments; [] in other comments, undefined outside of comments. */
@@ -28,7 +28,7 @@ export function commentCompletions(
   const asks = /^#[#\s]*(?:explain|expect):\s*/.exec(before)
   const answers = before.indexOf('=>')
   if (asks && answers >= 0) return textCompletions(here, answers + 2, answersOf(supported))
-  if (asks) return textCompletions(here, asks[0].length, requestExamplesOf(supported, options))
+  if (asks) return textCompletions(here, asks[0].length, listRequestExamples(supported, options))
   return /^#[#\s]*whichrule-disable(?:-next-line)?\s(?!.*--\s)/.test(before) ? ruleCompletions(here, before) : []
 }
 
@@ -42,7 +42,7 @@ interface Here {
 function commentAt(place: StreamDocument, supported: readonly SupportedObject[], position: Position): Here | undefined {
   const at = offsetAt(place, position)
   const commentAtCursor = holding(place.document.comments, at)
-  if (commentAtCursor) return { comment: commentAtCursor, offset: at, toRange: span => rangeOf(place, span) }
+  if (commentAtCursor) return { comment: commentAtCursor, offset: at, toRange: span => rangeOfSpan(place, span) }
   const inner = innermostObjectAt(supported, place, at)
   const held = inner?.object.embedding && holding(inner.object.document.comments, inner.offset)
   return inner && held && { comment: held, offset: inner.offset, toRange: inner.object.toRange }
@@ -79,7 +79,7 @@ function ruleCompletions({ comment, offset, toRange }: Here, before: string): Co
       kind: 'value',
       detail: rule.severity,
       get documentation() {
-        return ruleMarkdown(rule)
+        return formatRuleMarkdown(rule)
       },
       range,
       newText: rule.id,

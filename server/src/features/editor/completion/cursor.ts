@@ -1,20 +1,20 @@
-import { objectsOf } from '../../../analyzers/objects.ts'
+import { objectsOfDocument } from '../../../analyzers/objects.ts'
 import type { Position, Range } from '../../../api/text.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type SupportedObject, supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
-import { parseEdited } from '../../../yaml/parse-document.ts'
+import { parseEditedDocument } from '../../../yaml/parse-document.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { offsetAt } from '../../../yaml/position.ts'
 import { type Spot, spotAt } from '../../../yaml/spot.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import { innermostObjectAt } from '../object-at.ts'
 import { MARK } from './completion.ts'
-import { isInOurGroup, kindsWith, missingHeader } from './header.ts'
-import { type IndentCandidate, leadsAt } from './indent-candidates.ts'
-import { styleOf } from './style.ts'
+import { findAnalyzersForHeader, findMissingHeaderKeys, hasSupportedGroup } from './header.ts'
+import { findIndentCandidates, type IndentCandidate } from './indent-candidates.ts'
+import { detectAuthorStyle } from './style.ts'
 
 /** The word being typed, in a reading of the document with the mark at the cursor. */
 export interface Cursor extends SupportedObject {
@@ -35,7 +35,7 @@ export interface Cursor extends SupportedObject {
  * The places where the typed word may belong, the most likely first. There are none where no key or value can be
  * written: in comments, template parts and unsupported documents.
  */
-export function cursorsAt(uri: string, place: StreamDocument, position: Position): Cursor[] {
+export function findCursors(uri: string, place: StreamDocument, position: Position): Cursor[] {
   const { document } = place
   const at = offsetAt(place, position)
   if (isBeforeComment(document.text, at)) return []
@@ -48,9 +48,9 @@ export function cursorsAt(uri: string, place: StreamDocument, position: Position
   const [indent, dash = ''] = /^ *(- +)?(?=[^\s-]*$)/.exec(before) ?? []
   if (indent === undefined || (asWritten && isEnclosed(asWritten))) return asWritten ? [asWritten] : []
   const wordStart = lineStart + indent.length
-  const { listOffset } = styleOf(document, [], at)
+  const { listOffset } = detectAuthorStyle(document, [], at)
   const isNew = wordStart < at && !before.endsWith(':') && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
-  return leadsAt(document, wordStart, { dash, isNew }, listOffset).flatMap(lead => {
+  return findIndentCandidates(document, wordStart, { dash, isNew }, listOffset).flatMap(lead => {
     const isHere = lead.text === '' && lead.outdent === 0
     return (isHere ? asWritten : cursorWith(uri, place, position, { lead, before: wordStart })) ?? []
   })
@@ -85,7 +85,7 @@ function cursorWith(
   const isLastLine = !text.includes('\n', at)
   const end = isLastLine ? text.length : at
   const newText = `${lead}${text.slice(before, at)}${MARK}${text.slice(at, end)}${isLastLine ? '\n' : ''}`
-  const document = parseEdited(place.document, { start: before - outdent, end, newText })
+  const document = parseEditedDocument(place.document, { start: before - outdent, end, newText })
   const enclosing = innermostObjectAt(objectsAround(uri, { ...place, document }), { ...place, document }, at + added)
   const spot = enclosing && spotAt(enclosing.object.document.root, enclosing.offset)
   if (!enclosing || !spot || spot.part === 'dash' || !isWritable(enclosing.object, spot)) return undefined
@@ -107,9 +107,9 @@ function cursorWith(
 function objectsAround(uri: string, place: StreamDocument): SupportedObject[] {
   const supported = supportedObjects(uri, place)
   if (supported.length > 0) return supported
-  return objectsOf(uri, place).flatMap(object => {
-    const isHeader = missingHeader(object.root) !== undefined || isInOurGroup(object)
-    const [analyzer] = isHeader ? kindsWith(object) : []
+  return objectsOfDocument(uri, place).flatMap(object => {
+    const isHeader = findMissingHeaderKeys(object.root) !== undefined || hasSupportedGroup(object)
+    const [analyzer] = isHeader ? findAnalyzersForHeader(object) : []
     return analyzer ? [{ object, analyzer }] : []
   })
 }

@@ -1,16 +1,16 @@
-import { descriptionOf, typeInWords } from '../../../analyzers/schema-docs.ts'
+import { formatSchemaDescription, schemaTypeInWords } from '../../../analyzers/schema-docs.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
-import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Quote } from '../../../yaml/edit/quote.ts'
 import { keyName } from '../../../yaml/key.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import { type Completion, type InsertedText, MARK } from './completion.ts'
 import type { Cursor } from './cursor.ts'
-import { indentFollowingLines, plainText, snippetChoice } from './snippet.ts'
-import { suggestionsFor } from './strings.ts'
+import { indentFollowingLines, snippetChoice, snippetToPlainText } from './snippet.ts'
+import { suggestValues } from './strings.ts'
 import type { AuthorStyle } from './style.ts'
-import { inToken, type TypedWord } from './token.ts'
+import { quoteForToken, type TypedWord } from './token.ts'
 
 /** The mapping that gets a key. */
 export interface TargetMapping {
@@ -39,9 +39,9 @@ export function fieldCompletions(
       const item: Completion = {
         label,
         kind: 'field',
-        detail: typeInWords(field),
+        detail: schemaTypeInWords(field),
         get documentation() {
-          return descriptionOf(field)
+          return formatSchemaDescription(field)
         },
         ...texts,
         hasNext: () => !token.isKey && hasNext(cursor, [...cursor.object.path, ...target.path, name], field, options),
@@ -61,9 +61,12 @@ function hasNext(cursor: Cursor, path: Path, field: Schema, options: FeatureOpti
   if (field.properties || field.items) return true
   const { analyzer, object } = cursor
   return field.additionalProperties
-    ? analyzer.editing.keys(object, { path: [...path, MARK], mark: MARK }, contextOf(options, analyzer, object))
-        .length > 0
-    : suggestionsFor(cursor, path, field, options).length > 0
+    ? analyzer.editing.keys(
+        object,
+        { path: [...path, MARK], mark: MARK },
+        createCheckContext(options, analyzer, object),
+      ).length > 0
+    : suggestValues(cursor, path, field, options).length > 0
 }
 
 /** Cluster-scoped objects have no namespace. */
@@ -80,7 +83,7 @@ function textsOf(
 ): InsertedText {
   const { mapping, path } = target
   const flow = mapping?.flow ?? false
-  if (token.isKey) return { range: token.range, newText: lead + inToken(name, token, 'plain', flow) }
+  if (token.isKey) return { range: token.range, newText: lead + quoteForToken(name, token, 'plain', flow) }
   const key = token.quote !== undefined || (style.json && flow) ? `"${name}"` : name
   const schemaPath = [...path, name].filter(step => typeof step === 'string').join('.')
   const columns = token.column - token.indent
@@ -88,7 +91,7 @@ function textsOf(
   const snippet = `${lead}${key}:${body}`
   return {
     range: token.whole,
-    newText: body.includes('\n') ? plainText(snippet) : `${lead}${key}: `,
+    newText: body.includes('\n') ? snippetToPlainText(snippet) : `${lead}${key}: `,
     snippet,
     filterText: `${token.quote ?? ''}${name}`,
   }

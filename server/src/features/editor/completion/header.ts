@@ -1,6 +1,6 @@
 import type { Analyzer } from '../../../analyzers/analyzer.ts'
 import { analyzers } from '../../../analyzers/index.ts'
-import { groupOf } from '../../../cluster/pod-places.ts'
+import { groupOfApiVersion } from '../../../cluster/pod-places.ts'
 import { fieldsOf } from '../../../yaml/fields.ts'
 import type { MappingNode, Node } from '../../../yaml/tree.ts'
 import { MARK } from './completion.ts'
@@ -29,7 +29,7 @@ const isWritten = (text: string | undefined): text is string => !!text && !text.
 function servedWith({ apiVersion, kind }: WrittenHeader) {
   const matchingHeaders = SERVED.filter(
     served =>
-      (!isWritten(apiVersion) || groupOf(apiVersion) === groupOf(served.apiVersion)) &&
+      (!isWritten(apiVersion) || groupOfApiVersion(apiVersion) === groupOfApiVersion(served.apiVersion)) &&
       (!isWritten(kind) || kind === served.kind),
   )
   const exact = matchingHeaders.filter(served => served.apiVersion === apiVersion)
@@ -37,23 +37,28 @@ function servedWith({ apiVersion, kind }: WrittenHeader) {
 }
 
 /** The kinds of documents that an object with this header can become. */
-export const kindsWith = (header: WrittenHeader): Set<Analyzer> => new Set(servedWith(header).map(({ of }) => of))
+export const findAnalyzersForHeader = (header: WrittenHeader): Set<Analyzer> =>
+  new Set(servedWith(header).map(({ of }) => of))
 
-export const apiVersionsWith = (header: WrittenHeader): string[] => servedWith(header).map(served => served.apiVersion)
+export const findApiVersionsForHeader = (header: WrittenHeader): string[] =>
+  servedWith(header).map(served => served.apiVersion)
 
 /** Whether an object without a kind is probably a supported one. The core group has too many others. */
-export const isInOurGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>
-  isWritten(apiVersion) && groupOf(apiVersion) !== '' && !isWritten(kind) && servedWith({ apiVersion }).length > 0
+export const hasSupportedGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>
+  isWritten(apiVersion) &&
+  groupOfApiVersion(apiVersion) !== '' &&
+  !isWritten(kind) &&
+  servedWith({ apiVersion }).length > 0
 
 /** The values of a header field that match the other one. */
-export const headerValues = (key: HeaderKey, header: WrittenHeader): string[] => [
+export const suggestHeaderValues = (key: HeaderKey, header: WrittenHeader): string[] => [
   ...new Set(servedWith({ ...header, [key]: undefined }).map(served => served[key])),
 ]
 
 export const isHeaderKey = (key: unknown): key is HeaderKey => HEADER_KEYS.some(known => known === key)
 
 /** The header fields that a mapping lacks; undefined if it has other fields. A key at the cursor does not count yet. */
-export function missingHeader(
+export function findMissingHeaderKeys(
   root: MappingNode | undefined,
   isAtCursor: (key: Node) => boolean = () => false,
 ): HeaderKey[] | undefined {

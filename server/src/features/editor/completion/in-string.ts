@@ -1,8 +1,8 @@
 import type { StringCompletion } from '../../../analyzers/editing.ts'
-import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { doubleQuoted } from '../../../yaml/edit/quote.ts'
 import { hostSpan } from '../../../yaml/embedded/runs.ts'
-import { scalarText } from '../../../yaml/embedded/scalar-text.ts'
+import { mapScalarText } from '../../../yaml/embedded/scalar-text.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { ScalarStyle } from '../../../yaml/tree.ts'
@@ -13,10 +13,10 @@ import type { Cursor } from './cursor.ts'
 export function stringCompletions(cursor: Cursor, options: FeatureOptions): Completion[] | undefined {
   const { object, analyzer, spot } = cursor
   if (spot.part !== 'value') return undefined
-  const language = analyzer.editing.inString(object, spot.path, contextOf(options, analyzer, object))
+  const language = analyzer.editing.inString(object, spot.path, createCheckContext(options, analyzer, object))
   const node = language && deref(nodeAt(object.document.root, spot.path))
   if (!language || node?.type !== 'scalar' || node.style === 'plain') return undefined
-  const scalar = scalarText(object.document, node)
+  const scalar = mapScalarText(object.document, node)
   if (!scalar) return []
   return language.completions(scalar.text, MARK).map(completion => ({
     ...itemOf(completion, node.style),

@@ -27,7 +27,7 @@ export interface IndentCandidate {
  * likely text comes first. Whether a key or item is allowed there is checked elsewhere. `dash`: the one that is typed
  * before the word. Only a word that `isNew` can also belong to a list or mapping in another column.
  */
-export function leadsAt(
+export function findIndentCandidates(
   document: YamlDocument,
   wordStart: number,
   { dash, isNew }: { dash: string; isNew: boolean },

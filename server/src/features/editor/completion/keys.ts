@@ -1,13 +1,13 @@
-import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { formatScalar } from '../../../yaml/edit/quote.ts'
 import { keyName } from '../../../yaml/key.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import { type Completion, type InsertedText, MARK } from './completion.ts'
 import type { Cursor } from './cursor.ts'
-import { indentFollowingLines, literal, plainText, snippetChoice } from './snippet.ts'
+import { escapeSnippetText, indentFollowingLines, snippetChoice, snippetToPlainText } from './snippet.ts'
 import type { AuthorStyle } from './style.ts'
-import { inToken, type TypedWord } from './token.ts'
+import { quoteForToken, type TypedWord } from './token.ts'
 
 /** The mapping with free keys that gets one. */
 export interface KeyTarget {
@@ -28,7 +28,7 @@ export function keyCompletions(
   const { analyzer, object, lead } = cursor
   const there = new Set(mapping?.entries.map(({ key }) => keyName(key)))
   const inFlow = mapping?.flow ?? false
-  const context = contextOf(options, analyzer, object)
+  const context = createCheckContext(options, analyzer, object)
   const initialOf = (key: string) => analyzer.editing.inString(object, [...path.slice(0, -1), key], context)?.initial()
   return analyzer.editing
     .keys(object, { path, mark: MARK }, context)
@@ -57,7 +57,7 @@ function textsOf(
   token: TypedWord,
   { lead, style, inFlow }: KeyPosition,
 ): InsertedText {
-  if (token.isKey) return { range: token.range, newText: lead + inToken(key, token, 'plain', inFlow) }
+  if (token.isKey) return { range: token.range, newText: lead + quoteForToken(key, token, 'plain', inFlow) }
   const isQuoted = token.quote !== undefined || style.json
   const head = `${lead}${formatScalar(key, isQuoted ? 'double' : 'plain', inFlow)}: `
   const typed = { range: token.whole, ...(token.quote !== undefined && { filterText: `${token.quote}${key}` }) }
@@ -65,7 +65,7 @@ function textsOf(
     const value = inFlow
       ? formatScalar(values.replaceAll(/\n */g, ''), style.json ? 'double' : 'single', true)
       : indentFollowingLines(`|-\n${values}`, token.column - token.indent + 2)
-    return { ...typed, newText: head + plainText(value), snippet: literal(head) + value }
+    return { ...typed, newText: head + snippetToPlainText(value), snippet: escapeSnippetText(head) + value }
   }
   const written = values.map(value => formatScalar(value, style.json ? 'double' : 'plain', inFlow))
   const [only = ''] = written.length === 1 ? written : []
@@ -73,6 +73,8 @@ function textsOf(
   return {
     ...typed,
     newText: head + only,
-    snippet: literal(head) + (only !== '' ? literal(only) : written.length > 1 ? snippetChoice(written) : place),
+    snippet:
+      escapeSnippetText(head) +
+      (only !== '' ? escapeSnippetText(only) : written.length > 1 ? snippetChoice(written) : place),
   }
 }

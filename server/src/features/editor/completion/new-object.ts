@@ -4,8 +4,13 @@ import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { offsetAt } from '../../../yaml/position.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import type { Completion } from './completion.ts'
-import { apiVersionsWith, kindsWith, missingHeader, type WrittenHeader } from './header.ts'
-import { plainText } from './snippet.ts'
+import {
+  findAnalyzersForHeader,
+  findApiVersionsForHeader,
+  findMissingHeaderKeys,
+  type WrittenHeader,
+} from './header.ts'
+import { snippetToPlainText } from './snippet.ts'
 
 /**
  * For an empty document, or one with only header lines: the missing header lines, and whole objects. `isKnown`: the
@@ -19,7 +24,7 @@ export function newObjectCompletions(place: StreamDocument, position: Position, 
   const root = deref(node)
   if (!/^\w*$/.test(before) || !/^\w*\s*$/.test(after) || root?.type === 'sequence') return []
   const mapping = root?.type === 'mapping' ? root : undefined
-  const missing = missingHeader(mapping, ({ start, end }) => start <= at && at <= end)
+  const missing = findMissingHeaderKeys(mapping, ({ start, end }) => start <= at && at <= end)
   if (missing === undefined) return []
   const range = {
     start: { line: position.line, character: position.character - before.length },
@@ -35,15 +40,15 @@ export function newObjectCompletions(place: StreamDocument, position: Position, 
 function templates(header: WrittenHeader, missing: readonly string[]): Omit<Completion, 'range'>[] {
   if (missing.length === 1 && missing[0] === 'apiVersion') return []
   const written = ['apiVersion', 'kind'].filter(key => !missing.includes(key))
-  return [...kindsWith(header)]
+  return [...findAnalyzersForHeader(header)]
     .flatMap(analyzer => analyzer.editing.templates)
     .filter(({ snippet }) =>
-      apiVersionsWith(header).some(apiVersion => snippet.includes(`apiVersion: ${apiVersion}\n`)),
+      findApiVersionsForHeader(header).some(apiVersion => snippet.includes(`apiVersion: ${apiVersion}\n`)),
     )
     .map(({ label, documentation, snippet }) => {
       const lines = snippet.split('\n').filter(line => !written.some(key => line.startsWith(`${key}:`)))
       const left = lines.join('\n')
-      return { label, kind: 'snippet', documentation, newText: plainText(left), snippet: left }
+      return { label, kind: 'snippet', documentation, newText: snippetToPlainText(left), snippet: left }
     })
 }
 

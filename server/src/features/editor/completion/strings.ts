@@ -1,15 +1,15 @@
 import type { ValueSuggestion } from '../../../analyzers/editing.ts'
 import { escapeMarkdown } from '../../../base/markdown.ts'
 import type { Schema } from '../../../objects/schema-terms.ts'
-import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { type Completion, MARK } from './completion.ts'
 import type { Cursor } from './cursor.ts'
-import { headerValues, isHeaderKey } from './header.ts'
+import { isHeaderKey, suggestHeaderValues } from './header.ts'
 import type { AuthorStyle } from './style.ts'
-import { inToken, rangeBelowKey, type TypedWord } from './token.ts'
+import { quoteForToken, rangeBelowKey, type TypedWord } from './token.ts'
 
 /** The text around a value. */
 export interface Wrapping {
@@ -36,9 +36,9 @@ export function valueCompletions(
     newText: `${lead}${wrapping.before}${text}${wrapping.after}`,
   })
   const textOf = ({ value, isNumber }: ValueSuggestion) =>
-    isBoolean || isNumber ? value : inToken(value, token, style.quote, wrapping.inFlow)
+    isBoolean || isNumber ? value : quoteForToken(value, token, style.quote, wrapping.inFlow)
   const isBoolean = schema.type[0] === 'boolean'
-  const suggestions = isBoolean ? BOOLEANS : suggestionsFor(cursor, path, schema, options)
+  const suggestions = isBoolean ? BOOLEANS : suggestValues(cursor, path, schema, options)
   const word = wordAt(cursor)
   return suggestions.some(({ value }) => value === word)
     ? []
@@ -60,20 +60,22 @@ const emptyInQuotes = ({ quote, whole }: TypedWord): Partial<Completion> | undef
 
 const BOOLEANS: readonly ValueSuggestion[] = [{ value: 'true' }, { value: 'false' }]
 
-export function suggestionsFor(
+export function suggestValues(
   { analyzer, object }: Cursor,
   path: Path,
   schema: Schema,
   options: FeatureOptions,
 ): readonly ValueSuggestion[] {
   const [key, ...deeper] = path.slice(object.path.length)
-  if (isHeaderKey(key) && deeper.length === 0) return headerValues(key, object).map(value => ({ value }))
+  if (isHeaderKey(key) && deeper.length === 0) return suggestHeaderValues(key, object).map(value => ({ value }))
   const values = schema['x-values']
   if (values) {
     return Object.entries(values).map(([value, meaning]) => ({ value, documentation: () => escapeMarkdown(meaning) }))
   }
   if (schema.type[0] !== 'string') return []
-  return withoutRepeats(analyzer.editing.values(object, { path, mark: MARK }, contextOf(options, analyzer, object)))
+  return withoutRepeats(
+    analyzer.editing.values(object, { path, mark: MARK }, createCheckContext(options, analyzer, object)),
+  )
 }
 
 function withoutRepeats(suggestions: readonly ValueSuggestion[]): ValueSuggestion[] {

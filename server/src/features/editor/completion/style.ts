@@ -26,7 +26,7 @@ const MAX = 500
  * The style of a field. Quotes are those of its own list, otherwise of the existing word, the same field elsewhere, or
  * any string in a list. Dashes are those of the list before the offset.
  */
-export function styleOf(document: YamlDocument, path: Path, offset: number): AuthorStyle {
+export function detectAuthorStyle(document: YamlDocument, path: Path, offset: number): AuthorStyle {
   const field = schemaPathOf(path)
   let same: ScalarNode | undefined
   let any: ScalarNode | undefined
@@ -43,7 +43,7 @@ export function styleOf(document: YamlDocument, path: Path, offset: number): Aut
     } else if (node.type === 'sequence' && node.items.length > 0) {
       if (scalarsOf(node).some(isWord)) words ??= node
       if (!node.flow && holder && (listOffset === undefined || node.start < offset)) {
-        listOffset = columnOf(document, node.start) - columnOf(document, holder.start)
+        listOffset = findColumnInDocument(document, node.start) - findColumnInDocument(document, holder.start)
       }
     }
   }
@@ -87,7 +87,7 @@ function sibling({ root }: YamlDocument, path: Path): ScalarNode | undefined {
 const scalarsOf = ({ items }: SequenceNode): ScalarNode[] =>
   items[0]?.value.type === 'scalar' ? items.flatMap(({ value }) => (value.type === 'scalar' ? [value] : [])) : []
 
-export function columnOf({ lineStarts }: YamlDocument, offset: number): number {
+export function findColumnInDocument({ lineStarts }: YamlDocument, offset: number): number {
   return offset - (lineStarts[lineAt(lineStarts, offset)] ?? 0)
 }
 

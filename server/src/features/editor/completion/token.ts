@@ -71,7 +71,7 @@ export const rangeBelowKey = ({ range, gap }: TypedWord): Pick<Completion, 'rang
 })
 
 /** A string with the quotes and escapes that the word needs. */
-export function inToken(text: string, { quote, close }: TypedWord, style: Quote, inFlow: boolean): string {
+export function quoteForToken(text: string, { quote, close }: TypedWord, style: Quote, inFlow: boolean): string {
   if (quote === undefined) return formatScalar(text, style, inFlow)
   const whole = formatScalar(text, quote === '"' ? 'double' : 'single', inFlow)
   return whole.slice(1, -1) + close

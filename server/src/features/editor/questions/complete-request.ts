@@ -1,17 +1,17 @@
 import type { RequestPart } from '../../../analyzers/editing.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { builtInResources, servedAt } from '../../../kubernetes/resources.ts'
+import { builtInResources, isServedAt } from '../../../kubernetes/resources.ts'
 import { NEWEST } from '../../../kubernetes/version.ts'
 import { resourceVerbs } from '../../../kubernetes/well-known.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { resourceNamed } from '../../../request/resource-words.ts'
-import { quoteWord } from '../../../request/words.ts'
+import { resolveResourceName } from '../../../request/resource-words.ts'
+import { quoteShellWord } from '../../../request/words.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { withLabels } from './follow-ups.ts'
-import { endOf, mountsOf, namesIn, portsOf } from './names.ts'
+import { suggestLabeledRequests } from './follow-ups.ts'
+import { formatContainerPorts, formatWorkloadEnd, listMountRequests, listRequestNames } from './names.ts'
 
 /**
  * The lines that continue a request with names from the files. Those that end with a space need more words. `kind` is the
@@ -41,7 +41,7 @@ const isNamed = ({ namespace, name }: { namespace: string; name: string }): bool
 
 function mounts(text: string, { workloads }: ManifestCluster): string[] {
   const words = text.split(' ')
-  const volumeMounts = workloads.filter(isNamed).flatMap(mountsOf)
+  const volumeMounts = workloads.filter(isNamed).flatMap(listMountRequests)
   return volumeMounts.map(({ request }) => request).filter(line => words.every(word => line.includes(word)))
 }
 
@@ -50,19 +50,19 @@ function connections(text: string, { workloads, services }: ManifestCluster): st
   const [from = '', rest] = text.split(ARROW).map(part => part.trim())
   const [to = '', ...port] = rest?.split(/\s+/) ?? []
   const pods = workloads.filter(isNamed)
-  const sources = pods.map(endOf).filter(end => end.includes(from) && end !== to)
+  const sources = pods.map(formatWorkloadEnd).filter(end => end.includes(from) && end !== to)
   if (rest === undefined) return sources.map(source => `${source} -> `)
-  const isKnown = pods.some(pod => from === pod.name || from === endOf(pod))
+  const isKnown = pods.some(pod => from === pod.name || from === formatWorkloadEnd(pod))
   if (from === '' || (!isKnown && sources.length > 0))
     return sources.map(source => `${source} -> ${to && `${to} `}${port.join(' ')}`)
-  const taken = new Set(pods.map(endOf))
-  return [...pods, ...services.filter(service => isNamed(service) && !taken.has(endOf(service)))]
-    .filter(destination => endOf(destination).includes(to) && endOf(destination) !== from)
+  const taken = new Set(pods.map(formatWorkloadEnd))
+  return [...pods, ...services.filter(service => isNamed(service) && !taken.has(formatWorkloadEnd(service)))]
+    .filter(destination => formatWorkloadEnd(destination).includes(to) && formatWorkloadEnd(destination) !== from)
     .flatMap(destination => {
-      const ports = portsOf(destination.ports)
+      const ports = formatContainerPorts(destination.ports)
       return (ports.length > 0 ? ports : [''])
         .filter(known => known.includes(port.join(' ').toUpperCase()))
-        .map(known => `${from} -> ${endOf(destination)} ${known}`)
+        .map(known => `${from} -> ${formatWorkloadEnd(destination)} ${known}`)
     })
 }
 
@@ -77,10 +77,10 @@ function verbsAndResources(text: string, { definitions }: ManifestCluster): stri
   const names =
     subresource === undefined
       ? [
-          ...builtInResources.filter(apiResource => servedAt(apiResource, NEWEST)).map(({ resource }) => resource),
+          ...builtInResources.filter(apiResource => isServedAt(apiResource, NEWEST)).map(({ resource }) => resource),
           ...definitions.map(({ resource, group }) => `${resource}.${group}`),
         ]
-      : Array.from(resourceNamed(type).known?.subresources.keys() ?? [], name => `${type}/${name}`)
+      : Array.from(resolveResourceName(type).known?.subresources.keys() ?? [], name => `${type}/${name}`)
   return continued(word, names).map(name => `${verb} ${name} `)
 }
 
@@ -100,12 +100,12 @@ function apiRequests(text: string, snapshot: Snapshot, options: FeatureOptions):
   const lacksUser =
     resourceVerbs.has(verb) && words.length > 0 && word === '' && !flag.startsWith('-') && !/ (?:--)?as\b/.test(text)
   const part = PARTS.get(flag)
-  const known = part ? namesIn(snapshot, part, options) : []
+  const known = part ? listRequestNames(snapshot, part, options) : []
   const names = (known.includes(word) ? [] : known)
     .filter(name => name !== '' && name.includes(word) && !hasPlaceholder(name))
-    .map(name => `${text.slice(0, text.length - word.length)}${quoteWord(name)} `)
+    .map(name => `${text.slice(0, text.length - word.length)}${quoteShellWord(name)} `)
   const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)
-  const labeled = withLabels(unlabeled, snapshot, options).map(({ request }) => request)
+  const labeled = suggestLabeledRequests(unlabeled, snapshot, options).map(({ request }) => request)
   const users = lacksUser && !part ? apiRequests(`${text}--as `, snapshot, options) : []
   return [...names, ...users, ...labeled.filter(line => line.includes(label.trim(), unlabeled.length))]
 }

@@ -3,12 +3,12 @@ import type { DeploymentDefinition } from '../../../api/deployment.ts'
 import type { ExplainOptions, Explanation } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
-import { requestTitle } from '../../../request/format-request.ts'
+import { formatRequestTitle } from '../../../request/format-request.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
-import { requestLine } from '../../../request/request-line.ts'
-import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { formatRequestLine } from '../../../request/request-line.ts'
+import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import { folderPath } from '../../../workspace/kustomize/kustomization.ts'
-import { requestFilesOf } from '../../../workspace/request-files.ts'
+import { getRequestFiles } from '../../../workspace/request-files.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 
 /** Another request that the user may have meant. */
@@ -44,7 +44,7 @@ export function suggestSwitches(
 }
 
 /** What to ask next, after the answer to the main request of `text`. */
-export function followUpsOf(
+export function suggestFollowUps(
   text: string,
   { request, explanations }: { request: Request; explanations: readonly Explanation[] },
   snapshot: Snapshot,
@@ -59,14 +59,19 @@ export function followUpsOf(
   return [
     ...corrected,
     ...(isAudited ? asSender(request) : []),
-    ...(isUnlabeled ? withLabels(text, snapshot, options) : []),
+    ...(isUnlabeled ? suggestLabeledRequests(text, snapshot, options) : []),
   ]
 }
 
 function withSuggestedNames({ suggestion }: Explanation): FollowUp[] {
   if (!suggestion) return []
   const { names, request } = suggestion
-  return [{ title: `Ask for ${names}`, request: 'verb' in request ? requestLine(request) : requestTitle(request) }]
+  return [
+    {
+      title: `Ask for ${names}`,
+      request: 'verb' in request ? formatRequestLine(request) : formatRequestTitle(request),
+    },
+  ]
 }
 
 /** Audit rules check neither versions, kinds nor labels, and without them the request fits in a short line. */
@@ -74,18 +79,20 @@ function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, 
   if (!actingAs) return []
   const { name: user, groups = impliedGroups(user) } = actingAs
   const target = resource ? { apiGroup, resource, subresource, namespace, name } : { path }
-  return [{ title: `Ask for ${user} as the sender`, request: requestLine({ user, groups, verb, ...target }) }]
+  return [{ title: `Ask for ${user} as the sender`, request: formatRequestLine({ user, groups, verb, ...target }) }]
 }
 
 /** The request once for each label that can change the answer, unless it has labels. */
-export function withLabels(text: string, snapshot: Snapshot, options: FeatureOptions): FollowUp[] {
-  const files = requestFilesOf(snapshot)
+export function suggestLabeledRequests(text: string, snapshot: Snapshot, options: FeatureOptions): FollowUp[] {
+  const files = getRequestFiles(snapshot)
   const read = (line: string) => mainRequest(parseRequest(line, files, options.namespace, options.kubernetesVersion))
   const labeled = (label: string) => `${text.trim()} -l ${label}`
   const request = read(text)
   // In a kubectl command, -l selects objects instead.
   if (!request || request.labels || !read(labeled('a=b'))?.labels) return []
   return analyzers
-    .flatMap(analyzer => analyzer.editing.requestLabels(request, contextOf({ ...options, snapshot }, analyzer)))
+    .flatMap(analyzer =>
+      analyzer.editing.requestLabels(request, createCheckContext({ ...options, snapshot }, analyzer)),
+    )
     .map(label => ({ title: `Ask with ${label}`, request: labeled(label) }))
 }

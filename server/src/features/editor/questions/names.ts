@@ -1,17 +1,18 @@
 import type { RequestPart } from '../../../analyzers/editing.ts'
 import { analyzers } from '../../../analyzers/index.ts'
-import { podStorage } from '../../../cluster/read-pod-storage.ts'
+import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
-import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
-import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
+import { createCheckContext, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** A workload or Service as the end of a connection: "shop/web", or "web" if its namespace is unknown. */
-export const endOf = ({ namespace, name }: Pick<Workload, 'namespace' | 'name'>): string => titleIn(namespace, name)
+export const formatWorkloadEnd = ({ namespace, name }: Pick<Workload, 'namespace' | 'name'>): string =>
+  formatNamespacedName(namespace, name)
 
 /** "TCP 5432" */
-export const portsOf = (ports: readonly Pick<ContainerPort, 'protocol' | 'port'>[]): string[] =>
+export const formatContainerPorts = (ports: readonly Pick<ContainerPort, 'protocol' | 'port'>[]): string[] =>
   ports
     .filter(({ port, protocol }) => port > 0 && !hasPlaceholder(protocol))
     .map(({ protocol, port }) => `${protocol} ${port}`)
@@ -21,8 +22,8 @@ export const namespaceOrDefault = ({ namespace }: Workload): string =>
   namespace === FILES_NAMESPACE ? 'default' : namespace
 
 /** The volumes that a CSI driver may mount, each with the request that asks about it. */
-export const mountsOf = (workload: Workload) =>
-  podStorage(workload)
+export const listMountRequests = (workload: Workload) =>
+  readPodStorage(workload)
     .volumes.filter(({ source, name }) => source !== 'other' && !hasPlaceholder(name))
     .map(volume => ({
       volume,
@@ -30,9 +31,9 @@ export const mountsOf = (workload: Workload) =>
     }))
 
 /** The users, groups or namespaces in the files. */
-export function namesIn(snapshot: Snapshot, part: RequestPart, { deployed }: FeatureOptions): string[] {
+export function listRequestNames(snapshot: Snapshot, part: RequestPart, { deployed }: FeatureOptions): string[] {
   const named = analyzers.flatMap(analyzer =>
-    analyzer.editing.requestNames(part, contextOf({ snapshot, deployed }, analyzer)),
+    analyzer.editing.requestNames(part, createCheckContext({ snapshot, deployed }, analyzer)),
   )
   if (part !== 'Namespace') return named
   const { namespaces, workloads } = (deployed?.cluster ?? snapshot.written)().manifests

@@ -1,5 +1,5 @@
 import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/explanation.ts'
-import { wordOf } from '../verdict.ts'
+import { chooseVerdictWord } from '../verdict.ts'
 
 const ACCESS = ['allowed', 'denied', 'depends']
 
@@ -14,6 +14,6 @@ export const ANSWER_WORDS: Readonly<Record<AnalyzerId, readonly string[]>> = {
 
 /** The answer of an explanation in one of these words. */
 export function answerWord(answer: ExplanationDraft): string {
-  const { word } = wordOf(answer)
+  const { word } = chooseVerdictWord(answer)
   return answer.kind === 'audit-policy' && word !== 'Depends' ? answer.outcome.level : word.toLowerCase()
 }

@@ -6,13 +6,13 @@ import { mapTask, type Task } from '../../../base/task.ts'
 import type { SourceDocument } from '../../../objects/source-documents.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
-import { pathOf } from '../../../workspace/kustomize/kustomization.ts'
-import { requestFilesIn } from '../../../workspace/request-files.ts'
+import { resolvePath } from '../../../workspace/kustomize/kustomization.ts'
+import { getOpenRequestFiles } from '../../../workspace/request-files.ts'
 import { createSnapshot } from '../../../workspace/snapshot.ts'
 import { fileOfStream } from '../../../workspace/source-file.ts'
 import type { SupportedObject } from '../../../workspace/supported-objects.ts'
-import { answersTo } from '../answers.ts'
-import { type CommandAnswers, underSentRequests } from '../command-answers.ts'
+import { answerRequest } from '../answers.ts'
+import { type CommandAnswers, moveAuditToSentRequests } from '../command-answers.ts'
 import { decideCommand } from '../overall.ts'
 import { answerWord } from './answer-words.ts'
 
@@ -21,7 +21,7 @@ export type CommentAnswer = { problem: RequestProblem } | CommandAnswers<Explana
 type CommentOptions = FeatureOptions & Pick<ExplainContext, 'isBrief'>
 
 /** Answers the comments of a document, which are about these of its objects. Without a snapshot, only the document is known. */
-export function createAnswers(
+export function createCommentAnswerer(
   objects: readonly SupportedObject[],
   { uri, document }: SourceDocument,
   options: CommentOptions,
@@ -30,11 +30,11 @@ export function createAnswers(
   const asked = analyzers.filter(candidateAnalyzer => objects.some(({ analyzer }) => analyzer === candidateAnalyzer))
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.relations)
   // The comments of a template are about its chart, with the template switched on.
-  const openFile = snapshot.project().charts.isOfChart(pathOf(uri)) ? uri : undefined
+  const openFile = snapshot.project().charts.isOfChart(resolvePath(uri)) ? uri : undefined
   return function* (text) {
     const parsed = parseRequest(
       text,
-      requestFilesIn(snapshot, { ...options, openFile }),
+      getOpenRequestFiles(snapshot, { ...options, openFile }),
       options.namespace,
       options.kubernetesVersion,
     )
@@ -42,10 +42,10 @@ export function createAnswers(
     const answers = yield* mapTask(parsed.requests, function* (request) {
       return {
         request,
-        explanations: yield* answersTo(request, snapshot, { ...options, openFile, asked, auditPolicies }),
+        explanations: yield* answerRequest(request, snapshot, { ...options, openFile, asked, auditPolicies }),
       }
     })
-    return underSentRequests(answers, parsed.main)
+    return moveAuditToSentRequests(answers, parsed.main)
   }
 }
 

@@ -1,24 +1,24 @@
 import type { StepDraft } from '../../../analyzers/explanation.ts'
 import type { ObjectPlace } from '../../../analyzers/reference.ts'
 import { runSync } from '../../../base/task.ts'
-import { type KubernetesObject, sourceOf } from '../../../objects/object.ts'
+import { findWrittenPlace, type KubernetesObject } from '../../../objects/object.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { createAnswers, summarizeAnswers } from './answer.ts'
-import { requestComments } from './read.ts'
+import { createCommentAnswerer, summarizeAnswers } from './answer.ts'
+import { findRequestComments } from './read.ts'
 
 /** The rules that answer the request in a comment on this line, or else the policies that deny it. */
-export function answeringPlaces(
+export function findAnsweringPlaces(
   uri: string,
   document: StreamDocument,
   line: number,
   options: FeatureOptions,
 ): ObjectPlace[] {
   const supported = supportedObjects(uri, document)
-  return requestComments(uri, document, supported).flatMap(({ comments, objects, host }) => {
+  return findRequestComments(uri, document, supported).flatMap(({ comments, objects, host }) => {
     const comment = comments.find(({ request }) => host.toRange(request).start.line === line)
-    const answer = comment && runSync(createAnswers(objects, { uri, document }, options)(comment.request.text))
+    const answer = comment && runSync(createCommentAnswerer(objects, { uri, document }, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     return summarizeAnswers(answer).flatMap(({ word, explanation: { kind, object, trace } }) =>
       kind === 'network-policy' && word === 'denied'
@@ -43,6 +43,6 @@ const placesOf = (
     .flatMap(({ object = around, steps: inner = [], ...step }) => {
       const below = placesOf(inner, object, role, result)
       return below.length === 0 && step.role === role && (role === 'policy' || isRule(step))
-        ? [sourceOf(object, step.at)]
+        ? [findWrittenPlace(object, step.at)]
         : below
     })

@@ -4,18 +4,24 @@ import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
+import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { requestTitle } from '../../../request/format-request.ts'
+import { formatRequestTitle } from '../../../request/format-request.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { ReadSettings, SupportedObject } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { Span } from '../../../yaml/tree.ts'
-import { type AnswerSummary, type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
+import {
+  type AnswerSummary,
+  type CommentAnswer,
+  createCommentAnswerer,
+  labelOfAnswer,
+  summarizeAnswers,
+} from './answer.ts'
 import { ANSWER_WORDS } from './answer-words.ts'
-import { hasExpectations, policiesOfFile, type RequestComment, requestComments } from './read.ts'
+import { findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
 
 /** The problems of one text, in offsets of its host. */
 export interface ExpectationProblems {
@@ -36,14 +42,14 @@ export function* checkExpectations(
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
   let count = 0
-  for (const { host, comments, objects: policies } of requestComments(uri, document, supported)) {
+  for (const { host, comments, objects: policies } of findRequestComments(uri, document, supported)) {
     const objects = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
     const expectations = comments.filter(
       comment => comment.keyword.text === 'expect' && (policies.length > 0 || isWellFormed(comment)),
     )
     const isKnown = options.snapshot || (policies.length > 0 && policies.every(({ analyzer }) => !analyzer.relations))
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
-    const ask = once(() => createAnswers(objects, { uri, document }, { ...options, isBrief: true }))
+    const ask = once(() => createCommentAnswerer(objects, { uri, document }, { ...options, isBrief: true }))
     const findings: Finding[] = []
     for (const comment of expectations) {
       if (objects.length === 0) findings.push(invalidExpectation(comment.request, MISPLACED))
@@ -105,7 +111,7 @@ function invalidAnswer(
       fixes: [editFix(`Add "${answer}"`, { span, newText: ` ${answer}` })],
     }
   }
-  const word = nearest(expected.text, words) ?? first.word
+  const word = findNearestWord(expected.text, words) ?? first.word
   return {
     ...invalidExpectation(expected, `${quoteValue(expected.text)} is not a possible answer. Use ${choice}.`),
     fixes: [editFix(`Change to "${word}"`, { span: expected, newText: word })],
@@ -120,7 +126,7 @@ function unmetExpectation(
   { explanation, word, request }: AnswerSummary,
   isCommand: boolean,
 ): Finding {
-  const about = isCommand ? ` to ${quoteValue(requestTitle(request))}` : ''
+  const about = isCommand ? ` to ${quoteValue(formatRequestTitle(request))}` : ''
   return {
     rule: 'expect/unmet',
     severity: 'error',

@@ -2,15 +2,15 @@ import type { Position } from '../../../api/text.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
-import { formatCount, shorten } from '../../../base/wording.ts'
-import { requestTitle } from '../../../request/format-request.ts'
+import { formatCount, truncate } from '../../../base/wording.ts'
+import { formatRequestTitle } from '../../../request/format-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import type { RequestAnswers } from '../command-answers.ts'
-import { verdictOf } from '../verdict.ts'
-import { type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
-import { hasExpectations, policiesOfFile, type RequestComment, requestComments } from './read.ts'
+import { formatVerdict } from '../verdict.ts'
+import { type CommentAnswer, createCommentAnswerer, labelOfAnswer, summarizeAnswers } from './answer.ts'
+import { findRequestComments, hasExpectations, policiesOfFile, type RequestComment } from './read.ts'
 
 /** A comment that contains a request, with its answer. */
 export interface AnsweredComment {
@@ -22,7 +22,7 @@ export interface AnsweredComment {
 }
 
 /** The "explain" and "expect" comments of a document, `most` of them. `isAsked` selects the places to answer at. */
-export function* answeredComments(
+export function* answerComments(
   uri: string,
   document: StreamDocument,
   options: FeatureOptions,
@@ -32,10 +32,10 @@ export function* answeredComments(
   if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
   const supported = supportedObjects(uri, document)
   const answered: AnsweredComment[] = []
-  for (const { comments, objects: policies, host } of requestComments(uri, document, supported)) {
+  for (const { comments, objects: policies, host } of findRequestComments(uri, document, supported)) {
     const objects = policies.length > 0 ? policies : policiesOfFile(uri, options.snapshot)
     if (objects.length === 0) continue
-    const answer = once(() => createAnswers(objects, { uri, document }, options))
+    const answer = once(() => createCommentAnswerer(objects, { uri, document }, options))
     for (const comment of comments) {
       const position = host.toRange(comment.expected ?? comment.request).end
       if (comment.request.text === '' || !isAsked(position)) continue
@@ -51,13 +51,16 @@ const TOO_MANY = `→ not answered, because the lines above have ${formatCount(I
 
 function hintFor({ expected }: RequestComment, answer: CommentAnswer): Pick<AnsweredComment, 'label' | 'tooltip'> {
   if ('problem' in answer)
-    return { label: `→ ${shorten(answer.problem.message, DISPLAY_LIMITS.hintLength)}`, tooltip: answer.problem.message }
+    return {
+      label: `→ ${truncate(answer.problem.message, DISPLAY_LIMITS.hintLength)}`,
+      tooltip: answer.problem.message,
+    }
   const { answers } = answer
   if (answers.every(({ explanations }) => explanations.length === 0))
     return { label: '→ nothing in this file applies to this request' }
   const isMet = expected !== undefined && summarizeAnswers(answer).every(({ word }) => word === expected.text)
   return {
-    label: isMet ? '✓' : shorten(`→ ${labelFor(answers)}`, DISPLAY_LIMITS.hintLength),
+    label: isMet ? '✓' : truncate(`→ ${labelFor(answers)}`, DISPLAY_LIMITS.hintLength),
     tooltip: answers.map(tooltipOf).join('\n'),
   }
 }
@@ -75,7 +78,7 @@ function labelFor(answers: readonly RequestAnswers[]): string {
 const shortTitle = (request: RequestAnswers['request']): string =>
   'verb' in request
     ? [request.verb, [request.resource ?? request.path, request.subresource].filter(Boolean).join('/')].join(' ')
-    : requestTitle(request)
+    : formatRequestTitle(request)
 
 const tooltipOf = ({ request, explanations }: RequestAnswers): string =>
-  [requestTitle(request), ...explanations.map(explanation => verdictOf(explanation).verdict)].join('\n')
+  [formatRequestTitle(request), ...explanations.map(explanation => formatVerdict(explanation).verdict)].join('\n')

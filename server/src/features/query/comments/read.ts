@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { textObject } from '../../../objects/text-object.ts'
+import { createTextObject } from '../../../objects/text-object.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { type SupportedObject, supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../../yaml/document.ts'
@@ -41,7 +41,7 @@ export const policiesOfFile = (uri: string, snapshot: Snapshot | undefined): Sup
   (snapshot?.files.get(uri)?.documents() ?? []).flatMap(({ document }) => supportedObjects(uri, document))
 
 /** The comments of a document and of its embedded policies. */
-export function requestComments(
+export function findRequestComments(
   uri: string,
   document: StreamDocument,
   supported: readonly SupportedObject[],
@@ -53,7 +53,7 @@ export function requestComments(
   )
   return [
     {
-      host: textObject(uri, document),
+      host: createTextObject(uri, document),
       comments: document.document.comments.flatMap(readComment),
       objects: topLevel.length > 0 ? topLevel : supported,
     },
@@ -65,7 +65,7 @@ export function requestComments(
 }
 
 /** What the document's own expectations ask, one request on each line. */
-export const expectedRequests = (document: YamlDocument): string =>
+export const listExpectedRequests = (document: YamlDocument): string =>
   (hasExpectations(document) ? document.comments.flatMap(readComment) : [])
     .flatMap(({ keyword, request }) => (keyword.text === 'expect' ? [request.text] : []))
     .join('\n')

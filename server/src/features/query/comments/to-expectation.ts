@@ -3,9 +3,9 @@ import { runSync } from '../../../base/task.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { hostEdits } from '../../../yaml/embedded.ts'
-import { createAnswers, summarizeAnswers } from './answer.ts'
-import { requestComments } from './read.ts'
+import { toHostFileEdits } from '../../../yaml/embedded.ts'
+import { createCommentAnswerer, summarizeAnswers } from './answer.ts'
+import { findRequestComments } from './read.ts'
 
 /** Turns the "explain" comment on a line into an expectation of each of its answers. */
 export function toExpectation(
@@ -16,16 +16,18 @@ export function toExpectation(
 ): { title: string; edits: TextEdit[] }[] {
   if (!document.document.text.includes('explain:')) return []
   const supported = supportedObjects(uri, document)
-  return requestComments(uri, document, supported).flatMap(({ host, comments, objects }) => {
+  return findRequestComments(uri, document, supported).flatMap(({ host, comments, objects }) => {
     const comment = comments.find(
       ({ keyword }) => keyword.text === 'explain' && host.toRange(keyword).start.line === line,
     )
     const answer =
-      comment && objects.length > 0 && runSync(createAnswers(objects, { uri, document }, options)(comment.request.text))
+      comment &&
+      objects.length > 0 &&
+      runSync(createCommentAnswerer(objects, { uri, document }, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     const { keyword, request } = comment
     return [...new Set(summarizeAnswers(answer).map(({ word }) => word))].flatMap(word => {
-      const edits = hostEdits(host, [
+      const edits = toHostFileEdits(host, [
         { span: keyword, newText: 'expect' },
         { span: { start: request.end, end: request.end }, newText: ` => ${word}` },
       ])

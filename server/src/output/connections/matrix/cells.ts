@@ -1,9 +1,9 @@
-import { HIGHEST, joinPorts, LOWEST, portsInWords } from '../../../analyzers/port-ranges.ts'
+import { HIGHEST, joinPortRanges, LOWEST, portRangesInWords } from '../../../analyzers/port-ranges.ts'
 import type { PortRange } from '../../../api/explanation.ts'
 import type { Reach, ReachAddresses, ReachEnd, ReachVerdict } from '../../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { type DiagramNode, verdictAmong, verdictBetween } from '../picture/actors.ts'
-import { allowedPortsInWords, reasonInWords } from '../words.ts'
+import { type DiagramNode, verdictBetweenNodes, verdictWithinNode } from '../picture/actors.ts'
+import { allowedPortsInWords, verdictReasonInWords } from '../words.ts'
 import { ADDRESSES, type Heading } from './headings.ts'
 
 export type CellEnd = ReachEnd | ReachAddresses
@@ -23,7 +23,7 @@ export function findConnections(reach: Reach, source: Heading, destination: Head
   if (destination === ADDRESSES) return connectAddresses(reach, source, 'to')
   if (!source.inScope && !destination.inScope) return []
   const isDiagonal = source === destination
-  const verdict = isDiagonal ? verdictAmong(reach, source) : verdictBetween(reach, source, destination)
+  const verdict = isDiagonal ? verdictWithinNode(reach, source) : verdictBetweenNodes(reach, source, destination)
   const from = reach.ends[source.own]
   const to = reach.ends[isDiagonal ? (source.ends[1] ?? source.own) : destination.own]
   return verdict && from && to ? [{ from, to, verdict }] : []
@@ -50,7 +50,7 @@ export function describeConnections(reach: Reach, connections: readonly CellConn
 }
 
 function describeVerdict(reach: Reach, verdict: ReachVerdict): string {
-  const [ports, reason] = [allowedPortsInWords(verdict), reasonInWords(reach, verdict)]
+  const [ports, reason] = [allowedPortsInWords(verdict), verdictReasonInWords(reach, verdict)]
   if (verdict.allowed === 'none') return reason.startsWith('denied') ? reason : `denied (${reason})`
   if (verdict.allowed !== 'depends') return `allowed on ${ports} (${reason})`
   return `${verdict.certain ? `allowed on ${ports}, and the rest ` : ''}depends on ${reason}`
@@ -63,7 +63,7 @@ const LINES = 2
 export function abbreviatePorts(connections: readonly CellConnection[]): string[] {
   if (connections.some(({ verdict }) => verdict.allowed === 'all')) return ['all']
   const ranges = connections.flatMap(({ verdict: { allowed, ports, certain = [] } }) =>
-    joinPorts(allowed === 'depends' ? certain : ports),
+    joinPortRanges(allowed === 'depends' ? certain : ports),
   )
   const lines = [...new Set(ranges.map(abbreviateRange))]
   return lines.length <= LINES ? lines : [...lines.slice(0, LINES - 1), `+${lines.length - LINES + 1}`]
@@ -71,5 +71,5 @@ export function abbreviatePorts(connections: readonly CellConnection[]): string[
 
 function abbreviateRange(range: PortRange): string {
   const isEveryPort = range.first === LOWEST && range.last === HIGHEST
-  return isEveryPort ? `all ${range.protocol}` : portsInWords([range]).replace(/^TCP /, '')
+  return isEveryPort ? `all ${range.protocol}` : portRangesInWords([range]).replace(/^TCP /, '')
 }

@@ -1,8 +1,8 @@
 /** The rows and columns of the matrix that an editor shows in place of a picture. */
 import type { Reach } from '../../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { actorsOf, type DiagramNode, verdictBetween } from '../picture/actors.ts'
-import { pictureOf } from '../picture/picture.ts'
+import { buildDiagramNodes, type DiagramNode, verdictBetweenNodes } from '../picture/actors.ts'
+import { buildReachPicture } from '../picture/picture.ts'
 import { allowedPortsInWords } from '../words.ts'
 
 /** All addresses share a row and a column, because the policies of each workload split them differently. */
@@ -21,7 +21,9 @@ export interface Headings {
 export function needsMatrix(reach: Reach): boolean {
   if (reach.inScope <= 1) return false
   if (reach.inScope > DISPLAY_LIMITS.picturedWorkloads) return true
-  return pictureOf(reach).nodes.filter(({ type }) => type === 'workload').length > DISPLAY_LIMITS.picturedWorkloads
+  return (
+    buildReachPicture(reach).nodes.filter(({ type }) => type === 'workload').length > DISPLAY_LIMITS.picturedWorkloads
+  )
 }
 
 /**
@@ -29,14 +31,14 @@ export function needsMatrix(reach: Reach): boolean {
  * of "pods of other namespaces", which come next to last.
  */
 export function chooseHeadings(reach: Reach): Headings {
-  const actors = actorsOf(reach)
+  const actors = buildDiagramNodes(reach)
   const otherPods = actors.at(-1)
   if (!otherPods) return { sources: [], destinations: [], leftOut: 0 }
   const inScope = actors.filter(actor => actor.inScope)
   const shown = inScope.slice(0, DISPLAY_LIMITS.matrixHeadings)
   const outside = actors.filter(actor => !actor.inScope && actor !== otherPods)
   const portsBetween = (from: DiagramNode, to: DiagramNode) => {
-    const verdict = verdictBetween(reach, from, to)
+    const verdict = verdictBetweenNodes(reach, from, to)
     return verdict && allowedPortsInWords(verdict)
   }
   const callers = outside.filter(from => shown.some(to => portsBetween(from, to) !== portsBetween(otherPods, to)))

@@ -1,4 +1,4 @@
-import { formatShortList, identity } from '../../../analyzers/quoting.ts'
+import { formatShortList, unquoted } from '../../../analyzers/quoting.ts'
 import type { Reach, ReachVerdict, ReachWorkload } from '../../../api/reach.ts'
 
 /** What a node of the picture represents. */
@@ -18,7 +18,7 @@ export interface DiagramNode extends NodeContent {
   inScope: boolean
 }
 
-export function actorsOf(reach: Reach): DiagramNode[] {
+export function buildDiagramNodes(reach: Reach): DiagramNode[] {
   const groups = new Map<number, number[]>()
   for (const [i, { group }] of reach.ends.entries()) {
     const members = groups.get(group)
@@ -34,7 +34,7 @@ function actorOf(reach: Reach, ends: number[]): DiagramNode {
   const titles = ends.map(i => reach.ends[i]?.title ?? '')
   return {
     type: end?.type === 'workload' ? 'workload' : 'pods',
-    title: formatShortList(titles, identity),
+    title: formatShortList(titles, unquoted),
     ends,
     own: firstEnd,
     workload: end?.type === 'workload' ? end : undefined,
@@ -42,10 +42,10 @@ function actorOf(reach: Reach, ends: number[]): DiagramNode {
   }
 }
 
-export const isIsolated = ({ workload }: DiagramNode, side: 'egress' | 'ingress'): boolean =>
+export const isNodeIsolated = ({ workload }: DiagramNode, side: 'egress' | 'ingress'): boolean =>
   workload?.isolated.includes(side) ?? false
 
-export function verdictBetween(
+export function verdictBetweenNodes(
   { matrix, verdicts }: Reach,
   from: DiagramNode,
   to: DiagramNode,
@@ -55,7 +55,7 @@ export function verdictBetween(
 }
 
 /** The verdict between two of these ends. */
-export function verdictAmong(
+export function verdictWithinNode(
   { matrix, verdicts }: Reach,
   { ends, workload, own: firstEnd }: DiagramNode,
 ): ReachVerdict | undefined {
@@ -65,4 +65,4 @@ export function verdictAmong(
 }
 
 /** Whether a rule allows the connection, at least as written. Only then it has a line. */
-export const isDrawn = ({ ports }: ReachVerdict): boolean => ports.some(({ rules }) => rules.length > 0)
+export const isConnectionDrawn = ({ ports }: ReachVerdict): boolean => ports.some(({ rules }) => rules.length > 0)

@@ -1,7 +1,7 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { dependsOn } from '../words.ts'
-import { type DiagramNode, isDrawn, isIsolated, type NodeContent } from './actors.ts'
+import { listVerdictDependencies } from '../words.ts'
+import { type DiagramNode, isConnectionDrawn, isNodeIsolated, type NodeContent } from './actors.ts'
 
 /** The other end of a connection, and its verdict. */
 export interface ConnectedNode {
@@ -23,9 +23,9 @@ export interface Naming {
  * Uses as few lines as possible: if the same rules allow the same to all ends, all pods, or all workloads of a
  * namespace, one line represents all of them.
  */
-export function gathered(connectedNodes: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
+export function mergeConnectedNodes(connectedNodes: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
   const others = connectedNodes.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
-  const rest = new Set(others.filter(({ verdict }) => isDrawn(verdict)))
+  const rest = new Set(others.filter(({ verdict }) => isConnectionDrawn(verdict)))
   if (rest.size < 2) return [...rest]
   const lines: ConnectedNode[] = []
   for (const { members, crowd, least } of crowdsOf(others, naming)) {
@@ -48,7 +48,7 @@ function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }:
   const pods = others.filter(({ actor }) => actor !== undefined)
   const open = (members: readonly ConnectedNode[]) =>
     members.filter(
-      ({ actor, verdict }) => (actor?.workload && !isIsolated(actor, side)) || verdict[side].why !== 'policies',
+      ({ actor, verdict }) => (actor?.workload && !isNodeIsolated(actor, side)) || verdict[side].why !== 'policies',
     )
   const crowd = (
     type: NodeContent['type'],
@@ -84,4 +84,4 @@ const isLike =
     verdict === otherNode.verdict || signature(verdict) === signature(otherNode.verdict)
 
 const signature = (verdict: ReachVerdict): string =>
-  JSON.stringify([verdict.allowed, verdict.ports, verdict.allowed === 'depends' && dependsOn(verdict)])
+  JSON.stringify([verdict.allowed, verdict.ports, verdict.allowed === 'depends' && listVerdictDependencies(verdict)])

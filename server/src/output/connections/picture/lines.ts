@@ -1,6 +1,6 @@
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
-import { type DiagramNode, isDrawn, isIsolated, type NodeContent, verdictBetween } from './actors.ts'
-import { type ConnectedNode, gathered } from './gather.ts'
+import { type DiagramNode, isConnectionDrawn, isNodeIsolated, type NodeContent, verdictBetweenNodes } from './actors.ts'
+import { type ConnectedNode, mergeConnectedNodes } from './gather.ts'
 
 export interface DiagramEdge {
   from: NodeContent
@@ -9,19 +9,19 @@ export interface DiagramEdge {
 }
 
 /** All connections that a rule allows, from or to the workloads in the scope. */
-export function diagramEdges(reach: Reach, actors: readonly DiagramNode[]): DiagramEdge[] {
+export function buildDiagramEdges(reach: Reach, actors: readonly DiagramNode[]): DiagramEdge[] {
   const scopedActors = actors.filter(({ inScope }) => inScope)
   return [
-    ...scopedActors.filter(actor => isIsolated(actor, 'ingress')).flatMap(to => arriving(reach, actors, to)),
+    ...scopedActors.filter(actor => isNodeIsolated(actor, 'ingress')).flatMap(to => arriving(reach, actors, to)),
     ...scopedActors.flatMap(from => leaving(reach, actors, from)),
-    ...scopedActors.filter(actor => !isIsolated(actor, 'ingress')).flatMap(to => fromIsolated(reach, actors, to)),
+    ...scopedActors.filter(actor => !isNodeIsolated(actor, 'ingress')).flatMap(to => fromIsolated(reach, actors, to)),
   ]
 }
 
 /** Connections that rules of the target allow, and rules of the source if it is isolated. */
 function arriving(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode): DiagramEdge[] {
-  const others = actors.flatMap(actor => connectedPeer(actor, to, verdictBetween(reach, actor, to)))
-  const sources = gathered([...others, ...addresses(reach, to, 'from')], {
+  const others = actors.flatMap(actor => connectedPeer(actor, to, verdictBetweenNodes(reach, actor, to)))
+  const sources = mergeConnectedNodes([...others, ...addresses(reach, to, 'from')], {
     everybody: 'anyone',
     side: 'egress',
     partly: false,
@@ -31,10 +31,10 @@ function arriving(reach: Reach, actors: readonly DiagramNode[], to: DiagramNode)
 
 /** Connections that rules of the source allow, and rules of targets outside the scope. */
 function leaving(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode): DiagramEdge[] {
-  const isDone = (actor: DiagramNode) => actor.inScope && isIsolated(actor, 'ingress')
+  const isDone = (actor: DiagramNode) => actor.inScope && isNodeIsolated(actor, 'ingress')
   const targets = actors.filter(actor => !isDone(actor))
-  const others = targets.flatMap(actor => connectedPeer(actor, from, verdictBetween(reach, from, actor)))
-  const destinations = gathered([...others, ...addresses(reach, from, 'to')], {
+  const others = targets.flatMap(actor => connectedPeer(actor, from, verdictBetweenNodes(reach, from, actor)))
+  const destinations = mergeConnectedNodes([...others, ...addresses(reach, from, 'to')], {
     everybody: 'anywhere',
     side: 'ingress',
     partly: targets.length < actors.length,
@@ -45,8 +45,8 @@ function leaving(reach: Reach, actors: readonly DiagramNode[], from: DiagramNode
 /** Connections that rules of sources outside the scope allow. */
 const fromIsolated = (reach: Reach, actors: readonly DiagramNode[], to: DiagramNode): DiagramEdge[] =>
   actors.flatMap(from => {
-    const verdict = verdictBetween(reach, from, to)
-    return !from.inScope && verdict && isDrawn(verdict) ? [{ from, to, verdict }] : []
+    const verdict = verdictBetweenNodes(reach, from, to)
+    return !from.inScope && verdict && isConnectionDrawn(verdict) ? [{ from, to, verdict }] : []
   })
 
 const connectedPeer = (actor: DiagramNode, subject: DiagramNode, verdict: ReachVerdict | undefined): ConnectedNode[] =>

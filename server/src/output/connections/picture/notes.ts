@@ -1,6 +1,6 @@
-import { dependsOnLines, deploymentLines } from '../../../api/answer-notes.ts'
+import { formatDependsOnLines, formatDeploymentLines } from '../../../api/answer-notes.ts'
 import type { Reach, ReachSide } from '../../../api/reach.ts'
-import { dependsOn } from '../words.ts'
+import { listVerdictDependencies } from '../words.ts'
 
 /** What is not shown. */
 export interface Missing {
@@ -8,11 +8,11 @@ export interface Missing {
   workloads: number
 }
 
-export const reachTitle = ({ scope }: Pick<Reach, 'scope'>): string =>
+export const formatReachTitle = ({ scope }: Pick<Reach, 'scope'>): string =>
   scope === '' ? 'Allowed connections' : `Allowed connections: ${scope}`
 
 /** Sentences below a table or a picture. */
-export function notesOf(reach: Reach, missing: Missing): string[] {
+export function reachNotes(reach: Reach, missing: Missing): string[] {
   return [
     ...(missing.workloads > 0
       ? [`${count(missing.workloads, 'workload')} not shown, because there are too many.`]
@@ -20,17 +20,17 @@ export function notesOf(reach: Reach, missing: Missing): string[] {
     ...(missing.edges > 0 ? [`${count(missing.edges, 'connection')} not shown, because there are too many.`] : []),
     ...(reach.leftOut > 0 ? narrower(reach) : []),
     ...factsAbout(reach),
-    ...deploymentLines(reach),
+    ...formatDeploymentLines(reach),
   ]
 }
 
 const UNNAMED_DENIALS = 'Choose a workload to see which policies deny its connections.'
 
 /** Sentences below lists and tables. A picture marks its open workloads instead. */
-export const listNotesOf = (reach: Reach): string[] => [
+export const reachListNotes = (reach: Reach): string[] => [
   ...openWorkloads(reach),
   ...(reach.verdicts.some(({ egress, ingress }) => [egress, ingress].some(isUnnamed)) ? [UNNAMED_DENIALS] : []),
-  ...notesOf(reach, { edges: 0, workloads: reach.leftOut }),
+  ...reachNotes(reach, { edges: 0, workloads: reach.leftOut }),
 ]
 
 const isUnnamed = ({ allowed, policies }: ReachSide): boolean => allowed === 'none' && policies.length === 0
@@ -75,17 +75,17 @@ function factsAbout(reach: Reach): string[] {
   const { assumes, verdicts } = reach
   const open = verdicts.filter(({ allowed }) => allowed === 'depends')
   return [
-    ...dependsOnLines(reach.dependsOn),
+    ...formatDependsOnLines(reach.dependsOn),
     ...(assumes.includes('ipBlock-pod-ip')
       ? ['Pods with unknown addresses are assumed to match no ipBlock. Some network plugins differ.']
       : []),
     ...(assumes.includes('no-mesh')
       ? ["These ports apply without a mesh. TCP between pods in Istio's ambient mode is only allowed if port 15008 is."]
       : []),
-    ...(open.some(verdict => dependsOn(verdict).length === 0)
+    ...(open.some(verdict => listVerdictDependencies(verdict).length === 0)
       ? ['For pods with hostNetwork, the effect of policies depends on the network plugin.']
       : []),
-    ...(open.some(verdict => dependsOn(verdict).length > 0)
+    ...(open.some(verdict => listVerdictDependencies(verdict).length > 0)
       ? [
           'Template values, labels that no file shows, and policies of other engines, such as Calico, are not evaluated.',
         ]

@@ -1,9 +1,16 @@
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { allowedPortsInWords, dependsOn } from '../words.ts'
-import { actorsOf, type DiagramNode, isDrawn, isIsolated, type NodeContent, verdictAmong } from './actors.ts'
-import { diagramEdges } from './lines.ts'
-import { type Missing, notesOf, reachTitle } from './notes.ts'
+import { allowedPortsInWords, listVerdictDependencies } from '../words.ts'
+import {
+  buildDiagramNodes,
+  type DiagramNode,
+  isConnectionDrawn,
+  isNodeIsolated,
+  type NodeContent,
+  verdictWithinNode,
+} from './actors.ts'
+import { buildDiagramEdges } from './lines.ts'
+import { formatReachTitle, type Missing, reachNotes } from './notes.ts'
 
 /** The content of a drawing, before the layout. */
 export interface Picture {
@@ -37,9 +44,9 @@ export interface PictureLimits {
 }
 
 /** Lines are drawn only for connections that a rule allows. Workloads that no policy isolates have a mark instead. */
-export function pictureOf(reach: Reach, limits: PictureLimits = DISPLAY_LIMITS.picture): Picture {
-  const actors = actorsOf(reach)
-  const lines = diagramEdges(reach, actors)
+export function buildReachPicture(reach: Reach, limits: PictureLimits = DISPLAY_LIMITS.picture): Picture {
+  const actors = buildDiagramNodes(reach)
+  const lines = buildDiagramEdges(reach, actors)
   const sheet = openSheet(reach, limits.nodes)
   const edges: PictureEdge[] = []
   for (const { from, to, verdict } of lines) {
@@ -51,7 +58,7 @@ export function pictureOf(reach: Reach, limits: PictureLimits = DISPLAY_LIMITS.p
   const drawn = scopedActors.filter(actor => sheet.nodeOf(actor, 'to') !== undefined)
   const workloads = scopedActors.flatMap(actor => (drawn.includes(actor) ? [] : actor.ends))
   const missing: Missing = { edges: lines.length - edges.length, workloads: workloads.length + reach.leftOut }
-  return { title: reachTitle(reach), nodes: sheet.nodes, edges, notes: notesOf(reach, missing) }
+  return { title: formatReachTitle(reach), nodes: sheet.nodes, edges, notes: reachNotes(reach, missing) }
 }
 
 /** Numbers the nodes. Workloads appear once, and other ends once for each side, because no line leads through them. */
@@ -74,8 +81,8 @@ function openSheet(reach: Reach, most: number) {
 /** Facts about a workload in the scope that no line shows. */
 function marksOf(reach: Reach, actor: DiagramNode): string[] {
   if (actor.workload?.hostNetwork) return ['hostNetwork: depends on the plugin']
-  const [leaves, arrives] = [isIsolated(actor, 'egress'), isIsolated(actor, 'ingress')]
-  const among = verdictAmong(reach, actor)
+  const [leaves, arrives] = [isNodeIsolated(actor, 'egress'), isNodeIsolated(actor, 'ingress')]
+  const among = verdictWithinNode(reach, actor)
   const [arriving, leaving] = [verdictsWith(reach, actor, 'from'), verdictsWith(reach, actor, 'to')]
   const open = new Set([
     ...arriving.flatMap(({ ingress }) => ingress.dependsOn ?? []),
@@ -88,7 +95,7 @@ function marksOf(reach: Reach, actor: DiagramNode): string[] {
   ]
   const denying = [...new Set(sides.flatMap(({ policies }) => policies))].map(i => reach.policies[i]?.title ?? '')
   const isSelected = sides.some(({ why }) => why === 'policies')
-  const passes = among !== undefined && isDrawn(among)
+  const passes = among !== undefined && isConnectionDrawn(among)
   const no = passes ? 'no other' : 'no'
   return [
     ...Array.from(open, reason => `depends on ${reason}`),
@@ -115,4 +122,4 @@ function verdictsWith(
 }
 
 const isNone = (verdict: ReachVerdict): boolean =>
-  verdict.allowed === 'none' || (verdict.allowed === 'depends' && dependsOn(verdict).length === 0)
+  verdict.allowed === 'none' || (verdict.allowed === 'depends' && listVerdictDependencies(verdict).length === 0)

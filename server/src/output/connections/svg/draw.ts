@@ -1,18 +1,18 @@
 import type { PictureNode } from '../picture/picture.ts'
 import type { DiagramBox, Point } from './layout.ts'
 import { LINE } from './measure.ts'
-import { element, escapeXml } from './xml.ts'
+import { escapeXml, xmlElement } from './xml.ts'
 
-export const round = (value: number): number => Math.round(value * 10) / 10
+export const roundToTenth = (value: number): number => Math.round(value * 10) / 10
 
-export const textLine = (text: string, x: number, y: number, name: string, anchor?: 'middle'): string =>
-  element('text', { class: name, x: round(x), y: round(y), 'text-anchor': anchor }, escapeXml(text))
+export const drawTextLine = (text: string, x: number, y: number, name: string, anchor?: 'middle'): string =>
+  xmlElement('text', { class: name, x: roundToTenth(x), y: roundToTenth(y), 'text-anchor': anchor }, escapeXml(text))
 
 /** For screen readers, and shown when the pointer is over the element. */
-const tooltip = (text: string): string => element('title', {}, escapeXml(text))
+const tooltip = (text: string): string => xmlElement('title', {}, escapeXml(text))
 
 const linked = (href: string | undefined, content: string): string =>
-  href === undefined ? content : element('a', { href }, content)
+  href === undefined ? content : xmlElement('a', { href }, content)
 
 interface Drawn {
   box: DiagramBox
@@ -28,30 +28,37 @@ export function drawNode(type: PictureNode['type'] | 'focus', marks: readonly st
   const name = type === 'workload' ? 'node' : type === 'focus' ? 'node focus' : 'node crowd'
   const rect = rectangle('box', box, name === 'node crowd' ? 12 : 4)
   const lines = linesIn(box, [...words, ...marks], i => (i < words.length ? 'name' : 'dim'))
-  return linked(href, element('g', { class: name }, tooltip(description) + rect + lines))
+  return linked(href, xmlElement('g', { class: name }, tooltip(description) + rect + lines))
 }
 
 /** Lines with one arrowhead, and a patch that hides them under the label. */
 export function drawArrow(routes: readonly Point[][], look: string, { box, words, description, href }: Drawn): string {
   const { x = 0, y = 0 } = routes[0]?.at(-1) ?? {}
-  const line = element('path', { class: 'line', d: routes.map(pathData).join('') })
-  const head = element('path', { class: 'head', d: `M${round(x)},${round(y)}l8,-4v8z` })
+  const line = xmlElement('path', { class: 'line', d: routes.map(pathData).join('') })
+  const head = xmlElement('path', { class: 'head', d: `M${roundToTenth(x)},${roundToTenth(y)}l8,-4v8z` })
   const label = rectangle('label', box, 0) + linesIn(box, words, () => 'ports')
   return linked(
     href,
-    element('g', { class: 'edge' }, tooltip(description) + element('g', { class: look }, line + head) + label),
+    xmlElement('g', { class: 'edge' }, tooltip(description) + xmlElement('g', { class: look }, line + head) + label),
   )
 }
 
 const rectangle = (name: string, { x, y, width, height }: DiagramBox, rx: number): string =>
-  element('rect', { class: name, x: round(x), y: round(y), width: round(width), height: round(height), rx })
+  xmlElement('rect', {
+    class: name,
+    x: roundToTenth(x),
+    y: roundToTenth(y),
+    width: roundToTenth(width),
+    height: roundToTenth(height),
+    rx,
+  })
 
 const CORNER = 6
 
 /** Horizontal and vertical parts with round corners, which tell a line that joins another from one that crosses it. */
 function pathData(route: readonly Point[]): string {
   const near = ({ x, y }: Point, otherPoint: Point = { x, y }) =>
-    `${round(x + CORNER * Math.sign(otherPoint.x - x))},${round(y + CORNER * Math.sign(otherPoint.y - y))}`
+    `${roundToTenth(x + CORNER * Math.sign(otherPoint.x - x))},${roundToTenth(y + CORNER * Math.sign(otherPoint.y - y))}`
   const parts = route.map((point, i) => {
     const [before, next] = [route[i - 1], route[i + 1]]
     if (!before) return `M${near(point)}`
@@ -62,5 +69,7 @@ function pathData(route: readonly Point[]): string {
 
 function linesIn({ x, y, width, height }: DiagramBox, words: readonly string[], classOf: (line: number) => string) {
   const top = y + (height - words.length * LINE) / 2
-  return words.map((word, i) => textLine(word, x + width / 2, top + LINE * (i + 0.75), classOf(i), 'middle')).join('')
+  return words
+    .map((word, i) => drawTextLine(word, x + width / 2, top + LINE * (i + 0.75), classOf(i), 'middle'))
+    .join('')
 }

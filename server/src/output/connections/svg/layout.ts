@@ -31,7 +31,7 @@ const LANE = 10
 /** The room for an arrowhead. */
 const TIP = 12
 
-export function diagramLayout(texts: readonly (readonly string[])[], arrows: readonly Arrow[]): DiagramLayout {
+export function layOutDiagram(texts: readonly (readonly string[])[], arrows: readonly Arrow[]): DiagramLayout {
   const { width } = measureText(texts.flat(), GAP)
   const labels = new Map<Arrow, DiagramBox>()
   const exits: number[] = []

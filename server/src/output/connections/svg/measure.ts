@@ -1,5 +1,5 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { shorten } from '../../../base/wording.ts'
+import { truncate } from '../../../base/wording.ts'
 
 export interface Size {
   width: number
@@ -13,7 +13,7 @@ const CHARACTER = 6.7
 const textWidth = (text: string): number => text.length * CHARACTER
 
 /** The text of a label. */
-export const labelText = (text: string): string => shorten(text, DISPLAY_LIMITS.valueLength)
+export const shortenLabel = (text: string): string => truncate(text, DISPLAY_LIMITS.valueLength)
 
 export function measureText(lines: readonly string[], padding: number): Size {
   const width = lines.reduce((most, line) => Math.max(most, textWidth(line)), 0)

@@ -1,11 +1,11 @@
 import type { Reach } from '../../../api/reach.ts'
 import { moveCommonMarksToNotes } from '../picture/common-marks.ts'
-import { type Picture, type PictureEdge, type PictureNode, pictureOf } from '../picture/picture.ts'
-import { allowedPortsInWords, numbersOfAllowingRules, reasonInWords } from '../words.ts'
-import { drawArrow, drawNode, round, textLine } from './draw.ts'
-import { type Arrow, diagramLayout, NOWHERE } from './layout.ts'
-import { LINE, labelText, type Size, wrapText } from './measure.ts'
-import { element, escapeXml } from './xml.ts'
+import { buildReachPicture, type Picture, type PictureEdge, type PictureNode } from '../picture/picture.ts'
+import { allowedPortsInWords, numbersOfAllowingRules, verdictReasonInWords } from '../words.ts'
+import { drawArrow, drawNode, drawTextLine, roundToTenth } from './draw.ts'
+import { type Arrow, layOutDiagram, NOWHERE } from './layout.ts'
+import { LINE, type Size, shortenLabel, wrapText } from './measure.ts'
+import { escapeXml, xmlElement } from './xml.ts'
 
 interface SvgOptions {
   /** The nonce of a page whose content security policy allows no other styles. */
@@ -24,24 +24,24 @@ const BOX_TEXT = 162
 const MIN_WIDTH = 320
 
 /** A picture of allowed connections with ports on the arrows, for light and dark themes. */
-export function svgOf(reach: Reach, options: SvgOptions = {}): string {
-  const picture = aroundFocus(reach, moveCommonMarksToNotes(reach, pictureOf(reach)))
+export function renderReachSvg(reach: Reach, options: SvgOptions = {}): string {
+  const picture = aroundFocus(reach, moveCommonMarksToNotes(reach, buildReachPicture(reach)))
   const drawing = drawPicture(reach, picture, options)
   const width = Math.max(drawing.width, MIN_WIDTH)
   const title = options.pageNotes ? [] : wrapText(picture.title, MIN_WIDTH - 2 * LINE)
   const top = MARGIN + title.length * LINE
   const notes = picture.notes.flatMap(note => (options.pageNotes?.includes(note) ? [] : wrapText(note, width)))
   const content = [
-    element('title', { id: TITLE }, escapeXml(picture.title)),
-    element('desc', { id: DESCRIPTION }, escapeXml(describePicture(reach, picture))),
-    element('style', { nonce: options.nonce }, STYLE),
-    element('rect', { class: 'back', width: '100%', height: '100%' }),
-    ...title.map((line, i) => textLine(line, MARGIN, MARGIN + LINE * (i + 0.75), 'title')),
-    element('g', { transform: `translate(${MARGIN},${top})` }, drawing.parts.join('\n')),
-    ...notes.map((note, i) => textLine(note, MARGIN, top + drawing.height + LINE * (i + 1.5), 'dim')),
+    xmlElement('title', { id: TITLE }, escapeXml(picture.title)),
+    xmlElement('desc', { id: DESCRIPTION }, escapeXml(describePicture(reach, picture))),
+    xmlElement('style', { nonce: options.nonce }, STYLE),
+    xmlElement('rect', { class: 'back', width: '100%', height: '100%' }),
+    ...title.map((line, i) => drawTextLine(line, MARGIN, MARGIN + LINE * (i + 0.75), 'title')),
+    xmlElement('g', { transform: `translate(${MARGIN},${top})` }, drawing.parts.join('\n')),
+    ...notes.map((note, i) => drawTextLine(note, MARGIN, top + drawing.height + LINE * (i + 1.5), 'dim')),
   ]
   const height = top + drawing.height + (notes.length > 0 ? LINE * (notes.length + 1) : 0) + MARGIN
-  return `${element('svg', root(width + 2 * MARGIN, height, options), content.join('\n'))}\n`
+  return `${xmlElement('svg', root(width + 2 * MARGIN, height, options), content.join('\n'))}\n`
 }
 
 /** The workload that the picture is about, if there is only one. */
@@ -64,22 +64,22 @@ const DESCRIPTION = 'whichrule-reach-desc'
 const root = (width: number, height: number, { ruleLink, endLink }: SvgOptions) => ({
   xmlns: 'http://www.w3.org/2000/svg',
   class: 'whichrule-reach',
-  viewBox: `0 0 ${round(width)} ${round(height)}`,
-  width: round(width),
-  height: round(height),
+  viewBox: `0 0 ${roundToTenth(width)} ${roundToTenth(height)}`,
+  width: roundToTenth(width),
+  height: roundToTenth(height),
   role: ruleLink || endLink ? 'group' : 'img',
   'aria-labelledby': `${TITLE} ${DESCRIPTION}`,
 })
 
 const sentence = (reach: Reach, { nodes }: Picture, { from, to, verdict }: PictureEdge): string =>
-  `${nodes[from]?.title} to ${nodes[to]?.title}: ${allowedPortsInWords(verdict)}, ${reasonInWords(reach, verdict)}`
+  `${nodes[from]?.title} to ${nodes[to]?.title}: ${allowedPortsInWords(verdict)}, ${verdictReasonInWords(reach, verdict)}`
 
 function drawPicture(reach: Reach, picture: Picture, { ruleLink, endLink }: SvgOptions): Size & { parts: string[] } {
-  const wrap = (text: string) => wrapText(labelText(text), BOX_TEXT)
+  const wrap = (text: string) => wrapText(shortenLabel(text), BOX_TEXT)
   const nodes = picture.nodes.map(node => ({ node, words: wrap(node.title), marks: node.marks.flatMap(wrap) }))
   const arrows = arrowsOf(reach, picture)
   const texts = nodes.map(({ words, marks }) => [...words, ...marks])
-  const layout = diagramLayout(texts, arrows)
+  const layout = layOutDiagram(texts, arrows)
   const lines = arrows.map(({ label: words, edges }, i) => {
     const { routes = [], lane = 0, label: box = NOWHERE } = layout.arrows[i] ?? {}
     const [firstEdgeRules = [], ...others] = edges.map(({ verdict }) => numbersOfAllowingRules(reach, verdict))
@@ -114,7 +114,7 @@ function arrowsOf(reach: Reach, picture: Picture): (Arrow & { edges: PictureEdge
     )
     const key = `${edge.to} ${ports} ${rules}`
     const edges = [...(arrows.get(key)?.edges ?? []), edge]
-    const label = labelText(ports).split(', ')
+    const label = shortenLabel(ports).split(', ')
     arrows.set(key, { edges, sources: edges.map(({ from }) => from), target: edge.to, label })
   }
   return [...arrows.values()]

@@ -16,7 +16,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 type Attributes = Readonly<Record<string, string | number | undefined>>
 
 /** An element whose content is XML already; attributes without a value are left out. */
-export function element(name: string, attributes: Attributes, content = ''): string {
+export function xmlElement(name: string, attributes: Attributes, content = ''): string {
   const words = Object.entries(attributes).flatMap(([key, value]) =>
     value === undefined ? [] : [` ${key}="${escapeXml(String(value))}"`],
   )

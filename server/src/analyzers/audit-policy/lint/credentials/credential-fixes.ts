@@ -5,8 +5,8 @@ import type { Leak } from './credential-leaks.ts'
 import { CREDENTIALS, type Credential } from './credentials.ts'
 
 /** Fixes for all leaks of a policy, which are in the order of the rules: without and with ConfigMaps. */
-export function leakFixes(policy: AuditPolicy, leaks: readonly Leak[][]): FixPlan[] {
-  const sure = fixFor(policy, leaks, isCertain)
+export function credentialLeakFixes(policy: AuditPolicy, leaks: readonly Leak[][]): FixPlan[] {
+  const sure = fixFor(policy, leaks, isCertainLeak)
   const completeFix = fixFor(policy, leaks, () => true)
   return [
     ...(sure ? [{ ...sure, preferred: true }] : []),
@@ -33,7 +33,7 @@ function fixFor(
 const credentialsOf = (leaks: readonly Leak[]): Credential[] =>
   CREDENTIALS.filter(knownCredential => leaks.some(({ credential }) => credential === knownCredential))
 
-export const isCertain = ({ credential }: Leak): boolean => credential.always
+export const isCertainLeak = ({ credential }: Leak): boolean => credential.always
 
 /** The rule names these credentials and nothing else. */
 function isMadeForThem(leaks: readonly Leak[]): boolean {

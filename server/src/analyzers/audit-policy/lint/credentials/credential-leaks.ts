@@ -4,9 +4,9 @@ import { groupBy } from '../../../../base/group-by.ts'
 import { isBuiltInGroup } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { type RequestAttributes, toApiRequest } from '../../../../request/normalize.ts'
-import { examplesOfAction } from '../../compare/examples.ts'
-import { CONDITIONS, groupMatches, resourceMatches } from '../../evaluate/conditions.ts'
-import { outcomeFor, ruleOutcome } from '../../evaluate/evaluate.ts'
+import { findActionExamples } from '../../compare/examples.ts'
+import { apiGroupMatches, CONDITIONS, resourcePatternMatches } from '../../evaluate/conditions.ts'
+import { buildAuditOutcome, outcomeOfAuditRule } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../model.ts'
 import { CREDENTIALS, type Credential } from './credentials.ts'
 
@@ -26,7 +26,7 @@ export interface CredentialLeaks {
   isComplete: boolean
 }
 
-export function credentialLeaks(policy: AuditPolicy, version: Minor): CredentialLeaks {
+export function findCredentialLeaks(policy: AuditPolicy, version: Minor): CredentialLeaks {
   const groups = new Set(policy.rules.flatMap(rule => rule.resources.map(({ group }) => group)))
   // Groups of custom resources count only in policies that name them: other clusters do not have them.
   const possible = CREDENTIALS.filter(({ group }) => isBuiltInGroup(group) || groups.has(group))
@@ -50,9 +50,9 @@ function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): {
     const asked = new Set(suspects.filter(rule => !leaks.has(rule) && mayLeak(rule, verb, credential)))
     if (asked.size === 0) continue
     const action = { apiGroup: group, resource, subresource, verb }
-    const { requests, isComplete } = examplesOfAction(policy, action, version, asked)
+    const { requests, isComplete } = findActionExamples(policy, action, version, asked)
     for (const [rule, request] of requests) {
-      const part = leakingPart(verb, outcomeFor(ruleOutcome(policy, rule), request), credential)
+      const part = leakingPart(verb, buildAuditOutcome(outcomeOfAuditRule(policy, rule), request), credential)
       if (part) leaks.set(rule, { rule, credential, request: toApiRequest(request), part })
     }
     if (!isComplete) return { leaks: [...leaks.values()], isComplete }
@@ -70,10 +70,10 @@ function answersAll(rule: AuditRule, { group, resource, subresource }: Credentia
   if (CONDITIONS.some(({ name, given }) => name !== 'resources' && given(rule))) return false
   const takes = ({ resources, resourceNames }: GroupResources) =>
     resources.length === 0 ||
-    (resourceNames.length === 0 && resources.some(pattern => resourceMatches(pattern, resource, subresource)))
+    (resourceNames.length === 0 && resources.some(pattern => resourcePatternMatches(pattern, resource, subresource)))
   return (
     rule.resources.length === 0 ||
-    rule.resources.some(entry => groupMatches(entry.group, group, version) && takes(entry))
+    rule.resources.some(entry => apiGroupMatches(entry.group, group, version) && takes(entry))
   )
 }
 
@@ -84,7 +84,10 @@ const names = ({ resources }: AuditRule, { group, name }: Credential): boolean =
   resources.some(entry => entry.group === group && entry.resources.includes(name))
 
 /** The credential that the events of a request contain for certain. */
-export const leakedBy = ({ apiGroup, resource, subresource, verb }: RequestAttributes, outcome: AuditOutcome) =>
+export const findLeakedCredential = (
+  { apiGroup, resource, subresource, verb }: RequestAttributes,
+  outcome: AuditOutcome,
+) =>
   CREDENTIALS.filter(
     credential =>
       credential.group === apiGroup && credential.resource === resource && credential.subresource === subresource,

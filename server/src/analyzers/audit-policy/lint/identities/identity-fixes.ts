@@ -1,8 +1,8 @@
 import type { Change, FixPlan } from '../../../../yaml/change.ts'
 import type { IdentityList, Suggestion } from '../../../access-lists/identities.ts'
-import { isListed, removeItem, replaceItem } from '../../../lists.ts'
+import { isListed, removeListItem, replaceListItem } from '../../../lists.ts'
 import type { AuditRule } from '../../model.ts'
-import { ruleValue } from '../rule-value.ts'
+import { auditRuleToJson } from '../rule-value.ts'
 
 /** An entry in users or userGroups of a rule. */
 export interface IdentityEntry {
@@ -29,7 +29,7 @@ const listOf = ({ rule, list }: IdentityEntry) => ({ path: [...rule.path, list],
 
 function inPlace(entry: IdentityEntry, { name }: Suggestion): Change[] {
   const list = listOf(entry)
-  return replaceItem(list, entry.index, isListed(list, name) ? [] : [name])
+  return replaceListItem(list, entry.index, isListed(list, name) ? [] : [name])
 }
 
 /** A request has to match both lists, so an entry can move to the other list only with its whole list. */
@@ -45,8 +45,8 @@ function inOtherList(entry: IdentityEntry, suggestion: Suggestion): Change[] | u
 function inOwnRule(entry: IdentityEntry, suggestion: Suggestion): Change[] | undefined {
   const { rule } = entry
   if (rule[suggestion.list].length > 0) return undefined
-  const value = ruleValue({ ...rule, [entry.list]: [], [suggestion.list]: [suggestion.name] })
+  const value = auditRuleToJson({ ...rule, [entry.list]: [], [suggestion.list]: [suggestion.name] })
   if (value === undefined) return undefined
   const added: Change = { op: 'append', path: rule.path.slice(0, -1), value, index: rule.index + 1 }
-  return [...removeItem(listOf(entry), entry.index), added]
+  return [...removeListItem(listOf(entry), entry.index), added]
 }

@@ -1,19 +1,19 @@
 import { listAnd } from '../../../../base/wording.ts'
-import { nameOfGroup } from '../../../../kubernetes/api-groups.ts'
+import { apiGroupInWords } from '../../../../kubernetes/api-groups.ts'
 import type { Change, FixPlan } from '../../../../yaml/change.ts'
 import type { CorrectedResource } from '../../../access-lists/access-lists.ts'
 import type { GroupResources } from '../../model.ts'
 import type { RuleGroups } from './rule-groups.ts'
 
 /** The fix that moves items of an entry to the groups that have them. */
-export function moveToGroups(
+export function auditGroupMoveFixes(
   groups: RuleGroups,
   entry: GroupResources,
   moves: readonly CorrectedResource[],
 ): FixPlan[] {
-  const changes = regroup(groups, entry, moves)
+  const changes = regroupResources(groups, entry, moves)
   if (!changes) return []
-  const names = [...new Set(moves.map(({ to }) => nameOfGroup(to.group)))]
+  const names = [...new Set(moves.map(({ to }) => apiGroupInWords(to.group)))]
   const isCovered = changes.every(({ op }) => op === 'remove')
   const title = isCovered ? 'Remove it (another entry covers it)' : `Move to ${listAnd(names)}`
   return [{ title, preferred: true, changes }]
@@ -23,7 +23,7 @@ export function moveToGroups(
  * Moves items of an entry to the right groups, never its own: in place if the whole entry moves to one group, else to
  * another entry of the rule. undefined if nothing would be left, because a rule without resources matches everything.
  */
-export function regroup(
+export function regroupResources(
   groups: RuleGroups,
   entry: GroupResources,
   moves: readonly PossibleMove[],

@@ -1,34 +1,34 @@
 import { listAnd } from '../../../../base/wording.ts'
-import { nameOfGroup } from '../../../../kubernetes/api-groups.ts'
-import { homeOf } from '../../../../kubernetes/resource-home.ts'
+import { apiGroupInWords } from '../../../../kubernetes/api-groups.ts'
+import { findCurrentGroup } from '../../../../kubernetes/resource-home.ts'
 import { resourcesInGroup } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import type { GroupResources } from '../../model.ts'
-import { regroup } from './regroup.ts'
-import { canMatch, type RuleGroups } from './rule-groups.ts'
+import { regroupResources } from './regroup.ts'
+import { canResourceEntryMatch, type RuleGroups } from './rule-groups.ts'
 
 /**
  * Where the resources of an entry are served now, as a sentence with a leading space; "" if they are no longer served.
  */
-export function newHomeInWords(entry: GroupResources, minor: Minor): string {
+export function resourceMoveInWords(entry: GroupResources, minor: Minor): string {
   const homes =
     entry.resources.length > 0
-      ? entry.resources.map(item => homeOf(entry.group, item, minor))
-      : resourcesInGroup(entry.group).map(({ group, resource }) => homeOf(group, resource, minor))
+      ? entry.resources.map(item => findCurrentGroup(entry.group, item, minor))
+      : resourcesInGroup(entry.group).map(({ group, resource }) => findCurrentGroup(group, resource, minor))
   const groups = [...new Set(homes.flatMap(home => (home ? [home.group] : [])))]
   const named = groups.filter(group => group !== '' || groups.length === 1)
   // The new groups of everything that "extensions" had do not help.
   return named.length === 0 || (entry.resources.length === 0 && named.length > 1)
     ? ''
-    : ` Its resources moved to ${listAnd(named.map(group => group || nameOfGroup('')).sort())}.`
+    : ` Its resources moved to ${listAnd(named.map(group => group || apiGroupInWords('')).sort())}.`
 }
 
 /**
  * Moves items of an entry (undefined: all of it) to where they are served now, or removes them. Nothing is removed if
  * no served entry or item would be left: the rule would then match everything, or the whole group.
  */
-export function replaceRemoved(
+export function removedResourceFixes(
   groups: RuleGroups,
   entry: GroupResources,
   indexes: number[] | undefined,
@@ -36,16 +36,16 @@ export function replaceRemoved(
 ): FixPlan[] {
   const moves = (indexes ?? [...entry.resources.keys()]).map(index => ({
     index,
-    to: homeOf(entry.group, entry.resources[index] ?? '', minor),
+    to: findCurrentGroup(entry.group, entry.resources[index] ?? '', minor),
   }))
   const homes = moves.flatMap(({ to }) => (to ? [to.group] : []))
   const whole = moves.length === entry.resources.length
   if (homes.length > 0) {
-    const changes = regroup(groups, entry, moves)
-    const title = `Move to ${listAnd([...new Set(homes)].map(nameOfGroup))}`
+    const changes = regroupResources(groups, entry, moves)
+    const title = `Move to ${listAnd([...new Set(homes)].map(apiGroupInWords))}`
     return changes ? [{ title, preferred: true, changes }] : []
   }
-  const left = whole ? groups.living > 0 : canMatch(entry, minor)
+  const left = whole ? groups.living > 0 : canResourceEntryMatch(entry, minor)
   if (!left) return []
   const paths = whole ? [entry.path] : moves.map(({ index }) => [...entry.path, 'resources', index])
   const title = whole ? 'Remove the entry (no effect)' : 'Remove resources that are not served'

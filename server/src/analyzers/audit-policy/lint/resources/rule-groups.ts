@@ -1,7 +1,7 @@
 import { memoize } from '../../../../base/memoize.ts'
-import { resourceFault } from '../../../../kubernetes/resource-fault.ts'
+import { findResourceFault } from '../../../../kubernetes/resource-fault.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
-import { servedGroups } from '../../../access-lists/dead-groups.ts'
+import { servedGroupsOfList } from '../../../access-lists/dead-groups.ts'
 import { LIVE_PATTERN } from '../../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../../model.ts'
 
@@ -17,7 +17,8 @@ export interface RuleGroups {
 }
 
 /** Caches the groups of each rule. */
-export const ruleGroups = (minor: Minor): ((rule: AuditRule) => RuleGroups) => memoize(rule => gather(rule, minor))
+export const createRuleGroupsCache = (minor: Minor): ((rule: AuditRule) => RuleGroups) =>
+  memoize(rule => gather(rule, minor))
 
 function gather(rule: AuditRule, minor: Minor): RuleGroups {
   const covered = new Set<string>()
@@ -33,14 +34,16 @@ function gather(rule: AuditRule, minor: Minor): RuleGroups {
     rule,
     covers: (group, resource) => covered.has(key(group, '*')) || covered.has(key(group, resource)),
     listOf: (group, resourceNames) => lists.get(key(group, ...resourceNames)),
-    living: rule.resources.filter(entry => canMatch(entry, minor)).length,
+    living: rule.resources.filter(entry => canResourceEntryMatch(entry, minor)).length,
   }
 }
 
 const key = (...parts: string[]): string => parts.join('\n')
 
 /** Whether some request can match the entry, as far as groups and resources are known. */
-export function canMatch({ group, resources }: GroupResources, minor: Minor): boolean {
-  if (servedGroups({ groups: [group], resources }, minor).length === 0) return false
-  return resources.length === 0 || resources.some(item => LIVE_PATTERN.test(item) && !resourceFault(group, item, minor))
+export function canResourceEntryMatch({ group, resources }: GroupResources, minor: Minor): boolean {
+  if (servedGroupsOfList({ groups: [group], resources }, minor).length === 0) return false
+  return (
+    resources.length === 0 || resources.some(item => LIVE_PATTERN.test(item) && !findResourceFault(group, item, minor))
+  )
 }

@@ -9,7 +9,7 @@ import type { AuditRule } from '../../model.ts'
 /** How many of the requests that a rule's own conditions allow are long-running. */
 export type Share = 'none' | 'some' | 'all'
 
-export function longRunningShare(rule: AuditRule): Share {
+export function computeLongRunningShare(rule: AuditRule): Share {
   if (isUrlRule(rule)) return together(rule.nonResourceURLs.map(ofUrl))
   const verbs =
     rule.verbs.length === 0 ? 'some' : together(rule.verbs.map(verb => (LONG_RUNNING_VERBS.has(verb) ? 'all' : 'none')))

@@ -1,8 +1,8 @@
 import type { Path } from '../../../../yaml/path.ts'
-import { ruleOutcome } from '../../evaluate/evaluate.ts'
+import { outcomeOfAuditRule } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
-import { longRunningShare } from './long-running-share.ts'
-import { isLogged, omissionPath } from './stages.ts'
+import { computeLongRunningShare } from './long-running-share.ts'
+import { findOmittedStagePath, isLoggingRule } from './stages.ts'
 
 /** A list that omits ResponseComplete, and the effect on its rules. */
 export interface LostOutcome {
@@ -17,15 +17,15 @@ export interface LostOutcome {
  * One entry per list. Rules for only long-running requests do not need ResponseComplete: ResponseStarted has the
  * response code.
  */
-export function lostOutcomes(policy: AuditPolicy): LostOutcome[] {
+export function findLostOutcomes(policy: AuditPolicy): LostOutcome[] {
   const outcomeByOwner = new Map<AuditPolicy | AuditRule, LostOutcome>()
   for (const rule of policy.rules) {
-    if (rule.incomplete || !isLogged(rule)) continue
-    const at = omissionPath(policy, rule, 'ResponseComplete')
+    if (rule.incomplete || !isLoggingRule(rule)) continue
+    const at = findOmittedStagePath(policy, rule, 'ResponseComplete')
     if (!at) continue
     const owner = rule.omitStages.includes('ResponseComplete') ? rule : policy
-    const { omitStages } = ruleOutcome(policy, rule)
-    if (longRunningShare(rule) === 'all' && !omitStages.includes('ResponseStarted')) continue
+    const { omitStages } = outcomeOfAuditRule(policy, rule)
+    if (computeLongRunningShare(rule) === 'all' && !omitStages.includes('ResponseStarted')) continue
     const nothingLeft = omitStages.includes('RequestReceived') && (outcomeByOwner.get(owner)?.nothingLeft ?? true)
     outcomeByOwner.set(owner, { owner, at, nothingLeft })
   }

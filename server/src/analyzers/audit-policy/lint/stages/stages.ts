@@ -1,22 +1,30 @@
 import type { FixPlan } from '../../../../yaml/change.ts'
 import type { Path } from '../../../../yaml/path.ts'
-import { levelOf } from '../../evaluate/evaluate.ts'
+import { levelOfAuditRule } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
 /** Whether the rule logs events at all. Unknown levels are reported elsewhere. */
-export function isLogged(rule: AuditRule): boolean {
-  const level = levelOf(rule)
+export function isLoggingRule(rule: AuditRule): boolean {
+  const level = levelOfAuditRule(rule)
   return level !== undefined && level !== 'None'
 }
 
 /** Where `stage` is omitted: in the list of the rule, or else in that of the policy. */
-export function omissionPath(policy: AuditPolicy, rule: AuditRule | undefined, stage: string): Path | undefined {
+export function findOmittedStagePath(
+  policy: AuditPolicy,
+  rule: AuditRule | undefined,
+  stage: string,
+): Path | undefined {
   const owner = [rule, policy].find(ruleOrPolicy => ruleOrPolicy?.omitStages.includes(stage))
   return owner && [...owner.path, 'omitStages', owner.omitStages.indexOf(stage)]
 }
 
 /** Removes a stage from the list that contains the item `at`; a list with only that stage is removed. */
-export function writeStage(owner: { path: Path; omitStages: string[] }, stage: string, preferred: boolean): FixPlan {
+export function removeOmittedStageFix(
+  owner: { path: Path; omitStages: string[] },
+  stage: string,
+  preferred: boolean,
+): FixPlan {
   const list = [...owner.path, 'omitStages']
   const stageIndexes = owner.omitStages.flatMap((name, i) => (name === stage ? [i] : []))
   const whole = stageIndexes.length === owner.omitStages.length

@@ -1,11 +1,11 @@
 import type { RequestInfo } from '../../../../kubernetes/request-info.ts'
-import { isBuiltInGroup, isKnownGroup, resourceIn } from '../../../../kubernetes/resources.ts'
+import { findResourceInGroup, isBuiltInGroup, isKnownGroup } from '../../../../kubernetes/resources.ts'
 import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
-import { type UrlReach, urlPrefix } from '../../../access-lists/url-patterns.ts'
-import { removeItem } from '../../../lists.ts'
-import { combinedResource } from '../../evaluate/conditions.ts'
+import { type UrlReach, urlPatternPrefix } from '../../../access-lists/url-patterns.ts'
+import { removeListItem } from '../../../lists.ts'
+import { formatAuditResource } from '../../evaluate/conditions.ts'
 import type { AuditRule } from '../../model.ts'
-import { ruleValue } from '../rule-value.ts'
+import { auditRuleToJson } from '../rule-value.ts'
 
 /** The conditions on resource requests that an entry in nonResourceURLs was meant to set. */
 interface ResourceConditions {
@@ -27,9 +27,9 @@ export function resourceUrlFixes(rule: AuditRule, index: number, reach: UrlReach
       ? [{ title: `Match ${inWords(suggestion)} instead`, preferred: true, changes: inPlace(rule, suggestion) }]
       : []
   }
-  const removal = removeItem(list, index)
+  const removal = removeListItem(list, index)
   const removed: FixPlan = { title: `Remove "${url}" (no effect)`, preferred: true, changes: removal }
-  const conditions = ruleValue({ ...rule, nonResourceURLs: [] })
+  const conditions = auditRuleToJson({ ...rule, nonResourceURLs: [] })
   if (!suggestion || !conditions) return [removed]
   const { namespace } = suggestion
   const resources = { resources: [entryOf(suggestion)], ...(namespace !== undefined && { namespaces: [namespace] }) }
@@ -64,7 +64,7 @@ function resourcesOfUrl(url: string, reach: UrlReach): ResourceConditions | unde
   if (reach.kind === 'urls') return undefined
   const { info } = reach
   const { apiGroup: group, resource, subresource } = info
-  const isPrefix = urlPrefix(url) !== undefined
+  const isPrefix = urlPatternPrefix(url) !== undefined
   if (reach.kind === 'resources-below')
     return isKnownGroup(group) ? { group, resource: undefined, namespace: undefined } : undefined
   const namespace = info.namespace === '*' ? undefined : info.namespace || undefined
@@ -73,9 +73,9 @@ function resourcesOfUrl(url: string, reach: UrlReach): ResourceConditions | unde
   }
   const isAnyObject = info.name === '*'
   // The end of a prefix may be a part of a name, so only a resource before another segment can be a custom one.
-  const exists = resourceIn(group, resource) !== undefined || (isAnyObject && !isBuiltInGroup(group))
+  const exists = findResourceInGroup(group, resource) !== undefined || (isAnyObject && !isBuiltInGroup(group))
   if (!exists || (info.name !== '' && !isAnyObject) || url.endsWith('namespaces/*')) return undefined
-  const whole = isPrefix && subresource === '' ? `${resource}/*` : combinedResource(resource, subresource)
+  const whole = isPrefix && subresource === '' ? `${resource}/*` : formatAuditResource(resource, subresource)
   return { group, resource: whole, namespace }
 }
 

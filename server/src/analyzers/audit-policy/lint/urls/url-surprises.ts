@@ -1,11 +1,16 @@
 import { memoize } from '../../../../base/memoize.ts'
-import { distance } from '../../../../kubernetes/nearest.ts'
-import { type Minor, minorOf } from '../../../../kubernetes/version.ts'
+import { editDistance } from '../../../../kubernetes/nearest.ts'
+import { type Minor, minorOfVersion } from '../../../../kubernetes/version.ts'
 import { nonResourceURLs } from '../../../../kubernetes/well-known.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { pathMatches, urlPrefix, urlReach, urlReaches } from '../../../access-lists/url-patterns.ts'
-import { isListed, replaceItem, type TextList } from '../../../lists.ts'
+import {
+  computeUrlReach,
+  createUrlReachCache,
+  urlPatternMatches,
+  urlPatternPrefix,
+} from '../../../access-lists/url-patterns.ts'
+import { isListed, replaceListItem, type TextList } from '../../../lists.ts'
 import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
@@ -31,24 +36,28 @@ export interface SurprisingUrl {
 }
 
 /** Without lists that a template may change. */
-export const surprisingUrls = (policy: AuditPolicy, version: Minor): SurprisingUrl[] => {
-  const reachOf = urlReaches()
+export const findSurprisingUrls = (policy: AuditPolicy, version: Minor): SurprisingUrl[] => {
+  const reachOf = createUrlReachCache()
   return policy.rules.filter(isUrlRule).flatMap(rule => {
     const list = { path: [...rule.path, 'nonResourceURLs'], items: rule.nonResourceURLs }
     if (rule.incomplete || list.items.some(hasPlaceholder)) return []
-    return urlSurprises(list.items, version, reachOf).flatMap((surprise, index) =>
+    return diagnoseUrlList(list.items, version, reachOf).flatMap((surprise, index) =>
       surprise ? [{ rule, list, index, surprise }] : [],
     )
   })
 }
 
 /** Checks each entry of a list. Other rules report entries that can match no path at all. */
-export function urlSurprises(urls: readonly string[], version: Minor, reachOf = urlReach): (UrlSurprise | undefined)[] {
+export function diagnoseUrlList(
+  urls: readonly string[],
+  version: Minor,
+  reachOf = computeUrlReach,
+): (UrlSurprise | undefined)[] {
   const coveredBy = coverings(urls)
   // Caches the few paths that are compared with the whole list, which may be long.
-  const isMatched = memoize((path: string) => urls.some(url => pathMatches(url, path)))
+  const isMatched = memoize((path: string) => urls.some(url => urlPatternMatches(url, path)))
   return urls.map((url, index) => {
-    if (!isLoadable(url) || reachOf(url).kind !== 'urls') return undefined
+    if (!isValidAuditUrl(url) || reachOf(url).kind !== 'urls') return undefined
     const query = url.search(/[?#]/)
     if (query > 0) return { what: 'query', instead: url.slice(0, query) }
     const by = coveredBy(index)
@@ -56,19 +65,19 @@ export function urlSurprises(urls: readonly string[], version: Minor, reachOf = 
   })
 }
 
-export const changeUrl = (list: TextList, index: number, url: string): FixPlan => ({
+export const changeUrlFix = (list: TextList, index: number, url: string): FixPlan => ({
   title: `Change to "${url}"`,
   preferred: true,
-  changes: replaceItem(list, index, isListed(list, url) ? [] : [url]),
+  changes: replaceListItem(list, index, isListed(list, url) ? [] : [url]),
 })
 
 /** kube-apiserver rejects other entries. */
-export const isLoadable = (url: string): boolean => url.startsWith('/') && !url.slice(0, -1).includes('*')
+export const isValidAuditUrl = (url: string): boolean => url.startsWith('/') && !url.slice(0, -1).includes('*')
 
 function surpriseOf(url: string, version: Minor, isMatched: (path: string) => boolean): UrlSurprise | undefined {
   const since = removedSince(url, version)
   if (since !== undefined) return { what: 'gone', since }
-  const prefix = urlPrefix(url)
+  const prefix = urlPatternPrefix(url)
   const stem = prefix ?? url
   const star = prefix === undefined ? '' : '*'
   const path = stem.endsWith('/') ? stem.slice(0, -1) : stem
@@ -86,13 +95,13 @@ function surpriseOf(url: string, version: Minor, isMatched: (path: string) => bo
 function coverings(urls: readonly string[]): (index: number) => number | undefined {
   const prefixes = new Map<string, number>()
   urls.forEach((url, index) => {
-    const prefix = urlPrefix(url)
+    const prefix = urlPatternPrefix(url)
     if (prefix !== undefined && !prefixes.has(prefix)) prefixes.set(prefix, index)
   })
   const lengths = [...new Set([...prefixes.keys()].map(prefix => prefix.length))].sort((a, b) => a - b)
   return index => {
     const url = urls[index] ?? ''
-    const prefix = urlPrefix(url)
+    const prefix = urlPatternPrefix(url)
     const stem = prefix ?? url
     const longest = prefix === undefined ? stem.length : stem.length - 1
     for (const length of lengths) {
@@ -118,7 +127,7 @@ const KNOWN: readonly KnownUrl[] = nonResourceURLs
   .map(({ path, removed }) => ({
     path,
     subtree: SUBTREES.has(path),
-    removed: removed === undefined ? Number.POSITIVE_INFINITY : minorOf(removed),
+    removed: removed === undefined ? Number.POSITIVE_INFINITY : minorOfVersion(removed),
   }))
 
 const PATHS = new Set(KNOWN.map(({ path }) => path))
@@ -127,7 +136,7 @@ const isKnownUrl = (path: string): boolean => PATHS.has(path)
 
 /** The first minor version that serves nothing the entry matches; undefined for any other entry. */
 function removedSince(url: string, version: Minor): Minor | undefined {
-  const matched = KNOWN.filter(({ path }) => pathMatches(url, path))
+  const matched = KNOWN.filter(({ path }) => urlPatternMatches(url, path))
   if (matched.length === 0 || matched.some(({ removed }) => removed > version)) return undefined
   return Math.max(...matched.map(({ removed }) => removed))
 }
@@ -147,5 +156,5 @@ function misspeltUrl(stem: string, isPrefix: boolean, version: Minor): string | 
   if (served.some(isServed)) return undefined
   const written = stem.toLowerCase()
   const bound = stem.length < 9 ? 1 : 2
-  return served.find(({ path }) => distance(written, path, bound) !== undefined)?.path
+  return served.find(({ path }) => editDistance(written, path, bound) !== undefined)?.path
 }

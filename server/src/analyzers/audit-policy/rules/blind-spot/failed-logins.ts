@@ -1,8 +1,8 @@
 import type { ApiRequest } from '../../../../api/request.ts'
 import { atValue, formatPath } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { compile } from '../../evaluate/evaluate.ts'
-import { omissionPath, writeStage } from '../../lint/stages/stages.ts'
+import { compileAuditPolicy } from '../../evaluate/evaluate.ts'
+import { findOmittedStagePath, removeOmittedStageFix } from '../../lint/stages/stages.ts'
 import type { AuditPolicy } from '../../model.ts'
 
 /** Typical first requests of a client. */
@@ -13,7 +13,7 @@ const SAMPLES: readonly ApiRequest[] = [
   { user: null, verb: 'create', resource: 'pods', namespace: 'shop' },
 ]
 
-export const failedLogins = defineCheck<AuditPolicy>()({
+export const failedLoginsCheck = defineCheck<AuditPolicy>()({
   severity: 'information',
   messages: {
     policy: 'Failed logins are not logged: their only event is ResponseStarted, which omitStages leaves out.',
@@ -21,21 +21,21 @@ export const failedLogins = defineCheck<AuditPolicy>()({
   },
   check(policy, { report, version }) {
     if (policy.incomplete) return
-    const evaluate = compile(policy, version)
+    const evaluate = compileAuditPolicy(policy, version)
     const seen = new Set<string>()
     for (const sample of SAMPLES) {
       const { level, ruleIndex, omitStages } = evaluate(sample)
       if (level === 'None' || !omitStages.includes('ResponseStarted')) continue
       const owner = policy.omitStages.includes('ResponseStarted') ? policy : policy.rules[ruleIndex]
       const at =
-        owner && omissionPath(policy, owner === policy ? undefined : policy.rules[ruleIndex], 'ResponseStarted')
+        owner && findOmittedStagePath(policy, owner === policy ? undefined : policy.rules[ruleIndex], 'ResponseStarted')
       if (!at || seen.has(formatPath(at))) continue
       seen.add(formatPath(at))
       report(
         owner === policy ? 'policy' : 'rule',
         atValue(at),
         {},
-        { preset: 'security', fixes: [writeStage(owner, 'ResponseStarted', false)] },
+        { preset: 'security', fixes: [removeOmittedStageFix(owner, 'ResponseStarted', false)] },
       )
     }
   },

@@ -3,8 +3,8 @@ import { formatRequest } from '../../../../request/format-request.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey, type Path } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { blindSpots } from '../../coverage/recorded.ts'
-import { compile } from '../../evaluate/evaluate.ts'
+import { findBlindSpots } from '../../coverage/recorded.ts'
+import { compileAuditPolicy } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy } from '../../model.ts'
 
 const ALICE = { user: 'alice', groups: ['system:authenticated'] }
@@ -24,7 +24,7 @@ const SAMPLES: readonly ApiRequest[] = [
   { user: null, verb: 'list', resource: 'secrets' },
 ]
 
-export const noCatchAll = defineCheck<AuditPolicy>()({
+export const noCatchAllCheck = defineCheck<AuditPolicy>()({
   severity: 'information',
   messages: {
     unmatched:
@@ -32,10 +32,10 @@ export const noCatchAll = defineCheck<AuditPolicy>()({
   },
   check(policy, { report, version }) {
     if (policy.incomplete || policy.rules.length === 0) return
-    const evaluate = compile(policy, version)
+    const evaluate = compileAuditPolicy(policy, version)
     const unmatched = SAMPLES.find(request => evaluate(request).ruleIndex < 0)
     // The check of operations reports important requests.
-    if (!unmatched || blindSpots(policy, version).has(-1)) return
+    if (!unmatched || findBlindSpots(policy, version).has(-1)) return
     const rules = [...policy.path, 'rules']
     report(
       'unmatched',

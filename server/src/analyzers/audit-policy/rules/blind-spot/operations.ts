@@ -4,15 +4,20 @@ import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atKey, type Path } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { isAdministrator } from '../../coverage/named-scopes.ts'
-import { operations, type SenderType } from '../../coverage/operations.ts'
-import { blindSpots, droppedInScopes, droppedSystemChanges, type RecordedOperation } from '../../coverage/recorded.ts'
-import { combinedResource } from '../../evaluate/conditions.ts'
-import { addMissedVerbs } from '../../lint/missed-verbs.ts'
+import { listAuditOperations, type SenderType } from '../../coverage/operations.ts'
+import {
+  findBlindSpots,
+  findDroppedInScopes,
+  findDroppedSystemChanges,
+  type RecordedOperation,
+} from '../../coverage/recorded.ts'
+import { formatAuditResource } from '../../evaluate/conditions.ts'
+import { missedVerbFixes } from '../../lint/missed-verbs.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
 const MAY_BE_INTENDED = { preset: 'security', severity: 'information' } as const
 
-export const operationsNotLogged = defineCheck<AuditPolicy>()({
+export const operationsNotLoggedCheck = defineCheck<AuditPolicy>()({
   messages: {
     drops: 'Because of this rule, {what} are not logged, for example "{request}".',
     unmatched:
@@ -20,10 +25,10 @@ export const operationsNotLogged = defineCheck<AuditPolicy>()({
   },
   check(policy, { report, version, memo }) {
     if (policy.incomplete || policy.rules.length === 0) return
-    const spots = new Map(memo(blindSpots))
+    const spots = new Map(memo(findBlindSpots))
     // Only the author knows how important the team's own users and namespaces are.
     const mayBeIntended = new Set<number>()
-    for (const { rule, name, namespace, dropped } of droppedInScopes(policy, version)) {
+    for (const { rule, name, namespace, dropped } of findDroppedInScopes(policy, version)) {
       const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
       if (missing.length === 0 || rule.losesCondition) continue
       const typical = spots.get(rule.index)
@@ -31,7 +36,7 @@ export const operationsNotLogged = defineCheck<AuditPolicy>()({
       if (typical) continue
       if (name ? !isAdministrator(name) : namespace !== 'kube-system') mayBeIntended.add(rule.index)
     }
-    for (const { rule, what, text } of droppedSystemChanges(policy, version)) {
+    for (const { rule, what, text } of findDroppedSystemChanges(policy, version)) {
       if (spots.has(rule.index)) continue
       report('drops', atEntry(rule.path), { what, request: text }, { ...MAY_BE_INTENDED, fixes: dropReads(rule) })
     }
@@ -39,12 +44,12 @@ export const operationsNotLogged = defineCheck<AuditPolicy>()({
       const [any] = missing
       const first = missing.find(({ request }) => request.sender === 'person') ?? (any as RecordedOperation)
       const { text, action } = first.request
-      const typical = memo(blindSpots).get(index) ?? []
+      const typical = memo(findBlindSpots).get(index) ?? []
       const senders = sendersInWords(typical)
       const data = { what: senders ?? operationsInWords(missing, typical), request: senders ? action : text }
       const rules = [...policy.path, 'rules']
       const rule = policy.rules[index]
-      const fixes = addMissedVerbs(policy, missing, version)
+      const fixes = missedVerbFixes(policy, missing, version)
       if (rule)
         report('drops', atEntry(rule.path), data, {
           ...(mayBeIntended.has(index) && MAY_BE_INTENDED),
@@ -70,7 +75,7 @@ function sendersInWords(missing: readonly RecordedOperation[]): string | undefin
 function operationsInWords(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]): string {
   const titles = [...new Set(missing.map(({ operation }) => operation.title))]
   const isEverything = () =>
-    operations().every(
+    listAuditOperations().every(
       ({ isBlindSpot, title, requests }) =>
         !isBlindSpot ||
         typical.some(({ operation }) => operation.title === title) ||
@@ -101,7 +106,7 @@ function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: Aud
   }
 }
 
-const patternFor = ({ resource, subresource }: RequestAttributes): string => combinedResource(resource, subresource)
+const patternFor = ({ resource, subresource }: RequestAttributes): string => formatAuditResource(resource, subresource)
 
 const dropReads = ({ path, verbs }: AuditRule): FixPlan[] =>
   verbs.length > 0

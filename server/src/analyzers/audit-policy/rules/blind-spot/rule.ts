@@ -1,11 +1,11 @@
-import { policyExample } from '../../../access-lists/examples.ts'
+import { auditPolicyExample } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
 import type { AuditPolicy } from '../../model.ts'
-import { failedLogins } from './failed-logins.ts'
-import { noCatchAll } from './no-catch-all.ts'
-import { operationsNotLogged } from './operations.ts'
-import { strictMode } from './strict-mode.ts'
-import { subresources } from './subresources.ts'
+import { failedLoginsCheck } from './failed-logins.ts'
+import { noCatchAllCheck } from './no-catch-all.ts'
+import { operationsNotLoggedCheck } from './operations.ts'
+import { strictModeCheck } from './strict-mode.ts'
+import { unloggedSubresourcesCheck } from './subresources.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/blind-spot',
@@ -17,8 +17,8 @@ export default defineRule<AuditPolicy>()({
       'Requests that many clusters do not log for good reasons, such as reading ConfigMaps. To see them, run whichrule coverage. Policies partly written by a template. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
     fixes:
       'Adds the missing verbs, subresources or stage to a rule that logs similar requests: kubectl exec sends get, not create, and deletecollection deletes all objects at once. Otherwise adds a rule that logs these requests at level Metadata.',
-    bad: policyExample('level: None\nverbs: [get, list, watch]', 'level: Metadata'),
-    good: policyExample(
+    bad: auditPolicyExample('level: None\nverbs: [get, list, watch]', 'level: Metadata'),
+    good: auditPolicyExample(
       `level: Metadata
 resources:
   - group: ""
@@ -27,5 +27,5 @@ resources:
       'level: Metadata',
     ),
   },
-  checks: [operationsNotLogged, failedLogins, noCatchAll, strictMode, subresources],
+  checks: [operationsNotLoggedCheck, failedLoginsCheck, noCatchAllCheck, strictModeCheck, unloggedSubresourcesCheck],
 })

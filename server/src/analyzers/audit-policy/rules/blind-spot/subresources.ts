@@ -4,15 +4,15 @@ import { listAnd } from '../../../../base/wording.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { normalizeRequest } from '../../../../request/normalize.ts'
 import { atValue } from '../../../../yaml/path.ts'
-import { identity, joined } from '../../../quoting.ts'
+import { joinShortList, unquoted } from '../../../quoting.ts'
 import { defineCheck } from '../../../rule.ts'
-import { blindSpots } from '../../coverage/recorded.ts'
-import { CONDITIONS, entryMatches, isUrlRule } from '../../evaluate/conditions.ts'
-import { compile, type Evaluate } from '../../evaluate/evaluate.ts'
-import { isLogged } from '../../lint/stages/stages.ts'
+import { findBlindSpots } from '../../coverage/recorded.ts'
+import { CONDITIONS, isUrlRule, resourceEntryMatches } from '../../evaluate/conditions.ts'
+import { compileAuditPolicy, type Evaluate } from '../../evaluate/evaluate.ts'
+import { isLoggingRule } from '../../lint/stages/stages.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../model.ts'
 
-export const subresources = defineCheck<AuditPolicy>()({
+export const unloggedSubresourcesCheck = defineCheck<AuditPolicy>()({
   severity: 'information',
   messages: {
     missing:
@@ -21,10 +21,10 @@ export const subresources = defineCheck<AuditPolicy>()({
   check(policy, { report, version, memo }) {
     if (policy.incomplete) return
     const expected = EXPECTED.filter(subresource => canBeLost(policy.rules, subresource, version))
-    const spots = memo(blindSpots)
-    const evaluate = compile(policy, version)
+    const spots = memo(findBlindSpots)
+    const evaluate = compileAuditPolicy(policy, version)
     const reported = new Set<ExpectedSubresource>()
-    for (const { rule, entry, resource, index } of policy.rules.filter(isLogged).flatMap(itemsOf)) {
+    for (const { rule, entry, resource, index } of policy.rules.filter(isLoggingRule).flatMap(itemsOf)) {
       const missing = expected.filter(
         subresource =>
           subresource.group === entry.group &&
@@ -42,7 +42,7 @@ export const subresources = defineCheck<AuditPolicy>()({
       report(
         'missing',
         atValue([...path, index]),
-        { resource, missing: joined(names, 'and', identity), which },
+        { resource, missing: joinShortList(names, 'and', unquoted), which },
         { preset: 'security', fixes },
       )
     }
@@ -71,10 +71,11 @@ function canBeLost(rules: readonly AuditRule[], expected: ExpectedSubresource, v
     subresource: expected.subresource,
   })
   const isAbout = ({ resources }: AuditRule) =>
-    resources.length === 0 || resources.some(entry => entryMatches({ ...entry, resourceNames: [] }, request, version))
+    resources.length === 0 ||
+    resources.some(entry => resourceEntryMatches({ ...entry, resourceNames: [] }, request, version))
   return (
-    !rules.some(rule => isLogged(rule) && CONDITIONS.every(({ given }) => !given(rule))) ||
-    rules.some(rule => !isLogged(rule) && !isUrlRule(rule) && isAbout(rule))
+    !rules.some(rule => isLoggingRule(rule) && CONDITIONS.every(({ given }) => !given(rule))) ||
+    rules.some(rule => !isLoggingRule(rule) && !isUrlRule(rule) && isAbout(rule))
   )
 }
 

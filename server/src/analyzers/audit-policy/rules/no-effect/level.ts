@@ -5,7 +5,7 @@ import { defineCheck } from '../../../rule.ts'
 import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
-export const levelWithoutBody = defineCheck<AuditPolicy>()({
+export const levelWithoutBodyCheck = defineCheck<AuditPolicy>()({
   messages: {
     session:
       'Data that flows through {what} is never logged. Level Metadata logs the same: the request, its query (with the exec command) and the response code.',

@@ -1,10 +1,10 @@
 import { atKey, atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { longRunningShare } from '../../lint/stages/long-running-share.ts'
-import { writeStage } from '../../lint/stages/stages.ts'
+import { computeLongRunningShare } from '../../lint/stages/long-running-share.ts'
+import { removeOmittedStageFix } from '../../lint/stages/stages.ts'
 import type { AuditPolicy } from '../../model.ts'
 
-export const omissionWithoutEffect = defineCheck<AuditPolicy>()({
+export const omissionWithoutEffectCheck = defineCheck<AuditPolicy>()({
   tags: ['unnecessary'],
   messages: {
     none: '{key} has no effect: a rule at level None writes no events.',
@@ -39,14 +39,14 @@ export const omissionWithoutEffect = defineCheck<AuditPolicy>()({
       }
       const named = rule.users.length > 0 || rule.userGroups.length > 0
       const started = rule.omitStages.indexOf('ResponseStarted')
-      if (rule.level === 'None' || rule.incomplete || !named || started < 0 || longRunningShare(rule) !== 'none')
+      if (rule.level === 'None' || rule.incomplete || !named || started < 0 || computeLongRunningShare(rule) !== 'none')
         continue
       const at = atValue([...rule.path, 'omitStages', started])
       report(
         'started',
         at,
         {},
-        { fixes: [{ ...writeStage(rule, 'ResponseStarted', true), title: 'Remove ResponseStarted' }] },
+        { fixes: [{ ...removeOmittedStageFix(rule, 'ResponseStarted', true), title: 'Remove ResponseStarted' }] },
       )
     }
   },

@@ -1,10 +1,10 @@
-import { repeatedEntry } from '../../../access-lists/checks/repeated-entry.ts'
-import { policyExample } from '../../../access-lists/examples.ts'
+import { repeatedEntryCheck } from '../../../access-lists/checks/repeated-entry.ts'
+import { auditPolicyExample } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { listsOf } from '../../lists.ts'
+import { accessListsOfAuditPolicy } from '../../lists.ts'
 import type { AuditPolicy } from '../../model.ts'
-import { levelWithoutBody } from './level.ts'
-import { omissionWithoutEffect } from './omission.ts'
+import { levelWithoutBodyCheck } from './level.ts'
+import { omissionWithoutEffectCheck } from './omission.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/no-effect',
@@ -18,12 +18,12 @@ export default defineRule<AuditPolicy>()({
       'A rule that repeats an earlier rule (see audit/unreachable-rule); level Request for read requests, which is a common way to skip their responses.',
     fixes:
       'Removes the text, or sets the level to Metadata. The level is not changed automatically, because the events name it.',
-    bad: policyExample(
+    bad: auditPolicyExample(
       'level: None\nusers: ["system:kube-proxy", "system:kube-proxy"]\nomitStages: [ResponseStarted]',
       'level: RequestResponse\nresources:\n  - group: ""\n    resources: ["pods/exec"]',
       'level: Metadata',
     ),
-    good: policyExample('level: None\nusers: ["system:kube-proxy"]', 'level: Metadata'),
+    good: auditPolicyExample('level: None\nusers: ["system:kube-proxy"]', 'level: Metadata'),
   },
-  checks: [levelWithoutBody, omissionWithoutEffect, repeatedEntry('audit', listsOf)],
+  checks: [levelWithoutBodyCheck, omissionWithoutEffectCheck, repeatedEntryCheck('audit', accessListsOfAuditPolicy)],
 })

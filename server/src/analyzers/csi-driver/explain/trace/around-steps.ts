@@ -3,45 +3,52 @@ import type { StepDraft } from '../../../explanation.ts'
 import { hasConditions, type Truth } from '../../../truth.ts'
 import type { Attachment } from '../lifecycle.ts'
 import type { Preview } from '../preview.ts'
-import { byDefault, deciding, elsewhere, fieldPlace, type ShownMount, type ShownMounted } from './shown-mount.ts'
+import {
+  formatDefaultSuffix,
+  locateDriverField,
+  markDecidingStep,
+  placeOrDriverPlace,
+  type ShownMount,
+  type ShownMounted,
+} from './shown-mount.ts'
 
 const FIELD = 'volumeLifecycleModes'
 
-export function lifecycleStep(shown: ShownMount, { lifecycle }: Preview): StepDraft {
+export function buildLifecycleStep(shown: ShownMount, { lifecycle }: Preview): StepDraft {
   const { mode, error } = lifecycle
   const { volume } = shown.facts
   const what = volume.inline ? 'inline volume' : 'PVC-backed volume'
-  const place = shown.object ? fieldPlace(shown, FIELD) : elsewhere(shown, volume.at)
+  const place = shown.object ? locateDriverField(shown, FIELD) : placeOrDriverPlace(shown, volume.at)
   if (error !== undefined) {
     const reason = `${what}, not mounted by the kubelet: ${error}`
     const brief = shown.object ? `does not allow ${what}s` : 'needs a CSIDriver'
-    return { label: mode, result: 'no-match', reason, ...place, ...deciding(brief) }
+    return { label: mode, result: 'no-match', reason, ...place, ...markDecidingStep(brief) }
   }
   const why = volume.isBlock
     ? 'the modes do not matter for raw block volumes'
     : shown.object
-      ? `supported by the driver${byDefault(shown, FIELD)}`
+      ? `supported by the driver${formatDefaultSuffix(shown, FIELD)}`
       : 'supported without a CSIDriver'
-  const mark = shown.object && !volume.isBlock && deciding(`allows ${what}s`)
+  const mark = shown.object && !volume.isBlock && markDecidingStep(`allows ${what}s`)
   return { label: mode, result: 'match', reason: `${what}; ${why}`, ...place, ...mark }
 }
 
 /** What happens before the volume is mounted for the pod: attaching and staging. */
-export function aroundSteps(shown: ShownMounted): StepDraft[] {
+export function buildAttachAndStageSteps(shown: ShownMounted): StepDraft[] {
   const { attachment, stage } = shown.mounted
   return [
     {
       label: 'attach',
       result: attachment.volumeAttachment ? 'match' : 'not-reached',
       reason: attachInWords(attachment, shown),
-      ...fieldPlace(shown, 'attachRequired'),
+      ...locateDriverField(shown, 'attachRequired'),
       ...(attachment.volumeAttachment && { steps: [controllerStep(attachment.controllerPublish, shown)] }),
     },
     {
       label: 'NodeStageVolume',
       result: resultOf(stage),
       reason: shown.facts.volume.inline ? 'inline volumes are not staged' : stageInWords(stage),
-      ...elsewhere(shown, shown.facts.volume.at),
+      ...placeOrDriverPlace(shown, shown.facts.volume.at),
     },
   ]
 }
@@ -53,7 +60,7 @@ function attachInWords({ why }: Attachment, shown: ShownMounted): string {
     case 'no-driver':
       return 'without a CSIDriver, Kubernetes creates a VolumeAttachment, and the kubelet waits for the external-attacher'
     case 'required':
-      return `attachRequired is true${byDefault(shown, 'attachRequired')}: Kubernetes creates a VolumeAttachment, and the kubelet waits for the external-attacher`
+      return `attachRequired is true${formatDefaultSuffix(shown, 'attachRequired')}: Kubernetes creates a VolumeAttachment, and the kubelet waits for the external-attacher`
     case 'not-required':
       return 'attachRequired is false: no VolumeAttachment'
   }
@@ -67,7 +74,7 @@ const controllerStep = (publishes: Truth, shown: ShownMounted): StepDraft => ({
     'the driver has PUBLISH_UNPUBLISH_VOLUME, so its controller is called',
     'the driver does not have PUBLISH_UNPUBLISH_VOLUME, so the external-attacher marks the volume as attached without a call',
   ),
-  ...fieldPlace(shown, 'attachRequired'),
+  ...locateDriverField(shown, 'attachRequired'),
 })
 
 const stageInWords = (stage: Truth): string =>

@@ -2,35 +2,35 @@ import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { PublishParameters, TokenTransport } from '../publish-parameters.ts'
-import { fsGroupReason, seLinuxReason } from '../reasons.ts'
-import { byDefault, deciding, fieldPlace, type ShownMounted } from './shown-mount.ts'
+import { fsGroupReasonInWords, seLinuxReasonInWords } from '../reasons.ts'
+import { formatDefaultSuffix, locateDriverField, markDecidingStep, type ShownMounted } from './shown-mount.ts'
 
-export function fsGroupStep(shown: ShownMounted): StepDraft {
+export function buildFsGroupStep(shown: ShownMounted): StepDraft {
   const { fsGroup } = shown.mounted
   const group = shown.facts.pod.fsGroup
   return {
     label: group === undefined ? 'fsGroup' : `fsGroup ${group}`,
     result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by === 'none' ? 'not-reached' : 'match',
-    reason: `${BY[fsGroup.by]}: ${fsGroupReason(fsGroup)}`,
-    ...fieldPlace(shown, 'fsGroupPolicy'),
+    reason: `${BY[fsGroup.by]}: ${fsGroupReasonInWords(fsGroup)}`,
+    ...locateDriverField(shown, 'fsGroupPolicy'),
   }
 }
 
 const BY = { kubelet: 'applied by the kubelet', driver: 'applied by the driver', none: 'not applied' } as const
 
-export function seLinuxStep(shown: ShownMounted): StepDraft {
+export function buildSeLinuxStep(shown: ShownMounted): StepDraft {
   const { option, why } = shown.mounted.selinux
   return {
     label: 'SELinux',
     result: why === 'node-unknown' ? 'depends' : option === undefined ? 'not-reached' : 'match',
-    reason: option === undefined ? seLinuxReason(why) : `${seLinuxReason(why)}: ${option}`,
-    ...fieldPlace(shown, 'seLinuxMount'),
+    reason: option === undefined ? seLinuxReasonInWords(why) : `${seLinuxReasonInWords(why)}: ${option}`,
+    ...locateDriverField(shown, 'seLinuxMount'),
   }
 }
 
-export function republishStep(shown: ShownMounted): StepDraft {
+export function buildRepublishStep(shown: ShownMounted): StepDraft {
   const { republish } = shown.mounted
-  const place = fieldPlace(shown, 'requiresRepublish')
+  const place = locateDriverField(shown, 'requiresRepublish')
   const label = 'republish'
   if (republish === undefined) return { label, result: 'not-reached', reason: 'not for raw block volumes', ...place }
   const lifetimes = [...(shown.mounted.handover.tokens?.tokens.values() ?? [])]
@@ -40,7 +40,7 @@ export function republishStep(shown: ShownMounted): StepDraft {
     result: republish ? 'match' : 'not-reached',
     reason: republish
       ? repeatedInWords(shown)
-      : `NodePublishVolume is called once${byDefault(shown, 'requiresRepublish')}${rest}`,
+      : `NodePublishVolume is called once${formatDefaultSuffix(shown, 'requiresRepublish')}${rest}`,
     ...place,
   }
 }
@@ -55,7 +55,7 @@ function repeatedInWords({ mounted }: ShownMounted): string {
 }
 
 /** Which tokens the driver gets, and how they are passed. */
-export function tokenStep(shown: ShownMounted): StepDraft {
+export function buildTokenStep(shown: ShownMounted): StepDraft {
   const { tokens, noTokens } = shown.mounted.handover
   const label = 'tokens'
   if (!tokens)
@@ -63,22 +63,22 @@ export function tokenStep(shown: ShownMounted): StepDraft {
       label,
       result: 'not-reached',
       reason: NONE[noTokens ?? 'none-asked'],
-      ...fieldPlace(shown, 'tokenRequests'),
+      ...locateDriverField(shown, 'tokenRequests'),
     }
   const { kubelet } = shown.facts.versions
   return {
     label,
     result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
     reason: wayInWords(tokens.why, formatMinor(kubelet)),
-    ...fieldPlace(shown, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
-    ...deciding(
+    ...locateDriverField(shown, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
+    ...markDecidingStep(
       tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
     ),
     steps: [...tokens.tokens].map(([audience, seconds]) => ({
       label: audience === '' ? '"" (the API server)' : inWords(audience),
       result: 'match',
       reason: `for service account ${inWords(shown.facts.pod.serviceAccountName)}, bound to the pod, valid for ${seconds} seconds`,
-      ...fieldPlace(shown, 'tokenRequests'),
+      ...locateDriverField(shown, 'tokenRequests'),
     })),
   }
 }

@@ -3,19 +3,25 @@ import { atKey, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { PublishKey, Tokens } from '../publish-parameters.ts'
-import { deciding, elsewhere, fieldPlace, type ShownMounted, sourceOfMount } from './shown-mount.ts'
+import {
+  locateDriverField,
+  markDecidingStep,
+  mountSourceInWords,
+  placeOrDriverPlace,
+  type ShownMounted,
+} from './shown-mount.ts'
 
 /** The call that mounts the volume, with its parameters. */
-export function publishStep(shown: ShownMounted): StepDraft {
+export function buildPublishStep(shown: ShownMounted): StepDraft {
   const { mounted, facts } = shown
-  const place = elsewhere(shown, facts.volume.at)
+  const place = placeOrDriverPlace(shown, facts.volume.at)
   const plain = (label: string, reason: string): StepDraft => ({ label, result: 'match', reason, ...place })
   return {
     label: 'NodePublishVolume',
     result: 'match',
     reason: `the kubelet calls ${inWords(facts.volume.driver)} on the pod's node`,
     ...place,
-    ...(facts.volume.at && deciding('mounted')),
+    ...(facts.volume.at && markDecidingStep('mounted')),
     steps: [
       plain('volume_id', mounted.volumeId),
       plain('target_path', mounted.targetPath),
@@ -33,8 +39,8 @@ function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[
   return {
     label,
     result: keys.length > 0 ? 'match' : unread.length > 0 ? 'depends' : 'not-reached',
-    reason: countInWords(keys.length, unread.length > 0, sourceOfMount(shown)),
-    ...elsewhere(shown, shown.facts.volume.at),
+    reason: countInWords(keys.length, unread.length > 0, mountSourceInWords(shown)),
+    ...placeOrDriverPlace(shown, shown.facts.volume.at),
     ...(steps.length > 0 && { steps }),
   }
 }
@@ -47,7 +53,7 @@ function countInWords(count: number, areMore: boolean, source: string): string {
 /** Keys that exist but are unknown. */
 function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): StepDraft[] {
   const { volume } = shown.facts
-  const place = elsewhere(shown, volume.at)
+  const place = placeOrDriverPlace(shown, volume.at)
   if (label === 'volume_context') {
     const reason = 'what the driver returns when it creates the volume'
     return volume.dynamic ? [{ label: 'volumeAttributes', result: 'depends', reason, ...place }] : []
@@ -81,10 +87,10 @@ export const tokensInWords = (tokens: Tokens): string =>
     .join(', ')}}`
 
 function originOf({ key, from }: PublishKey, shown: ShownMounted): { at: Place; object?: KubernetesObject } {
-  if (from === 'pod-info') return fieldPlace(shown, 'podInfoOnMount')
-  if (from === 'tokens') return fieldPlace(shown, 'tokenRequests')
+  if (from === 'pod-info') return locateDriverField(shown, 'podInfoOnMount')
+  if (from === 'tokens') return locateDriverField(shown, 'tokenRequests')
   const { at } = shown.facts.volume
-  if (!at || from === 'secret') return elsewhere(shown, at)
+  if (!at || from === 'secret') return placeOrDriverPlace(shown, at)
   const inside = shown.facts.volume.inline ? ['csi', 'volumeAttributes', key] : ['volumeAttributes', key]
   return { object: at.object, at: atKey([...at.place.path, ...inside]) }
 }

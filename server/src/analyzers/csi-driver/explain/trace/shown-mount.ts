@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
-import { readerOf } from '../../../../objects/struct-reader.ts'
+import { createReader } from '../../../../objects/struct-reader.ts'
 import { atEntry, atKey, type Place } from '../../../../yaml/path.ts'
 import type { AdmissionResult } from '../admission.ts'
 import type { MountFacts, PlacedAt } from '../facts.ts'
@@ -23,24 +23,27 @@ export interface ShownMounted extends ShownMount {
 }
 
 /** Where the objects of the mount were looked for. Of a cluster, Secrets are never read. */
-export const sourceOfMount = ({ object, facts }: ShownMount): string =>
+export const mountSourceInWords = ({ object, facts }: ShownMount): string =>
   (facts.volume.at?.object ?? object)?.isStored ? 'what was read of the cluster' : 'these files'
 
 /** The place of a spec field, or where it would be. */
-export function fieldPlace({ object }: ShownMount, field: string): { at: Place; object?: KubernetesObject } {
+export function locateDriverField({ object }: ShownMount, field: string): { at: Place; object?: KubernetesObject } {
   if (!object) return { at: atEntry([]) }
-  const spec = readerOf(object.root, object.path).struct('spec')
+  const spec = createReader(object.root, object.path).struct('spec')
   if (spec?.given(field)) return { object, at: atEntry([...spec.path, field]) }
   return { object, at: spec ? atKey(spec.path) : atEntry(object.path) }
 }
 
 /** A place in another object, or else in the CSIDriver. */
-export const elsewhere = (shown: ShownMount, place: PlacedAt | undefined): { at: Place; object?: KubernetesObject } =>
-  place ? { at: place.place, object: place.object } : fieldPlace(shown, '')
+export const placeOrDriverPlace = (
+  shown: ShownMount,
+  place: PlacedAt | undefined,
+): { at: Place; object?: KubernetesObject } =>
+  place ? { at: place.place, object: place.object } : locateDriverField(shown, '')
 
 /** " (default)" if the field is unset. */
-export const byDefault = (shown: ShownMount, field: string): string =>
-  shown.object && readerOf(shown.object.root, shown.object.path).struct('spec')?.given(field) ? '' : ' (default)'
+export const formatDefaultSuffix = (shown: ShownMount, field: string): string =>
+  shown.object && createReader(shown.object.root, shown.object.path).struct('spec')?.given(field) ? '' : ' (default)'
 
 /** Editors mark only the steps that decide whether the volume is mounted, and where the tokens are. */
-export const deciding = (brief: string) => ({ role: 'rule', brief }) as const
+export const markDecidingStep = (brief: string) => ({ role: 'rule', brief }) as const

@@ -2,31 +2,39 @@ import { formatMinor } from '../../../../kubernetes/version.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
-import { aroundSteps, lifecycleStep } from './around-steps.ts'
-import { fsGroupStep, republishStep, seLinuxStep, tokenStep } from './file-steps.ts'
-import { publishStep } from './publish-step.ts'
-import { deciding, fieldPlace, type ShownMount, sourceOfMount } from './shown-mount.ts'
+import { buildAttachAndStageSteps, buildLifecycleStep } from './around-steps.ts'
+import { buildFsGroupStep, buildRepublishStep, buildSeLinuxStep, buildTokenStep } from './file-steps.ts'
+import { buildPublishStep } from './publish-step.ts'
+import { locateDriverField, markDecidingStep, mountSourceInWords, type ShownMount } from './shown-mount.ts'
 import { ignoresFsGroup } from './verdict.ts'
 
 /**
  * What the reason says is missing, then the steps from the CSIDriver to the mounted volume. A step that does not take
  * place is not reached, because "no match" would make a correct setting look like a mistake.
  */
-export function traceOf(shown: ShownMount): StepDraft[] {
+export function buildMountTrace(shown: ShownMount): StepDraft[] {
   const { preview } = shown
   const head = apiServerStep(shown)
   if (!preview) return [head, ...versionStep(shown)]
-  const lifecycle = lifecycleStep(shown, preview)
+  const lifecycle = buildLifecycleStep(shown, preview)
   if (!preview.mounted) return [head, lifecycle, ...versionStep(shown)]
   const mounted = { ...shown, mounted: preview.mounted }
-  const [tokens, fsGroup] = [tokenStep(mounted), fsGroupStep(mounted)]
+  const [tokens, fsGroup] = [buildTokenStep(mounted), buildFsGroupStep(mounted)]
   const missing = [
     ...(shown.taken.dropped.includes('spec.serviceAccountTokenInSecrets') ? [head] : []),
     ...(tokens.result === 'match' ? [] : [tokens]),
     ...(ignoresFsGroup(shown, preview.mounted) ? [fsGroup] : []),
   ]
-  const steps = [head, lifecycle, ...aroundSteps(mounted), publishStep(mounted), tokens, fsGroup, seLinuxStep(mounted)]
-  return [...new Set([...missing, ...steps]), republishStep(mounted), ...versionStep(shown)]
+  const steps = [
+    head,
+    lifecycle,
+    ...buildAttachAndStageSteps(mounted),
+    buildPublishStep(mounted),
+    tokens,
+    fsGroup,
+    buildSeLinuxStep(mounted),
+  ]
+  return [...new Set([...missing, ...steps]), buildRepublishStep(mounted), ...versionStep(shown)]
 }
 
 /** The versions with a different answer. */
@@ -63,7 +71,7 @@ function apiServerStep(shown: ShownMount): StepDraft {
   const label = `kube-apiserver ${formatMinor(facts.versions.apiserver)}`
   if (!object) {
     const name = inWords(facts.volume.driver)
-    const reason = `no CSIDriver named ${name} in ${sourceOfMount(shown)}; Kubernetes uses its defaults`
+    const reason = `no CSIDriver named ${name} in ${mountSourceInWords(shown)}; Kubernetes uses its defaults`
     return { label, result: 'not-reached', reason, at: atEntry([]) }
   }
   const place = { at: atEntry(object.path), object }
@@ -77,8 +85,8 @@ function apiServerStep(shown: ShownMount): StepDraft {
         label: path,
         result: 'no-match',
         reason: 'dropped',
-        ...fieldPlace(shown, field),
-        ...deciding(`dropped by ${label}`),
+        ...locateDriverField(shown, field),
+        ...markDecidingStep(`dropped by ${label}`),
       }
     }),
     ...taken.warnings.map(

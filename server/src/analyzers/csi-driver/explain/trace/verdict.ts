@@ -1,6 +1,6 @@
-import { withSource } from '../../../../base/wording.ts'
+import { replaceSourceWording } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
-import { searchedIn } from '../../../../cluster/gap.ts'
+import { searchScopeInWords } from '../../../../cluster/gap.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
@@ -11,7 +11,7 @@ import type { Mounted } from '../preview.ts'
 import type { ShownMount } from './shown-mount.ts'
 
 /** "vault.csi.example.com gets tokens for vault in secrets" */
-export function reasonOf(shown: ShownMount): Reason {
+export function buildMountReason(shown: ShownMount): Reason {
   const [text = '', ...remarks] = sentencesOf(shown)
   if (!shown.taken.incomplete) return { text, remarks }
   const cause = shown.object?.document.template ? 'Template values' : 'An unreadable part of the files'
@@ -66,14 +66,14 @@ function tokensInWords({ handover: { tokens, noTokens } }: Mounted): string {
 const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
 
 /** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
-export function unresolved(
+export function explainUnresolvedMount(
   failure: Unresolved,
   fallbackObject: KubernetesObject,
   cluster: ManifestCluster,
 ): ExplanationDraft {
   const { missing, at } = failure
-  const source = searchedIn(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
-  const problem = withSource(failure.problem, source)
+  const source = searchScopeInWords(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
+  const problem = replaceSourceWording(failure.problem, source)
   const object = at?.object ?? fallbackObject
   const place = at?.place ?? atEntry(object.path)
   const result = missing === undefined ? 'no-match' : 'depends'

@@ -1,10 +1,10 @@
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { findDnsDenial } from '../../dns.ts'
-import { isElsewhereDecided } from '../../pod-policies.ts'
+import { isDecidedElsewhere } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { samplePods } from '../../selected-pods.ts'
-import { ownPolicy, subjectOf } from '../subject.ts'
+import { findCheckedPolicy, subjectAsPeer } from '../subject.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -12,15 +12,15 @@ export default defineCheck<PolicyContext>()({
       'This rule also denies the cluster DNS, so {pods} cannot resolve names. Allow port 53 (UDP and TCP) in an earlier rule.',
   },
   check(target, { report }) {
-    const checkedPolicy = ownPolicy(target)
+    const checkedPolicy = findCheckedPolicy(target)
     if (!checkedPolicy?.policy.egress.some(({ action }) => action === 'Deny')) return
     // The Baseline tier is a default, which NetworkPolicies replace for the real pods.
-    const pods = samplePods(subjectOf(checkedPolicy.policy), target).filter(
+    const pods = samplePods(subjectAsPeer(checkedPolicy.policy), target).filter(
       ({ workload }) => workload || checkedPolicy.tier === 'Admin',
     )
     for (const pod of pods) {
       const { indexed, rule } = findDnsDenial(pod, target) ?? {}
-      if (indexed !== checkedPolicy || !rule || isElsewhereDecided(pod, 'Egress', target)) continue
+      if (indexed !== checkedPolicy || !rule || isDecidedElsewhere(pod, 'Egress', target)) continue
       const which = pod.workload ? `pods such as "${pod.workload.name}"` : 'the selected pods'
       return report('denied', atEntry(rule.path), { pods: which })
     }

@@ -1,14 +1,14 @@
-import { isFinal } from '../../../../objects/object.ts'
+import { isFinalObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineRule } from '../../../rule.ts'
 import { coversPeer, coversPeers, coversPorts } from '../../covers.ts'
 import { hasAllIpv4 } from '../../evaluate/peer.ts'
-import { type IndexedPolicy, priorityOf } from '../../evaluate/policies.ts'
-import { adminExample } from '../../example.ts'
-import { type NetworkPolicyRule, ruleLabel, rulesForDirection } from '../../model.ts'
-import { allRules, SECTIONS } from '../../parts.ts'
+import { type IndexedPolicy, priorityOfPolicy } from '../../evaluate/policies.ts'
+import { adminPolicyExample } from '../../example.ts'
+import { type NetworkPolicyRule, networkRuleLabel, rulesForDirection } from '../../model.ts'
+import { allPolicyRules, SECTIONS } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { ownPolicy, subjectOf } from '../subject.ts'
+import { findCheckedPolicy, subjectAsPeer } from '../subject.ts'
 
 const DENY = ['Deny', 'namespaces: {}'] as const
 const ACCEPT = ['Accept', 'namespaces: {matchLabels: {team: monitoring}}'] as const
@@ -23,18 +23,18 @@ export default defineRule<PolicyContext>()({
     ignores:
       'Rules covered only by several others together. If both rules have the same action, it is a hint of the preset tidy.',
     fixes: 'Removes the rule. Not applied automatically, because the order may be the mistake.',
-    bad: adminExample('Ingress', [DENY, ACCEPT]),
-    good: adminExample('Ingress', [ACCEPT, DENY]),
+    bad: adminPolicyExample('Ingress', [DENY, ACCEPT]),
+    good: adminPolicyExample('Ingress', [ACCEPT, DENY]),
   },
   messages: { covered: 'This rule is never reached: {by} matches all of its traffic first.' },
   check(target, { report }) {
-    const checkedPolicy = ownPolicy(target)
+    const checkedPolicy = findCheckedPolicy(target)
     if (!checkedPolicy) return
     const policies = [
       ...target.index.ofOtherKinds.filter(otherPolicy => precedes(otherPolicy, checkedPolicy)),
       checkedPolicy,
     ]
-    for (const rule of allRules(checkedPolicy.policy)) {
+    for (const rule of allPolicyRules(checkedPolicy.policy)) {
       const { direction, index, path } = rule
       const [first] = policies.flatMap(candidatePolicy => {
         const earlier = rulesForDirection(candidatePolicy.policy, direction).slice(
@@ -47,11 +47,13 @@ export default defineRule<PolicyContext>()({
       if (!first) continue
       const { other: coveringPolicy, by } = first
       const where =
-        coveringPolicy === checkedPolicy ? '' : ` of ${coveringPolicy.title} (priority ${priorityOf(coveringPolicy)})`
+        coveringPolicy === checkedPolicy
+          ? ''
+          : ` of ${coveringPolicy.title} (priority ${priorityOfPolicy(coveringPolicy)})`
       report(
         'covered',
         atEntry(path),
-        { by: ruleLabel(by) + where },
+        { by: networkRuleLabel(by) + where },
         {
           ...(by.action === rule.action && { severity: 'hint', preset: 'tidy', tags: ['unnecessary'] }),
           related: [{ object: coveringPolicy.object, at: atEntry(by.path), message: 'This rule matches first.' }],
@@ -71,11 +73,11 @@ export default defineRule<PolicyContext>()({
 const precedes = (otherPolicy: IndexedPolicy, checkedPolicy: IndexedPolicy): boolean =>
   otherPolicy.tier === checkedPolicy.tier &&
   otherPolicy.object.apiVersion === checkedPolicy.object.apiVersion &&
-  priorityOf(otherPolicy) < priorityOf(checkedPolicy) &&
+  priorityOfPolicy(otherPolicy) < priorityOfPolicy(checkedPolicy) &&
   otherPolicy.title !== checkedPolicy.title &&
   !otherPolicy.policy.incomplete &&
-  isFinal(otherPolicy.object) &&
-  coversPeer(subjectOf(otherPolicy.policy), subjectOf(checkedPolicy.policy), '')
+  isFinalObject(otherPolicy.object) &&
+  coversPeer(subjectAsPeer(otherPolicy.policy), subjectAsPeer(checkedPolicy.policy), '')
 
 function covers(wide: NetworkPolicyRule, narrow: NetworkPolicyRule): boolean {
   if ([wide, narrow].some(({ noMatch, when }) => noMatch !== undefined || when !== undefined)) return false

@@ -2,23 +2,28 @@ import { atEntry } from '../../../../yaml/path.ts'
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
 import { hasConditions } from '../../../truth.ts'
-import { type Reason, truthOf, uncertainPorts } from '../../evaluate/decision.ts'
+import { type Reason, truthOfReason, uncertainPorts } from '../../evaluate/decision.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
-import { type IndexedPolicy, priorityOf } from '../../evaluate/policies.ts'
-import { orderOf } from '../../evaluate/tiers.ts'
-import { adminExample } from '../../example.ts'
-import { type Direction, ruleLabel, rulesForDirection } from '../../model.ts'
+import { type IndexedPolicy, priorityOfPolicy } from '../../evaluate/policies.ts'
+import { policyOrderInWords } from '../../evaluate/tiers.ts'
+import { adminPolicyExample } from '../../example.ts'
+import { type Direction, networkRuleLabel, rulesForDirection } from '../../model.ts'
 import { DIRECTIONS } from '../../parts.ts'
-import { decideFor, isElsewhereDecided, otherKindsFor } from '../../pod-policies.ts'
+import { decidePodTraffic, isDecidedElsewhere, selectPoliciesOfOtherKinds } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { boundsOf, sampleAddress } from '../../sample-ends.ts'
+import { boundsOfIpBlock, sampleAddressEndpoint } from '../../sample-ends.ts'
 import { samplePods } from '../../selected-pods.ts'
-import { ownPolicy, subjectOf } from '../subject.ts'
+import { findCheckedPolicy, subjectAsPeer } from '../subject.ts'
 
 const example = (priority: number): string =>
   joinDocuments(
-    adminExample('Ingress', [['Deny', 'namespaces: {}']]),
-    adminExample('Ingress', [['Accept', 'namespaces: {matchLabels: {team: monitoring}}']], 'monitoring', priority),
+    adminPolicyExample('Ingress', [['Deny', 'namespaces: {}']]),
+    adminPolicyExample(
+      'Ingress',
+      [['Accept', 'namespaces: {matchLabels: {team: monitoring}}']],
+      'monitoring',
+      priority,
+    ),
   )
 
 export default defineRule<PolicyContext>()({
@@ -37,17 +42,23 @@ export default defineRule<PolicyContext>()({
     tie: 'The network plugin can apply this rule or {rule} of {by} first, with different results. Change the priority {priority} of one policy.',
   },
   check(target, { report }) {
-    const checkedPolicy = ownPolicy(target)
+    const checkedPolicy = findCheckedPolicy(target)
     if (!checkedPolicy) return
     // Of two policies, the later one by name is reported.
     const rivals = target.index.ofOtherKinds.filter(
-      otherPolicy => orderOf(otherPolicy) === orderOf(checkedPolicy) && otherPolicy.title < checkedPolicy.title,
+      otherPolicy =>
+        policyOrderInWords(otherPolicy) === policyOrderInWords(checkedPolicy) &&
+        otherPolicy.title < checkedPolicy.title,
     )
     const ties =
       rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(checkedPolicy, rivals, direction, target))
     for (const [rule, rival] of new Map(ties)) {
       if (!rule || !rival.rule) continue
-      const data = { rule: ruleLabel(rival.rule), by: rival.indexed.title, priority: priorityOf(checkedPolicy) }
+      const data = {
+        rule: networkRuleLabel(rival.rule),
+        by: rival.indexed.title,
+        priority: priorityOfPolicy(checkedPolicy),
+      }
       const related = [
         { object: rival.indexed.object, at: atEntry(rival.rule.path), message: 'This rule also matches.' },
       ]
@@ -58,21 +69,22 @@ export default defineRule<PolicyContext>()({
 
 /** The rules of `own` with a rival's, for the connections that depend on nothing but their order. */
 function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, target: PolicyContext) {
-  const isOnlyTied = (reason: Reason, truth = truthOf(reason)) =>
-    !hasConditions(truth) || truth.every(({ on }) => on === orderOf(checkedPolicy))
-  const pods = new Set([checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(subjectOf(policy), target)))
-  const policiesOf = (pod: PodEndpoint) => otherKindsFor(pod, direction, target).map(({ indexed }) => indexed)
+  const isOnlyTied = (reason: Reason, truth = truthOfReason(reason)) =>
+    !hasConditions(truth) || truth.every(({ on }) => on === policyOrderInWords(checkedPolicy))
+  const pods = new Set([checkedPolicy, ...rivals].flatMap(({ policy }) => samplePods(subjectAsPeer(policy), target)))
+  const policiesOf = (pod: PodEndpoint) =>
+    selectPoliciesOfOtherKinds(pod, direction, target).map(({ indexed }) => indexed)
   // One pod represents those with the same policies of other kinds, because all pairs of 1,000 workloads take minutes.
   const samples = new Map(Array.from(pods, pod => [`${policiesOf(pod).map(({ title }) => title)}`, pod]))
   return [...samples.values()].flatMap(pod => {
     const tied = policiesOf(pod).filter(policy => policy === checkedPolicy || rivals.includes(policy))
-    if (tied.length < 2 || !tied.includes(checkedPolicy) || isElsewhereDecided(pod, direction, target)) return []
+    if (tied.length < 2 || !tied.includes(checkedPolicy) || isDecidedElsewhere(pod, direction, target)) return []
     const peers = tied.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
     const ends = peers.flatMap(peer =>
-      peer.ipBlock ? boundsOf(peer.ipBlock).map(sampleAddress) : samplePods(peer, target),
+      peer.ipBlock ? boundsOfIpBlock(peer.ipBlock).map(sampleAddressEndpoint) : samplePods(peer, target),
     )
     const decisions = new Set(
-      Array.from(new Set(ends), peerEndpoint => decideFor(pod, direction, peerEndpoint, target)),
+      Array.from(new Set(ends), peerEndpoint => decidePodTraffic(pod, direction, peerEndpoint, target)),
     )
     return [...decisions].flatMap(uncertainPorts).flatMap(({ reasons }) => {
       const mine = reasons.find(({ indexed }) => indexed === checkedPolicy)

@@ -1,17 +1,17 @@
-import { hasHostBits, networkText, parseCidr } from '../../../../kubernetes/cidr.ts'
-import { isFinal } from '../../../../objects/object.ts'
+import { formatNetwork, hasHostBits, parseCidr } from '../../../../kubernetes/cidr.ts'
+import { isFinalObject } from '../../../../objects/object.ts'
 import { validateSelector } from '../../../../objects/validate-selector.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey, atValue } from '../../../../yaml/path.ts'
 import { quoteValue } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
-import { selectorFixes, selectorReason } from '../../../validation/selector-rejections.ts'
-import { clearFixes, singleText } from '../../cidr-words.ts'
-import { adminExample } from '../../example.ts'
-import { allRules, specPath } from '../../parts.ts'
+import { selectorErrorInWords, selectorFixes } from '../../../validation/selector-rejections.ts'
+import { canonicalCidrFixes, formatSingleAddressCidr } from '../../cidr-words.ts'
+import { adminPolicyExample } from '../../example.ts'
+import { allPolicyRules, policySpecPath } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { PROTOCOLS } from '../../words.ts'
-import { isBeta } from '../analyze.ts'
+import { isBetaAdminPolicy } from '../analyze.ts'
 
 /** Each of them can change what the policy allows. */
 const forReview = (fixes: FixPlan[]) => ({ fixes: fixes.map(fix => ({ ...fix, preferred: false })) })
@@ -23,8 +23,8 @@ export default defineRule<PolicyContext>()({
     finds: 'A mistake in a policy for administrators that kube-apiserver accepts, but that cannot work as written.',
     why: 'The CRDs do not check selectors or the action of a rule with domainNames. Before v1beta1, they accept host bits in networks. In v1alpha1, they also accept any protocol and a reversed portRange. The network plugin may then skip the rule or the whole policy. A policy without rules has no effect, because these kinds never isolate pods.',
     fixes: 'Corrects the selector, the network, the protocol or the range. Not applied automatically.',
-    bad: adminExample('Egress', [['Deny', 'networks: [192.0.2.1/24]']]),
-    good: adminExample('Egress', [['Deny', 'networks: [192.0.2.0/24]']]),
+    bad: adminPolicyExample('Egress', [['Deny', 'networks: [192.0.2.1/24]']]),
+    good: adminPolicyExample('Egress', [['Deny', 'networks: [192.0.2.0/24]']]),
   },
   messages: {
     empty:
@@ -37,8 +37,9 @@ export default defineRule<PolicyContext>()({
     range: 'This range contains no port, because it starts above its end.',
   },
   check({ policy, object }, { report }) {
-    const rules = allRules(policy)
-    if (rules.length === 0 && !policy.incomplete && isFinal(object)) report('empty', atKey(specPath(policy)))
+    const rules = allPolicyRules(policy)
+    if (rules.length === 0 && !policy.incomplete && isFinalObject(object))
+      report('empty', atKey(policySpecPath(policy)))
     const peers = rules.flatMap(rule => rule.peers)
     const selectors = [policy.podSelector, policy.extension?.namespaceSelector].concat(
       peers.flatMap(({ target, ...peer }) =>
@@ -48,12 +49,12 @@ export default defineRule<PolicyContext>()({
     for (const error of selectors.flatMap(selector =>
       selector ? validateSelector(selector, '', { values: true }) : [],
     ))
-      report('selector', error.at, { reason: selectorReason(error) }, forReview(selectorFixes(error)))
+      report('selector', error.at, { reason: selectorErrorInWords(error) }, forReview(selectorFixes(error)))
     for (const { ipBlock, path } of peers) {
       const cidr = ipBlock && parseCidr(ipBlock.cidr)
-      if (!cidr?.strict || cidr.mapped || !hasHostBits(cidr) || isBeta(object)) continue
-      const data = { cidr: cidr.text, network: networkText(cidr), single: singleText(cidr) }
-      report('hostBits', atValue(path), data, forReview(clearFixes(cidr, path)))
+      if (!cidr?.strict || cidr.mapped || !hasHostBits(cidr) || isBetaAdminPolicy(object)) continue
+      const data = { cidr: cidr.text, network: formatNetwork(cidr), single: formatSingleAddressCidr(cidr) }
+      report('hostBits', atValue(path), data, forReview(canonicalCidrFixes(cidr, path)))
     }
     for (const { peers, action, when } of rules) {
       const domain = peers.find(({ target }) => target?.type === 'domain')

@@ -1,30 +1,30 @@
 import type { Connection } from '../../../../api/request.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { Editing } from '../../../editing.ts'
-import { isolates, namespaceOf, protocolOf } from '../../defaults.ts'
-import { verdictAt } from '../../evaluate/decision.ts'
-import { sideOf } from '../../evaluate/selection.ts'
-import { endpointsOf } from '../../explain/resolve-ends.ts'
+import { isolatesDirection, namespaceOfPolicy, protocolOfPort } from '../../defaults.ts'
+import { verdictAtPort } from '../../evaluate/decision.ts'
+import { sideOfDirection } from '../../evaluate/selection.ts'
+import { resolveEndpoints } from '../../explain/resolve-ends.ts'
 import { type Direction, type NetworkPolicyRule, type PolicyPort, rulesForDirection } from '../../model.ts'
 import { DIRECTIONS } from '../../parts.ts'
-import { type PolicyContext, policyContextOf } from '../../policy-context.ts'
-import { policyOf } from '../../policy-of.ts'
+import { createPolicyContext, type PolicyContext } from '../../policy-context.ts'
+import { readNetworkPolicyObject } from '../../policy-of.ts'
 import { selectedWorkloads } from '../../selected-pods.ts'
 import {
-  endsOfPeer,
+  exampleEndOfSelector,
+  exampleEndsOfPeer,
   hasCertainName,
+  listUnrelatedEnds,
   type PortAndProtocol,
-  similarEndpoint,
-  unrelatedEndpoints,
   type WritableEnd,
-  writableEndOf,
+  writableEndOfWorkload,
 } from './other-endpoints.ts'
 
 /** For each direction an allowed and a denied connection, as far as the policies of the selected pods decide. */
-export const examples: Editing['examples'] = (object, context) => {
-  const target = policyContextOf(object, policyOf(object, context), context)
+export const listExampleConnections: Editing['examples'] = (object, context) => {
+  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
   if (target.policy.incomplete) return []
-  return DIRECTIONS.filter(direction => isolates(target.policy, direction)).flatMap(direction =>
+  return DIRECTIONS.filter(direction => isolatesDirection(target.policy, direction)).flatMap(direction =>
     examplesOf(direction, target),
   )
 }
@@ -32,7 +32,9 @@ export const examples: Editing['examples'] = (object, context) => {
 function examplesOf(direction: Direction, target: PolicyContext): Required<Connection>[] {
   const { policy, cluster, evaluator } = target
   const known = selectedWorkloads(target).find(hasCertainName)
-  const subjectEnd = known ? writableEndOf(known) : similarEndpoint(policy.podSelector, namespaceOf(policy))
+  const subjectEnd = known
+    ? writableEndOfWorkload(known)
+    : exampleEndOfSelector(policy.podSelector, namespaceOfPolicy(policy))
   const examplesByVerdict: {
     allowed?: Required<Connection>
     denied?: Required<Connection>
@@ -40,8 +42,8 @@ function examplesOf(direction: Direction, target: PolicyContext): Required<Conne
   } = {}
   for (const connection of connectionsOf(direction, subjectEnd, target)) {
     if (!isBetweenTwo(connection)) continue
-    const { from, to, connection: port } = endpointsOf(connection, cluster)
-    examplesByVerdict[verdictAt(evaluator.side(sideOf(direction), from, to), port)] ??= connection
+    const { from, to, connection: port } = resolveEndpoints(connection, cluster)
+    examplesByVerdict[verdictAtPort(evaluator.side(sideOfDirection(direction), from, to), port)] ??= connection
     // There can be thousands of policies to evaluate for each connection.
     if (examplesByVerdict.allowed && examplesByVerdict.denied) break
   }
@@ -59,9 +61,9 @@ function* connectionsOf(
     const [from, to] = direction === 'Ingress' ? [peerEnd, subjectEnd] : [subjectEnd, peerEnd]
     return { from: from.end, to: to.end, ...serviceOf(rule, to) }
   }
-  const unrelated = unrelatedEndpoints(target)
+  const unrelated = listUnrelatedEnds(target)
   for (const rule of rules) {
-    const others = rule.peers.length === 0 ? unrelated : rule.peers.flatMap(peer => endsOfPeer(peer, target))
+    const others = rule.peers.length === 0 ? unrelated : rule.peers.flatMap(peer => exampleEndsOfPeer(peer, target))
     for (const peerEnd of others) yield connection(peerEnd, rule)
   }
   for (const unrelatedEnd of unrelated) yield connection(unrelatedEnd, rules[0])
@@ -78,7 +80,7 @@ function serviceOf(rule: NetworkPolicyRule | undefined, { workload }: WritableEn
   const ports = workload?.ports ?? []
   for (const port of rule?.ports ?? []) {
     const number = typeof port.port === 'number' ? port.port : ports.find(({ name }) => name === port.port)?.port
-    const protocol = known(protocolOf(port))
+    const protocol = known(protocolOfPort(port))
     if (number !== undefined && protocol) return { protocol, port: number }
   }
   const first = ports[0]
@@ -86,7 +88,7 @@ function serviceOf(rule: NetworkPolicyRule | undefined, { workload }: WritableEn
   return { protocol, port: first?.port ?? 80 }
 }
 
-const ruleProtocol = (port: PolicyPort | undefined): string | undefined => port && protocolOf(port)
+const ruleProtocol = (port: PolicyPort | undefined): string | undefined => port && protocolOfPort(port)
 
 const PROTOCOLS: Readonly<Record<string, Required<Connection>['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
 

@@ -6,12 +6,12 @@ import type { Workload } from '../../../../cluster/workload.ts'
 import { parseCidr } from '../../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../../kubernetes/ip.ts'
 import { rangesOfCidr } from '../../../../kubernetes/ip-ranges.ts'
-import { type LabelSelector, selects } from '../../../../objects/selectors.ts'
+import { type LabelSelector, selectsLabels } from '../../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { namespaceOf } from '../../defaults.ts'
+import { namespaceOfPolicy } from '../../defaults.ts'
 import type { IPBlock, Peer } from '../../model.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { labelsFor, podsMatchingPeer } from '../../selected-pods.ts'
+import { minimalLabelsForSelector, podsMatchingPeer } from '../../selected-pods.ts'
 
 /** An end of a connection that fits on one line, and its workload if the files have it. */
 export interface WritableEnd {
@@ -20,35 +20,35 @@ export interface WritableEnd {
 }
 
 /** The short form: the name of a workload means its pods. */
-export const writableEndOf = (workload: Workload): WritableEnd => ({
+export const writableEndOfWorkload = (workload: Workload): WritableEnd => ({
   workload,
   end: { namespace: workload.namespace, podName: workload.name },
 })
 
 /** A pod that the selector matches; any pod if it has no conditions. */
-export function similarEndpoint(selector: LabelSelector | undefined, namespace: string): WritableEnd {
-  const labels = selector ? labelsFor(selector) : new Map<string, string>()
+export function exampleEndOfSelector(selector: LabelSelector | undefined, namespace: string): WritableEnd {
+  const labels = selector ? minimalLabelsForSelector(selector) : new Map<string, string>()
   const isEmpty = labels.size === 0
   return { end: isEmpty ? { namespace, podName: 'any' } : { namespace, podLabels: Object.fromEntries(labels) } }
 }
 
 /** An end that the peer matches. */
-export function endsOfPeer(peer: Peer, target: PolicyContext): WritableEnd[] {
+export function exampleEndsOfPeer(peer: Peer, target: PolicyContext): WritableEnd[] {
   if (peer.incomplete) return []
   if (peer.ipBlock) return addressIn(peer.ipBlock)
   const picked = podsMatchingPeer(peer, target).filter(hasCertainName)
-  if (picked[0]) return [writableEndOf(picked[0])]
+  if (picked[0]) return [writableEndOfWorkload(picked[0])]
   const namespace = namespaceFor(peer.namespaceSelector, target)
-  return namespace === undefined ? [] : [similarEndpoint(peer.podSelector, namespace)]
+  return namespace === undefined ? [] : [exampleEndOfSelector(peer.podSelector, namespace)]
 }
 
 export const hasCertainName = ({ name, incomplete }: Workload): boolean =>
   name !== '' && !incomplete && !hasPlaceholder(name)
 
 function namespaceFor(selector: LabelSelector | undefined, { policy, cluster }: PolicyContext): string | undefined {
-  if (!selector) return namespaceOf(policy)
+  if (!selector) return namespaceOfPolicy(policy)
   const names = [selector.matchLabels.get(NAMESPACE_NAME_LABEL) ?? [], ...cluster.namespaces.keys(), 'team-b'].flat()
-  return names.find(name => selects(selector, cluster.namespaceLabels(name)))
+  return names.find(name => selectsLabels(selector, cluster.namespaceLabels(name)))
 }
 
 /** The second address, because the first one usually identifies the network. */
@@ -65,10 +65,10 @@ function addressIn({ cidr: text, except }: IPBlock): WritableEnd[] {
 }
 
 /** Ends that possibly no rule allows: other workloads, a pod with another name, a documentation address (RFC 5737). */
-export function unrelatedEndpoints({ policy, cluster }: PolicyContext): WritableEnd[] {
-  const namespace = namespaceOf(policy)
+export function listUnrelatedEnds({ policy, cluster }: PolicyContext): WritableEnd[] {
+  const namespace = namespaceOfPolicy(policy)
   return [
-    ...someOf(cluster, namespace).map(writableEndOf),
+    ...someOf(cluster, namespace).map(writableEndOfWorkload),
     { end: { namespace, podName: 'any' } },
     { end: { namespace: 'default', podName: 'any' } },
     { end: { ip: '203.0.113.7' } },

@@ -1,9 +1,9 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { code, escapeMarkdown } from '../../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode } from '../../../../base/markdown.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { KeySuggestion, ValueSuggestion } from '../../../editing.ts'
-import { formatShortList, identity } from '../../../quoting.ts'
+import { formatShortList, unquoted } from '../../../quoting.ts'
 import type { LabeledObject, SelectorPlace } from './selectable-objects.ts'
 
 /** Labels that controllers set for a single pod or a single revision. */
@@ -24,7 +24,7 @@ const USUAL: Readonly<Record<SelectorPlace['of'], readonly string[]>> = {
 }
 
 /** Keys of existing labels, the most common ones first. */
-export function keySuggestions(carriers: readonly LabeledObject[], of: SelectorPlace['of']): KeySuggestion[] {
+export function suggestExistingLabelKeys(carriers: readonly LabeledObject[], of: SelectorPlace['of']): KeySuggestion[] {
   const byKey = new Map<string, LabeledObject[]>()
   for (const carrier of carriers) {
     for (const key of carrier.labels.keys()) {
@@ -46,7 +46,7 @@ export function keySuggestions(carriers: readonly LabeledObject[], of: SelectorP
 }
 
 /** Existing values of a label. */
-export function labelValues(carriers: readonly LabeledObject[], key: string): ValueSuggestion[] {
+export function suggestExistingLabelValues(carriers: readonly LabeledObject[], key: string): ValueSuggestion[] {
   const carriersByValue = byCount(valuesOf(carriers, key))
   const builtIn = key === NAMESPACE_NAME_LABEL ? ['kube-system', 'default'] : []
   return [
@@ -54,7 +54,7 @@ export function labelValues(carriers: readonly LabeledObject[], key: string): Va
       value,
       detail: formatShortList(
         with_.map(({ title }) => title),
-        identity,
+        unquoted,
       ),
     })),
     ...builtIn
@@ -77,10 +77,10 @@ const listed = (values: readonly [string, readonly LabeledObject[]][]): string =
     .slice(0, DISPLAY_LIMITS.rows)
     .map(
       ([value, carriers]) =>
-        `- ${code(value)}: ${escapeMarkdown(
+        `- ${inlineCode(value)}: ${escapeMarkdown(
           formatShortList(
             carriers.map(({ title }) => title),
-            identity,
+            unquoted,
           ),
         )}`,
     )

@@ -1,11 +1,11 @@
 import type { Path } from '../../../../yaml/path.ts'
 import type { ValueSuggestion } from '../../../editing.ts'
-import { formatShortList, identity } from '../../../quoting.ts'
-import { protocolOf } from '../../defaults.ts'
+import { formatShortList, unquoted } from '../../../quoting.ts'
+import { protocolOfPort } from '../../defaults.ts'
 import type { NetworkPolicyRule } from '../../model.ts'
-import { allRules } from '../../parts.ts'
+import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { destinationsOf } from '../../selected-pods.ts'
+import { destinationsOfRule } from '../../selected-pods.ts'
 import { workloadTitle } from '../found.ts'
 
 /** Common ports, suggested if the files have none. */
@@ -23,11 +23,11 @@ const USUAL: Readonly<Record<string, readonly [number: number, detail: string][]
 }
 
 /** Ports of the pods that the rule applies to, by number and by name. */
-export function portSuggestions(target: PolicyContext, path: Path): ValueSuggestion[] {
-  const rule = allRules(target.policy).find(candidateRule => isBelowPath(candidateRule.path, path))
+export function suggestPolicyPorts(target: PolicyContext, path: Path): ValueSuggestion[] {
+  const rule = allPolicyRules(target.policy).find(candidateRule => isBelowPath(candidateRule.path, path))
   const port = rule?.ports.find(policyPort => isBelowPath(policyPort.path, path))
   if (!rule || !port) return []
-  const protocol = protocolOf(port)
+  const protocol = protocolOfPort(port)
   const suggestions = containerPorts(rule, target, protocol)
   if (suggestions.length > 0) return suggestions
   return (USUAL[protocol] ?? []).map(([number, detail]) => ({ value: String(number), isNumber: true, detail }))
@@ -43,7 +43,7 @@ interface PortUse {
 
 function containerPorts(rule: NetworkPolicyRule, target: PolicyContext, protocol: string): ValueSuggestion[] {
   const usesByPort = new Map<string, PortUse>()
-  for (const workload of destinationsOf(rule, target)) {
+  for (const workload of destinationsOfRule(rule, target)) {
     for (const port of workload.ports.filter(containerPort => containerPort.protocol === protocol)) {
       note(usesByPort, String(port.port), true, port.name, workloadTitle(workload))
       if (port.name !== '') note(usesByPort, port.name, false, String(port.port), workloadTitle(workload))
@@ -54,7 +54,7 @@ function containerPorts(rule: NetworkPolicyRule, target: PolicyContext, protocol
     .map(([value, { isNumber, names, holders }]) => ({
       value,
       ...(isNumber && { isNumber }),
-      detail: [formatShortList([...names], identity), formatShortList([...holders], identity)]
+      detail: [formatShortList([...names], unquoted), formatShortList([...holders], unquoted)]
         .filter(Boolean)
         .join(' · '),
     }))

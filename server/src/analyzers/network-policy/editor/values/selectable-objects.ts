@@ -1,12 +1,12 @@
 import type { LabelSelector, Labels } from '../../../../objects/selectors.ts'
 import type { Path } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import { namespaceOf } from '../../defaults.ts'
-import { namespacesOf } from '../../lookup.ts'
+import { namespaceOfPolicy } from '../../defaults.ts'
+import { findSelectedNamespaces } from '../../lookup.ts'
 import type { NetworkPolicy, Peer } from '../../model.ts'
-import { allRules } from '../../parts.ts'
+import { allPolicyRules } from '../../parts.ts'
 import type { ClusterContext } from '../../policy-context.ts'
-import { ownTitle, workloadTitle } from '../found.ts'
+import { shortWorkloadTitle, workloadTitle } from '../found.ts'
 
 /** An object that a selector may match. */
 export interface LabeledObject {
@@ -16,7 +16,7 @@ export interface LabeledObject {
 }
 
 /** Pods in the namespaces that the selector applies to, or namespaces. */
-export function selectableObjects(place: SelectorPlace, target: ClusterContext): LabeledObject[] {
+export function listSelectableObjects(place: SelectorPlace, target: ClusterContext): LabeledObject[] {
   return place.of === 'namespaces' ? namespaces(target) : pods(place, target)
 }
 
@@ -29,8 +29,8 @@ function namespaces({ cluster, lookup }: ClusterContext): LabeledObject[] {
 
 function pods({ within }: SelectorPlace, { cluster, lookup }: ClusterContext): LabeledObject[] {
   const selector = typeof within === 'string' ? undefined : within
-  const names = typeof within === 'string' ? [within] : namespacesOf(within, lookup, cluster)
-  const title = selector ? workloadTitle : ownTitle
+  const names = typeof within === 'string' ? [within] : findSelectedNamespaces(within, lookup, cluster)
+  const title = selector ? workloadTitle : shortWorkloadTitle
   const labeledPods = names.flatMap(name =>
     cluster.workloadsIn(name).map(workload => ({ labels: workload.labels, title: title(workload) })),
   )
@@ -55,17 +55,17 @@ const SELECTORS: Readonly<Record<string, SelectorPlace['of']>> = {
 }
 
 /** `path` starts at the root of the document. undefined outside selectors. */
-export function selectorPlace(policy: NetworkPolicy, path: Path): SelectorPlace | undefined {
+export function findSelectorPlace(policy: NetworkPolicy, path: Path): SelectorPlace | undefined {
   const [spec, section, ...rest] = path.slice(policy.path.length)
   if (spec !== 'spec') return undefined
-  if (section === 'podSelector') return { of: 'pods', within: namespaceOf(policy), rest }
+  if (section === 'podSelector') return { of: 'pods', within: namespaceOfPolicy(policy), rest }
   const [, , , name = '', ...inside] = rest
   const of = Object.hasOwn(SELECTORS, name) ? SELECTORS[name] : undefined
   const peer = peerAt(policy, path)
-  return of && peer && { of, within: peer.namespaceSelector ?? namespaceOf(policy), rest: inside }
+  return of && peer && { of, within: peer.namespaceSelector ?? namespaceOfPolicy(policy), rest: inside }
 }
 
 const peerAt = (policy: NetworkPolicy, path: Path): Peer | undefined =>
-  allRules(policy)
+  allPolicyRules(policy)
     .flatMap(({ peers }) => peers)
     .find(peer => peer.path.every((step, i) => path[i] === step))

@@ -1,43 +1,46 @@
 import { parseCidr } from '../../../../kubernetes/cidr.ts'
-import { contains } from '../../../../kubernetes/cidr-set.ts'
+import { containsCidr } from '../../../../kubernetes/cidr-set.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { deref } from '../../../../yaml/fields.ts'
 import { nodeAt } from '../../../../yaml/locate.ts'
 import type { Path } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { Editing, KeySuggestion, ValueSuggestion } from '../../../editing.ts'
-import { type ClusterContext, type PolicyContext, policyContextOf } from '../../policy-context.ts'
-import { policyOf } from '../../policy-of.ts'
-import { keySuggestions, labelValues } from './labels.ts'
-import { portSuggestions } from './ports.ts'
-import { type SelectorPlace, selectableObjects, selectorPlace } from './selectable-objects.ts'
+import { type ClusterContext, createPolicyContext, type PolicyContext } from '../../policy-context.ts'
+import { readNetworkPolicyObject } from '../../policy-of.ts'
+import { suggestExistingLabelKeys, suggestExistingLabelValues } from './labels.ts'
+import { suggestPolicyPorts } from './ports.ts'
+import { findSelectorPlace, listSelectableObjects, type SelectorPlace } from './selectable-objects.ts'
 
 /** Suggested values, from the pods and namespaces in the files. */
-export const values: Editing['values'] = (object, { path }, context) => {
+export const suggestNetworkPolicyValues: Editing['values'] = (object, { path }, context) => {
   const relativePath = path.slice(object.path.length)
   const [first, second] = relativePath
   if (first !== 'spec' && !(first === 'metadata' && second === 'namespace')) return []
-  const target = policyContextOf(object, policyOf(object, context), context)
+  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
   if (first === 'metadata') return namespaceSuggestions(target)
-  if (relativePath.at(-1) === 'port' && relativePath.at(-3) === 'ports') return portSuggestions(target, path)
+  if (relativePath.at(-1) === 'port' && relativePath.at(-3) === 'ports') return suggestPolicyPorts(target, path)
   if (relativePath.at(-2) === 'ipBlock' && relativePath.at(-1) === 'cidr') return CIDRS
   if (relativePath.at(-3) === 'ipBlock' && relativePath.at(-2) === 'except')
     return exceptions(writtenTextAt(object, [...path.slice(0, -2), 'cidr']))
-  return labelSuggestions(object, path, selectorPlace(target.policy, path), target)
+  return suggestSelectorValues(object, path, findSelectorPlace(target.policy, path), target)
 }
 
 /** Suggested label keys for matchLabels. */
-export const keys: Editing['keys'] = (object, { path }, context) => {
-  const target = policyContextOf(object, policyOf(object, context), context)
-  return labelKeys(selectorPlace(target.policy, path), target)
+export const suggestNetworkPolicyKeys: Editing['keys'] = (object, { path }, context) => {
+  const target = createPolicyContext(object, readNetworkPolicyObject(object, context), context)
+  return suggestMatchLabelsKeys(findSelectorPlace(target.policy, path), target)
 }
 
-export function labelKeys(place: SelectorPlace | undefined, target: ClusterContext | undefined): KeySuggestion[] {
+export function suggestMatchLabelsKeys(
+  place: SelectorPlace | undefined,
+  target: ClusterContext | undefined,
+): KeySuggestion[] {
   if (place?.rest.length !== 2 || place.rest[0] !== 'matchLabels') return []
-  return keySuggestions(target ? selectableObjects(place, target) : [], place.of)
+  return suggestExistingLabelKeys(target ? listSelectableObjects(place, target) : [], place.of)
 }
 
-export function labelSuggestions(
+export function suggestSelectorValues(
   object: KubernetesObject,
   path: Path,
   place: SelectorPlace | undefined,
@@ -45,13 +48,15 @@ export function labelSuggestions(
 ): ValueSuggestion[] {
   if (!place) return []
   const [list, step, field] = place.rest
-  const carriers = target ? selectableObjects(place, target) : []
-  if (list === 'matchLabels' && typeof step === 'string') return labelValues(carriers, step)
+  const carriers = target ? listSelectableObjects(place, target) : []
+  if (list === 'matchLabels' && typeof step === 'string') return suggestExistingLabelValues(carriers, step)
   if (list !== 'matchExpressions') return []
   if (field === 'key') {
-    return keySuggestions(carriers, place.of).map(({ key, ...about }) => ({ ...about, value: key }))
+    return suggestExistingLabelKeys(carriers, place.of).map(({ key, ...about }) => ({ ...about, value: key }))
   }
-  return field === 'values' ? labelValues(carriers, writtenTextAt(object, [...path.slice(0, -2), 'key'])) : []
+  return field === 'values'
+    ? suggestExistingLabelValues(carriers, writtenTextAt(object, [...path.slice(0, -2), 'key']))
+    : []
 }
 
 function writtenTextAt({ document }: KubernetesObject, path: Path): string {
@@ -83,7 +88,7 @@ function exceptions(cidr: string): ValueSuggestion[] {
   const outer = parseCidr(cidr)
   return EXCEPTIONS.filter(({ value }) => {
     const inner = parseCidr(value)
-    return outer && inner && contains(outer, inner) && outer.prefix < inner.prefix
+    return outer && inner && containsCidr(outer, inner) && outer.prefix < inner.prefix
   })
 }
 

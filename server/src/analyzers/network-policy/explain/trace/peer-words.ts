@@ -1,7 +1,7 @@
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
-import { type LabelSelector, selects, selectsAll } from '../../../../objects/selectors.ts'
-import { formatShortList, namespaceName, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
+import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
+import { formatNamespaceName, formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { Peer, PeerTarget } from '../../model.ts'
@@ -18,12 +18,12 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
       return `selects pods, but ${end.title} ${end.unknown ? 'is outside the pod network' : 'is an address'}`
     case 'other-namespace':
       return asksAndFits(peer.podSelector, 'pod', end)
-        ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${namespaceName(cause.had)}`
-        : `selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${namespaceName(cause.had)}`
+        ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
+        : `selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
     case 'namespace-labels':
-      return `${fitting('pod', peer, end)}the namespace has ${unmetInWords(cause.unmet)}${byNameInWords(cause.unmet, end)}`
+      return `${fitting('pod', peer, end)}the namespace has ${unmetRequirementInWords(cause.unmet)}${byNameInWords(cause.unmet, end)}`
     case 'pod-labels':
-      return `${fitting('namespace', peer, end)}the pod has ${unmetInWords(cause.unmet)}`
+      return `${fitting('namespace', peer, end)}the pod has ${unmetRequirementInWords(cause.unmet)}`
     case 'outside':
       return `${cause.address} is not in ${quoteIfNeeded(cause.cidr)}`
     case 'excepted':
@@ -40,8 +40,8 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
       return `selects pods, but ${end.title} uses hostNetwork and counts as its node`
     case 'target':
       return cause.isLookupMissing
-        ? `${targetInWords(cause.target)} needs a dns rule, through which Cilium learns its addresses`
-        : `${targetInWords(cause.target)} ${matches === true ? 'includes' : matches ? 'may include' : 'does not include'} ${end.title}`
+        ? `${peerTargetInWords(cause.target)} needs a dns rule, through which Cilium learns its addresses`
+        : `${peerTargetInWords(cause.target)} ${matches === true ? 'includes' : matches ? 'may include' : 'does not include'} ${end.title}`
     case 'not-a-cidr':
       return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
     case 'not-an-address':
@@ -51,7 +51,7 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
   }
 }
 
-export const targetInWords = (target: PeerTarget): string =>
+export const peerTargetInWords = (target: PeerTarget): string =>
   target.type === 'nodes'
     ? 'its set of nodes'
     : target.type === 'entity'
@@ -59,7 +59,7 @@ export const targetInWords = (target: PeerTarget): string =>
       : `the name ${quoteIfNeeded(target.written)}`
 
 /** "app=web, expected app=api"; follows the word "has". */
-export function unmetInWords({ wanted, had, isDropped }: FailedRequirement): string {
+export function unmetRequirementInWords({ wanted, had, isDropped }: FailedRequirement): string {
   const { key } = wanted
   if (isDropped) return `no label ${quoteValue(key)} for Cilium, which ignores it`
   const actualLabel = had === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(had)}`
@@ -84,7 +84,7 @@ const fitting = (what: 'pod' | 'namespace', peer: Peer, end: Endpoint): string =
 
 function asksAndFits(selector: LabelSelector | undefined, what: 'pod' | 'namespace', end: Endpoint): boolean {
   if (!selector || selectsAll(selector) || end.type !== 'pod') return false
-  return selects(selector, what === 'pod' ? end.labels : end.namespaceLabels)
+  return selectsLabels(selector, what === 'pod' ? end.labels : end.namespaceLabels)
 }
 
 /** The selector expects the name of the namespace in a label that namespaces do not have by default. */

@@ -1,24 +1,24 @@
 import { formatShortList, quoteIfNeeded } from '../../../quoting.ts'
-import { protocolOf } from '../../defaults.ts'
+import { protocolOfPort } from '../../defaults.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { PolicyPort } from '../../model.ts'
 import type { RequestedPort } from '../port-result.ts'
 import type { PortCause, PortResult } from '../results.ts'
 
 /** "TCP 5432", "TCP 8000-8090", "TCP http", "every TCP port" */
-export function portInWords(port: PolicyPort): string {
-  const protocol = port.isAnyProtocol ? 'port' : quoteIfNeeded(protocolOf(port))
+export function policyPortInWords(port: PolicyPort): string {
+  const protocol = port.isAnyProtocol ? 'port' : quoteIfNeeded(protocolOfPort(port))
   if (port.port === undefined) return port.isAnyProtocol ? 'every port' : `every ${protocol} port`
   const number = typeof port.port === 'string' ? quoteIfNeeded(port.port) : String(port.port)
   return `${protocol} ${number}${port.endPort === undefined ? '' : `-${port.endPort}`}`
 }
 
-export const askedInWords = ({ protocol, port }: RequestedPort): string => `${protocol} ${port}`
+export const requestedPortInWords = ({ protocol, port }: RequestedPort): string => `${protocol} ${port}`
 
 /** Why a port is the requested one, or is not: "TCP 5433, not TCP 5432". */
 export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPort, destination: Endpoint): string {
   const name = typeof port.port === 'string' ? quoteIfNeeded(port.port) : ''
-  const portText = portInWords(port)
+  const portText = policyPortInWords(port)
   switch (cause.type) {
     case 'same':
     case 'within':
@@ -29,11 +29,11 @@ export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPo
       return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}`
     case 'protocol':
     case 'number':
-      return `${portText}, not ${askedInWords(asked)}${nearnessInWords(cause)}`
+      return `${portText}, not ${requestedPortInWords(asked)}${nearnessInWords(cause)}`
     case 'other-number':
-      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${askedInWords(asked)}`
+      return `${portText}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${requestedPortInWords(asked)}`
     case 'other-protocol':
-      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? asked.protocol : quoteIfNeeded(protocolOf(port))}`
+      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? asked.protocol : quoteIfNeeded(protocolOfPort(port))}`
     case 'no-such-name':
       return `${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
     case 'names-unknown':
@@ -57,6 +57,6 @@ const isJustMissed = (cause: PortCause): cause is PortCause & { missedBy: number
   cause.type === 'number' && cause.missedBy !== undefined && Math.abs(cause.missedBy) <= JUST
 
 /** The port that would match except for its protocol or the end of its range. */
-export const nearestPort = (ports: readonly PortResult[]): PortResult | undefined =>
+export const findNearestPort = (ports: readonly PortResult[]): PortResult | undefined =>
   ports.find(({ cause }) => cause.type === 'protocol' && cause.numberFits) ??
   ports.find(({ cause }) => isJustMissed(cause))

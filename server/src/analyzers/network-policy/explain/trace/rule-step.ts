@@ -1,16 +1,16 @@
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
-import { formatShortList, identity } from '../../../quoting.ts'
+import { formatShortList, unquoted } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions, type Truth } from '../../../truth.ts'
-import { type Action, actionOf, ruleLabel } from '../../model.ts'
-import { isUnresolved } from '../port-result.ts'
+import { type Action, actionOfRule, networkRuleLabel } from '../../model.ts'
+import { isUnresolvedPortName } from '../port-result.ts'
 import type { NetworkPolicyRuleResult, PeerResult, PortResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { isNearPeer, peerMatchInWords } from './peer-words.ts'
-import { askedInWords, nearestPort, portCauseInWords, portInWords } from './port-words.ts'
+import { findNearestPort, policyPortInWords, portCauseInWords, requestedPortInWords } from './port-words.ts'
 
 /** A rule with its peers and ports. Its place is the part that decides. `isClosest`: it needs the smallest repair. */
-export function ruleStep(
+export function buildNetworkRuleStep(
   evaluation: NetworkPolicyRuleResult,
   side: ShownSide,
   asking: ResolvedConnection,
@@ -20,7 +20,7 @@ export function ruleStep(
   if (!isReached)
     return {
       role: 'rule',
-      label: ruleLabel(rule),
+      label: networkRuleLabel(rule),
       result: 'not-reached',
       reason: 'an earlier rule decides',
       at: atEntry(rule.path),
@@ -28,10 +28,10 @@ export function ruleStep(
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
   const { reason, at } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
   const isNear = side.isDeciding && side.verdict !== 'allowed' && distanceOf(evaluation, side) !== undefined
-  const miss = evaluation.peerMatches === false ? side.other.title : askedInWords(asking.connection)
+  const miss = evaluation.peerMatches === false ? side.other.title : requestedPortInWords(asking.connection)
   return {
     role: 'rule',
-    label: ruleLabel(rule),
+    label: networkRuleLabel(rule),
     result: resultOf(evaluation, side),
     reason: hasConditions(matches)
       ? `${reason}, if ${conditionsInWords(matches)}`
@@ -50,7 +50,9 @@ export function ruleStep(
 
 /** A rule of Cilium that denies a connection wins over those that allow it. */
 const resultOf = ({ rule, matches }: NetworkPolicyRuleResult, { verdict }: SideResult): StepDraft['result'] =>
-  matches === true && actionOf(rule) === 'Accept' && verdict === 'denied' ? 'not-reached' : stepResult(matches)
+  matches === true && actionOfRule(rule) === 'Accept' && verdict === 'denied'
+    ? 'not-reached'
+    : stepResultOfNetworkTruth(matches)
 
 export const EFFECTS: Readonly<Record<Action, string>> = {
   Accept: 'allows it',
@@ -59,7 +61,7 @@ export const EFFECTS: Readonly<Record<Action, string>> = {
 }
 
 const effectOf = ({ rule }: NetworkPolicyRuleResult, { verdict, ruling }: SideResult): string =>
-  actionOf(rule) === 'Accept' && verdict === 'denied' && ruling ? 'would allow it' : EFFECTS[actionOf(rule)]
+  actionOfRule(rule) === 'Accept' && verdict === 'denied' && ruling ? 'would allow it' : EFFECTS[actionOfRule(rule)]
 
 type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 
@@ -76,7 +78,7 @@ function distanceOf(
 }
 
 /** The rule that needs the smallest repair. */
-export function closestRule(side: SideResult) {
+export function findClosestNetworkRule(side: SideResult) {
   const near = (side.by ? [side.by] : side.policies).flatMap(policy =>
     policy.rules.flatMap(evaluation => {
       const distance = distanceOf(evaluation, side)
@@ -105,7 +107,7 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
   if (peerMatches !== false) {
     const who = peers.length > 0 ? 'matches the peer' : `is for ${anyone(side)}`
     const at = atValue(placeOfPorts(evaluation))
-    return { reason: `${who}, but ${portsMissed(evaluation, asking)}`, at }
+    return { reason: `${who}, but ${describePortMismatch(evaluation, asking)}`, at }
   }
   if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
   const near = peers.find(peer => isNearPeer(peer, side.other))
@@ -115,39 +117,39 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
 }
 
 /** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve, after `lead`. */
-export function portsMissed(
+export function describePortMismatch(
   { rule, ports }: NetworkPolicyRuleResult,
   { connection, to }: ResolvedConnection,
   lead = '',
 ): string {
-  const verb = actionOf(rule) === 'Accept' ? 'allows' : 'is for'
+  const verb = actionOfRule(rule) === 'Accept' ? 'allows' : 'is for'
   const [only, ...others] = ports
   if (only && others.length === 0) {
     const words = portCauseInWords(only, connection, to)
-    return isUnresolved(only.cause) ? lead + words : `${verb} ${words}`
+    return isUnresolvedPortName(only.cause) ? lead + words : `${verb} ${words}`
   }
-  const near = nearestPort(ports)
+  const near = findNearestPort(ports)
   if (near) return `${verb} ${portCauseInWords(near, connection, to)}`
-  const allowed = ports.map(({ port }) => portInWords(port))
-  return `${verb} ${formatShortList(allowed, identity)}, not ${askedInWords(connection)}`
+  const allowed = ports.map(({ port }) => policyPortInWords(port))
+  return `${verb} ${formatShortList(allowed, unquoted)}, not ${requestedPortInWords(connection)}`
 }
 
 const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>
-  (ports.length === 1 ? ports[0] : nearestPort(ports))?.at ?? [...rule.path, 'ports']
+  (ports.length === 1 ? ports[0] : findNearestPort(ports))?.at ?? [...rule.path, 'ports']
 
 const peerStep = (evaluation: PeerResult, { other: peer }: SideResult): StepDraft => ({
   label: `peer ${evaluation.peer.index + 1}`,
-  result: stepResult(evaluation.matches),
+  result: stepResultOfNetworkTruth(evaluation.matches),
   reason: peerMatchInWords(evaluation, peer),
   at: atValue(evaluation.at),
 })
 
 const portStep = (evaluation: PortResult, { connection, to }: ResolvedConnection): StepDraft => ({
   label: `port ${evaluation.port.index + 1}`,
-  result: stepResult(evaluation.matches),
+  result: stepResultOfNetworkTruth(evaluation.matches),
   reason: portCauseInWords(evaluation, connection, to),
   at: atValue(evaluation.at),
 })
 
-export const stepResult = (answer: Truth): StepDraft['result'] =>
+export const stepResultOfNetworkTruth = (answer: Truth): StepDraft['result'] =>
   hasConditions(answer) ? 'depends' : answer ? 'match' : 'no-match'

@@ -6,25 +6,25 @@ import type { StepDraft } from '../../../explanation.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { TIERS } from '../../model.ts'
-import { nearLabel } from '../../unmatched-selector.ts'
-import { unmetBy, unmetByPod } from '../peer-result.ts'
+import { findLabelTypo } from '../../unmatched-selector.ts'
+import { findRequirementUnmetByPod, findUnmetRequirement } from '../peer-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
-import { unmetInWords } from './peer-words.ts'
-import { closestRule, EFFECTS, ruleStep, stepResult } from './rule-step.ts'
-import { policyAllows, rankInWords, sideInWords } from './side-words.ts'
+import { unmetRequirementInWords } from './peer-words.ts'
+import { buildNetworkRuleStep, EFFECTS, findClosestNetworkRule, stepResultOfNetworkTruth } from './rule-step.ts'
+import { policyAllows, policyRankInWords, sideInWords } from './side-words.ts'
 
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
 /** One end of the connection: its policies and their rules. Where they have no order, the policy that decides comes first. */
-export function sideStep(
+export function buildSideStep(
   evaluated: ShownSide,
   asking: ResolvedConnection,
   fallback: KubernetesObject,
   cluster: ManifestCluster,
 ): StepDraft {
   const { verdict, policies, others } = evaluated
-  const closest = closestRule(evaluated)
+  const closest = findClosestNetworkRule(evaluated)
   const first = evaluated.ruling?.policy ?? policies.find(policyAllows) ?? closest?.policy
   const rank = (policyResult: PolicyResult) =>
     2 * TIERS.indexOf(policyResult.indexed.tier) -
@@ -76,7 +76,7 @@ function policyStep(
   closest: NetworkPolicyRuleResult | undefined,
 ): StepDraft {
   const { indexed, rules, selects, isReached, isolates } = evaluation
-  const [rank, { result, reason }] = [rankInWords(indexed), resultOfPolicy(evaluation)]
+  const [rank, { result, reason }] = [policyRankInWords(indexed), resultOfPolicy(evaluation)]
   const when = hasConditions(selects) && isReached ? `if ${conditionsInWords(selects)}, ` : ''
   const isCause = side.isDeciding && side.verdict === 'denied' && isolates && !side.ruling
   return {
@@ -88,7 +88,8 @@ function policyStep(
     ...(isCause && { brief: `isolates the pod for ${side.side}` }),
     at: atEntry(indexed.policy.podSelector.path),
     object: indexed.object,
-    ...(rules.length > 0 && isReached && { steps: rules.map(rule => ruleStep(rule, side, asking, rule === closest)) }),
+    ...(rules.length > 0 &&
+      isReached && { steps: rules.map(rule => buildNetworkRuleStep(rule, side, asking, rule === closest)) }),
   }
 }
 
@@ -103,7 +104,7 @@ function resultOfPolicy({
   const ruling = rules.filter(({ rule, matches, isReached }) => rule.action && isReached && matches !== false)
   const { rule, matches = allows } = ruling.find(ruleResult => ruleResult.matches === true) ?? ruling[0] ?? {}
   const effect = EFFECTS[rule?.action ?? 'Accept']
-  const result = matches === true && rule?.action === 'Deny' ? 'no-match' : stepResult(matches)
+  const result = matches === true && rule?.action === 'Deny' ? 'no-match' : stepResultOfNetworkTruth(matches)
   if (matches !== false)
     return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
   if (rules.some(ruleResult => ruleResult.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
@@ -128,24 +129,24 @@ function otherSteps(
   const [first] = others
   if (!first || subject.type !== 'pod') return []
   const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title, api }): StepDraft => {
-    const unmet = unmetByPod(subject, policy.podSelector, api)
+    const unmet = findRequirementUnmetByPod(subject, policy.podSelector, api)
     const { namespaceSelector } = policy.extension ?? {}
-    const elsewhere = namespaceSelector && unmetBy(subject.namespaceLabels, namespaceSelector)
+    const elsewhere = namespaceSelector && findUnmetRequirement(subject.namespaceLabels, namespaceSelector)
     // The policies of a chart all differ in one label. One that selects another workload is meant for that workload.
     const isUnused = () =>
-      cluster.workloadsIn(subject.namespace).every(({ labels }) => unmetBy(labels, policy.podSelector))
+      cluster.workloadsIn(subject.namespace).every(({ labels }) => findUnmetRequirement(labels, policy.podSelector))
     const mayBeMeant = () =>
       (policies.every(({ rules }) => rules.length === 0) && isUnused()) ||
-      nearLabel(policy.podSelector, [subject.labels])
+      findLabelTypo(policy.podSelector, [subject.labels])
     const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant()
     return {
       role: 'policy',
       label: title,
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
       reason: unmet
-        ? `${subject.title} has ${unmetInWords(unmet)}${isNear ? ' (near miss)' : ''}`
+        ? `${subject.title} has ${unmetRequirementInWords(unmet)}${isNear ? ' (near miss)' : ''}`
         : elsewhere
-          ? `its namespace has ${unmetInWords(elsewhere)}`
+          ? `its namespace has ${unmetRequirementInWords(elsewhere)}`
           : 'does not select it',
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
       ...(isNear && { near: true }),

@@ -1,8 +1,8 @@
-import { formatShortList, identity } from '../../../quoting.ts'
+import { formatShortList, unquoted } from '../../../quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
-import { addressesOf, isLoopback } from '../../evaluate/endpoint.ts'
+import { addressesOfEndpoint, isLoopback } from '../../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
-import { actionOf, type NetworkPolicyRule, ruleLabel } from '../../model.ts'
+import { actionOfRule, type NetworkPolicyRule, networkRuleLabel } from '../../model.ts'
 import type { Assumption } from '../assumptions.ts'
 import type { PlacedRule, PolicyResult, SideResult } from '../results.ts'
 import { EFFECTS } from './rule-step.ts'
@@ -22,7 +22,7 @@ export function sideInWords(evaluated: SideResult): string | undefined {
         ? `${peer.title} is a loopback address, so the traffic stays in ${subject.title}, and no policy can block it`
         : `${subject.title} can always reach itself`
     case 'node-local':
-      return `${peer.title} ${addressesOf(peer).length > 0 ? 'is' : 'runs on'} the node of ${subject.title}; traffic between a pod and its node is always allowed`
+      return `${peer.title} ${addressesOfEndpoint(peer).length > 0 ? 'is' : 'runs on'} the node of ${subject.title}; traffic between a pod and its node is always allowed`
     case 'host-network':
       return `${subject.title} uses hostNetwork, where the effect of policies is undefined`
     case 'host-network-peer':
@@ -30,45 +30,45 @@ export function sideInWords(evaluated: SideResult): string | undefined {
     case 'other-engine':
       return `${formatShortList(
         conditions.map(({ on }) => on),
-        identity,
+        unquoted,
       )}, which is not evaluated`
     case 'policies': {
-      const count = isolating(evaluated).length
-      if (count === 0 && evaluated.verdict === 'allowed') return `${allowingRule(evaluated)} allows it`
+      const count = listDenyingPolicies(evaluated).length
+      if (count === 0 && evaluated.verdict === 'allowed') return `${allowingRuleInWords(evaluated)} allows it`
       return `${count} ${count === 1 ? 'policy isolates' : 'policies isolate'} it`
     }
   }
 }
 
 /** The policies that a denial is about. */
-export const isolating = ({ by, policies }: SideResult): PolicyResult[] =>
+export const listDenyingPolicies = ({ by, policies }: SideResult): PolicyResult[] =>
   by ? [by] : policies.filter(({ selects, isolates }) => isolates && selects === true)
 
 export const policyAllows = (evaluation: PolicyResult): boolean => evaluation.allows === true
 
 /** "Admin tier, priority 10"; undefined in the tier of NetworkPolicies. */
-export function rankInWords({ tier, policy }: IndexedPolicy): string | undefined {
+export function policyRankInWords({ tier, policy }: IndexedPolicy): string | undefined {
   const priority = policy.extension?.priority
   return tier === 'NetworkPolicy' ? undefined : `${tier} tier${priority === undefined ? '' : `, priority ${priority}`}`
 }
 
 /** "rule 2 of ClusterNetworkPolicy guard (Admin tier, priority 10)" */
-export function ruleTitle(rule: NetworkPolicyRule, indexed: IndexedPolicy): string {
-  const rank = rankInWords(indexed)
-  return `${ruleLabel(rule)} of ${indexed.title}${rank ? ` (${rank})` : ''}`
+export function formatNetworkRuleTitle(rule: NetworkPolicyRule, indexed: IndexedPolicy): string {
+  const rank = policyRankInWords(indexed)
+  return `${networkRuleLabel(rule)} of ${indexed.title}${rank ? ` (${rank})` : ''}`
 }
 
 export const rulingInWords = ({ policy, evaluation: { rule } }: PlacedRule): string =>
-  `${ruleTitle(rule, policy.indexed)} ${EFFECTS[actionOf(rule)]}`
+  `${formatNetworkRuleTitle(rule, policy.indexed)} ${EFFECTS[actionOfRule(rule)]}`
 
 /** "rule 2 of db/from-shop" */
-export function allowingRule({ policies, by, ruling }: SideResult): string {
-  if (ruling) return ruleTitle(ruling.evaluation.rule, ruling.policy.indexed)
+export function allowingRuleInWords({ policies, by, ruling }: SideResult): string {
+  if (ruling) return formatNetworkRuleTitle(ruling.evaluation.rule, ruling.policy.indexed)
   const { indexed, rules = [] } =
     by ?? policies.find(policyAllows) ?? policies.find(({ allows }) => allows !== false) ?? {}
-  const allowing = rules.filter(({ rule, matches }) => matches !== false && actionOf(rule) === 'Accept')
+  const allowing = rules.filter(({ rule, matches }) => matches !== false && actionOfRule(rule) === 'Accept')
   const rule = allowing.find(({ matches }) => matches === true) ?? allowing[0]
-  return `${rule ? ruleLabel(rule.rule) : 'rules'} of ${indexed?.title ?? 'the policies'}`
+  return `${rule ? networkRuleLabel(rule.rule) : 'rules'} of ${indexed?.title ?? 'the policies'}`
 }
 
 /** The text for an assumption. */
@@ -78,7 +78,7 @@ export function assumptionInWords(
 ): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':
-      if (policies.some(({ indexed }) => indexed.api === 'admin') && addressesOf(peer).length === 0)
+      if (policies.some(({ indexed }) => indexed.api === 'admin') && addressesOfEndpoint(peer).length === 0)
         return `the address of ${peer.title} is unknown and is assumed to be in no range except 0.0.0.0/0`
       return verdict === 'allowed'
         ? `the address of ${peer.title} is assumed to match an ipBlock; some network plugins never match pods`

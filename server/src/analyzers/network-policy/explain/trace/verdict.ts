@@ -1,5 +1,5 @@
 import type { Connection } from '../../../../api/request.ts'
-import { capital } from '../../../../base/wording.ts'
+import { capitalize } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { Reason } from '../../../explanation.ts'
 import { conditionsInWords } from '../../../truth.ts'
@@ -9,12 +9,19 @@ import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { isNearPeer, peerMatchInWords } from './peer-words.ts'
-import { askedInWords } from './port-words.ts'
-import { closestRule, portsMissed } from './rule-step.ts'
-import { allowingRule, assumptionInWords, isolating, ruleTitle, rulingInWords, sideInWords } from './side-words.ts'
+import { requestedPortInWords } from './port-words.ts'
+import { describePortMismatch, findClosestNetworkRule } from './rule-step.ts'
+import {
+  allowingRuleInWords,
+  assumptionInWords,
+  formatNetworkRuleTitle,
+  listDenyingPolicies,
+  rulingInWords,
+  sideInWords,
+} from './side-words.ts'
 
 /** The sides that deny, or else those that are open, or else those whose rules allow the connection. */
-export function decidingSides({ egress, ingress }: EvaluatedConnection): SideResult[] {
+export function findDecidingSides({ egress, ingress }: EvaluatedConnection): SideResult[] {
   const sides = [egress, ingress]
   const candidates = [
     sides.filter(({ verdict }) => verdict === 'denied'),
@@ -28,14 +35,14 @@ export function decidingSides({ egress, ingress }: EvaluatedConnection): SideRes
 }
 
 /** "Ingress rule 1 of db/from-shop allows TCP 5433, not TCP 5432". `condition` says which namespace is meant. */
-export function reasonOf(
+export function describeConnectionVerdict(
   evaluated: EvaluatedConnection,
   { unknown, meant }: { unknown: readonly UnknownName[]; meant: Connection },
   cluster: ManifestCluster,
   condition?: string,
 ): Reason {
   const { asking, egress, ingress, ports } = evaluated
-  const [sides, deciding] = [[egress, ingress], decidingSides(evaluated)]
+  const [sides, deciding] = [[egress, ingress], findDecidingSides(evaluated)]
   const [first = egress] = deciding
   const isUnread = first.verdict === 'depends' && first.why !== 'policies'
   const likely = first.verdict === 'depends' ? first.likely : first.verdict
@@ -56,7 +63,7 @@ export function reasonOf(
       ...(isUnread ? [] : deciding.flatMap(remarksOn)),
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
-      ...new Set(assumed.filter(assumption => !text.includes(assumption)).map(capital)),
+      ...new Set(assumed.filter(assumption => !text.includes(assumption)).map(capitalize)),
     ],
     conditions,
     ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),
@@ -80,10 +87,10 @@ function remarksOn({ side, passes, ruling, policies, verdict }: SideResult): str
   )
   const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.filters?.length)
   return [
-    ...passed.map(pass => `${capital(side)} ${rulingInWords(pass)}`),
+    ...passed.map(pass => `${capitalize(side)} ${rulingInWords(pass)}`),
     ...(proxy
       ? [
-          `A proxy filters the requests for ${side} ${ruleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`,
+          `A proxy filters the requests for ${side} ${formatNetworkRuleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`,
         ]
       : []),
   ]
@@ -99,9 +106,9 @@ const isOpenByDefault = ({ why }: SideResult): boolean => why === 'unselected' |
 
 function allowedInWords(sides: readonly SideResult[]): string {
   const passing = sides.find(({ ruling }) => ruling?.evaluation.rule.action === 'Pass')
-  if (passing?.ruling) return `${capital(passing.side)} ${rulingInWords(passing.ruling)}`
-  const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${allowingRule(side)}` : []))
-  if (rules.length > 0) return capital(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
+  if (passing?.ruling) return `${capitalize(passing.side)} ${rulingInWords(passing.ruling)}`
+  const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${allowingRuleInWords(side)}` : []))
+  if (rules.length > 0) return capitalize(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
   const [sideText] = sides.flatMap(side => (isOpenByDefault(side) ? [] : (sideInWords(side) ?? [])))
   const open = sides.filter(isOpenByDefault).map(({ side, subject }) => `${subject.title} for ${side}`)
   const lead = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
@@ -116,9 +123,9 @@ function allowedInWords(sides: readonly SideResult[]): string {
 /** The rule to change, and then what its peer lacks. */
 function denialInWords(evaluated: SideResult, asking: ResolvedConnection): string[] {
   const { side, subject, other: peerEndpoint, ruling } = evaluated
-  if (ruling) return [`${capital(side)} ${rulingInWords(ruling)}`]
-  const closest = closestRule(evaluated)
-  const policies = isolating(evaluated)
+  if (ruling) return [`${capitalize(side)} ${rulingInWords(ruling)}`]
+  const closest = findClosestNetworkRule(evaluated)
+  const policies = listDenyingPolicies(evaluated)
   if (!closest) {
     const titles = policies.map(({ indexed }) => indexed.title)
     if (
@@ -135,12 +142,13 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection): strin
     return [describeDenyAll(titles, evaluated)]
   }
   const { rule, peers, ports, peerMatches } = closest.evaluation
-  const title = `${capital(side)} ${ruleTitle(rule, closest.policy.indexed)}`
-  if (peerMatches !== false) return [`${title} ${portsMissed(closest.evaluation, asking, 'matches the peer, but ')}`]
+  const title = `${capitalize(side)} ${formatNetworkRuleTitle(rule, closest.policy.indexed)}`
+  if (peerMatches !== false)
+    return [`${title} ${describePortMismatch(closest.evaluation, asking, 'matches the peer, but ')}`]
   const near = peers.find(peer => isNearPeer(peer, peerEndpoint))
   const direction = side === 'egress' ? 'to' : 'from'
   return [
-    `${title} allows ${ports.length > 0 ? askedInWords(asking.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
+    `${title} allows ${ports.length > 0 ? requestedPortInWords(asking.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
     ...(near ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, peerEndpoint)}`] : []),
   ]
 }

@@ -1,24 +1,24 @@
 import { groupBy } from '../../../../base/group-by.ts'
 import { isApiClient } from '../../../../cluster/api-client.ts'
-import { podTexts } from '../../../../cluster/read-containers.ts'
+import { readPodTexts } from '../../../../cluster/read-containers.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
 import { isNamespaced } from '../../../../objects/applied-to.ts'
-import { isFinal } from '../../../../objects/object.ts'
+import { isFinalObject } from '../../../../objects/object.ts'
 import { selectsAll } from '../../../../objects/selectors.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
-import { joined } from '../../../quoting.ts'
+import { joinShortList } from '../../../quoting.ts'
 import { defineCheck } from '../../../rule.ts'
 import { API_SERVER, apiServerPorts, listsApiServerPort } from '../../api-server.ts'
-import { isolates, namespaceOf } from '../../defaults.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../../defaults.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { CLUSTER_WIDE, type IndexedPolicy } from '../../evaluate/policies.ts'
-import { apiOf } from '../../kinds.ts'
+import { policyApiOf } from '../../kinds.ts'
 import type { NetworkPolicy } from '../../model.ts'
 import { directionPlace } from '../../parts.ts'
-import { isWrittenFor, mayDeny, runningPod } from '../../pod-policies.ts'
+import { isWrittenForWorkload, mayDenyTcpPort, runningPodOfWorkload } from '../../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../../policy-context.ts'
 import { selectedWorkloads } from '../../selected-pods.ts'
-import { allowApiServer, findAttempts, isCutOff } from './api-server-egress.ts'
+import { allowApiServerFix, findApiServerAttempts, isCutOffFromApiServer } from './api-server-egress.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -31,46 +31,46 @@ export default defineCheck<PolicyContext>()({
       return blamed && !isOtherPolicy(target, blamed) ? { workload, blamed } : []
     })
     for (const [blamed, group] of groupBy(blocked, ({ blamed }) => blamed)) {
-      const workloads = joined(
+      const workloads = joinShortList(
         group.map(({ workload }) => workload.name),
         'and',
       )
-      report('cutOff', egressPlace(blamed.policy), { workloads }, { fixes: [allowApiServer(blamed, target)] })
+      report('cutOff', egressPlace(blamed.policy), { workloads }, { fixes: [allowApiServerFix(blamed, target)] })
     }
   },
 })
 
 /** Every pod has the account "default" unless it asks for another, so a role of that account says little about this pod. */
 const needsApiServer = (workload: Workload, { cluster }: PolicyContext): boolean =>
-  isApiClient(workload, cluster) && podTexts(workload).serviceAccountName !== 'default'
+  isApiClient(workload, cluster) && readPodTexts(workload).serviceAccountName !== 'default'
 
 /** The workloads that the policy may isolate for egress. */
 function candidatesOf(target: PolicyContext): readonly Workload[] {
   const { object, policy, cluster } = target
-  if (apiOf(object) === 'kubernetes') return isolates(policy, 'Egress') ? selectedWorkloads(target) : []
-  return isNamespaced(object) ? cluster.workloadsIn(namespaceOf(policy)) : cluster.workloads
+  if (policyApiOf(object) === 'kubernetes') return isolatesDirection(policy, 'Egress') ? selectedWorkloads(target) : []
+  return isNamespaced(object) ? cluster.workloadsIn(namespaceOfPolicy(policy)) : cluster.workloads
 }
 
 /** Of the policies that cut the pods off from kube-apiserver, the one that should get the rule. */
 function findBlamedPolicy(workload: Workload, target: PolicyContext): IndexedPolicy | undefined {
-  if (workload.incomplete || workload.hostNetwork || !isFinal(workload.object)) return undefined
-  const pod = runningPod(workload, target)
-  if (!isCutOff(pod, target) || isDeniedByRule(pod, target)) return undefined
+  if (workload.incomplete || workload.hostNetwork || !isFinalObject(workload.object)) return undefined
+  const pod = runningPodOfWorkload(workload, target)
+  if (!isCutOffFromApiServer(pod, target) || isDeniedByRule(pod, target)) return undefined
   const policies = target.evaluator
     .policies('egress', pod)
     .flatMap(({ indexed, selects, isolates }) => (isolates && selects === true ? indexed : []))
-  if (policies.some(({ object }) => !isFinal(object))) return undefined
+  if (policies.some(({ object }) => !isFinalObject(object))) return undefined
   if (policies.some(({ policy }) => hasRuleForApiServer(policy, target))) return undefined
-  return policies.filter(indexed => isWrittenFor(indexed, workload, target.areTogether)).sort(bySpecificity)[0]
+  return policies.filter(indexed => isWrittenForWorkload(indexed, workload, target.areTogether)).sort(bySpecificity)[0]
 }
 
 /** Some network plugins match kube-apiserver by the labels of its pods. Another check reports the peers that are certainly wrong. */
 const hasRuleForApiServer = (policy: NetworkPolicy, target: PolicyContext): boolean =>
-  !policy.extension && (policy.egress.some(listsApiServerPort) || findAttempts(policy, target).length > 0)
+  !policy.extension && (policy.egress.some(listsApiServerPort) || findApiServerAttempts(policy, target).length > 0)
 
 /** A rule that denies it shows that this is intended, and no further rule could allow it. */
 const isDeniedByRule = (pod: PodEndpoint, target: PolicyContext): boolean =>
-  apiServerPorts(target.cluster).every(({ port }) => mayDeny(pod, 'Egress', API_SERVER, port, target))
+  apiServerPorts(target.cluster).every(({ port }) => mayDenyTcpPort(pod, 'Egress', API_SERVER, port, target))
 
 /** The order does not depend on that of the files. */
 const bySpecificity = (a: IndexedPolicy, b: IndexedPolicy): number =>

@@ -1,38 +1,38 @@
 /** What the checks of the way to kube-apiserver have in common. */
 import { listAnd } from '../../../../base/wording.ts'
-import { mayProvide } from '../../../../cluster/gap.ts'
+import { mayBeInGap } from '../../../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../../../cluster/network-policy-kinds.ts'
 import { selectsAllNamespaces } from '../../../../cluster/read-namespace.ts'
 import { type LabelSelector, selectsAll } from '../../../../objects/selectors.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
-import { addCiliumRules, writePort } from '../../allow/cilium-writer.ts'
+import { addCiliumRules, writeCiliumPort } from '../../allow/cilium-writer.ts'
 import {
   API_SERVER,
   API_SERVER_ENTITY,
   apiServerPorts,
-  isOnlyClusterIp,
+  isOnlyApiServiceIp,
   listsApiServerPort,
   possibleApiServerPorts,
 } from '../../api-server.ts'
-import { verdictAt } from '../../evaluate/decision.ts'
+import { verdictAtPort } from '../../evaluate/decision.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { matchPeers } from '../../evaluate/peer.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { opensPort } from '../../evaluate/ports.ts'
 import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../../model.ts'
-import { addRule } from '../../parts.ts'
-import { isolatingPolicies } from '../../pod-policies.ts'
+import { appendNetworkRule } from '../../parts.ts'
+import { findIsolatingPolicies } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { podsMatchingPeer } from '../../selected-pods.ts'
 
 /** Whether the pod certainly cannot reach kube-apiserver, on whichever port that listens. */
-export function isCutOff(pod: PodEndpoint, target: PolicyContext): boolean {
+export function isCutOffFromApiServer(pod: PodEndpoint, target: PolicyContext): boolean {
   const { cluster, evaluator } = target
-  if (pod.hostNetwork || mayProvide(cluster, NETWORK_POLICY_KINDS, pod.namespace)) return false
+  if (pod.hostNetwork || mayBeInGap(cluster, NETWORK_POLICY_KINDS, pod.namespace)) return false
   const decision = evaluator.side('egress', pod, API_SERVER)
-  if (possibleApiServerPorts(cluster).some(port => verdictAt(decision, port) !== 'denied')) return false
+  if (possibleApiServerPorts(cluster).some(port => verdictAtPort(decision, port) !== 'denied')) return false
   // Unlike the evaluator, this also finds the policies without a namespace, which may be applied to the pod's.
-  const policies = isolatingPolicies(pod, 'Egress', target)
+  const policies = findIsolatingPolicies(pod, 'Egress', target)
   const mayAllow = (rule: NetworkPolicyRule) => matchPeers(rule, API_SERVER, pod) !== false
   return policies?.every(({ policy }) => !rulesWithApiPort(policy, target).some(mayAllow)) ?? false
 }
@@ -47,12 +47,12 @@ interface Attempt {
   isCertain: boolean
 }
 
-export const findAttempts = (policy: NetworkPolicy, target: PolicyContext): Attempt[] =>
+export const findApiServerAttempts = (policy: NetworkPolicy, target: PolicyContext): Attempt[] =>
   rulesWithApiPort(policy, target).flatMap(rule => rule.peers.flatMap(peer => asAttempt(peer, rule, target) ?? []))
 
 function asAttempt(peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): Attempt | undefined {
   const { ipBlock, namespaceSelector, podSelector } = peer
-  if (ipBlock) return isOnlyClusterIp(ipBlock) ? { peer, isCertain: true } : undefined
+  if (ipBlock) return isOnlyApiServiceIp(ipBlock) ? { peer, isCertain: true } : undefined
   if (!namespaceSelector) return undefined
   if (!selectsAllNamespaces(namespaceSelector) && !hasValue(namespaceSelector, 'default', 'kube-system'))
     return undefined
@@ -71,12 +71,15 @@ const hasValue = ({ matchLabels }: LabelSelector, ...values: string[]): boolean 
   [...matchLabels.values()].some(value => values.includes(value))
 
 /** Not preferred: the author of the policy decides what it allows. */
-export function allowApiServer(indexed: Pick<IndexedPolicy, 'policy' | 'object'>, { cluster }: PolicyContext): FixPlan {
+export function allowApiServerFix(
+  indexed: Pick<IndexedPolicy, 'policy' | 'object'>,
+  { cluster }: PolicyContext,
+): FixPlan {
   const ports = apiServerPorts(cluster)
   const allowPorts = `Allow TCP ${listAnd(ports.map(({ port }) => `${port}`))}`
   if (!indexed.policy.extension)
-    return { title: `${allowPorts} (to every destination)`, changes: [addRule(indexed, 'Egress', { ports })] }
-  const rule = { toEntities: [API_SERVER_ENTITY], toPorts: [{ ports: ports.map(writePort) }] }
+    return { title: `${allowPorts} (to every destination)`, changes: [appendNetworkRule(indexed, 'Egress', { ports })] }
+  const rule = { toEntities: [API_SERVER_ENTITY], toPorts: [{ ports: ports.map(writeCiliumPort) }] }
   return {
     title: `${allowPorts} to the entity ${API_SERVER_ENTITY}`,
     changes: addCiliumRules(indexed, 'egress', [rule]),

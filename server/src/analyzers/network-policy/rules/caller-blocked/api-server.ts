@@ -2,11 +2,11 @@ import { isApiClient } from '../../../../cluster/api-client.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { API_SERVER_ENTITY, findApiService } from '../../api-server.ts'
-import { isolates } from '../../defaults.ts'
+import { isolatesDirection } from '../../defaults.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { selectedPods } from '../../selected-pods.ts'
-import { allowEntity } from '../../words.ts'
-import { allowApiServer, findAttempts, isCutOff } from './api-server-egress.ts'
+import { allowEntityAdvice } from '../../words.ts'
+import { allowApiServerFix, findApiServerAttempts, isCutOffFromApiServer } from './api-server-egress.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -15,24 +15,26 @@ export default defineCheck<PolicyContext>()({
   },
   check(target, { report }) {
     const { policy, object, cluster, index } = target
-    if (policy.incomplete || !isolates(policy, 'Egress')) return
+    if (policy.incomplete || !isolatesDirection(policy, 'Egress')) return
     // If the files have the Service, another rule reports its cluster IP.
-    const attempts = findAttempts(policy, target).filter(({ peer }) => !peer.ipBlock || !cluster.memo(findApiService))
+    const attempts = findApiServerAttempts(policy, target).filter(
+      ({ peer }) => !peer.ipBlock || !cluster.memo(findApiService),
+    )
     const attempt = attempts.find(({ isCertain }) => isCertain) ?? attempts[0]
     if (!attempt) return
     const { peer, isCertain } = attempt
     const blockedPod = selectedPods(target).find(
-      pod => (isCertain || (pod.workload && isApiClient(pod.workload, cluster))) && isCutOff(pod, target),
+      pod => (isCertain || (pod.workload && isApiClient(pod.workload, cluster))) && isCutOffFromApiServer(pod, target),
     )
     if (!blockedPod) return
     const advice = index.isCilium
-      ? allowEntity(`the entity ${API_SERVER_ENTITY}`)
+      ? allowEntityAdvice(`the entity ${API_SERVER_ENTITY}`)
       : 'Allow the endpoint addresses of Service "kubernetes"'
     report(
       peer.ipBlock ? 'address' : 'selector',
       atEntry(peer.path),
       { advice },
-      { severity: isCertain ? 'warning' : 'information', fixes: [allowApiServer({ policy, object }, target)] },
+      { severity: isCertain ? 'warning' : 'information', fixes: [allowApiServerFix({ policy, object }, target)] },
     )
   },
 })

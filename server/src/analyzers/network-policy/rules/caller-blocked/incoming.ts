@@ -1,11 +1,11 @@
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { allowCaller, blockedPorts, ingressPlace } from '../../allow-caller.ts'
+import { allowCallerFixes, formatBlockedPorts, missingIngressPlace } from '../../allow-caller.ts'
 import { API_SERVER_ENTITY } from '../../api-server.ts'
-import { namespaceOf } from '../../defaults.ts'
+import { namespaceOfPolicy } from '../../defaults.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { allowEntity } from '../../words.ts'
+import { allowEntityAdvice } from '../../words.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -20,7 +20,7 @@ export default defineCheck<PolicyContext>()({
     inside: '{kind} "{name}" only works if {caller} runs in this namespace: no rule allows other sources on {ports}.',
   },
   check(target, { report }) {
-    for (const blocked of target.blockedRoutes(target, namespaceOf(target.policy))) {
+    for (const blocked of target.blockedRoutes(target, namespaceOfPolicy(target.policy))) {
       const { route, backend, pod, isOpenInside, isPartlyOpen } = blocked
       const { caller, kind, name, object } = route
       const data = {
@@ -28,8 +28,8 @@ export default defineCheck<PolicyContext>()({
         name,
         pod: pod.name,
         service: backend.service,
-        ports: blockedPorts(blocked),
-        advice: target.index.isCilium ? allowEntity(`the entity ${API_SERVER_ENTITY}`) : 'Allow its addresses',
+        ports: formatBlockedPorts(blocked),
+        advice: target.index.isCilium ? allowEntityAdvice(`the entity ${API_SERVER_ENTITY}`) : 'Allow its addresses',
         caller: caller === 'prometheus' ? 'Prometheus' : 'its controller',
       }
       const message =
@@ -38,10 +38,10 @@ export default defineCheck<PolicyContext>()({
         ? caller !== 'controller' || hasEntrance(target.cluster, pod.namespace)
         : caller === 'outside' && isPartlyOpen
       const inside = caller === 'apiServer' ? 'relayed' : 'inside'
-      report(isOpenInside ? inside : caller, ingressPlace(target), data, {
+      report(isOpenInside ? inside : caller, missingIngressPlace(target), data, {
         ...(mayWork && { severity: 'information' }),
         related: [{ object, at: atEntry(backend.path), message }],
-        fixes: allowCaller(blocked, target),
+        fixes: allowCallerFixes(blocked, target),
       })
     }
   },

@@ -4,8 +4,8 @@ import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { listsApiServerPort } from '../../api-server.ts'
 import { coversSelector } from '../../covers.ts'
-import { isolates, namespaceOf } from '../../defaults.ts'
-import { allowDns, isDnsPort, mayReachDns } from '../../dns.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../../defaults.ts'
+import { allowDnsFix, isDnsPort, mayReachDns } from '../../dns.ts'
 import { canReachDns } from '../../dns-reach.ts'
 import type { NetworkPolicyRule } from '../../model.ts'
 import { sectionPath } from '../../parts.ts'
@@ -21,7 +21,7 @@ export default defineCheck<PolicyContext>()({
   },
   check(target, { report }) {
     const { policy, hasDeployed } = target
-    if (policy.incomplete || policy.egress.length === 0 || !isolates(policy, 'Egress')) return
+    if (policy.incomplete || policy.egress.length === 0 || !isolatesDirection(policy, 'Egress')) return
     if (canReachDns(target, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
     if (!overTcp && isReportedElsewhere(target)) return
@@ -39,7 +39,7 @@ export default defineCheck<PolicyContext>()({
       { pod: pod ?? '' },
       {
         ...(!isWarning && { severity: 'information' }),
-        fixes: [overTcp ? addUdp(overTcp) : allowDns(policy, target.object)],
+        fixes: [overTcp ? addUdp(overTcp) : allowDnsFix(policy, target.object)],
       },
     )
   },
@@ -48,12 +48,12 @@ export default defineCheck<PolicyContext>()({
 /** One rule for DNS is enough for the same pods, so only the first of their policies by name is reported. */
 const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
   lookup
-    .policies(namespaceOf(policy), policy.podSelector.matchLabels)
+    .policies(namespaceOfPolicy(policy), policy.podSelector.matchLabels)
     .some(
       ({ policy: otherPolicy }) =>
         otherPolicy.metadata.name < policy.metadata.name &&
         !otherPolicy.incomplete &&
-        isolates(otherPolicy, 'Egress') &&
+        isolatesDirection(otherPolicy, 'Egress') &&
         otherPolicy.egress.some(needsNames) &&
         coversSelector(otherPolicy.podSelector, policy.podSelector) &&
         coversSelector(policy.podSelector, otherPolicy.podSelector),
@@ -61,7 +61,7 @@ const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
 
 /** Whether the files have more of the namespace than this policy. If not, other policies may allow DNS. */
 function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
-  const namespace = namespaceOf(policy)
+  const namespace = namespaceOfPolicy(policy)
   return cluster.workloadsIn(namespace).length > 0 || lookup.policiesIn(namespace).length > 1
 }
 

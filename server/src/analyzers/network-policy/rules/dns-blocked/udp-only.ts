@@ -1,6 +1,6 @@
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { isolates } from '../../defaults.ts'
+import { isolatesDirection } from '../../defaults.ts'
 import { isDnsPort } from '../../dns.ts'
 import { canReachDns } from '../../dns-reach.ts'
 import type { PolicyContext } from '../../policy-context.ts'
@@ -12,7 +12,7 @@ export default defineCheck<PolicyContext>()({
   },
   check(target, { report }) {
     const { policy } = target
-    if (policy.incomplete || !isolates(policy, 'Egress')) return
+    if (policy.incomplete || !isolatesDirection(policy, 'Egress')) return
     const asked = policy.egress.flatMap(rule =>
       rule.ports.filter(port => typeof port.port === 'number' && isDnsPort(port, 'UDP')).map(port => ({ rule, port })),
     )

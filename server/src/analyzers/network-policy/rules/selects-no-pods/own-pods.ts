@@ -1,6 +1,6 @@
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { namespaceOf } from '../../defaults.ts'
+import { namespaceOfPolicy } from '../../defaults.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { findUnmatchedSelector } from '../../unmatched-selector.ts'
 
@@ -11,7 +11,7 @@ export default defineCheck<PolicyContext>()({
   check(target, { report }) {
     const { policy } = target
     const { podSelector } = policy
-    const namespace = namespaceOf(policy)
+    const namespace = namespaceOfPolicy(policy)
     const miss = findUnmatchedSelector(podSelector, [namespace], target)
     if (!miss?.near || policy.metadata.incomplete) return
     const { at, suggestion, change } = miss.near

@@ -1,10 +1,10 @@
 import type { Namespace } from '../../../../cluster/workload.ts'
-import { type LabelSelector, selects, selectsAll } from '../../../../objects/selectors.ts'
+import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { allRules } from '../../parts.ts'
+import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { nearLabel } from '../../unmatched-selector.ts'
+import { findLabelTypo } from '../../unmatched-selector.ts'
 
 export default defineCheck<PolicyContext>()({
   severity: 'warning',
@@ -15,11 +15,11 @@ export default defineCheck<PolicyContext>()({
     const namespaces = [...cluster.namespaces.values()]
     if (namespaces.length === 0 || namespaces.some(({ incomplete }) => incomplete)) return
     const used = new Set(cluster.workloads.map(({ namespace }) => namespace))
-    for (const { namespaceSelector } of allRules(policy).flatMap(({ peers }) => peers)) {
+    for (const { namespaceSelector } of allPolicyRules(policy).flatMap(({ peers }) => peers)) {
       if (!namespaceSelector || !isAsked(namespaceSelector)) continue
       if (selectsSome(namespaceSelector, namespaces)) continue
-      if ([...used].some(name => selects(namespaceSelector, cluster.namespaceLabels(name)))) continue
-      const near = nearLabel(
+      if ([...used].some(name => selectsLabels(namespaceSelector, cluster.namespaceLabels(name)))) continue
+      const near = findLabelTypo(
         namespaceSelector,
         namespaces.map(({ labels }) => labels),
       )
@@ -34,4 +34,4 @@ const isAsked = (selector: LabelSelector): boolean =>
   !selector.incomplete && !selectsAll(selector) && !selector.matchLabels.has('name')
 
 const selectsSome = (selector: LabelSelector, namespaces: readonly Namespace[]): boolean =>
-  namespaces.some(({ labels }) => selects(selector, labels))
+  namespaces.some(({ labels }) => selectsLabels(selector, labels))

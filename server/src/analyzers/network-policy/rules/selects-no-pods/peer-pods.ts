@@ -1,14 +1,14 @@
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { isDns1123Label } from '../../../../kubernetes/names.ts'
-import { selects, selectsAll } from '../../../../objects/selectors.ts'
+import { selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck } from '../../../rule.ts'
-import { namespaceOf } from '../../defaults.ts'
+import { namespaceOfPolicy } from '../../defaults.ts'
 import { isDnsSelector } from '../../dns.ts'
 import type { NetworkPolicyRule, Peer } from '../../model.ts'
-import { evidenceIn, pairOf } from '../../or-pair.ts'
-import { allRules } from '../../parts.ts'
+import { findFirstOrPair, findOrPairEvidence } from '../../or-pair.ts'
+import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { namespacesOfPeer } from '../../selected-pods.ts'
 import { findUnmatchedSelector } from '../../unmatched-selector.ts'
@@ -20,7 +20,7 @@ export default defineCheck<PolicyContext>()({
       "The labels match pods in {there}, but this peer selects only pods in {own}, the policy's namespace. Add a namespaceSelector.",
   },
   check(target, { report }) {
-    for (const peer of allRules(target.policy).flatMap(rule => unexplained(rule, target))) {
+    for (const peer of allPolicyRules(target.policy).flatMap(rule => unexplained(rule, target))) {
       const { podSelector } = peer
       const miss = podSelector && findUnmatchedSelector(podSelector, placesOf(peer, target), target)
       if (miss?.near) {
@@ -33,7 +33,7 @@ export default defineCheck<PolicyContext>()({
       const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: there } }
       const add = { op: 'insert', path: peer.path, key: 'namespaceSelector', value, before: '' } as const
       const fix = { title: `Select these pods in ${quoteIfNeeded(there)}`, preferred: true, changes: [add] }
-      const data = { there: quoteIfNeeded(there), own: quoteIfNeeded(namespaceOf(target.policy)) }
+      const data = { there: quoteIfNeeded(there), own: quoteIfNeeded(namespaceOfPolicy(target.policy)) }
       report('elsewhere', atKey([...peer.path, 'podSelector']), data, { fixes: [fix] })
     }
   },
@@ -42,7 +42,7 @@ export default defineCheck<PolicyContext>()({
 /** The only namespace with pods that the peer would select, if its own namespace has others. */
 function onlyElsewhere({ podSelector, namespaceSelector }: Peer, target: PolicyContext): string | undefined {
   const { cluster, lookup, policy } = target
-  const policyNamespace = namespaceOf(policy)
+  const policyNamespace = namespaceOfPolicy(policy)
   if (!podSelector || podSelector.incomplete || namespaceSelector || selectsAll(podSelector)) return undefined
   if (cluster.workloadsIn(policyNamespace).length === 0 || lookup.hasIncomplete(policyNamespace)) return undefined
   const matchingNamespaces = lookup.namespaces.filter(name => lookup.workloads(name, podSelector).length > 0)
@@ -53,14 +53,18 @@ function onlyElsewhere({ podSelector, namespaceSelector }: Peer, target: PolicyC
 
 /** Without the peers that netpol/peers-or-not-and and netpol/wrong-dns-peer report. */
 function unexplained(rule: NetworkPolicyRule, target: PolicyContext): Peer[] {
-  const pair = pairOf(rule)
+  const pair = findFirstOrPair(rule)
   // Every cluster has a DNS, even if the files show only other workloads of its namespace.
   const dnsNamespace = target.cluster.namespaceLabels('kube-system')
-  const isOr = pair && evidenceIn(pair, target) !== undefined
+  const isOr = pair && findOrPairEvidence(pair, target) !== undefined
   return rule.peers.filter(
     ({ podSelector, namespaceSelector }, i) =>
       !(isOr && rule.peers[i] === pair.pods) &&
-      !(podSelector && isDnsSelector(podSelector) && (!namespaceSelector || selects(namespaceSelector, dnsNamespace))),
+      !(
+        podSelector &&
+        isDnsSelector(podSelector) &&
+        (!namespaceSelector || selectsLabels(namespaceSelector, dnsNamespace))
+      ),
   )
 }
 

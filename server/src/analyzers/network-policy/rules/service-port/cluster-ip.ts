@@ -4,9 +4,9 @@ import { type Cidr, containsIp, parseCidr } from '../../../../kubernetes/cidr.ts
 import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { namespaceOf, protocolOf } from '../../defaults.ts'
+import { namespaceOfPolicy, protocolOfPort } from '../../defaults.ts'
 import type { NetworkPolicyRule, Peer } from '../../model.ts'
-import { peerFor } from '../../peer-values.ts'
+import { buildPodPeer } from '../../peer-values.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 
 /** A range with this prefix length or a longer one was written for the addresses in it. */
@@ -20,7 +20,9 @@ export default defineCheck<PolicyContext>()({
       '{cidr} contains the cluster IP of Service "{service}", which most network plugins never match. Allow its pods with a podSelector.',
   },
   check({ policy, cluster }, { report }) {
-    const podsOf = memoize(({ selector, namespace }: Service) => peerFor(selector, namespace, namespaceOf(policy)))
+    const podsOf = memoize(({ selector, namespace }: Service) =>
+      buildPodPeer(selector, namespace, namespaceOfPolicy(policy)),
+    )
     const peers = policy.egress.flatMap(rule => rule.peers.map(peer => ({ rule, peer })))
     for (const { rule, peer } of peers) {
       const { ipBlock } = peer
@@ -54,7 +56,9 @@ function pickPods(
 /** Replaces the Service's ports with those of its pods. */
 const changedPorts = ({ ports }: Service, rule: NetworkPolicyRule): Change[] =>
   rule.ports.flatMap(port => {
-    const shown = ports.find(servicePort => servicePort.port === port.port && servicePort.protocol === protocolOf(port))
+    const shown = ports.find(
+      servicePort => servicePort.port === port.port && servicePort.protocol === protocolOfPort(port),
+    )
     const target = shown?.targetPort
     if (target === undefined || target === port.port) return []
     return [{ op: 'set', path: [...port.path, 'port'], value: target }]

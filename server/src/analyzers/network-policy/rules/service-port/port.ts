@@ -2,13 +2,13 @@ import type { Service, ServicePort, Workload } from '../../../../cluster/workloa
 import { selectsAll } from '../../../../objects/selectors.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { protocolOf } from '../../defaults.ts'
+import { protocolOfPort } from '../../defaults.ts'
 import { opensPort } from '../../evaluate/ports.ts'
 import type { Peer, PolicyPort } from '../../model.ts'
-import { allRules } from '../../parts.ts'
+import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { targetPortNumber } from '../../route-targets.ts'
-import { destinationsOf, selectsWholeNamespace } from '../../selected-pods.ts'
+import { destinationsOfRule, selectsWholeNamespace } from '../../selected-pods.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -17,19 +17,19 @@ export default defineCheck<PolicyContext>()({
     service: 'Port {port} never matches: it is the port of Service "{name}". Use {target}, the port of its pods.',
   },
   check(target, { report }) {
-    for (const rule of allRules(target.policy)) {
+    for (const rule of allPolicyRules(target.policy)) {
       if (rule.incomplete || target.policy.podSelector.incomplete) continue
       if (rule.direction === 'Egress' && rule.ports.length > 1 && rule.peers.some(isEveryPod)) continue
       const wanted = rule.ports.filter(({ port, endPort }) => typeof port === 'number' && endPort === undefined)
       if (wanted.length === 0) continue
-      const pods = destinationsOf(rule, target)
+      const pods = destinationsOfRule(rule, target)
       if (pods.some(({ incomplete }) => incomplete)) continue
       const wide = selectsWholeNamespace(rule, target)
       const forwarded = forwardedPorts(pods, target)
       for (const port of wanted) {
         const portMapping = mapped(port, pods, forwarded)
         // Other pods of the namespace may listen on the port.
-        if (!portMapping || (wide && opensPort(rule, protocolOf(port), portMapping.target))) continue
+        if (!portMapping || (wide && opensPort(rule, protocolOfPort(port), portMapping.target))) continue
         const path = [...port.path, 'port']
         const fix = {
           title: `Change to ${portMapping.target}`,
@@ -37,7 +37,7 @@ export default defineCheck<PolicyContext>()({
           changes: [{ op: 'set' as const, path, value: portMapping.target }],
         }
         const data = { port: Number(port.port), name: portMapping.service.name, target: portMapping.target }
-        if (opensPort(rule, protocolOf(port), portMapping.target))
+        if (opensPort(rule, protocolOfPort(port), portMapping.target))
           report('spare', atValue(path), data, { severity: 'hint' })
         else report('service', atValue(path), data, { ...(wide && { severity: 'information' }), fixes: [fix] })
       }
@@ -79,7 +79,7 @@ function forwardedPorts(pods: readonly Workload[], { cluster, lookup }: PolicyCo
 const newForwarded = () => new WeakMap<readonly Workload[], readonly Forwarded[]>()
 
 function mapped(wanted: PolicyPort, pods: readonly Workload[], forwarded: readonly Forwarded[]): Mapped | undefined {
-  const protocol = protocolOf(wanted)
+  const protocol = protocolOfPort(wanted)
   const isWanted = (candidatePort: { port: number; protocol: string }) =>
     candidatePort.port === wanted.port && candidatePort.protocol === protocol
   if (pods.some(({ ports }) => ports.some(isWanted))) return undefined

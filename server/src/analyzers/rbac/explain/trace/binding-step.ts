@@ -1,17 +1,17 @@
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
-import { type StepDraft, stepResult } from '../../../explanation.ts'
+import { type StepDraft, truthToStepResult } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
-import { absenceOfRules } from '../../evaluate/granted.ts'
+import { absentRulesInWords } from '../../evaluate/granted.ts'
 import type { BindingResult } from '../../evaluate/results.ts'
 import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
-import { ruleInWords, subjectInWords } from '../../words.ts'
-import { ruleSteps } from './rule-step.ts'
+import { roleRuleInWords, subjectInWords } from '../../words.ts'
+import { buildRoleRuleSteps } from './rule-step.ts'
 
 /** A binding that matches the user: its subject, its role, and the role's rules. `isClosest`: the reason is about it. */
-export function bindingStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
+export function buildBindingStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
   const { binding, answer, subject } = evaluation
   const { object, model, title } = binding
   const subjectStep: StepDraft[] = subject
@@ -30,8 +30,8 @@ export function bindingStep(evaluation: BindingResult, request: RequestAttribute
   return {
     role: 'policy',
     label: title,
-    result: stepResult(answer),
-    reason: bindingInWords(evaluation, request),
+    result: truthToStepResult(answer),
+    reason: bindingResultInWords(evaluation, request),
     ...(!hasConditions(answer) && { brief: answer ? 'grants the role' : 'no rule allows it' }),
     at: atEntry([...model.path, 'roleRef']),
     object,
@@ -42,7 +42,7 @@ export function bindingStep(evaluation: BindingResult, request: RequestAttribute
 }
 
 /** "grants Role shop/pod-reader: rule 1 allows it" */
-export function bindingInWords(evaluation: BindingResult, request: RequestAttributes): string {
+export function bindingResultInWords(evaluation: BindingResult, request: RequestAttributes): string {
   const { given, rule, scope, subject } = evaluation
   if (rule) {
     const start = `grants ${given.title}${given.role ? `: rule ${rule.index + 1} allows it` : ', which allows it'}`
@@ -50,13 +50,13 @@ export function bindingInWords(evaluation: BindingResult, request: RequestAttrib
       return `${start}, if the namespace that the template fills in is ${quoteIfNeeded(request.namespace)}`
     return evaluation.answer === true || !subject ? start : `${start}, if the template fills in this user`
   }
-  if (!given.complete) return `grants ${given.title}, ${unknownInWords(given)}`
+  if (!given.complete) return `grants ${given.title}, ${unknownRoleInWords(given)}`
   if (!given.role && !given.isDefault) return `grants ${given.title}, which does not exist`
   return `grants ${given.title}, which ${given.rules.length === 0 ? 'has no rules' : 'does not allow it'}`
 }
 
 /** What is unknown about a role. */
-export function unknownInWords({ title, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
+export function unknownRoleInWords({ title, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
   if (title === UNNAMED_ROLE) return 'which is not named in these files'
   if (role) return 'which is partly filled in by a template or could not be read'
@@ -72,15 +72,15 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
   const reason = rule
     ? role
       ? `rule ${rule.index + 1} allows it`
-      : `allows ${ruleInWords(rule.rule)}`
+      : `allows ${roleRuleInWords(rule.rule)}`
     : complete
       ? role || given.isDefault
         ? 'no rule allows it'
         : 'does not exist'
-      : unknownInWords(given).replace(/^which is /, '')
+      : unknownRoleInWords(given).replace(/^which is /, '')
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
-  const steps = ruleSteps(rules, request, isClosest ? evaluation.nearest()?.rule.effective : undefined)
+  const steps = buildRoleRuleSteps(rules, request, isClosest ? evaluation.nearest()?.rule.effective : undefined)
   return {
     role: 'policy',
     label: title,
@@ -93,14 +93,18 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes, isClose
 }
 
 /** A RoleBinding of the user that does not apply where the request is. */
-export function outsideStep(evaluation: BindingResult, request: RequestAttributes, isClosest: boolean): StepDraft {
+export function buildOutOfScopeStep(
+  evaluation: BindingResult,
+  request: RequestAttributes,
+  isClosest: boolean,
+): StepDraft {
   const { model, object, title } = evaluation.binding
   return {
     role: 'policy',
     label: title,
     result: 'no-match',
-    reason: `applies only in ${homeOf(evaluation)}`,
-    brief: evaluation.answer === false ? 'no rule allows it' : `only in ${homeOf(evaluation)}`,
+    reason: `applies only in ${bindingNamespaceInWords(evaluation)}`,
+    brief: evaluation.answer === false ? 'no rule allows it' : `only in ${bindingNamespaceInWords(evaluation)}`,
     ...(evaluation.rule && { near: true }),
     at: atKey([...model.metadata.path, 'namespace']),
     object,
@@ -109,13 +113,13 @@ export function outsideStep(evaluation: BindingResult, request: RequestAttribute
   }
 }
 
-export const homeOf = ({ binding }: BindingResult): string =>
+export const bindingNamespaceInWords = ({ binding }: BindingResult): string =>
   binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`
 
 /** Either the rules of the role are unknown, or who has them. */
-export function reasonOf({ given, rule, binding }: BindingResult): string {
+export function describeBindingUncertainty({ given, rule, binding }: BindingResult): string {
   if (rule) return `what a template fills in for ${binding.title}`
-  if (given.isCut) return `the rules of ${given.title}, ${unknownInWords(given)}`
+  if (given.isCut) return `the rules of ${given.title}, ${unknownRoleInWords(given)}`
   if (given.role) return `what a template fills in for ${given.title}`
-  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : absenceOfRules(given)}`
+  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : absentRulesInWords(given)}`
 }

@@ -1,9 +1,9 @@
-import { formatShortList, groupInWords, quoteIfNeeded } from '../../../quoting.ts'
+import { formatApiGroup, formatShortList, quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import type { ListResult } from '../../evaluate/results.ts'
 
 /** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */
-export function listInWords({ list, answer, cause, wanted, had, item }: ListResult): string {
+export function listResultInWords({ list, answer, cause, wanted, had, item }: ListResult): string {
   if (item !== undefined) return groupOrText(list, item)
   if (hasConditions(answer)) return 'depends on what the template fills in'
   switch (cause.type) {
@@ -18,7 +18,7 @@ export function listInWords({ list, answer, cause, wanted, had, item }: ListResu
     case 'no-pattern':
       return noPattern(list, cause.item, had)
     case 'group-spelling':
-      return `use ${groupInWords(had)} instead of ${quoteIfNeeded(cause.item)}`
+      return `use ${formatApiGroup(had)} instead of ${quoteIfNeeded(cause.item)}`
     case 'nameless':
       return `${cause.why}, expected ${formatShortList(wanted)}`
     case 'plain':
@@ -40,4 +40,4 @@ function notAmong(list: ListResult['list'], had: string, wanted: readonly string
 }
 
 const groupOrText = (list: ListResult['list'], text: string): string =>
-  list === 'apiGroups' ? groupInWords(text) : quoteIfNeeded(text)
+  list === 'apiGroups' ? formatApiGroup(text) : quoteIfNeeded(text)

@@ -1,23 +1,23 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
-import { type StepDraft, stepResult } from '../../../explanation.ts'
+import { type StepDraft, truthToStepResult } from '../../../explanation.ts'
 import { quoteValue } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import type { EffectiveRule } from '../../aggregate.ts'
-import { evaluateRule } from '../../evaluate/evaluate-rule.ts'
+import { evaluateRoleRule } from '../../evaluate/evaluate-rule.ts'
 import type { ListResult, RuleResult } from '../../evaluate/results.ts'
 import type { PolicyRule } from '../../model.ts'
-import { ruleInWords } from '../../words.ts'
-import { listInWords } from './list-words.ts'
+import { roleRuleInWords } from '../../words.ts'
+import { listResultInWords } from './list-words.ts'
 
 /** The results of a role's rules, up to the one that allows the request. `closest` needs the smallest repair. */
-export function ruleSteps(
+export function buildRoleRuleSteps(
   rules: readonly EffectiveRule[],
   request: RequestAttributes,
   closest?: EffectiveRule,
 ): StepDraft[] {
-  const evaluated = rules.map(effective => evaluateRule(effective, request))
+  const evaluated = rules.map(effective => evaluateRoleRule(effective, request))
   const allowing = evaluated.findIndex(({ answer }) => answer === true)
   const asked = allowing < 0 ? evaluated : evaluated.slice(0, allowing + 1)
   return asked.map(result => ({ ...ruleStep(result), ...(result.effective === closest && { decides: true }) }))
@@ -28,11 +28,11 @@ function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
   const missed = lists.filter(listResult => listResult.answer === false)
   const failed = missed.find(isTarget) ?? missed[0] ?? lists.find(listResult => hasConditions(listResult.answer))
   const isOpen = hasConditions(answer)
-  const reason = failed && !isOpen ? `${failed.list}: ${listInWords(failed)}` : grantInWords(rule, lists)
+  const reason = failed && !isOpen ? `${failed.list}: ${listResultInWords(failed)}` : grantInWords(rule, lists)
   return {
     role: 'rule',
     label: `rule ${index + 1}${from ? ` (from ${from.title})` : ''}`,
-    result: stepResult(answer),
+    result: truthToStepResult(answer),
     reason: isOpen
       ? 'depends on a part that a template fills in or that could not be read'
       : near
@@ -58,13 +58,13 @@ const objectOf = ({ from }: EffectiveRule): { object?: KubernetesObject } => (fr
 /** "allows get on pods (core)": the items of the rule that match. */
 function grantInWords(rule: PolicyRule, lists: readonly ListResult[]): string {
   const matched = Object.fromEntries(lists.map(({ list, item }) => [list, item === undefined ? [] : [item]]))
-  return `allows ${ruleInWords({ ...rule, ...matched })}`
+  return `allows ${roleRuleInWords({ ...rule, ...matched })}`
 }
 
 const listStep = (evaluation: ListResult): StepDraft => ({
   label: evaluation.list,
-  result: stepResult(evaluation.answer),
-  reason: listInWords(evaluation),
+  result: truthToStepResult(evaluation.answer),
+  reason: listResultInWords(evaluation),
   at: atValue(evaluation.at),
   repeats: true,
 })

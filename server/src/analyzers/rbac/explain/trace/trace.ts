@@ -1,16 +1,20 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { counted } from '../../../../base/wording.ts'
+import { countInWords } from '../../../../base/wording.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import type { BindingResult, RbacDecision } from '../../evaluate/results.ts'
 import type { IndexedRole } from '../../model.ts'
-import { bindingStep, outsideStep } from './binding-step.ts'
-import { closestBinding } from './verdict.ts'
+import { buildBindingStep, buildOutOfScopeStep } from './binding-step.ts'
+import { findClosestBinding } from './verdict.ts'
 
 /** One step for each binding that matches the user, then near misses; `fallback` is the object for steps without their own. */
-export function traceOf(decision: RbacDecision, request: RequestAttributes, fallback: KubernetesObject): StepDraft[] {
+export function buildRbacTrace(
+  decision: RbacDecision,
+  request: RequestAttributes,
+  fallback: KubernetesObject,
+): StepDraft[] {
   const { bindings, outside, unbound, allowed, bypass, byDefault } = decision
   const at = atEntry(fallback.path)
   if (bypass) {
@@ -21,12 +25,14 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
     return [{ label: byDefault.role, result: 'match', reason, at, object: fallback }]
   }
   const orderedBindings = allowed ? grantingFirst(bindings) : bindings
-  const first = allowed ? undefined : closestBinding(decision, request)
+  const first = allowed ? undefined : findClosestBinding(decision, request)
   const results = [...new Set([...(first ? [first] : []), ...orderedBindings, ...outside.filter(({ rule }) => rule)])]
   return [
     ...results
       .slice(0, DISPLAY_LIMITS.items)
-      .map(result => (result.scope === false ? outsideStep : bindingStep)(result, request, result === first)),
+      .map(result =>
+        (result.scope === false ? buildOutOfScopeStep : buildBindingStep)(result, request, result === first),
+      ),
     ...rest(results, 'also for this user'),
     ...unbound.slice(0, DISPLAY_LIMITS.items).map(
       ({ title, model, object }): StepDraft => ({
@@ -65,7 +71,7 @@ function moreRoles(unbound: readonly IndexedRole[]): StepDraft[] {
   const [first, ...more] = unbound.slice(DISPLAY_LIMITS.items)
   if (!first) return []
   const { object, model } = first
-  const [label, at] = [counted(more.length + 1, 'more role'), atValue([...model.metadata.path, 'name'])]
+  const [label, at] = [countInWords(more.length + 1, 'more role'), atValue([...model.metadata.path, 'name'])]
   return [{ role: 'policy', label, result: 'not-reached', reason: 'not granted by any binding', at, object }]
 }
 

@@ -1,18 +1,18 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { counted } from '../../../../base/wording.ts'
-import { serviceAccountOf } from '../../../../kubernetes/identities.ts'
+import { countInWords } from '../../../../base/wording.ts'
+import { parseServiceAccountUser } from '../../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { Reason } from '../../../explanation.ts'
 import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
-import { type BindingResult, numberOf, type RbacDecision } from '../../evaluate/results.ts'
+import { type BindingResult, type RbacDecision, ruleIndexOfResult } from '../../evaluate/results.ts'
 import { UNNAMED_ROLE } from '../../rbac-index.ts'
 import { subjectInWords } from '../../words.ts'
-import { bindingInWords, homeOf, unknownInWords } from './binding-step.ts'
-import { listInWords } from './list-words.ts'
+import { bindingNamespaceInWords, bindingResultInWords, unknownRoleInWords } from './binding-step.ts'
+import { listResultInWords } from './list-words.ts'
 
 /** "Rule 1 of ClusterRole viewer allows it" */
-export function decisionInWords(decision: RbacDecision, request: RequestAttributes): Reason {
+export function rbacDecisionInWords(decision: RbacDecision, request: RequestAttributes): Reason {
   const { bypass, byDefault, bindings } = decision
   if (bypass) return { text: 'Members of system:masters bypass authorization' }
   if (byDefault) return { text: `Every cluster grants ${byDefault.role} to ${byDefault.subject}` }
@@ -23,17 +23,17 @@ export function decisionInWords(decision: RbacDecision, request: RequestAttribut
   const others =
     more.length > 0
       ? [
-          `${counted(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`,
+          `${countInWords(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`,
         ]
       : []
   if (decision.allowed) return { text: grantInWords(first), remarks: others }
   if (rule || (given.role && !given.isCut))
     return {
       text: `A template fills in part of ${binding.title} or its role`,
-      remarks: [`It ${bindingInWords(first, request)}`, ...others],
+      remarks: [`It ${bindingResultInWords(first, request)}`, ...others],
     }
   return {
-    text: `${binding.title} grants ${given.title}, ${unknownInWords(given)}`,
+    text: `${binding.title} grants ${given.title}, ${unknownRoleInWords(given)}`,
     remarks: [...others, `Otherwise it is denied: ${denialInWords(decision, request)}`],
   }
 }
@@ -41,14 +41,14 @@ export function decisionInWords(decision: RbacDecision, request: RequestAttribut
 /** If the names are long, only the tree has the binding. */
 function grantInWords(evaluation: BindingResult): string {
   const { binding, given } = evaluation
-  const number = numberOf(evaluation)
+  const number = ruleIndexOfResult(evaluation)
   const short = `${number === undefined ? '' : `Rule ${number + 1} of `}${given.title} allows it`
   const full = `${short}, through ${binding.title}`
   return full.length > DISPLAY_LIMITS.reason ? short : full
 }
 
 /** The user's own binding that needs the smallest repair. Bindings of others never count, because they can be for administrators. */
-export function closestBinding(
+export function findClosestBinding(
   { bindings, outside }: RbacDecision,
   { namespace }: RequestAttributes,
 ): BindingResult | undefined {
@@ -61,7 +61,7 @@ export function closestBinding(
 
 function denialInWords(decision: RbacDecision, request: RequestAttributes): string {
   const { bindings, unbound } = decision
-  const closest = closestBinding(decision, request)
+  const closest = findClosestBinding(decision, request)
   if (closest) return closest.scope === false ? outsideInWords(closest, request) : nearInWords(closest)
   const known = bindings.filter(({ answer }) => answer === false)
   if (known.length > 0) return notGranted(known)
@@ -73,7 +73,7 @@ function denialInWords(decision: RbacDecision, request: RequestAttributes): stri
 const outsideInWords = (evaluation: BindingResult, { namespace }: RequestAttributes): string =>
   namespace === ''
     ? `No role allows it cluster-wide, and ${evaluation.binding.title} applies only in its namespace`
-    : `${evaluation.binding.title} applies only in ${homeOf(evaluation)}, not in ${quoteIfNeeded(namespace)}`
+    : `${evaluation.binding.title} applies only in ${bindingNamespaceInWords(evaluation)}, not in ${quoteIfNeeded(namespace)}`
 
 function nearInWords({ binding, given, nearest }: BindingResult): string {
   const near = nearest()
@@ -82,7 +82,7 @@ function nearInWords({ binding, given, nearest }: BindingResult): string {
   const where = given.role ? `Rule ${rule.effective.index + 1} of ${given.title}` : given.title
   return list.cause.type === 'plain'
     ? `${where} lacks ${list.had === '' ? 'the core group' : quoteValue(list.had)} in its ${list.list}`
-    : `${where} does not allow it: ${listInWords(list)}`
+    : `${where} does not allow it: ${listResultInWords(list)}`
 }
 
 function notGranted(bindings: readonly BindingResult[]): string {
@@ -96,7 +96,7 @@ function notGranted(bindings: readonly BindingResult[]): string {
 
 /** A subject with the wrong namespace or kind leaves the user without any binding. */
 function namesakeRemarks({ bindings, outside, forOthers }: RbacDecision, { user = '' }: RequestAttributes): string[] {
-  const account = serviceAccountOf(user)
+  const account = parseServiceAccountUser(user)
   if (!account || bindings.length + outside.length > 0) return []
   const remarks = forOthers().flatMap(({ binding }) =>
     binding.model.subjects

@@ -1,15 +1,15 @@
-import { furtherVerb } from '../../../../kubernetes/further-verbs.ts'
+import { findFurtherVerb } from '../../../../kubernetes/further-verbs.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { subresourceOf } from '../../../access-lists/access-lists.ts'
 import { defineCheck } from '../../../rule.ts'
-import { deployedIndex } from '../../deployed-index.ts'
-import { grantingBindings, isDangerous, worstGrant } from '../../lint/escalating-grants.ts'
-import { escalatingIn } from '../../lint/escalations.ts'
-import { resourceRules } from '../../lint/resource-rules.ts'
-import { isRole, type PolicyRule } from '../../model.ts'
+import { getDeployedRbacIndex } from '../../deployed-index.ts'
+import { createWorstGrantFinder, findGrantingBindings, isDangerousGrant } from '../../lint/escalating-grants.ts'
+import { findEscalations } from '../../lint/escalations.ts'
+import { listResourceRules } from '../../lint/resource-rules.ts'
+import { isRoleModel, type PolicyRule } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { indexedRbac } from '../../rbac-index.ts'
+import { toLocatedObject } from '../../rbac-index.ts'
 
 /** Clients connect with a POST (create) or a WebSocket (get), so "get" on pods/exec is not read access. */
 export default defineCheck<RbacContext>()({
@@ -23,12 +23,12 @@ export default defineCheck<RbacContext>()({
   check(target, { report, version, memo }) {
     const created = createdIn(target)
     const { gates, isVersionAssumed } = target.context
-    for (const { rule } of resourceRules(target)) {
+    for (const { rule } of listResourceRules(target)) {
       if (!rule.verbs.includes('get') || !rule.apiGroups.includes('')) continue
       const [item, what] = [...CONNECTS].find(([name]) => rule.resources.includes(name) && !created.has(name)) ?? []
       if (item === undefined || what === undefined) continue
       const at = atValue([...rule.path, 'resources', rule.resources.indexOf(item)])
-      const further = furtherVerb('get', '', item, version, gates)
+      const further = findFurtherVerb('get', '', item, version, gates)
       const data = { item, what, minor: formatMinor(further?.since ?? version) }
       if (further && !isVersionAssumed) report('not-enough', at, data)
       else {
@@ -41,9 +41,11 @@ export default defineCheck<RbacContext>()({
 
 /** Tells whether a rule would be a warning if the role had it. */
 function createDangers({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
-  const index = deployedIndex(object, context)
-  const grantOf = worstGrant(index)(isRole(model) ? grantingBindings(indexedRbac(object, model), index) : [])
-  return rule => escalatingIn([rule]).some(({ escalation }) => isDangerous(grantOf(escalation)))
+  const index = getDeployedRbacIndex(object, context)
+  const grantOf = createWorstGrantFinder(index)(
+    isRoleModel(model) ? findGrantingBindings(toLocatedObject(object, model), index) : [],
+  )
+  return rule => findEscalations([rule]).some(({ escalation }) => isDangerousGrant(grantOf(escalation)))
 }
 
 const CONNECTS: ReadonlyMap<string, string> = new Map([
@@ -54,7 +56,7 @@ const CONNECTS: ReadonlyMap<string, string> = new Map([
 
 /** The subresources for which some rule of the role also grants create. */
 function createdIn({ model }: RbacContext): ReadonlySet<string> {
-  const creating = isRole(model) ? model.rules.filter(isCreating) : []
+  const creating = isRoleModel(model) ? model.rules.filter(isCreating) : []
   const granted = new Set(creating.flatMap(({ resources }) => resources))
   const isGranted = (item: string) => granted.has('*') || granted.has(item) || granted.has(`*/${subresourceOf(item)}`)
   return new Set([...CONNECTS.keys()].filter(isGranted))

@@ -1,4 +1,4 @@
-import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../../access-lists/examples.ts'
+import { bindingExample, joinDocuments, roleExample, roleRuleExample } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
 import { ESCALATIONS } from '../../lint/escalations.ts'
 import type { RbacContext } from '../../rbac-context.ts'
@@ -7,7 +7,7 @@ import strongPermission from './strong-permission.ts'
 
 const example = (...resources: string[]): string =>
   joinDocuments(
-    roleExample([ruleExample('[""]', `[${resources.join(', ')}]`, '[get, list]')], { name: 'support' }),
+    roleExample([roleRuleExample('[""]', `[${resources.join(', ')}]`, '[get, list]')], { name: 'support' }),
     bindingExample(
       '{kind: Group, name: support}',
       '{apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: support}',

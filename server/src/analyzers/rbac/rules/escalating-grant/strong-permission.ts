@@ -1,30 +1,30 @@
 import { memoizeByObject, once } from '../../../../base/memoize.ts'
-import { capital } from '../../../../base/wording.ts'
+import { capitalize } from '../../../../base/wording.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { displayText, PLACEHOLDER } from '../../../../yaml/placeholder.ts'
 import { defineCheck, type RuleContext } from '../../../rule.ts'
 import type { EffectiveRule } from '../../aggregate.ts'
-import { aggregatedInto } from '../../default-roles.ts'
-import { deployedIndex } from '../../deployed-index.ts'
+import { findAggregationTarget } from '../../default-roles.ts'
+import { getDeployedRbacIndex } from '../../deployed-index.ts'
 import {
+  createWorstGrantFinder,
   type EscalatingGrant,
-  escalatingThrough,
-  grantingBindings,
-  isDangerous,
-  worstGrant,
+  findGrantingBindings,
+  isDangerousGrant,
+  listBindingEscalations,
 } from '../../lint/escalating-grants.ts'
 import {
-  canGrant,
+  canGrantEscalation,
   describePermission,
   type Escalating,
-  escalatingIn,
-  hasTrait,
+  findEscalations,
+  hasEscalationTrait,
   type LimitToName,
 } from '../../lint/escalations.ts'
-import { limitToName } from '../../lint/strong-targets.ts'
-import { type AnyBinding, type AnyRole, isBinding, isRole, itemPath } from '../../model.ts'
+import { createNameLimiter } from '../../lint/strong-targets.ts'
+import { type AnyBinding, type AnyRole, isBindingModel, isRoleModel, ruleItemPath } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { indexedRbac } from '../../rbac-index.ts'
+import { toLocatedObject } from '../../rbac-index.ts'
 
 const messages = {
   unbound: '{anyone} with {permission} can {what}.',
@@ -38,34 +38,36 @@ type Report = RuleContext<RbacContext, keyof typeof messages>['report']
 export default defineCheck<RbacContext>()({
   messages,
   check(target, { report }) {
-    if (isRole(target.model)) checkRole(target, target.model, report)
-    else if (isBinding(target.model)) checkBinding(target, target.model, report)
+    if (isRoleModel(target.model)) checkRole(target, target.model, report)
+    else if (isBindingModel(target.model)) checkBinding(target, target.model, report)
   },
 })
 
 function checkRole({ object, context }: RbacContext, model: AnyRole, report: Report): void {
   if (isReportedAtBindings(model)) return
   // A role that does not read the other files is not checked again when they change.
-  const index = once(() => deployedIndex(object, context))
-  const role = indexedRbac(object, model)
+  const index = once(() => getDeployedRbacIndex(object, context))
+  const role = toLocatedObject(object, model)
   const namespace = object.kind === 'Role' ? role.namespace : ''
-  const limit: LimitToName = (row, name) => (row.target ? limitToName(index())(row, name) : undefined)
-  const permissions = escalatingIn(model.rules, limit).filter(permission => canGrant(namespace, permission.escalation))
+  const limit: LimitToName = (row, name) => (row.target ? createNameLimiter(index())(row, name) : undefined)
+  const permissions = findEscalations(model.rules, limit).filter(permission =>
+    canGrantEscalation(namespace, permission.escalation),
+  )
   if (permissions.length === 0) return
-  const target = aggregatedInto(model)
+  const target = findAggregationTarget(model)
   const added = target && permissions.find(permission => exceeds(permission, target))
   if (added) {
     report('aggregated', atResource(added), { ...describeEscalation(added), target })
     return
   }
-  const grantOf = worstGrant(index())(grantingBindings(role, index()))
+  const grantOf = createWorstGrantFinder(index())(findGrantingBindings(role, index()))
   const granted = permissions.map(permission => ({ ...permission, grant: grantOf(permission.escalation) }))
   const worstPermission =
-    granted.find(({ grant }) => isDangerous(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
+    granted.find(({ grant }) => isDangerousGrant(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
   if (!worstPermission || worstPermission.grant === 'reported') return
   // If a template chooses the kind of the binding, the model only has the weaker one.
   const grant =
-    isDangerous(worstPermission.grant) || worstPermission.grant?.binding.object.kind !== PLACEHOLDER
+    isDangerousGrant(worstPermission.grant) || worstPermission.grant?.binding.object.kind !== PLACEHOLDER
       ? worstPermission.grant
       : undefined
   const related = grant && [
@@ -73,22 +75,22 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   ]
   const anyone = namespace || grant?.binding.namespace ? 'In the namespace, anyone' : 'Anyone'
   const data = { anyone, ...describeEscalation(worstPermission), ...(grant && describeGrant(grant)) }
-  const severity = isDangerous(grant) ? 'warning' : 'information'
+  const severity = isDangerousGrant(grant) ? 'warning' : 'information'
   report(grant ? 'role' : 'unbound', atResource(worstPermission), data, { severity, ...(related && { related }) })
 }
 
 /** Default and aggregated roles have no rule in the files that could be changed, so the binding has the problem. */
 function checkBinding({ object, context }: RbacContext, model: AnyBinding, report: Report): void {
-  const index = deployedIndex(object, context)
-  const binding = indexedRbac(object, model)
+  const index = getDeployedRbacIndex(object, context)
+  const binding = toLocatedObject(object, model)
   const { role, rules } = index.roleOf(binding)
   if (role && !isReportedAtBindings(role.model)) return
   // What the files add to a default role is reported where they add it.
   const permissions = role
-    ? escalatingThrough(binding, index)
-    : escalatingInDefault(rules).filter(permission => canGrant(binding.namespace, permission.escalation))
-  const grantOf = worstGrant(index)([binding])
-  const worstPermission = permissions.find(({ escalation }) => isDangerous(grantOf(escalation))) ?? permissions[0]
+    ? listBindingEscalations(binding, index)
+    : escalatingInDefault(rules).filter(permission => canGrantEscalation(binding.namespace, permission.escalation))
+  const grantOf = createWorstGrantFinder(index)([binding])
+  const worstPermission = permissions.find(({ escalation }) => isDangerousGrant(grantOf(escalation))) ?? permissions[0]
   const grant = worstPermission && grantOf(worstPermission.escalation)
   if (!grant || grant === 'reported') return
   const { name, path } = model.roleRef
@@ -98,7 +100,7 @@ function checkBinding({ object, context }: RbacContext, model: AnyBinding, repor
 }
 
 const escalatingInDefault = memoizeByObject((rules: readonly EffectiveRule[]) =>
-  escalatingIn(rules.flatMap(({ rule, from }) => (from ? [] : rule))),
+  findEscalations(rules.flatMap(({ rule, from }) => (from ? [] : rule))),
 )
 
 const isReportedAtBindings = (role: AnyRole): boolean =>
@@ -106,10 +108,10 @@ const isReportedAtBindings = (role: AnyRole): boolean =>
 
 /** "edit" and "admin" are meant for RoleBindings, which grant nothing that is cluster-scoped. */
 const exceeds = ({ escalation }: Escalating, target: string): boolean =>
-  target === 'view' || !(hasTrait(escalation, 'edit') || hasTrait(escalation, 'cluster'))
+  target === 'view' || !(hasEscalationTrait(escalation, 'edit') || hasEscalationTrait(escalation, 'cluster'))
 
 const atResource = ({ rule, resource }: Escalating) =>
-  atValue(itemPath(rule, 'resources', rule.resources.indexOf(resource)))
+  atValue(ruleItemPath(rule, 'resources', rule.resources.indexOf(resource)))
 
 const describeEscalation = (permission: Escalating) => ({
   permission: describePermission(permission),
@@ -120,8 +122,8 @@ const describeNamed = (kind: string, name: string): string =>
   displayText(name === PLACEHOLDER ? `a ${kind}` : `${kind} ${name}`)
 
 const describeGrant = ({ binding, subject, stronger }: EscalatingGrant) => ({
-  binding: capital(describeNamed(binding.model.kind, binding.model.metadata.name)),
+  binding: capitalize(describeNamed(binding.model.kind, binding.model.metadata.name)),
   subject: describeNamed(subject.kind, subject.name),
-  Subject: capital(describeNamed(subject.kind, subject.name)),
+  Subject: capitalize(describeNamed(subject.kind, subject.name)),
   stronger: stronger ? `, which leads to the cluster-wide permissions of ${stronger}` : '',
 })

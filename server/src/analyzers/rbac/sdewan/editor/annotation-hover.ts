@@ -1,13 +1,13 @@
-import { code, codeInTable, paragraphs } from '../../../../base/markdown.ts'
+import { codeInTable, inlineCode, joinParagraphs } from '../../../../base/markdown.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { Spot } from '../../../../yaml/spot.ts'
 import type { CheckContext } from '../../../context.ts'
 import { formatShortList } from '../../../quoting.ts'
-import { type Annotation, annotationOf } from '../annotation.ts'
-import { isGuarded } from '../guarded-object.ts'
-import { evaluateKey } from '../keys.ts'
-import { type BucketNames, bucketNames } from '../names.ts'
-import { matchesAll } from '../pattern.ts'
+import { type Annotation, readBucketAnnotation } from '../annotation.ts'
+import { isGuardedObject } from '../guarded-object.ts'
+import { evaluateBucketKey } from '../keys.ts'
+import { type BucketNames, resolveBucketNames } from '../names.ts'
+import { isMatchAllPattern } from '../pattern.ts'
 
 /** The hover of the permission annotation's key, or of the label's key on a guarded object. */
 export function bucketNameHover(
@@ -15,22 +15,22 @@ export function bucketNameHover(
   { path, part }: Omit<Spot, 'span'>,
   { bucketPermission }: CheckContext,
 ): string | undefined {
-  const names = bucketNames(bucketPermission)
+  const names = resolveBucketNames(bucketPermission)
   const [first, holder, key, ...rest] = path.slice(object.path.length)
   if (first !== 'metadata' || rest.length > 0 || part !== 'key') return undefined
-  if (isGuarded(object, names)) {
+  if (isGuardedObject(object, names)) {
     return holder === 'labels' && key === names.label ? labelInWords(names) : undefined
   }
   if (holder !== 'annotations' || key !== names.annotation) return undefined
-  const annotation = annotationOf(object, names.annotation)
-  return annotation && paragraphs(GENERAL, annotationInWords(annotation, names))
+  const annotation = readBucketAnnotation(object, names.annotation)
+  return annotation && joinParagraphs(GENERAL, annotationInWords(annotation, names))
 }
 
 const GENERAL =
   'The labels of the objects that users and service accounts with this role can write; groups are ignored. A webhook checks them after RBAC, for create, update, patch and delete, but never for reads.'
 
 const labelInWords = ({ label, annotation }: BucketNames): string =>
-  `The bucket of the object: a webhook allows writes only for users whose roles allow this bucket in ${code(annotation)}. Without ${code(label)}, RBAC alone decides who can write the object.`
+  `The bucket of the object: a webhook allows writes only for users whose roles allow this bucket in ${inlineCode(annotation)}. Without ${inlineCode(label)}, RBAC alone decides who can write the object.`
 
 function annotationInWords(annotation: Annotation, names: BucketNames): string {
   const { state, grants } = annotation
@@ -38,9 +38,9 @@ function annotationInWords(annotation: Annotation, names: BucketNames): string {
   if (state === 'absent') return 'It is empty and allows nothing.'
   if (!grants) return 'It is not valid, so the webhook ignores all of it.'
   const lines = [...grants].map(([key, values]) => {
-    const { matched } = evaluateKey(key, names)
+    const { matched } = evaluateBucketKey(key, names)
     const what = matched.length === 0 ? 'no resource' : formatShortList(matched, codeInTable)
-    const which = values.some(matchesAll)
+    const which = values.some(isMatchAllPattern)
       ? 'every label value'
       : values.length === 0
         ? 'nothing'

@@ -1,4 +1,4 @@
-import { code } from '../../../../base/markdown.ts'
+import { inlineCode } from '../../../../base/markdown.ts'
 import { deref } from '../../../../yaml/fields.ts'
 import { parseDocument } from '../../../../yaml/parse-document.ts'
 import type { Path } from '../../../../yaml/path.ts'
@@ -6,10 +6,10 @@ import { spotAt } from '../../../../yaml/spot.ts'
 import type { Span } from '../../../../yaml/tree.ts'
 import type { StringCompletion } from '../../../editing.ts'
 import type { AnyRole } from '../../model.ts'
-import { type BucketEntry, bucketEntriesOf } from '../entries.ts'
-import { valueFault } from '../label-values.ts'
+import { type BucketEntry, readBucketEntries } from '../entries.ts'
+import { findBucketValueFault } from '../label-values.ts'
 import type { BucketNames } from '../names.ts'
-import { grantsWrites, resourcesIn } from '../own-resources.ts'
+import { grantsWrites, guardedResourcesOfRole } from '../own-resources.ts'
 
 interface AnnotationContext {
   names: BucketNames
@@ -18,8 +18,8 @@ interface AnnotationContext {
 }
 
 /** Each resource that the role can write needs a key. A real bucket would grant something that no one chose. */
-export function newAnnotation(role: AnyRole, names: BucketNames): string {
-  const writableResources = [...resourcesIn(role, names, grantsWrites)].filter(resource =>
+export function buildAnnotationSnippet(role: AnyRole, names: BucketNames): string {
+  const writableResources = [...guardedResourcesOfRole(role, names, grantsWrites)].filter(resource =>
     names.resources.includes(resource),
   )
   const entries = (writableResources.length > 0 ? writableResources : names.resources.slice(0, 1)).map(
@@ -29,7 +29,7 @@ export function newAnnotation(role: AnyRole, names: BucketNames): string {
 }
 
 /** Suggests resources for a key, and buckets in a list. */
-export function annotationCompletions(
+export function completeBucketAnnotation(
   text: string,
   mark: string,
   annotationContext: AnnotationContext,
@@ -43,7 +43,7 @@ export function annotationCompletions(
   // The bracket or brace would have to be before the quote.
   const isUnenclosed = token.quote === '' && part === 'value' && path.length < 2
   if (token.lacksComma || isUnenclosed || path.length > 2 || typeof path[1] === 'string') return []
-  const entries = bucketEntriesOf(deref(root))
+  const entries = readBucketEntries(deref(root))
   return path.length === 0 || part === 'key'
     ? keys(entries, token, annotationContext, path.length === 0)
     : values(entries, token, path, mark, annotationContext)
@@ -83,7 +83,7 @@ function keys(
   isWhole: boolean,
 ): StringCompletion[] {
   const there = new Set(entries.map(({ key }) => key))
-  const roleResources = resourcesIn(role, names, () => true)
+  const roleResources = guardedResourcesOfRole(role, names, () => true)
   const rank = (resource: string): number => (roleResources.has(resource) ? 0 : 1)
   return [...names.resources]
     .filter(resource => !there.has(resource))
@@ -91,7 +91,8 @@ function keys(
     .map(resource => ({
       label: resource,
       ...(roleResources.has(resource) && { detail: "in this role's rules" }),
-      documentation: () => `Allows the role's subjects to write ${code(resource)} with the label values in the list.`,
+      documentation: () =>
+        `Allows the role's subjects to write ${inlineCode(resource)} with the label values in the list.`,
       span: token.span,
       ...keyTexts(resource, token, isWhole),
     }))
@@ -118,7 +119,7 @@ function values(
 ): StringCompletion[] {
   const there = new Set(entries.find(({ key }) => key === path[0])?.values.map(({ pattern }) => pattern))
   const listedPatterns = entries.flatMap(({ values }) => values.flatMap(({ pattern }) => pattern ?? []))
-  return [...new Set([...buckets, ...listedPatterns.filter(bucket => valueFault(bucket) === undefined), '*'])]
+  return [...new Set([...buckets, ...listedPatterns.filter(bucket => findBucketValueFault(bucket) === undefined), '*'])]
     .filter(bucket => !there.has(bucket) && !bucket.includes(mark))
     .map(bucket => ({
       label: bucket,

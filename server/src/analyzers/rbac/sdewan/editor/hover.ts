@@ -1,23 +1,23 @@
-import { code, paragraphs } from '../../../../base/markdown.ts'
+import { inlineCode, joinParagraphs } from '../../../../base/markdown.ts'
 import { deref } from '../../../../yaml/fields.ts'
 import { parseDocument } from '../../../../yaml/parse-document.ts'
 import { spotAt } from '../../../../yaml/spot.ts'
 import type { Span } from '../../../../yaml/tree.ts'
-import { formatShortList, joined } from '../../../quoting.ts'
-import { type BucketEntry, bucketEntriesOf } from '../entries.ts'
-import { evaluateKey } from '../keys.ts'
+import { formatShortList, joinShortList } from '../../../quoting.ts'
+import { type BucketEntry, readBucketEntries } from '../entries.ts'
+import { evaluateBucketKey } from '../keys.ts'
 import type { BucketNames } from '../names.ts'
-import { matchesAll } from '../pattern.ts'
+import { isMatchAllPattern } from '../pattern.ts'
 
 /** What the key or value under the pointer allows. */
-export function annotationHover(
+export function bucketAnnotationHover(
   text: string,
   offset: number,
   names: BucketNames,
 ): { markdown: string; span: Span } | undefined {
   const { root, problems } = parseDocument(text, { format: 'json' })
   const spot = spotAt(root, offset)
-  const entry = spot && entryAt(bucketEntriesOf(deref(root)), spot.path[0], spot.span)
+  const entry = spot && entryAt(readBucketEntries(deref(root)), spot.path[0], spot.span)
   if (!spot || !entry) return undefined
   const [, index] = spot.path
   const value = typeof index === 'number' ? entry.values[index]?.pattern : undefined
@@ -25,7 +25,7 @@ export function annotationHover(
   const skipped =
     problems.length > 0 ? 'The webhook ignores the whole annotation, because it is not valid JSON.' : undefined
   const description = value === undefined ? entryInWords(entry, names) : valueInWords(value, entry, names)
-  return { markdown: paragraphs(skipped, description), span: spot.span }
+  return { markdown: joinParagraphs(skipped, description), span: spot.span }
 }
 
 /** If a key is repeated, the entry that contains the span. */
@@ -37,28 +37,28 @@ const WRITES = 'create, update, patch and delete'
 
 function entryInWords(entry: BucketEntry, names: BucketNames): string {
   const { key, values, lost } = entry
-  if (lost) return `${code(key)} is repeated below, and only the last one counts.`
+  if (lost) return `${inlineCode(key)} is repeated below, and only the last one counts.`
   const patterns = values.flatMap(({ pattern }) => (pattern ? [pattern] : []))
-  const { matched } = evaluateKey(key, names)
-  if (matched.length === 0) return `${code(key)} matches no guarded resource, so the entry allows nothing.`
+  const { matched } = evaluateBucketKey(key, names)
+  if (matched.length === 0) return `${inlineCode(key)} matches no guarded resource, so the entry allows nothing.`
   if (patterns.length === 0)
     return `${resourcesInWords(key, matched)}\n\nThe list is empty, so the entry allows nothing.`
   return `${resourcesInWords(key, matched)}\n\nAllows ${WRITES} of objects ${labelsInWords(patterns, names)}, if RBAC also allows it.`
 }
 
 function valueInWords(value: string, entry: BucketEntry, names: BucketNames): string {
-  const { matched } = evaluateKey(entry.key, names)
-  if (matched.length === 0) return `Allows nothing, because ${code(entry.key)} matches no guarded resource.`
-  return `Allows ${WRITES} of ${formatShortList(matched, code)} ${labelsInWords([value], names)}, if RBAC also allows it.`
+  const { matched } = evaluateBucketKey(entry.key, names)
+  if (matched.length === 0) return `Allows nothing, because ${inlineCode(entry.key)} matches no guarded resource.`
+  return `Allows ${WRITES} of ${formatShortList(matched, inlineCode)} ${labelsInWords([value], names)}, if RBAC also allows it.`
 }
 
 function resourcesInWords(key: string, matched: readonly string[]): string {
-  if (matched.length === 1 && matched[0] === key) return `Objects of ${code(key)}.`
-  const resourceList = matched.map(code).join(', ')
-  return `${code(key)} matches ${matched.length} guarded resource${matched.length === 1 ? '' : 's'}: ${resourceList}.`
+  if (matched.length === 1 && matched[0] === key) return `Objects of ${inlineCode(key)}.`
+  const resourceList = matched.map(inlineCode).join(', ')
+  return `${inlineCode(key)} matches ${matched.length} guarded resource${matched.length === 1 ? '' : 's'}: ${resourceList}.`
 }
 
 const labelsInWords = (patterns: readonly string[], { label }: BucketNames): string =>
-  patterns.some(matchesAll)
-    ? `with any label ${code(label)}`
-    : `whose label ${code(label)} matches ${joined(patterns, 'or', code)}`
+  patterns.some(isMatchAllPattern)
+    ? `with any label ${inlineCode(label)}`
+    : `whose label ${inlineCode(label)} matches ${joinShortList(patterns, 'or', inlineCode)}`

@@ -2,35 +2,41 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { Path } from '../../../../yaml/path.ts'
 import type { CheckContext } from '../../../context.ts'
 import type { StringEditing } from '../../../editing.ts'
-import { deployedIndex } from '../../deployed-index.ts'
-import { isRole } from '../../model.ts'
+import { getDeployedRbacIndex } from '../../deployed-index.ts'
+import { isRoleModel } from '../../model.ts'
 import { readRbac } from '../../read.ts'
-import { isGuarded } from '../guarded-object.ts'
-import { bucketNames } from '../names.ts'
-import { annotationCompletions, newAnnotation } from './completions.ts'
-import { annotationHover } from './hover.ts'
-import { knownBuckets } from './known-buckets.ts'
+import { isGuardedObject } from '../guarded-object.ts'
+import { resolveBucketNames } from '../names.ts'
+import { buildAnnotationSnippet, completeBucketAnnotation } from './completions.ts'
+import { bucketAnnotationHover } from './hover.ts'
+import { listKnownBuckets } from './known-buckets.ts'
 
 /** The permission annotation of a role, if the path is in it. */
-export function inAnnotation(object: KubernetesObject, path: Path, context: CheckContext): StringEditing | undefined {
-  const names = bucketNames(context.bucketPermission)
+export function findAnnotationEditing(
+  object: KubernetesObject,
+  path: Path,
+  context: CheckContext,
+): StringEditing | undefined {
+  const names = resolveBucketNames(context.bucketPermission)
   const relativePath = path.slice(object.path.length)
   const isAnnotation =
     relativePath.length === 3 &&
     relativePath[0] === 'metadata' &&
     relativePath[1] === 'annotations' &&
     relativePath[2] === names.annotation
-  if (!isAnnotation || isGuarded(object, names)) return undefined
+  if (!isAnnotation || isGuardedObject(object, names)) return undefined
   const role = readRbac(object)
-  if (!isRole(role)) return undefined
+  if (!isRoleModel(role)) return undefined
   return {
-    hover: (text, offset) => annotationHover(text, offset, names),
-    initial: () => newAnnotation(role, names),
+    hover: (text, offset) => bucketAnnotationHover(text, offset, names),
+    initial: () => buildAnnotationSnippet(role, names),
     completions: (text, mark) =>
-      annotationCompletions(text, mark, {
+      completeBucketAnnotation(text, mark, {
         names,
         role,
-        buckets: knownBuckets(deployedIndex(object, context), context, names).filter(bucket => !bucket.includes(mark)),
+        buckets: listKnownBuckets(getDeployedRbacIndex(object, context), context, names).filter(
+          bucket => !bucket.includes(mark),
+        ),
       }),
   }
 }

@@ -1,10 +1,10 @@
-import { accountOf } from '../../defaults.ts'
+import { userOfAccountSubject } from '../../defaults.ts'
 import type { IndexedBinding, Subject } from '../../model.ts'
 import type { RbacIndex } from '../../rbac-index.ts'
 import { rbacObjectTitle } from '../../rbac-index.ts'
 import type { Annotation } from '../annotation.ts'
-import { suggestFor } from '../keys.ts'
-import { matches } from '../pattern.ts'
+import { suggestBucketKeys } from '../keys.ts'
+import { matchesBucketPattern } from '../pattern.ts'
 import type { BindingResult, EvaluatedBinding, EvaluatedEntry, GuardedWrite } from './results.ts'
 
 /** Reads the annotation that the webhook finds through a binding, only once for many requests. */
@@ -14,7 +14,7 @@ export type ReadAnnotation = (role: NonNullable<EvaluatedBinding['role']>) => An
  * Judges a binding like bucket_permission_webhook.go: for a RoleBinding it reads the Role with that name in its namespace,
  * whatever roleRef.kind is. undefined if no subject is the user or one of the user's groups.
  */
-export function evaluateBinding(
+export function evaluateBucketBinding(
   binding: IndexedBinding,
   write: GuardedWrite,
   index: RbacIndex,
@@ -24,7 +24,7 @@ export function evaluateBinding(
   const named = subjects.some(subject => indexedName(subject) === write.user)
   const grouped = subjects.some(({ kind, name }) => kind === 'Group' && write.groups.includes(name))
   const isLeft = subjects.some(
-    subject => subject.kind === 'ServiceAccount' && accountOf(subject, binding.model) === write.user,
+    subject => subject.kind === 'ServiceAccount' && userOfAccountSubject(subject, binding.model) === write.user,
   )
   if (!named && !grouped && !isLeft) return undefined
   const { namespace } = binding
@@ -44,20 +44,21 @@ const indexedName = ({ kind, namespace, name }: Subject): string =>
 function evaluateEntry(entry: EvaluatedEntry['entry'], write: GuardedWrite): EvaluatedEntry {
   const { resource, bucket } = write
   // If a key is repeated, only the last one counts.
-  const keyFits = !entry.lost && matches(entry.key, resource)
-  const fits = keyFits ? entry.values.map(({ pattern }) => matches(pattern ?? '', bucket)) : undefined
+  const keyFits = !entry.lost && matchesBucketPattern(entry.key, resource)
+  const fits = keyFits ? entry.values.map(({ pattern }) => matchesBucketPattern(pattern ?? '', bucket)) : undefined
   return { entry, keyFits, fits, near: !entry.lost && !fits?.includes(true) && isNear(entry, keyFits, write) }
 }
 
 /** Whether the entry would allow the write if its key or a value were spelled correctly. */
 function isNear({ key, values }: EvaluatedEntry['entry'], keyFits: boolean, write: GuardedWrite): boolean {
   const { resource, bucket, names } = write
-  const permits = values.some(({ pattern }) => matches(pattern ?? '', bucket))
-  if (!keyFits) return permits && suggestFor(key, names).some(suggestion => matches(suggestion, resource))
-  return values.some(({ pattern = '' }) => matches(pattern.trim().toLowerCase(), bucket.toLowerCase()))
+  const permits = values.some(({ pattern }) => matchesBucketPattern(pattern ?? '', bucket))
+  if (!keyFits)
+    return permits && suggestBucketKeys(key, names).some(suggestion => matchesBucketPattern(suggestion, resource))
+  return values.some(({ pattern = '' }) => matchesBucketPattern(pattern.trim().toLowerCase(), bucket.toLowerCase()))
 }
 
-export const entryAllows = ({ fits }: EvaluatedEntry): boolean => fits?.includes(true) ?? false
+export const entryAllowsBucket = ({ fits }: EvaluatedEntry): boolean => fits?.includes(true) ?? false
 
 function bindingOutcome(
   { binding, role, annotation, entries }: Omit<EvaluatedBinding, 'result'>,
@@ -74,5 +75,5 @@ function bindingOutcome(
   if (annotation.state === 'unknown') return 'unknown'
   if (!annotation.grants) return 'unreadable'
   if (namespace !== '' && namespace !== write.namespace) return 'other namespace'
-  return entries.some(entryAllows) ? 'allows' : 'no entry'
+  return entries.some(entryAllowsBucket) ? 'allows' : 'no entry'
 }

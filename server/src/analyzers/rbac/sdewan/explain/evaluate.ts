@@ -4,13 +4,13 @@ import { normalizeRequest, type RequestAttributes } from '../../../../request/no
 import type { CheckContext } from '../../../context.ts'
 import type { IndexedRole } from '../../model.ts'
 import type { RbacIndex } from '../../rbac-index.ts'
-import { type Annotation, annotationOf } from '../annotation.ts'
-import { type BucketNames, bucketNames, SDEWAN } from '../names.ts'
-import { allowedPatterns } from '../writable.ts'
-import { evaluateBinding } from './evaluate-binding.ts'
+import { type Annotation, readBucketAnnotation } from '../annotation.ts'
+import { type BucketNames, resolveBucketNames, SDEWAN } from '../names.ts'
+import { allowedBucketPatterns } from '../writable.ts'
+import { evaluateBucketBinding } from './evaluate-binding.ts'
 import type { BucketResult, EvaluatedBinding, GuardedWrite } from './results.ts'
-import { allowedSteps, bindingSteps, plainStep } from './steps.ts'
-import { type LabelsOf, openLabels } from './stored-labels.ts'
+import { buildAllowedWriteSteps, buildWebhookBindingSteps, buildWebhookStep } from './steps.ts'
+import { createLabelLookup, type LabelsOf } from './stored-labels.ts'
 
 /** undefined if nothing indicates such a webhook: neither a role with the annotation nor a request for its group. */
 export type EvaluateBucket = (request: ApiRequest, rbacAllows: boolean) => BucketResult | undefined
@@ -24,14 +24,14 @@ export function createBucketEvaluator(
   guarded: readonly KubernetesObject[],
   { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
 ): EvaluateBucket {
-  const names = bucketNames(bucketPermission)
+  const names = resolveBucketNames(bucketPermission)
   const known = new Map<IndexedRole, Annotation | undefined>()
   const read = (role: IndexedRole): Annotation | undefined => {
-    if (!known.has(role)) known.set(role, annotationOf(role.object, names.annotation))
+    if (!known.has(role)) known.set(role, readBucketAnnotation(role.object, names.annotation))
     return known.get(role)
   }
   const isUsed = index.roles.some(role => read(role) !== undefined)
-  const labelsOf = openLabels(guarded, names)
+  const labelsOf = createLabelLookup(guarded, names)
   return (given, rbacAllows) => {
     const request = normalizeRequest(given)
     if (!isUsed && (request.apiGroup !== names.group || !request.resourceRequest)) return undefined
@@ -43,8 +43,8 @@ export function createBucketEvaluator(
     const before = formerBucket(given, labelsOf, names)
     const { user = '', groups, resource, namespace } = request
     const write: GuardedWrite = { user, groups, resource, namespace, bucket, names }
-    const bindings = index.bindings.flatMap(binding => evaluateBinding(binding, write, index, read) ?? [])
-    const forAll = !labels && bindings.find(evaluation => allowedPatterns(evaluation).includes('*'))
+    const bindings = index.bindings.flatMap(binding => evaluateBucketBinding(binding, write, index, read) ?? [])
+    const forAll = !labels && bindings.find(evaluation => allowedBucketPatterns(evaluation).includes('*'))
     if (forAll) return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
     if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
     return withFormer(evaluateWrite(write, bindings), bucket, before)
@@ -115,7 +115,9 @@ function plain(
   const isAsked = webhook !== 'not-reached' && webhook !== 'not-called'
   return {
     outcome: { allowed, by, rbac: webhook !== 'not-reached', webhook, reason },
-    steps: isShown ? [plainStep(allowed && isAsked ? 'match' : isAsked ? 'no-match' : 'not-reached', reason)] : [],
+    steps: isShown
+      ? [buildWebhookStep(allowed && isAsked ? 'match' : isAsked ? 'no-match' : 'not-reached', reason)]
+      : [],
     depends: false,
   }
 }
@@ -125,7 +127,7 @@ function unlabelled({ label }: BucketNames, isKnown: boolean): BucketResult {
     ? `the object has no label ${label}, so RBAC alone decides who can write it`
     : `the object's labels are unknown; without ${label}, RBAC alone decides who can write it`
   const evaluated = plain('unlabelled', 'allow', true, reason)
-  return isKnown ? evaluated : { ...evaluated, steps: [plainStep('depends', reason)], depends: true }
+  return isKnown ? evaluated : { ...evaluated, steps: [buildWebhookStep('depends', reason)], depends: true }
 }
 
 /** Checks the user's RoleBindings first, then the ClusterRoleBindings; the first one that allows the write decides. */
@@ -142,7 +144,7 @@ function evaluateWrite(write: GuardedWrite, evaluations: readonly EvaluatedBindi
     const reason = `${by} allows bucket ${bucket} of ${resource}`
     return {
       outcome: { allowed: true, by, rbac: true, webhook: 'allow', reason },
-      steps: allowedSteps(bindings, decidingIndex, reason),
+      steps: buildAllowedWriteSteps(bindings, decidingIndex, reason),
       depends: false,
     }
   }
@@ -152,7 +154,7 @@ function evaluateWrite(write: GuardedWrite, evaluations: readonly EvaluatedBindi
   const message = names.group === SDEWAN.group && { message: `${DENIED}: User(${user}) don't have the permission` }
   return {
     outcome: { allowed: false, by: 'webhook-denied', rbac: true, webhook: 'deny', reason, ...message },
-    steps: bindingSteps(bindings, reason, depends),
+    steps: buildWebhookBindingSteps(bindings, reason, depends),
     depends,
     ...(!depends && { denied: write }),
   }

@@ -1,10 +1,10 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
-import { capital } from '../../../../base/wording.ts'
+import { capitalize } from '../../../../base/wording.ts'
 import { type Reason, withRemarks } from '../../../explanation.ts'
 import type { BucketResult } from './results.ts'
 
 /** The decision of RBAC, and then of the webhook if it is called. */
-export function withBucket(outcome: RbacOutcome, evaluated: BucketResult | undefined): RbacOutcome {
+export function withBucketOutcome(outcome: RbacOutcome, evaluated: BucketResult | undefined): RbacOutcome {
   if (!evaluated) return outcome
   const both = { ...outcome, bucketPermission: evaluated.outcome }
   if (outcome.allowed !== true) return both
@@ -13,15 +13,15 @@ export function withBucket(outcome: RbacOutcome, evaluated: BucketResult | undef
   return { ...both, allowed: 'depends', dependsOn: [unknown] }
 }
 
-export const isDeciding = (evaluated: BucketResult | undefined): boolean =>
+export const isWebhookDeciding = (evaluated: BucketResult | undefined): boolean =>
   evaluated?.outcome.rbac === true && (evaluated.depends || !evaluated.outcome.allowed)
 
 /** The reason of RBAC and that of the webhook, if it is called. The one that decides comes first. */
-export function withWebhook(rbac: Reason, evaluated: BucketResult | undefined): Reason {
+export function withWebhookReason(rbac: Reason, evaluated: BucketResult | undefined): Reason {
   if (!evaluated || evaluated.steps.length === 0 || evaluated.outcome.webhook === 'not-reached') return rbac
   const { webhook, reason, by } = evaluated.outcome
   if (webhook === 'not-called') return withRemarks(rbac, reason.replace(/^the /, 'The '))
-  if (!isDeciding(evaluated)) return withRemarks(rbac, `The webhook also allows it: ${reason}`)
+  if (!isWebhookDeciding(evaluated)) return withRemarks(rbac, `The webhook also allows it: ${reason}`)
   const unknown =
     by === 'unlabelled' ? "the object's labels, which are unknown" : 'an annotation that a template fills in'
   const what = evaluated.depends
@@ -29,5 +29,5 @@ export function withWebhook(rbac: Reason, evaluated: BucketResult | undefined): 
     : webhook === 'error'
       ? 'fails'
       : `denies bucket ${evaluated.denied?.bucket}`
-  return { text: `RBAC allows it, but the webhook ${what}`, remarks: [capital(reason)] }
+  return { text: `RBAC allows it, but the webhook ${what}`, remarks: [capitalize(reason)] }
 }

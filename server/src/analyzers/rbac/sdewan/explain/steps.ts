@@ -1,7 +1,7 @@
 import { atKey, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
-import { entryAllows } from './evaluate-binding.ts'
+import { entryAllowsBucket } from './evaluate-binding.ts'
 import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './results.ts'
 
 const LABEL = 'Webhook'
@@ -9,7 +9,7 @@ const LABEL = 'Webhook'
 const TOP: Place = { path: [], part: 'value' }
 
 /** A step that shows only its result. */
-export const plainStep = (result: StepDraft['result'], reason: string): StepDraft => ({
+export const buildWebhookStep = (result: StepDraft['result'], reason: string): StepDraft => ({
   label: LABEL,
   result,
   reason,
@@ -17,7 +17,7 @@ export const plainStep = (result: StepDraft['result'], reason: string): StepDraf
 })
 
 /** The bindings up to the one that allows the write; later ones are not checked. */
-export function allowedSteps(
+export function buildAllowedWriteSteps(
   bindings: readonly EvaluatedBinding[],
   decidingIndex: number,
   reason: string,
@@ -35,15 +35,24 @@ export function allowedSteps(
     }),
   )
   return [
-    { ...plainStep('match', reason), role: 'group', ...standing(bindings[decidingIndex]), steps: [...asked, ...rest] },
+    {
+      ...buildWebhookStep('match', reason),
+      role: 'group',
+      ...standing(bindings[decidingIndex]),
+      steps: [...asked, ...rest],
+    },
   ]
 }
 
-export function bindingSteps(bindings: readonly EvaluatedBinding[], reason: string, depends: boolean): StepDraft[] {
+export function buildWebhookBindingSteps(
+  bindings: readonly EvaluatedBinding[],
+  reason: string,
+  depends: boolean,
+): StepDraft[] {
   const result = depends ? 'depends' : 'no-match'
   return [
     {
-      ...plainStep(result, reason),
+      ...buildWebhookStep(result, reason),
       role: 'group',
       ...standing(bindings[0]),
       steps: bindings.map(evaluatedBindingStep),
@@ -83,7 +92,7 @@ const NEAR: ReadonlySet<BindingResult> = new Set([
 
 function evaluatedBindingStep(evaluated: EvaluatedBinding): StepDraft {
   const { binding, result } = evaluated
-  const isAllowed = evaluated.entries.some(entryAllows)
+  const isAllowed = evaluated.entries.some(entryAllowsBucket)
   const isNear =
     result === 'cluster role' ||
     result === 'unreadable' ||
@@ -103,7 +112,7 @@ function evaluatedBindingStep(evaluated: EvaluatedBinding): StepDraft {
 }
 
 function roleStep({ role, roleTitle, annotation, entries, result, binding }: EvaluatedBinding): StepDraft {
-  const fits = entries.some(entryAllows)
+  const fits = entries.some(entryAllowsBucket)
   const count = `${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`
   return {
     role: 'policy',

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
-import { readGuarded } from '../guarded-object.ts'
+import { readGuardedObject } from '../guarded-object.ts'
 import { type BucketNames, suggestPlural } from '../names.ts'
 
 export type LabelsOf = (request: RequestAttributes) => Record<string, string> | undefined
@@ -9,11 +9,11 @@ export type LabelsOf = (request: RequestAttributes) => Record<string, string> | 
  * The labels of the requested object, if it is in the files: by name, or the only object of its resource if
  * the request has no name (the name of a new object is in the body).
  */
-export function openLabels(objects: readonly KubernetesObject[], names: BucketNames): LabelsOf {
+export function createLabelLookup(objects: readonly KubernetesObject[], names: BucketNames): LabelsOf {
   const byName = new Map<string, Record<string, string>>()
   const byResource = new Map<string, Record<string, string>[]>()
   for (const object of objects) {
-    const { of, metadata, incomplete } = readGuarded(object)
+    const { of, metadata, incomplete } = readGuardedObject(object)
     const resource = suggestPlural(of, names)
     if (resource === undefined || incomplete) continue
     const labels = Object.fromEntries(metadata.labels)

@@ -1,21 +1,21 @@
 import {
-  afterValue,
-  isInObject,
+  finishJsonValue,
+  isInJsonObject,
   type JsonScanner,
-  reportFault,
-  reportMissing,
+  reportExtraText,
+  reportJsonFault,
+  reportMissingText,
   reportUnreadable,
-  tooMuch,
 } from './scanner.ts'
 
 /** Closes what is still open at the end. */
-export function atEnd(s: JsonScanner): boolean {
-  if (s.text.trim() === '') reportFault(s, 'nothing', 0, s.text.length)
-  else if (s.expected === 'colon' || (s.expected === 'value' && isInObject(s)))
+export function finishJsonScan(s: JsonScanner): boolean {
+  if (s.text.trim() === '') reportJsonFault(s, 'nothing', 0, s.text.length)
+  else if (s.expected === 'colon' || (s.expected === 'value' && isInJsonObject(s)))
     reportUnreadable(s, Math.max(s.end - 1, 0), s.end)
   else if (s.frames.length > 0) {
-    dropComma(s)
-    reportMissing(s, 'missing end', s.frames.map(closingBracket).reverse().join(''))
+    reportTrailingComma(s)
+    reportMissingText(s, 'missing end', s.frames.map(closingBracket).reverse().join(''))
   }
   return false
 }
@@ -23,26 +23,27 @@ export function atEnd(s: JsonScanner): boolean {
 const closingBracket = ({ bracket }: { bracket: '{' | '[' }): string => (bracket === '{' ? '}' : ']')
 
 /** Reports a comma that is followed by a closing bracket. */
-export function dropComma(s: JsonScanner): void {
-  if (s.expected === 'key' || s.expected === 'value') tooMuch(s, 'trailing comma', s.comma, s.comma + 1)
+export function reportTrailingComma(s: JsonScanner): void {
+  if (s.expected === 'key' || s.expected === 'value') reportExtraText(s, 'trailing comma', s.comma, s.comma + 1)
 }
 
 /** Reads a closing bracket, and reports what is missing before it. */
-export function readEnd(s: JsonScanner, character: '}' | ']'): boolean {
-  if (s.expected === 'colon' || (s.expected === 'value' && isInObject(s))) return reportUnreadable(s, s.pos, s.pos + 1)
+export function readClosingBracket(s: JsonScanner, character: '}' | ']'): boolean {
+  if (s.expected === 'colon' || (s.expected === 'value' && isInJsonObject(s)))
+    return reportUnreadable(s, s.pos, s.pos + 1)
   const open = s.frames.findLastIndex(frame => closingBracket(frame) === character)
   if (open < 0) {
-    tooMuch(s, 'extra end', s.pos, s.pos + 1)
+    reportExtraText(s, 'extra end', s.pos, s.pos + 1)
     s.pos++
     return true
   }
-  dropComma(s)
+  reportTrailingComma(s)
   const inner = s.frames.splice(open + 1)
-  if (inner.length > 0) reportMissing(s, 'missing end', inner.map(closingBracket).reverse().join(''))
+  if (inner.length > 0) reportMissingText(s, 'missing end', inner.map(closingBracket).reverse().join(''))
   const closed = s.frames.pop()
   s.pos++
   if (s.frames.length === 0) s.rootEmpty = closed?.entries === 0
-  afterValue(s)
+  finishJsonValue(s)
   return true
 }
 
@@ -51,12 +52,12 @@ export function readComma(s: JsonScanner): boolean {
   const at = s.pos++
   if (s.expected === 'comma') {
     s.comma = at
-    s.expected = isInObject(s) ? 'key' : 'value'
+    s.expected = isInJsonObject(s) ? 'key' : 'value'
     return true
   }
-  if (s.expected === 'colon' || (s.expected === 'value' && isInObject(s))) return reportUnreadable(s, at, at + 1)
+  if (s.expected === 'colon' || (s.expected === 'value' && isInJsonObject(s))) return reportUnreadable(s, at, at + 1)
   // A comma between two objects is kept.
   if (s.expected === 'nothing' && /^\s*\{/.test(s.text.slice(s.pos))) s.comma = at
-  else tooMuch(s, s.expected === 'nothing' ? 'trailing comma' : 'extra comma', at, at + 1)
+  else reportExtraText(s, s.expected === 'nothing' ? 'trailing comma' : 'extra comma', at, at + 1)
   return true
 }

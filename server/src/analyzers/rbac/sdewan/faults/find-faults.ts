@@ -1,21 +1,21 @@
 import { groupBy } from '../../../../base/group-by.ts'
-import { applyEdits } from '../../../../yaml/edit/span-edit.ts'
+import { applySpanEdits } from '../../../../yaml/edit/span-edit.ts'
 import { parseDocument } from '../../../../yaml/parse-document.ts'
 import type { SyntaxProblem } from '../../../../yaml/tree.ts'
 import type { Fault, FaultGroup } from './fault.ts'
-import { scanFaults } from './scan.ts'
+import { scanJsonFaults } from './scan.ts'
 
 /**
  * The faults of a string that encoding/json rejects at `problem`: one group for each type of fault, with the edits that
  * fix all of them. If not every fault was recognized, only the first is returned, without edits. If one type
  * cannot be fixed without the others, only the first is returned, with all edits.
  */
-export function findFaults(text: string, problem: SyntaxProblem): FaultGroup[] {
-  const faults = scanFaults(text)
+export function findJsonFaults(text: string, problem: SyntaxProblem): FaultGroup[] {
+  const faults = scanJsonFaults(text)
   const [first] = faults
   if (first && repairs(text, faults)) {
     const groups = grouped(faults)
-    const standAlone = groups.length === 1 || groups.every(({ edits }) => isMendable(applyEdits(text, edits)))
+    const standAlone = groups.length === 1 || groups.every(({ edits }) => isMendable(applySpanEdits(text, edits)))
     return standAlone ? groups : [{ ...first, edits: faults.flatMap(({ edits }) => edits), count: 1 }]
   }
   const firstFault: Fault = first ?? {
@@ -29,11 +29,11 @@ export function findFaults(text: string, problem: SyntaxProblem): FaultGroup[] {
 
 /** Whether it is valid JSON, or all its faults are recognized. */
 const isMendable = (text: string): boolean =>
-  parseDocument(text, { format: 'json' }).problems.length === 0 || repairs(text, scanFaults(text))
+  parseDocument(text, { format: 'json' }).problems.length === 0 || repairs(text, scanJsonFaults(text))
 
 function repairs(text: string, faults: readonly Fault[]): boolean {
   if (faults.some(({ edits }) => edits.length === 0)) return false
-  const corrected = applyEdits(
+  const corrected = applySpanEdits(
     text,
     faults.flatMap(({ edits }) => edits),
   )

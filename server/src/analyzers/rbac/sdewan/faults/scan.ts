@@ -1,46 +1,46 @@
-import { atEnd, dropComma, readComma, readEnd } from './ends.ts'
+import { finishJsonScan, readClosingBracket, readComma, reportTrailingComma } from './ends.ts'
 import type { Fault } from './fault.ts'
 import {
-  afterValue,
-  isInObject,
+  createJsonScanner,
+  finishJsonValue,
+  isInJsonObject,
   type JsonScanner,
-  reportFault,
-  reportMissing,
+  reportJsonFault,
+  reportMissingText,
   reportUnreadable,
-  scannerOf,
 } from './scanner.ts'
-import { isQuote, readString } from './strings.ts'
-import { readMore, skipSpace, wrap } from './whole.ts'
+import { isQuote, readJsonString } from './strings.ts'
+import { readTrailingText, recoverMissingBraces, skipJsonWhitespace } from './whole.ts'
 
 /** The depth of nested brackets that is read: a valid annotation needs two. */
 const DEPTH = 50
 
 /** The recognized faults of the JSON, in order. */
-export function scanFaults(text: string): Fault[] {
-  const s = scannerOf(text)
+export function scanJsonFaults(text: string): Fault[] {
+  const s = createJsonScanner(text)
   while (step(s));
   return s.faults
 }
 
 /** Reads the next token; returns false at the end, or if the rest cannot be interpreted. */
 function step(s: JsonScanner): boolean {
-  skipSpace(s)
+  skipJsonWhitespace(s)
   const character = s.text.charAt(s.pos)
-  if (character === '') return atEnd(s)
-  if (character === '}' || character === ']') return readEnd(s, character)
+  if (character === '') return finishJsonScan(s)
+  if (character === '}' || character === ']') return readClosingBracket(s, character)
   if (character === ',') return readComma(s)
   if (character === ':') return readColon(s)
-  if (s.expected === 'nothing') return readMore(s, character)
+  if (s.expected === 'nothing') return readTrailingText(s, character)
   if (s.expected === 'colon') {
     const sign = /^(?:=>?|-?>)/.exec(s.text.slice(s.pos, s.pos + 2))?.[0]
     if (sign) return replaceBy(s, 'missing colon', sign.length, ':', 'value')
-    reportMissing(s, 'missing colon', ':')
+    reportMissingText(s, 'missing colon', ':')
     s.expected = 'value'
   }
   if (s.expected === 'comma') {
-    if (character === ';') return replaceBy(s, 'missing comma', 1, ',', isInObject(s) ? 'key' : 'value')
-    reportMissing(s, 'missing comma', ',')
-    s.expected = isInObject(s) ? 'key' : 'value'
+    if (character === ';') return replaceBy(s, 'missing comma', 1, ',', isInJsonObject(s) ? 'key' : 'value')
+    reportMissingText(s, 'missing comma', ',')
+    s.expected = isInJsonObject(s) ? 'key' : 'value'
   }
   return s.expected === 'key' || s.expected === 'first key' ? readKey(s, character) : readValue(s, character)
 }
@@ -52,7 +52,7 @@ function replaceBy(
   by: string,
   next: 'key' | 'value',
 ) {
-  reportFault(s, type, s.pos, s.pos + length, [{ span: { start: s.pos, end: s.pos + length }, newText: by }])
+  reportJsonFault(s, type, s.pos, s.pos + length, [{ span: { start: s.pos, end: s.pos + length }, newText: by }])
   s.pos += length
   s.expected = next
   return true
@@ -60,7 +60,7 @@ function replaceBy(
 
 function readColon(s: JsonScanner): boolean {
   const at = s.pos
-  if (s.expected === 'nothing') return wrap(s) && readToWrapEnd(s)
+  if (s.expected === 'nothing') return recoverMissingBraces(s) && readToWrapEnd(s)
   if (s.expected !== 'colon') return reportUnreadable(s, at, at + 1)
   s.pos++
   s.expected = 'value'
@@ -70,9 +70,9 @@ function readColon(s: JsonScanner): boolean {
 /** Reads the rest as the content of the object whose braces are added. */
 function readToWrapEnd(s: JsonScanner): boolean {
   for (;;) {
-    skipSpace(s)
+    skipJsonWhitespace(s)
     if (s.pos >= s.text.length && s.frames.length === 1 && s.expected !== 'colon' && s.expected !== 'value') {
-      dropComma(s)
+      reportTrailingComma(s)
       return false
     }
     if (!step(s)) return false
@@ -81,7 +81,7 @@ function readToWrapEnd(s: JsonScanner): boolean {
 
 function readKey(s: JsonScanner, character: string): boolean {
   if (isQuote(character) || character === '\\') {
-    if (!canReadString(s) || !readString(s)) return false
+    if (!canReadString(s) || !readJsonString(s)) return false
   } else {
     const word = wordAt(s)
     if (word === '') return reportUnreadable(s, s.pos, s.pos + 1)
@@ -102,14 +102,14 @@ function readValue(s: JsonScanner, character: string): boolean {
     return true
   }
   if (isQuote(character) || character === '\\') {
-    if (!canReadString(s) || !readString(s)) return false
+    if (!canReadString(s) || !readJsonString(s)) return false
   } else {
     const word = wordAt(s)
     if (word === '') return reportUnreadable(s, s.pos, s.pos + 1)
     if (LITERAL.test(word)) s.pos += word.length
     else readWord(s, isKey(s, word) ? 'bare key' : 'bare word', word)
   }
-  afterValue(s)
+  finishJsonValue(s)
   return true
 }
 
@@ -142,5 +142,5 @@ function readWord(s: JsonScanner, type: 'bare key' | 'bare word', word: string):
     { span: { start: s.pos, end: s.pos }, newText: '"' },
   ]
   const isText = (type === 'bare key' || s.frames.length > 0) && !OTHER_LITERAL.test(word)
-  reportFault(s, type, start, s.pos, isText ? edits : [])
+  reportJsonFault(s, type, start, s.pos, isText ? edits : [])
 }

@@ -25,7 +25,7 @@ export interface JsonScanner {
   rootEmpty: boolean
 }
 
-export const scannerOf = (text: string): JsonScanner => ({
+export const createJsonScanner = (text: string): JsonScanner => ({
   text,
   pos: 0,
   expected: 'value',
@@ -38,7 +38,7 @@ export const scannerOf = (text: string): JsonScanner => ({
   rootEmpty: true,
 })
 
-export function reportFault(
+export function reportJsonFault(
   s: JsonScanner,
   type: FaultType,
   start: number,
@@ -49,17 +49,17 @@ export function reportFault(
 }
 
 /** Reports superfluous characters from `start` to `end`. */
-export const tooMuch = (s: JsonScanner, type: FaultType, start: number, end: number): void =>
-  reportFault(s, type, start, end, [deletion(start, end)])
+export const reportExtraText = (s: JsonScanner, type: FaultType, start: number, end: number): void =>
+  reportJsonFault(s, type, start, end, [deletion(start, end)])
 
 /** Reports missing characters after the last token. */
-export const reportMissing = (s: JsonScanner, type: FaultType, what: string): void =>
-  reportFault(s, type, Math.max(s.end - 1, 0), s.end, [insertion(s.end, what)])
+export const reportMissingText = (s: JsonScanner, type: FaultType, what: string): void =>
+  reportJsonFault(s, type, Math.max(s.end - 1, 0), s.end, [insertion(s.end, what)])
 
-export const isInObject = (s: JsonScanner): boolean => s.frames.at(-1)?.bracket === '{'
+export const isInJsonObject = (s: JsonScanner): boolean => s.frames.at(-1)?.bracket === '{'
 
 /** A value is followed by a comma or a bracket, or by nothing at the top level. */
-export function afterValue(s: JsonScanner): void {
+export function finishJsonValue(s: JsonScanner): void {
   s.end = s.pos
   s.expected = s.frames.length === 0 ? 'nothing' : 'comma'
   const frame = s.frames.at(-1)
@@ -69,6 +69,6 @@ export function afterValue(s: JsonScanner): void {
 
 /** Reports that the rest cannot be interpreted. */
 export function reportUnreadable(s: JsonScanner, start: number, end: number): false {
-  reportFault(s, 'other', start, end)
+  reportJsonFault(s, 'other', start, end)
   return false
 }

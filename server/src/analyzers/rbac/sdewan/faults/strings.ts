@@ -1,5 +1,5 @@
 import { deletion, type SpanEdit } from '../../../../yaml/edit/span-edit.ts'
-import { type JsonScanner, reportFault, tooMuch } from './scanner.ts'
+import { type JsonScanner, reportExtraText, reportJsonFault } from './scanner.ts'
 
 /** Quotes used by word processors and in other languages. */
 const TYPOGRAPHIC = '“”„‟«»‘’‚‛´'
@@ -9,11 +9,11 @@ export const isQuote = (character: string): boolean => character !== '' && `"'\`
 const HEX = /^[0-9a-fA-F]{4}$/
 
 /** Reads a string in any kind of quotes; returns false if it does not end on its line. */
-export function readString(s: JsonScanner): boolean {
+export function readJsonString(s: JsonScanner): boolean {
   const { text } = s
   const escaped = text[s.pos] === '\\'
   const start = s.pos
-  if (escaped) tooMuch(s, 'backslash', s.pos, ++s.pos)
+  if (escaped) reportExtraText(s, 'backslash', s.pos, ++s.pos)
   const open = text.charAt(s.pos++)
   const inside: SpanEdit[] = []
   for (;;) {
@@ -23,14 +23,14 @@ export function readString(s: JsonScanner): boolean {
     if (isEnd(text, s.pos, open)) break
     readCharacter(s, character, open, inside)
   }
-  if (text[s.pos] === '\\') tooMuch(s, 'backslash', s.pos, ++s.pos)
+  if (text[s.pos] === '\\') reportExtraText(s, 'backslash', s.pos, ++s.pos)
   const close = text.charAt(s.pos++)
   sayQuotes(s, escaped ? start + 1 : start, open, close, inside)
   return true
 }
 
 function openString(s: JsonScanner, start: number): false {
-  reportFault(s, 'open string', start, s.pos)
+  reportJsonFault(s, 'open string', start, s.pos)
   return false
 }
 
@@ -49,7 +49,7 @@ function readCharacter(s: JsonScanner, character: string, open: string, inside: 
   const { text } = s
   if (character === '\\') readEscape(s)
   else {
-    if (character < ' ') reportFault(s, 'control character', s.pos, s.pos + 1)
+    if (character < ' ') reportJsonFault(s, 'control character', s.pos, s.pos + 1)
     if (character === '"' && open !== '"') inside.push({ span: { start: s.pos, end: s.pos }, newText: '\\' })
     s.pos += String.fromCodePoint(text.codePointAt(s.pos) as number).length
   }
@@ -61,12 +61,12 @@ function readEscape(s: JsonScanner): void {
   const isKnown =
     next === 'u' ? HEX.test(s.text.slice(s.pos + 2, s.pos + 6)) : next !== '' && '"\\/bfnrt'.includes(next)
   if (isKnown) s.pos += 2
-  else tooMuch(s, 'backslash', s.pos, ++s.pos)
+  else reportExtraText(s, 'backslash', s.pos, ++s.pos)
 }
 
 function sayQuotes(s: JsonScanner, start: number, open: string, close: string, inside: readonly SpanEdit[]): void {
   if (open === '"' && close === '"') return
   const type = open === "'" || open === '`' ? 'single quotes' : 'typographic quotes'
   const ends = [deletion(start, start + 1), deletion(s.pos - 1, s.pos)].map(edit => ({ ...edit, newText: '"' }))
-  reportFault(s, type, start, s.pos, [...ends, ...inside])
+  reportJsonFault(s, type, start, s.pos, [...ends, ...inside])
 }

@@ -1,6 +1,6 @@
 import { deletion } from '../../../../yaml/edit/span-edit.ts'
 import type { FaultType } from './fault.ts'
-import { type JsonScanner, reportFault, reportUnreadable, tooMuch } from './scanner.ts'
+import { type JsonScanner, reportExtraText, reportJsonFault, reportUnreadable } from './scanner.ts'
 
 /** Faults that a first key may contain; after others it would not be clear where the braces belong. */
 const LEAVES_WHOLE: ReadonlySet<FaultType> = new Set([
@@ -8,13 +8,13 @@ const LEAVES_WHOLE: ReadonlySet<FaultType> = new Set([
 ])
 
 /** Handles `"key": […]` without the outer braces. */
-export function wrap(s: JsonScanner): boolean {
+export function recoverMissingBraces(s: JsonScanner): boolean {
   const start = s.rootStart
   const root = s.text.charAt(start)
   if (root === '{' || root === '[' || s.faults.some(({ type }) => !LEAVES_WHOLE.has(type)))
     return reportUnreadable(s, s.pos, s.pos + 1)
   const end = s.text.trimEnd().length
-  reportFault(s, 'no braces', start, s.end, [
+  reportJsonFault(s, 'no braces', start, s.end, [
     { span: { start, end: start }, newText: '{' },
     { span: { start: end, end }, newText: '}' },
   ])
@@ -27,13 +27,13 @@ export function wrap(s: JsonScanner): boolean {
 }
 
 /** Reads what follows the outermost value. */
-export function readMore(s: JsonScanner, character: string): boolean {
+export function readTrailingText(s: JsonScanner, character: string): boolean {
   const closed = s.rootEnd - 1
   if (character !== '{' || s.text[closed] !== '}') return reportUnreadable(s, s.pos, s.text.length)
   const hasComma = s.comma > closed
   const comma = s.rootEmpty || hasComma ? '' : ','
   const start = s.pos
-  reportFault(s, 'several objects', start, start + 1, [
+  reportJsonFault(s, 'several objects', start, start + 1, [
     { span: { start: closed, end: closed + 1 }, newText: comma },
     deletion(start, start + 1),
   ])
@@ -51,14 +51,14 @@ const ODD_BLANK = /[\u00a0\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]/
 const NO_WIDTH = /[\u200b-\u200d\u2060\ufeff]/
 
 /** Skips whitespace, and reports comments and space characters that JSON does not allow. */
-export function skipSpace(s: JsonScanner): void {
+export function skipJsonWhitespace(s: JsonScanner): void {
   const { text } = s
   for (;;) {
     while (isSpace(text.charCodeAt(s.pos))) s.pos++
     const character = text[s.pos] ?? ''
     if (ODD_BLANK.test(character)) {
       const newText = NO_WIDTH.test(character) ? '' : ' '
-      reportFault(s, 'odd blank', s.pos, s.pos + 1, [{ span: { start: s.pos, end: s.pos + 1 }, newText }])
+      reportJsonFault(s, 'odd blank', s.pos, s.pos + 1, [{ span: { start: s.pos, end: s.pos + 1 }, newText }])
       s.pos++
     } else if (character === '#' || (character === '/' && /[/*]/.test(text[s.pos + 1] ?? ''))) skipComment(s)
     else return
@@ -73,7 +73,7 @@ function skipComment(s: JsonScanner): void {
   let from = start
   while (from > 0 && (text[from - 1] === ' ' || text[from - 1] === '\t')) from--
   const isOwnLine = from > 0 && text[from - 1] === '\n' && (text[s.pos] === '\n' || s.pos === text.length)
-  tooMuch(s, 'comment', isOwnLine ? from - 1 : from, s.pos)
+  reportExtraText(s, 'comment', isOwnLine ? from - 1 : from, s.pos)
   const last = s.faults.at(-1)
   if (last) last.span = { start, end: s.pos }
 }

@@ -4,15 +4,15 @@ import { deref, fieldOf, fieldsOf } from '../../../../yaml/fields.ts'
 import { atKey, type Path } from '../../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
-import { isRole } from '../../model.ts'
+import { isRoleModel } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { mappingIn } from '../annotation.ts'
-import { type BucketContext, bucketContext } from '../bucket-context.ts'
-import { documents, GOOD_ROLE, objectExample } from '../examples.ts'
-import { type MisplacedAnnotation, misplacedAnnotations } from '../misplaced-annotations.ts'
-import { moveTo } from '../move-annotation.ts'
+import { mappingAtKey } from '../annotation.ts'
+import { type BucketContext, createBucketContext } from '../bucket-context.ts'
+import { GOOD_ROLE, guardedObjectExample, joinBucketExamples } from '../examples.ts'
+import { findMisplacedAnnotations, type MisplacedAnnotation } from '../misplaced-annotations.ts'
+import { moveMetadataEntry } from '../move-annotation.ts'
 import { isNearName } from '../near-names.ts'
-import { placeKey } from '../superseded.ts'
+import { serializePathKey } from '../superseded.ts'
 
 const misplaced = defineCheck<RbacContext>()({
   messages: {
@@ -22,10 +22,10 @@ const misplaced = defineCheck<RbacContext>()({
     guarded: 'This annotation belongs on a Role or ClusterRole. On a guarded object, set the bucket in the {label}.',
   },
   check(target, { report, memo }) {
-    const bucket = memo(bucketContext)
+    const bucket = memo(createBucketContext)
     const { names, annotation } = bucket
-    for (const misplacement of misplacedAnnotations(target.object, names)) {
-      const apiServer = target.verdicts.get(placeKey(misplacement.path))
+    for (const misplacement of findMisplacedAnnotations(target.object, names)) {
+      const apiServer = target.verdicts.get(serializePathKey(misplacement.path))
       const extra = { fixes: misplacedFixes(target.object, misplacement), ...(apiServer && { apiServer }) }
       const message = misplacement.type === 'holder' ? 'holder' : 'entry'
       report(
@@ -35,7 +35,7 @@ const misplaced = defineCheck<RbacContext>()({
         { ...extra, severity: 'error' },
       )
     }
-    if (!annotation || isRole(target.model)) return
+    if (!annotation || isRoleModel(target.model)) return
     const { model } = target
     if (model.kind === 'GuardedObject') report('guarded', atKey(annotation.path), { label: `label ${names.label}` })
     else report('object', atKey(annotation.path), { kind: model.kind })
@@ -43,13 +43,19 @@ const misplaced = defineCheck<RbacContext>()({
 })
 
 function misplacedFixes(object: KubernetesObject, misplacement: MisplacedAnnotation): FixPlan[] {
-  const metadata = mappingIn(object.root, 'metadata')
+  const metadata = mappingAtKey(object.root, 'metadata')
   const annotations = metadata && deref(fieldOf(metadata, 'annotations')?.value)
   const { path, holder } = misplacement
   if (misplacement.type === 'entry') {
     const isTaken = annotations?.type === 'mapping' && fieldOf(annotations, String(path.at(-1))) !== undefined
     if (!metadata || isTaken) return []
-    return [{ title: 'Move to metadata.annotations', preferred: true, changes: moveTo(object, 'annotations', path) }]
+    return [
+      {
+        title: 'Move to metadata.annotations',
+        preferred: true,
+        changes: moveMetadataEntry(object, 'annotations', path),
+      },
+    ]
   }
   if (annotations !== undefined) return []
   if (holder === 'metadata') {
@@ -66,7 +72,7 @@ const misspelled = defineCheck<RbacContext>()({
     label: 'This role allows no bucket: {key} is the label for guarded objects. On a role, use {right}.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
+    const bucket = memo(createBucketContext)
     const right = bucket.names.annotation
     const misspellings = misspelledAnnotations(bucket)
     for (const { path, key, isLabel } of misspellings) {
@@ -86,7 +92,7 @@ interface Misspelled {
 
 /** Annotations of a role that were intended as the permission: with a similar name, or with the label's name and JSON as value. */
 function misspelledAnnotations({ role, target, names, annotation }: BucketContext): Misspelled[] {
-  const annotations = mappingIn(mappingIn(target.object.root, 'metadata'), 'annotations')
+  const annotations = mappingAtKey(mappingAtKey(target.object.root, 'metadata'), 'annotations')
   if (!role || !annotations || annotation) return []
   return fieldsOf(annotations).all.flatMap(({ key, value }) => {
     const node = deref(value)
@@ -103,13 +109,13 @@ const bucketAsAnnotation = defineCheck<RbacContext>()({
       'RBAC alone decides who can write this object: the bucket has no effect as an annotation. Move it to metadata.labels.',
   },
   check(target, { report, memo }) {
-    const { names } = memo(bucketContext)
+    const { names } = memo(createBucketContext)
     const { model, object } = target
     if (model.kind !== 'GuardedObject' || !model.metadata.annotations.has(names.label)) return
     const path = [...object.path, 'metadata', 'annotations', names.label]
     const fixes = model.metadata.labels.has(names.label)
       ? []
-      : [{ title: 'Move to metadata.labels', preferred: true, changes: moveTo(object, 'labels', path) }]
+      : [{ title: 'Move to metadata.labels', preferred: true, changes: moveMetadataEntry(object, 'labels', path) }]
     report('found', atKey(path), {}, { fixes })
   },
 })
@@ -121,11 +127,11 @@ export default defineRule<RbacContext>()({
     finds: 'The permission annotation or the bucket label in a place, or with a name, that the webhook does not read.',
     why: 'The webhook reads the permission from one annotation of a Role or ClusterRole, by its exact name, and the bucket from a label of the guarded object. A role without the annotation allows no bucket. For an object without the label, RBAC alone decides who can write it.',
     fixes: 'Renames it, or moves it to the annotations or labels of the same object.',
-    bad: documents(
+    bad: joinBucketExamples(
       GOOD_ROLE.replace('sdewan-bucket-type-permission', 'sdewan-bucket-type-permissions'),
-      objectExample('  annotations:\n    sdewan-bucket-type: app-intent\n'),
+      guardedObjectExample('  annotations:\n    sdewan-bucket-type: app-intent\n'),
     ),
-    good: documents(GOOD_ROLE, objectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
+    good: joinBucketExamples(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
   },
   checks: [misplaced, misspelled, bucketAsAnnotation],
 })

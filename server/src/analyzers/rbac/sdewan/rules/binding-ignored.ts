@@ -1,15 +1,15 @@
-import { selects } from '../../../../objects/selectors.ts'
+import { selectsLabels } from '../../../../objects/selectors.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
-import { type ClusterRole, isBinding } from '../../model.ts'
+import { type ClusterRole, isBindingModel } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import { type RbacIndex, rbacObjectTitle } from '../../rbac-index.ts'
-import { type BucketCluster, bucketCluster, indexedBinding, indexedRole } from '../bucket-cluster.ts'
-import { bucketContext } from '../bucket-context.ts'
-import { documents, GOOD_ROLE, guardedBindingExample, guardedRoleExample } from '../examples.ts'
-import { ignoredClusterRole } from '../ignored-cluster-role.ts'
-import { bucketNames } from '../names.ts'
+import { type BucketCluster, createBucketCluster, findIndexedBinding, findIndexedRole } from '../bucket-cluster.ts'
+import { createBucketContext } from '../bucket-context.ts'
+import { GOOD_ROLE, guardedBindingExample, guardedRoleExample, joinBucketExamples } from '../examples.ts'
+import { findIgnoredClusterRole } from '../ignored-cluster-role.ts'
+import { resolveBucketNames } from '../names.ts'
 
 const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
   messages: {
@@ -19,10 +19,10 @@ const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
       'For a RoleBinding, the webhook reads Role {namespace}/{name}, not the ClusterRole with the same name. Use a Role with the annotation, or a ClusterRoleBinding.',
   },
   check(target, { report, memo }) {
-    const clusterContext = memo(bucketCluster)
+    const clusterContext = memo(createBucketCluster)
     const ignoredRole =
       clusterContext &&
-      ignoredClusterRole(target, clusterContext, bucketNames(target.context.bucketPermission).annotation)
+      findIgnoredClusterRole(target, clusterContext, resolveBucketNames(target.context.bucketPermission).annotation)
     if (!ignoredRole) return
     const { name, namespace, shadow, related, fixes } = ignoredRole
     report(
@@ -39,7 +39,7 @@ const groupSubject = defineCheck<RbacContext>()({
     found: 'Members of {group} get no bucket of {role}: the webhook ignores groups. Bind users or service accounts.',
   },
   check(target, { report, memo }) {
-    const clusterContext = memo(bucketCluster)
+    const clusterContext = memo(createBucketCluster)
     const groupGrant = clusterContext && onlyGroups(target, clusterContext)
     if (groupGrant) report('found', atEntry(groupGrant.path), { group: groupGrant.group, role: groupGrant.role })
   },
@@ -50,7 +50,7 @@ function onlyGroups(
   target: RbacContext,
   clusterContext: BucketCluster,
 ): { path: Path; group: string; role: string } | undefined {
-  const binding = isBinding(target.model) ? indexedBinding(clusterContext, target) : undefined
+  const binding = isBindingModel(target.model) ? findIndexedBinding(clusterContext, target) : undefined
   if (!binding) return undefined
   const { roleRef, subjects, incomplete } = binding.model
   const isRole = binding.namespace !== ''
@@ -72,10 +72,10 @@ const onlyAggregated = defineCheck<RbacContext>()({
       'This annotation is never read: {aggregator} aggregates the rules but not the annotations. Move it to the ClusterRole that is bound.',
   },
   check(target, { report, memo }) {
-    const { annotation, role } = memo(bucketContext)
+    const { annotation, role } = memo(createBucketContext)
     if (!annotation?.grants || role?.kind !== 'ClusterRole') return
-    const clusterContext = memo(bucketCluster)
-    const indexed = clusterContext && indexedRole(clusterContext, target)
+    const clusterContext = memo(createBucketCluster)
+    const indexed = clusterContext && findIndexedRole(clusterContext, target)
     if (!indexed || clusterContext.index.bindingsOf(indexed).length > 0) return
     const aggregator = aggregatorOf(role, clusterContext.index)
     if (aggregator !== undefined) report('found', atKey(annotation.path), { aggregator })
@@ -90,7 +90,7 @@ function aggregatorOf({ metadata }: ClusterRole, { roles }: RbacIndex): string |
     ({ model }) =>
       model.kind === 'ClusterRole' &&
       model.metadata.name !== metadata.name &&
-      model.aggregationRule?.clusterRoleSelectors.some(selector => selects(selector, metadata.labels)),
+      model.aggregationRule?.clusterRoleSelectors.some(selector => selectsLabels(selector, metadata.labels)),
   )
   if (aggregator) return aggregator.title
   const [, name] =
@@ -110,13 +110,13 @@ export default defineRule<RbacContext>()({
     why: 'The webhook looks up bindings by the name of the user, so it ignores groups. For a RoleBinding it reads the Role with that name, whatever roleRef.kind is. Aggregation copies the rules of a ClusterRole, but not its annotation. In each case, the subjects can write only unlabeled objects.',
     fixes:
       'For a RoleBinding to a ClusterRole: copies the ClusterRole to a Role and binds that, or changes the binding to a ClusterRoleBinding, which extends what RBAC allows to all namespaces.',
-    bad: documents(
+    bad: joinBucketExamples(
       GOOD_ROLE,
       guardedBindingExample('{kind: Group, apiGroup: rbac.authorization.k8s.io, name: ops}'),
       guardedRoleExample(`'{"mwan3*": ["basic"]}'`, { kind: 'ClusterRole', name: 'basics' }),
       guardedBindingExample(ALICE, { role: 'ClusterRole', name: 'basics' }),
     ),
-    good: documents(GOOD_ROLE, guardedBindingExample(ALICE)),
+    good: joinBucketExamples(GOOD_ROLE, guardedBindingExample(ALICE)),
   },
   checks: [clusterRoleInRoleBinding, groupSubject, onlyAggregated],
 })

@@ -3,10 +3,10 @@ import { quoteValue } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
-import { bucketContext, roleAnnotation } from '../bucket-context.ts'
+import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
 import type { BucketEntry } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
-import { atEntryKey, editJson, jsonTextAt, removeEntries, replace } from '../json-edits.ts'
+import { atEntryKey, editAnnotationJson, jsonTextAt, removeBucketEntries, replaceJsonSpan } from '../json-edits.ts'
 
 export default defineRule<RbacContext>()({
   id: 'sdewan/duplicate-key',
@@ -22,7 +22,7 @@ export default defineRule<RbacContext>()({
     found: 'These label values have no effect: {key} is repeated below, and only the last one counts.',
   },
   check(_, { report, memo }) {
-    const annotation = roleAnnotation(memo(bucketContext))
+    const annotation = bucketAnnotationOfRole(memo(createBucketContext))
     if (annotation?.state !== 'read' && annotation?.state !== 'misshapen') return
     const told = new Set<string>()
     for (const entry of annotation.entries.filter(({ lost, key }) => lost && !told.has(key))) {
@@ -47,7 +47,7 @@ function mergeFix(annotation: Annotation, same: readonly BucketEntry[]): FixPlan
   if (!first?.list || same.some(({ list }) => !list)) return []
   const valueTexts = same.flatMap(({ values }) => values.map(({ node }) => jsonTextAt(annotation, node)))
   const list = `[${[...new Set(valueTexts)].join(', ')}]`
-  const edits = [replace(first.list, list), ...removeEntries(annotation, others)]
+  const edits = [replaceJsonSpan(first.list, list), ...removeBucketEntries(annotation, others)]
   const title = same.length === 2 ? 'Merge the two lists' : `Merge the ${same.length} lists`
-  return [{ title, preferred: true, changes: editJson(annotation, edits) }]
+  return [{ title, preferred: true, changes: editAnnotationJson(annotation, edits) }]
 }

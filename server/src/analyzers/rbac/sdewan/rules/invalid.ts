@@ -4,17 +4,17 @@ import { keyName } from '../../../../yaml/key.ts'
 import { parseDocument } from '../../../../yaml/parse-document.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import type { MappingNode, Node, SequenceNode } from '../../../../yaml/tree.ts'
-import { toValue } from '../../../../yaml/value.ts'
+import { nodeToValue } from '../../../../yaml/value.ts'
 import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
-import { bucketContext, roleAnnotation } from '../bucket-context.ts'
-import { type BucketEntry, isNull } from '../entries.ts'
-import { documents, GOOD_ROLE, guardedRoleExample } from '../examples.ts'
+import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
+import { type BucketEntry, isNullNode } from '../entries.ts'
+import { GOOD_ROLE, guardedRoleExample, joinBucketExamples } from '../examples.ts'
 import { FAULT_WORDS } from '../faults/words.ts'
-import { editJson, jsonTextAt, replace } from '../json-edits.ts'
-import { placeKey } from '../superseded.ts'
+import { editAnnotationJson, jsonTextAt, replaceJsonSpan } from '../json-edits.ts'
+import { serializePathKey } from '../superseded.ts'
 
 const notString = defineCheck<RbacContext>()({
   messages: {
@@ -24,10 +24,10 @@ const notString = defineCheck<RbacContext>()({
       'kube-apiserver rejects the object: an annotation must be a string, not {what}. Use a string with the JSON of the permission.',
   },
   check(_, { report, memo }) {
-    const { annotation, target } = memo(bucketContext)
+    const { annotation, target } = memo(createBucketContext)
     if (annotation?.state !== 'not-string') return
     const { node, path } = annotation
-    const apiServer = target.verdicts.get(placeKey(path))
+    const apiServer = target.verdicts.get(serializePathKey(path))
     const extra = { ...(apiServer && { apiServer }) }
     if (node.type === 'scalar') report('scalar', atValue(path), { what: node.text }, extra)
     else {
@@ -47,7 +47,7 @@ function jsonText(node: Node, text: string): string | undefined {
   if (node.type !== 'mapping') return undefined
   const writtenText = text.slice(node.start, node.end)
   if (isJson(node, writtenText)) return writtenText
-  return spaced(toValue(node))
+  return spaced(nodeToValue(node))
 }
 
 const isJson = ({ flow }: MappingNode | SequenceNode, text: string): boolean =>
@@ -67,12 +67,12 @@ const invalidJson = defineCheck<RbacContext>()({
     found: 'This role allows no bucket: the webhook ignores the annotation because its JSON is invalid ({fault}).',
   },
   check(_, { report, memo }) {
-    const annotation = roleAnnotation(memo(bucketContext))
+    const annotation = bucketAnnotationOfRole(memo(createBucketContext))
     for (const group of annotation?.faults ?? []) {
       const words = FAULT_WORDS[group.type]
       const fixes =
         annotation && group.edits.length > 0
-          ? [{ title: words.fix(group), preferred: true, changes: editJson(annotation, group.edits) }]
+          ? [{ title: words.fix(group), preferred: true, changes: editAnnotationJson(annotation, group.edits) }]
           : []
       if (annotation) report('found', annotation.at([], group.span), { fault: words.fault(group) }, { fixes })
     }
@@ -85,7 +85,7 @@ const notObject = defineCheck<RbacContext>()({
     twice: 'This role allows no bucket: the JSON is encoded twice, as a string inside a string.',
   },
   check(_, { report, memo }) {
-    const annotation = roleAnnotation(memo(bucketContext))
+    const annotation = bucketAnnotationOfRole(memo(createBucketContext))
     const root = deref(annotation?.json)
     if (annotation?.state !== 'misshapen' || !root || root.type === 'mapping') return
     const isTwice = root.type === 'scalar' && /^\s*\{/.test(root.text) && typeof root.value === 'string'
@@ -100,10 +100,10 @@ const valueNotList = defineCheck<RbacContext>()({
     found: 'This role allows no bucket: the webhook ignores the annotation because the value of {key} is not a list.',
   },
   check(_, { report, memo }) {
-    const annotation = roleAnnotation(memo(bucketContext))
+    const annotation = bucketAnnotationOfRole(memo(createBucketContext))
     if (annotation?.state !== 'misshapen') return
     for (const entry of annotation.entries) {
-      if (entry.list || isNull(entry.node.value)) continue
+      if (entry.list || isNullNode(entry.node.value)) continue
       const fixes = listFixes(annotation, entry)
       report('found', annotation.at(entry.inside, entry.node.value), { key: quoteValue(entry.key) }, { fixes })
     }
@@ -113,15 +113,15 @@ const valueNotList = defineCheck<RbacContext>()({
 function listFixes(annotation: Annotation, { node: { value } }: BucketEntry): FixPlan[] {
   if (value.type === 'scalar') {
     if (typeof value.value !== 'string') return []
-    const edits = [replace(value, `[${jsonTextAt(annotation, value)}]`)]
-    return [{ title: 'Wrap the value in a list', preferred: true, changes: editJson(annotation, edits) }]
+    const edits = [replaceJsonSpan(value, `[${jsonTextAt(annotation, value)}]`)]
+    return [{ title: 'Wrap the value in a list', preferred: true, changes: editAnnotationJson(annotation, edits) }]
   }
   if (value.type !== 'mapping') return []
   // A key that is set to false is not meant as a value.
   const kept = value.entries.filter(entry => entry.value.type !== 'scalar' || entry.value.value !== false)
   const keys = kept.map(({ key }) => JSON.stringify(keyName(key)))
-  const edits = [replace(value, `[${keys.join(', ')}]`)]
-  return [{ title: 'Turn the keys into a list', preferred: true, changes: editJson(annotation, edits) }]
+  const edits = [replaceJsonSpan(value, `[${keys.join(', ')}]`)]
+  return [{ title: 'Turn the keys into a list', preferred: true, changes: editAnnotationJson(annotation, edits) }]
 }
 
 const itemNotString = defineCheck<RbacContext>()({
@@ -129,7 +129,7 @@ const itemNotString = defineCheck<RbacContext>()({
     found: 'This role allows no bucket: the webhook ignores the annotation because {value} is not a string.',
   },
   check(_, { report, memo }) {
-    const annotation = roleAnnotation(memo(bucketContext))
+    const annotation = bucketAnnotationOfRole(memo(createBucketContext))
     if (annotation?.state !== 'misshapen') return
     for (const { pattern, inside, node } of annotation.entries.flatMap(({ values }) => values)) {
       if (pattern !== undefined) continue
@@ -141,14 +141,16 @@ const itemNotString = defineCheck<RbacContext>()({
 
 function stringFixes(annotation: Annotation, node: Node): FixPlan[] {
   if (node.type === 'scalar') {
-    const edits = [replace(node, JSON.stringify(jsonTextAt(annotation, node)))]
-    return [{ title: 'Quote the value', preferred: true, changes: editJson(annotation, edits) }]
+    const edits = [replaceJsonSpan(node, JSON.stringify(jsonTextAt(annotation, node)))]
+    return [{ title: 'Quote the value', preferred: true, changes: editAnnotationJson(annotation, edits) }]
   }
   const items = node.type === 'sequence' ? node.items : []
   const areStrings = items.every(({ value }) => value.type === 'scalar' && typeof value.value === 'string')
   if (items.length === 0 || !areStrings) return []
-  const edits = [replace(node, items.map(({ value }) => jsonTextAt(annotation, value)).join(', '))]
-  return [{ title: 'Move its strings to the outer list', preferred: true, changes: editJson(annotation, edits) }]
+  const edits = [replaceJsonSpan(node, items.map(({ value }) => jsonTextAt(annotation, value)).join(', '))]
+  return [
+    { title: 'Move its strings to the outer list', preferred: true, changes: editAnnotationJson(annotation, edits) },
+  ]
 }
 
 export default defineRule<RbacContext>()({
@@ -158,7 +160,7 @@ export default defineRule<RbacContext>()({
     finds: 'A permission annotation that is not a string with a JSON object of lists of strings.',
     why: 'The webhook parses the annotation with encoding/json, which allows no comments, trailing commas or single quotes. If the syntax or the type of one value is wrong, it writes to its log and ignores the whole annotation, including the correct entries. If the JSON is not in quotes or in a block scalar, kube-apiserver rejects the role.',
     fixes: 'Corrects unambiguous errors in the JSON, puts a value in a list or in quotes, and quotes a mapping.',
-    bad: documents(
+    bad: joinBucketExamples(
       guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["*"],}'`),
       guardedRoleExample(`'{"mwan3rules": "app-intent", "mwan3policies": ["basic", 7]}'`, { name: 'services' }),
     ),

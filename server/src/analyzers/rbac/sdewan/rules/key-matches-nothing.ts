@@ -1,12 +1,12 @@
 import type { FixPlan } from '../../../../yaml/change.ts'
-import { identity, joined, quoteValue } from '../../../quoting.ts'
+import { joinShortList, quoteValue, unquoted } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
-import { type BucketContext, bucketContext, roleAnnotation } from '../bucket-context.ts'
+import { type BucketContext, bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
 import type { BucketEntry } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
-import { atEntryKey, editJson, removeEntry, replace } from '../json-edits.ts'
+import { atEntryKey, editAnnotationJson, removeBucketEntry, replaceJsonSpan } from '../json-edits.ts'
 import { resourcesMatchingKeys } from '../keys.ts'
 
 export default defineRule<RbacContext>()({
@@ -31,8 +31,8 @@ export default defineRule<RbacContext>()({
     unknown: '{key} matches no guarded resource, so the entry allows nothing.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     if (!annotation) return
     for (const { entry, fault } of bucket.entries) {
       if (!fault || fault.type === 'unguarded') continue
@@ -54,16 +54,21 @@ function keyFixes(
   const keys = suggestion.filter(key => !bucket.keys.has(key))
   if (keys.length === 0)
     return [
-      { title: 'Remove the entry', preferred: true, changes: editJson(annotation, removeEntry(annotation, entry)) },
+      {
+        title: 'Remove the entry',
+        preferred: true,
+        changes: editAnnotationJson(annotation, removeBucketEntry(annotation, entry)),
+      },
     ]
   // Several keys would repeat a value of the wrong type.
   if (keys.length > 1 && annotation.state !== 'read') return []
   const { key, value } = entry.node
   const rest = annotation.text.slice(key.end, value.end)
-  const changes = editJson(annotation, [
-    replace(key, keys.map(suggestedKey => JSON.stringify(suggestedKey)).join(`${rest}, `)),
+  const changes = editAnnotationJson(annotation, [
+    replaceJsonSpan(key, keys.map(suggestedKey => JSON.stringify(suggestedKey)).join(`${rest}, `)),
   ])
-  const title = keys.length === 1 ? `Change to "${keys[0]}"` : `Change to the keys ${joined(keys, 'and', identity)}`
+  const title =
+    keys.length === 1 ? `Change to "${keys[0]}"` : `Change to the keys ${joinShortList(keys, 'and', unquoted)}`
   // The webhook also applies the annotation to writes that other roles of the user allow.
   const preferred = resourcesMatchingKeys(keys, bucket.names).every(resource => bucket.own.has(resource))
   return [{ title: preferred ? title : `${title} (allows resources outside this role's rules)`, preferred, changes }]

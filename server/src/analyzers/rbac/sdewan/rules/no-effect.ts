@@ -1,11 +1,11 @@
 import { quoteValue } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { bucketContext, roleAnnotation } from '../bucket-context.ts'
-import { isNull } from '../entries.ts'
+import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
+import { isNullNode } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
-import { editJson, removeValue } from '../json-edits.ts'
-import { matchesAll } from '../pattern.ts'
+import { editAnnotationJson, removeBucketValue } from '../json-edits.ts'
+import { isMatchAllPattern } from '../pattern.ts'
 
 export default defineRule<RbacContext>()({
   id: 'sdewan/no-effect',
@@ -24,22 +24,23 @@ export default defineRule<RbacContext>()({
     shadowed: '{value} has no effect: "*" in the same list allows every label value.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     if (!annotation) return
     for (const { entry } of bucket.entries) {
-      const allowsAll = entry.values.some(({ pattern }) => matchesAll(pattern ?? ''))
+      const allowsAll = entry.values.some(({ pattern }) => isMatchAllPattern(pattern ?? ''))
       const seen = new Set<string>()
       for (const item of entry.values) {
         const { pattern = '', inside, node } = item
         const value = quoteValue(pattern)
         const reportAs = (message: 'null' | 'repeated' | 'shadowed', title: string, preferred: boolean) => {
-          const changes = editJson(annotation, removeValue(entry, item))
+          const changes = editAnnotationJson(annotation, removeBucketValue(entry, item))
           report(message, annotation.at(inside, node), { value }, { fixes: [{ title, preferred, changes }] })
         }
-        if (isNull(node)) reportAs('null', 'Remove null', true)
+        if (isNullNode(node)) reportAs('null', 'Remove null', true)
         else if (seen.has(pattern)) reportAs('repeated', `Remove ${value} (duplicate)`, true)
-        else if (allowsAll && pattern !== '' && !matchesAll(pattern)) reportAs('shadowed', `Remove ${value}`, false)
+        else if (allowsAll && pattern !== '' && !isMatchAllPattern(pattern))
+          reportAs('shadowed', `Remove ${value}`, false)
         if (pattern !== '') seen.add(pattern)
       }
     }

@@ -1,16 +1,27 @@
 import type { Change, FixPlan } from '../../../../yaml/change.ts'
 import { atValue } from '../../../../yaml/path.ts'
-import { identity, joined, quoteValue } from '../../../quoting.ts'
+import { joinShortList, quoteValue, unquoted } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
-import { itemPath, type PolicyRule } from '../../model.ts'
+import { type PolicyRule, ruleItemPath } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
-import { type BucketContext, bucketContext, hasLabelPermission, roleAnnotation } from '../bucket-context.ts'
+import {
+  type BucketContext,
+  bucketAnnotationOfRole,
+  createBucketContext,
+  hasLabelPermission,
+} from '../bucket-context.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
-import { addEntry, atEntryKey, editJson, jsonTextAt } from '../json-edits.ts'
-import { resourcesMatchingKeys, suggestFor } from '../keys.ts'
+import { addBucketEntry, atEntryKey, editAnnotationJson, jsonTextAt } from '../json-edits.ts'
+import { resourcesMatchingKeys, suggestBucketKeys } from '../keys.ts'
 import { type BucketNames, bucketResources } from '../names.ts'
-import { grantsWrites, guardedResourcesIn, isOfGroup, READ_VERBS, resourcesIn } from '../own-resources.ts'
+import {
+  findGuardedResourceUses,
+  grantsWrites,
+  guardedResourcesOfRole,
+  READ_VERBS,
+  ruleHasGuardedGroup,
+} from '../own-resources.ts'
 
 const resourceWithoutKey = defineCheck<RbacContext>()({
   messages: {
@@ -18,17 +29,17 @@ const resourceWithoutKey = defineCheck<RbacContext>()({
       'RBAC allows writing {resource}, but the webhook denies labeled objects unless another role allows them: no key of this annotation matches.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     const { role, names } = bucket
     if (annotation?.state !== 'read' || annotation.entries.length === 0 || !role || role.incomplete) return
     const told = new Set([...bucket.entries.flatMap(({ matched }) => matched), ...suggestedKeys(bucket)])
-    const rules = role.rules.filter(rule => isOfGroup(rule, names) && grantsWrites(rule))
-    for (const { rule, index, resource } of guardedResourcesIn(rules, names)) {
+    const rules = role.rules.filter(rule => ruleHasGuardedGroup(rule, names) && grantsWrites(rule))
+    for (const { rule, index, resource } of findGuardedResourceUses(rules, names)) {
       if (told.has(resource) || !names.resources.includes(resource)) continue
       told.add(resource)
       const fixes = addEntryFix(bucket, annotation, resource)
-      report('found', atValue(itemPath(rule, 'resources', index)), { resource }, { fixes })
+      report('found', atValue(ruleItemPath(rule, 'resources', index)), { resource }, { fixes })
     }
   },
 })
@@ -39,13 +50,13 @@ function addEntryFix({ entries }: BucketContext, annotation: Annotation, resourc
   if (!first?.list || first.values.some(({ pattern }) => pattern === undefined || /[*?]/.test(pattern))) return []
   const patterns = JSON.stringify(first.values.map(({ pattern }) => pattern))
   if (others.some(({ values }) => JSON.stringify(values.map(({ pattern }) => pattern)) !== patterns)) return []
-  const edits = addEntry(annotation, resource, jsonTextAt(annotation, first.list))
-  return [{ title: `Add ${resource} to the annotation`, changes: editJson(annotation, edits) }]
+  const edits = addBucketEntry(annotation, resource, jsonTextAt(annotation, first.list))
+  return [{ title: `Add ${resource} to the annotation`, changes: editAnnotationJson(annotation, edits) }]
 }
 
 /** The resources intended by keys that match nothing: only these keys are reported. */
 function suggestedKeys({ entries, names }: BucketContext): string[] {
-  const keys = entries.flatMap(({ entry }) => suggestFor(entry.key, names))
+  const keys = entries.flatMap(({ entry }) => suggestBucketKeys(entry.key, names))
   const empty = entries.filter(({ entry }) => entry.values.length === 0).map(({ entry }) => entry.key)
   return resourcesMatchingKeys([...keys, ...empty], names)
 }
@@ -56,11 +67,11 @@ const keyWithoutRule = defineCheck<RbacContext>()({
     found: "This entry has no effect unless another role allows writing {key}: this role's rules do not.",
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     const { role, names, own: namedResources } = bucket
     if (!annotation || !role || role.incomplete) return
-    const written = resourcesIn(role, names, rule => isOfGroup(rule, names) && grantsWrites(rule))
+    const written = guardedResourcesOfRole(role, names, rule => ruleHasGuardedGroup(rule, names) && grantsWrites(rule))
     // A role without any such rule exists only for its annotation.
     if (written.size === 0) return
     for (const { entry, matched } of bucket.entries) {
@@ -77,11 +88,16 @@ const coreGroup = defineCheck<RbacContext>()({
     found: 'This rule grants nothing: {resource} is not in the core group (""). Use {group}.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
+    const bucket = memo(createBucketContext)
     if (!hasLabelPermission(bucket)) return
     for (const { rule, index, resource } of coreGroupRules(bucket)) {
       const fixes = coreGroupFixes(rule, index, bucket.names)
-      report('found', atValue(itemPath(rule, 'apiGroups', index)), { resource, group: bucket.names.group }, { fixes })
+      report(
+        'found',
+        atValue(ruleItemPath(rule, 'apiGroups', index)),
+        { resource, group: bucket.names.group },
+        { fixes },
+      )
     }
   },
 })
@@ -90,8 +106,8 @@ const coreGroup = defineCheck<RbacContext>()({
 function coreGroupRules({ role, names }: BucketContext): { rule: PolicyRule; index: number; resource: string }[] {
   return (role?.rules ?? []).flatMap(rule => {
     const index = rule.apiGroups.indexOf('')
-    const [named] = guardedResourcesIn([rule], names)
-    return index < 0 || !named || isOfGroup(rule, names) || rule.incomplete
+    const [named] = findGuardedResourceUses([rule], names)
+    return index < 0 || !named || ruleHasGuardedGroup(rule, names) || rule.incomplete
       ? []
       : [{ rule, index, resource: named.resource }]
   })
@@ -100,7 +116,7 @@ function coreGroupRules({ role, names }: BucketContext): { rule: PolicyRule; ind
 /** Replaces the core group, or adds the group if the rule also has core resources. */
 function coreGroupFixes(rule: PolicyRule, index: number, names: BucketNames): FixPlan[] {
   const { group } = names
-  const path = itemPath(rule, 'apiGroups', index)
+  const path = ruleItemPath(rule, 'apiGroups', index)
   const isOwn = rule.resources.every(resource => bucketResources(names).includes(resource))
   const change: Change = isOwn
     ? { op: 'set', path, value: group }
@@ -114,19 +130,19 @@ const patchMissing = defineCheck<RbacContext>()({
     found: 'kubectl apply is denied for {resource}: it needs patch, which update does not include.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
+    const bucket = memo(createBucketContext)
     const { role, names } = bucket
     if (!role || role.incomplete || !hasLabelPermission(bucket)) return
-    const rules = role.rules.filter(rule => isOfGroup(rule, names))
+    const rules = role.rules.filter(rule => ruleHasGuardedGroup(rule, names))
     const patched = rules.filter(({ verbs }) => verbs.includes('patch') || verbs.includes('*'))
     const known = new Set(patched.flatMap(({ resources }) => resources))
     for (const rule of rules) {
       const index = rule.verbs.indexOf('update')
-      const resource = guardedResourcesIn([rule], names).find(
+      const resource = findGuardedResourceUses([rule], names).find(
         named => !known.has(named.resource) && !known.has('*'),
       )?.resource
       if (index < 0 || resource === undefined || patched.includes(rule)) continue
-      const at = itemPath(rule, 'verbs', index)
+      const at = ruleItemPath(rule, 'verbs', index)
       const changes = [{ op: 'append' as const, path: at.slice(0, -1), value: 'patch', index: index + 1 }]
       report('found', atValue(at), { resource }, { fixes: [{ title: 'Add patch', changes }] })
     }
@@ -138,18 +154,20 @@ const readOnly = defineCheck<RbacContext>()({
     found: 'This rule can read objects of every bucket: the annotation does not restrict reads ({verbs}).',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     const { role, names } = bucket
     if (!annotation || !role || role.incomplete) return
-    const written = resourcesIn(role, names, rule => isOfGroup(rule, names) && grantsWrites(rule))
+    const written = guardedResourcesOfRole(role, names, rule => ruleHasGuardedGroup(rule, names) && grantsWrites(rule))
     const permitted = new Set(bucket.entries.flatMap(({ matched }) => matched))
     for (const rule of role.rules) {
-      if (!isOfGroup(rule, names)) continue
+      if (!ruleHasGuardedGroup(rule, names)) continue
       const index = rule.verbs.findIndex(verb => READ_VERBS.includes(verb))
       const isRead = rule.resources.some(resource => permitted.has(resource) && !written.has(resource))
       if (index < 0 || grantsWrites(rule) || !isRead) continue
-      report('found', atValue(itemPath(rule, 'verbs', index)), { verbs: joined(rule.verbs, 'and', identity) })
+      report('found', atValue(ruleItemPath(rule, 'verbs', index)), {
+        verbs: joinShortList(rule.verbs, 'and', unquoted),
+      })
     }
   },
 })

@@ -6,24 +6,25 @@ import { atKey, type Path } from '../../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { mappingIn } from '../annotation.ts'
-import { bucketCluster } from '../bucket-cluster.ts'
-import { bucketContext, roleAnnotation } from '../bucket-context.ts'
-import { documents, GOOD_ROLE, guardedRoleExample, objectExample } from '../examples.ts'
+import { mappingAtKey } from '../annotation.ts'
+import { createBucketCluster } from '../bucket-cluster.ts'
+import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
+import { GOOD_ROLE, guardedObjectExample, guardedRoleExample, joinBucketExamples } from '../examples.ts'
 import { atEntryKey } from '../json-edits.ts'
 import { suggestPlural } from '../names.ts'
 import { isNearName } from '../near-names.ts'
-import { matchesAll } from '../pattern.ts'
+import { isMatchAllPattern } from '../pattern.ts'
 
 const allowsAll = defineCheck<RbacContext>()({
   messages: {
     found: 'This role allows every bucket of every guarded resource. Only the operator needs that.',
   },
   check({ model }, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     const isAll = bucket.entries.some(
-      ({ entry }) => matchesAll(entry.key) && entry.values.some(({ pattern }) => matchesAll(pattern ?? '')),
+      ({ entry }) =>
+        isMatchAllPattern(entry.key) && entry.values.some(({ pattern }) => isMatchAllPattern(pattern ?? '')),
     )
     if (!annotation?.grants || !isAll || model.metadata.name === OPERATOR_ROLE) return
     report('found', atKey(annotation.path))
@@ -39,9 +40,9 @@ const unlabeledObject = defineCheck<RbacContext>()({
     near: 'RBAC alone decides who can write this object: the webhook ignores the label {key}. Did you mean {label}?',
   },
   check(target, { report, memo }) {
-    const { names } = memo(bucketContext)
+    const { names } = memo(createBucketContext)
     const { model } = target
-    const clusterContext = memo(bucketCluster)
+    const clusterContext = memo(createBucketCluster)
     if (model.kind !== 'GuardedObject' || model.incomplete || !clusterContext || !clusterContext.isUsed) return
     const resource = suggestPlural(model.of, names)
     const { labels, annotations } = model.metadata
@@ -63,14 +64,14 @@ const unlabeledObject = defineCheck<RbacContext>()({
 
 /** A label of the object that was intended as the bucket. */
 function nearLabel({ root, path }: KubernetesObject, label: string): Path | undefined {
-  const labels = mappingIn(mappingIn(root, 'metadata'), 'labels')
+  const labels = mappingAtKey(mappingAtKey(root, 'metadata'), 'labels')
   const labelField = labels && fieldsOf(labels).all.find(({ key }) => isNearName(key, label))
   return labelField && [...path, 'metadata', 'labels', labelField.key]
 }
 
 /** Offers each bucket separately, because only the author knows which one is intended. */
 function labelFixes({ root, path }: KubernetesObject, label: string, buckets: readonly string[]): FixPlan[] {
-  const labels = mappingIn(mappingIn(root, 'metadata'), 'labels')
+  const labels = mappingAtKey(mappingAtKey(root, 'metadata'), 'labels')
   const metadata = [...path, 'metadata']
   return buckets.slice(0, DISPLAY_LIMITS.items).map(bucket => {
     const added: Change = labels
@@ -87,8 +88,8 @@ const notRegistered = defineCheck<RbacContext>()({
       'This entry has no effect: the webhook is never called for {resource}, because its configuration lists {singular}, which does not exist.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     for (const { entry, fault } of bucket.entries) {
       if (!annotation || fault?.type !== 'unguarded') continue
       const { resource } = fault
@@ -109,8 +110,8 @@ export default defineRule<RbacContext>()({
     ignores:
       "The operator's role, sdewan-manager-role, which needs every bucket to update finalizers. Objects without the label, if no role in the files has the annotation.",
     fixes: 'Renames a label with a similar name; otherwise offers the buckets that the roles name.',
-    bad: documents(guardedRoleExample(`'{"*": ["*"]}'`), objectExample('')),
-    good: documents(GOOD_ROLE, objectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
+    bad: joinBucketExamples(guardedRoleExample(`'{"*": ["*"]}'`), guardedObjectExample('')),
+    good: joinBucketExamples(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
   },
   checks: [allowsAll, unlabeledObject, notRegistered],
 })

@@ -3,31 +3,31 @@ import { atKey } from '../../../../yaml/path.ts'
 import { quoteValue } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { bucketContext, roleAnnotation } from '../bucket-context.ts'
-import { isNull } from '../entries.ts'
+import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
+import { isNullNode } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
-import { atEntryKey, editJson, removeEntry } from '../json-edits.ts'
-import { valueFault } from '../label-values.ts'
-import { valueFixes, valueInWords } from '../value-words.ts'
+import { atEntryKey, editAnnotationJson, removeBucketEntry } from '../json-edits.ts'
+import { findBucketValueFault } from '../label-values.ts'
+import { bucketValueFaultInWords, bucketValueFixes } from '../value-words.ts'
 
 const impossibleValue = defineCheck<RbacContext>()({
   messages: {
     found: 'No label value can match {value}: {fault}.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     if (!annotation) return
     for (const { entry } of bucket.entries) {
       for (const value of entry.values) {
         const { pattern, inside, node } = value
-        const fault = pattern === undefined || isNull(node) ? undefined : valueFault(pattern)
+        const fault = pattern === undefined || isNullNode(node) ? undefined : findBucketValueFault(pattern)
         if (!fault || pattern === undefined) continue
-        const fixes = valueFixes(annotation, entry, value, fault)
+        const fixes = bucketValueFixes(annotation, entry, value, fault)
         report(
           'found',
           annotation.at(inside, node),
-          { value: quoteValue(pattern), fault: valueInWords(fault) },
+          { value: quoteValue(pattern), fault: bucketValueFaultInWords(fault) },
           { fixes },
         )
       }
@@ -40,12 +40,12 @@ const emptyList = defineCheck<RbacContext>()({
     found: '{key} has no label values, so the entry allows nothing.',
   },
   check(_, { report, memo }) {
-    const bucket = memo(bucketContext)
-    const annotation = roleAnnotation(bucket)
+    const bucket = memo(createBucketContext)
+    const annotation = bucketAnnotationOfRole(bucket)
     if (!annotation) return
     for (const { entry } of bucket.entries) {
-      if (entry.values.length > 0 || (!entry.list && !isNull(entry.node.value))) continue
-      const changes = editJson(annotation, removeEntry(annotation, entry))
+      if (entry.values.length > 0 || (!entry.list && !isNullNode(entry.node.value))) continue
+      const changes = editAnnotationJson(annotation, removeBucketEntry(annotation, entry))
       // Without its only entry the annotation would be empty.
       const fixes = bucket.entries.length > 1 ? [{ title: 'Remove the entry', preferred: true, changes }] : []
       report('found', atEntryKey(annotation, entry), { key: quoteValue(entry.key) }, { fixes })
@@ -59,7 +59,7 @@ const emptyAnnotation = defineCheck<RbacContext>()({
       'The annotation has no effect: {what} allows no bucket. The JSON must map resources to lists of label values.',
   },
   check(_, { report, memo }) {
-    const annotation = roleAnnotation(memo(bucketContext))
+    const annotation = bucketAnnotationOfRole(memo(createBucketContext))
     if (!annotation) return
     const root = deref(annotation.json)
     const isEmpty = annotation.state === 'read' && annotation.entries.length === 0
