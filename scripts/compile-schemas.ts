@@ -23,7 +23,7 @@ const ajv = new Ajv({
   messages: false,
   code: { source: true, esm: true, lines: true },
 })
-/** Reports each field that not every version has, with its versions. `structureProblems` knows the version. */
+/** Reports each field that not every version has, with its versions. `findStructureProblems` knows the version. */
 ajv.addKeyword({
   keyword: 'versions',
   error: { message: '', params: ({ schemaCode }) => _`${schemaCode}` },

@@ -69,7 +69,7 @@ function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionS
   if (analyzer.detection.matchesContent) return analyzer.detection.matchesContent(object)
   const { apiVersion, root } = object
   const named = object.kind !== undefined && analyzer.kinds.includes(object.kind)
-  if (isOfOtherGroup(object, analyzer) || analyzer.detection.customKinds?.some(one => isCustom(object, one)))
+  if (isOfOtherGroup(object, analyzer) || analyzer.detection.customKinds?.some(customKinds => isCustom(object, customKinds)))
     return true
   if (apiVersion === undefined) return (object.kind === undefined || named) && analyzer.detection.looksLike(root)
   const group = groupOf(apiVersion)
@@ -95,14 +95,14 @@ function isCustom({ apiVersion, kind = '' }: KubernetesObject, { group, kinds, a
 /** One of the `builtInKinds`, in any case, unless its group can have a custom resource with that name. */
 function isOfOtherGroup(
   { apiVersion, kind: written, root }: KubernetesObject,
-  { detection, group: own }: Analyzer,
+  { detection, group: analyzerGroup }: Analyzer,
 ): boolean {
   if (!detection.builtInKinds?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase())))
     return false
   // Without metadata it can be a subject.
   if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
   const group = groupOf(apiVersion)
-  return group === 'core' || isBuiltInGroup(group) || findNearestWord(group, [own]) !== undefined
+  return group === 'core' || isBuiltInGroup(group) || findNearestWord(group, [analyzerGroup]) !== undefined
 }
 
 /**

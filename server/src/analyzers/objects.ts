@@ -90,7 +90,7 @@ function listedIn({ kind, root }: KubernetesObject): readonly Item[] | undefined
   return items?.type === 'scalar' && items.value === null ? [] : undefined
 }
 
-/** Whether an object of `objectsOf` is a List that is nested too deep, so that its items are missing. */
+/** Whether an object of `objectsOfDocument` is a List that is nested too deep, so that its items are missing. */
 export const isUnreadList = (object: KubernetesObject): boolean =>
   object.path.length >= 2 * INPUT_LIMITS.listDepth && (listedIn(object)?.length ?? 0) > 0
 

@@ -10,7 +10,7 @@ export function inlineCode(text: string): string {
 }
 
 /**
- * `code` for a table, where a bar ends the cell even in code. Renderers disagree about an escaped bar after a backslash, so
+ * `inlineCode` for a table, where a bar ends the cell even in code. Renderers disagree about an escaped bar after a backslash, so
  * such a name is plain text.
  */
 export const codeInTable = (text: string): string =>

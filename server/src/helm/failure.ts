@@ -39,7 +39,7 @@ export const createBudgetForText = (text: string): Budget => ({
   steps: Math.min(1_000 + 10 * text.length, INPUT_LIMITS.chart.steps),
 })
 
-/** Nearly every function spends steps, so the budget is not a parameter. Work never pauses within `attempt`. */
+/** Nearly every function spends steps, so the budget is not a parameter. Work never pauses within `attemptWithBudget`. */
 let current: Budget = { steps: Number.POSITIVE_INFINITY }
 
 export function attemptWithBudget<T>(budget: Budget, work: () => T): T | RenderError {

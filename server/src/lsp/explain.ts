@@ -108,7 +108,7 @@ function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, 
   const [built = []] = (isBuilt ? [fileObjects, deployed.objects()] : [])
     .map(objects =>
       filterPolicies(deployed, objects).filter(
-        one => one.analyzer.relations && isAsked(params)(one) && isSameKind(one),
+        policy => policy.analyzer.relations && isAsked(params)(policy) && isSameKind(policy),
       ),
     )
     .filter(policies => policies.length > 0)

@@ -72,7 +72,7 @@ function readQuoted(line: string, start: number, quote: string): { text: string;
 
 const KEYWORDS: ReadonlySet<string> = new Set(['as', 'in', 'group', 'groups', 'nobody'])
 
-/** The text as one word for `wordsOf`, quoted if necessary. */
+/** The text as one word for `splitShellWords`, quoted if necessary. */
 export const quoteShellWord = (text: string): string =>
   /^[A-Za-z0-9_./:@%+~][A-Za-z0-9_./:@%+~=,*-]*$/.test(text) && !KEYWORDS.has(text)
     ? text

@@ -4,7 +4,7 @@ import type { Path } from './path.ts'
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json }
 
 /**
- * One step of a fix, as a change of the tree. `editsFor` converts it to the smallest text edits that keep comments,
+ * One step of a fix, as a change of the tree. `editsForChanges` converts it to the smallest text edits that keep comments,
  * indentation, quotes and line endings. Paths start at the document's root. They and the item numbers in them name
  * places before the plan, whatever earlier changes do.
  */

@@ -16,7 +16,7 @@ export interface NetworkPolicy {
   /** Missing and null select all pods, like {}. */
   podSelector: LabelSelector
   podSelectorGiven: boolean
-  /** As written. If empty, see `policyTypesOf`. */
+  /** As written. If empty, see `effectivePolicyTypes`. */
   policyTypes: string[]
   ingress: NetworkPolicyRule[]
   egress: NetworkPolicyRule[]
@@ -118,7 +118,7 @@ export interface IPBlock {
 export interface PolicyPort {
   index: number
   path: Path
-  /** undefined: missing or null, see `protocolOf`. kube-apiserver rejects "". */
+  /** undefined: missing or null, see `protocolOfPort`. kube-apiserver rejects "". */
   protocol: string | undefined
   /** A number, or the name of a container port. undefined: every port. */
   port: number | string | undefined

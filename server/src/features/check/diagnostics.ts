@@ -130,7 +130,7 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   return problems
 }
 
-/** `checkTask` without pauses. */
+/** `checkDocumentTask` without pauses. */
 export const checkDocument = (...asked: Parameters<typeof checkDocumentTask>): Problem[] =>
   runSync(checkDocumentTask(...asked))
 

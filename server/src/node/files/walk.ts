@@ -53,7 +53,7 @@ export function listFilesBelow(tree: FileTree, top: string, checkPath: CheckPath
 export const joinChildPath = (folder: string, name: string): string =>
   (folder.endsWith(sep) ? folder : folder + sep) + name
 
-/** The path of what `filesBelow` has found, from its top. */
+/** The path of what `listFilesBelow` has found, from its top. */
 export const relativePathBelow = (top: string, path: string): string => path.slice(joinChildPath(top, '').length)
 
 /** False also if its type cannot be determined. */

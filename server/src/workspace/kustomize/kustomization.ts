@@ -12,7 +12,7 @@ import { nodeToValue } from '../../yaml/value.ts'
 import { versionInput } from '../gap-inputs.ts'
 import { createGapForSource } from './resource.ts'
 
-/** The parts of a kustomization.yaml that say what happens to other files. All paths are as `pathOf` returns them. */
+/** The parts of a kustomization.yaml that say what happens to other files. All paths are as `resolvePath` returns them. */
 export interface Kustomization {
   folder: string
   /** "" if it sets none. */

@@ -12,7 +12,7 @@ export type Endpoint = PodEndpoint | AddressEndpoint
 export type Location = 'pod' | 'host' | 'remote-node' | 'world' | 'ingress'
 
 interface EndpointBase {
-  /** Where it can be, if the other end tells more than `locationsOf` knows. */
+  /** Where it can be, if the other end tells more than `locationsOfEndpoint` knows. */
   locations?: readonly Location[]
 }
 

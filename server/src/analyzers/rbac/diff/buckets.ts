@@ -85,7 +85,7 @@ interface Writer {
   wantedBuckets: readonly { write: GuardedWrite; rule: GrantedRule }[]
 }
 
-/** The buckets that only `own` can write, without those that `bucketsOf` shows with a changed permission. */
+/** The buckets that only `own` can write, without those that `bucketsOfPermission` shows with a changed permission. */
 export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
   writer.grants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
     writer.all.flatMap(holding => {
