@@ -1,5 +1,5 @@
 import { commands, l10n, type TextDocument, type Uri, type WorkspaceFolder, window, workspace } from 'vscode'
-import { configurationUriIn } from '../../server/src/lsp/shared-uris.ts'
+import { configurationUriIn } from '../../server/src/lsp/files/shared-uris.ts'
 import { isGoDocument, LANGUAGES } from './languages.ts'
 
 /** Where a command asks its question: in a visible manifest or Go file, or else in a folder of the workspace. */

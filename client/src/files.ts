@@ -1,6 +1,6 @@
 import { isGoFile, isManifestFileName } from '../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import { findChartFolders, isArchive, isSkippedFolder, maxBytesForFile } from '../../server/src/lsp/file-kinds.ts'
+import { findChartFolders, isArchive, isSkippedFolder, maxBytesForFile } from '../../server/src/lsp/files/file-kinds.ts'
 
 /** What the server asks about files that it cannot read itself. Files are named by URI. */
 export interface Files {
@@ -31,7 +31,7 @@ export const createWorkspaceFiles = (access: FileAccess, patience = 3000): Files
       searched.length > 0
         ? searched
         : await walk(access, access.folders(), uri => isManifestFileName(uri) || isGoFile(uri))
-    const { all: chartUris, chartFileOf } = findChartFolders(uris)
+    const { chartUris, chartFileOf } = findChartFolders(uris)
     const charts = [...chartUris].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
     return [...new Set([...uris, ...(await walk(access, charts, () => true))])]
   },

@@ -19,7 +19,7 @@ export const createCompletionMiddleware = (isSupported: (document: TextDocument)
   },
 })
 
-/** The data that the server adds to an item (server/src/lsp/completion.ts). */
+/** The data that the server adds to an item (server/src/lsp/language/completion.ts). */
 const hasNext = (item: CompletionItem & { data?: { hasNext?: true } }): boolean => item.data?.hasNext === true
 
 const lineAt = (document: TextDocument, { line }: Position): string => document.getText(new Range(line, 0, line + 1, 0))

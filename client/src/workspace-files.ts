@@ -1,7 +1,7 @@
 import { FileType, Uri, workspace } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { isManifestFileName } from '../../server/src/base/file-names.ts'
-import { mayHaveRole } from '../../server/src/lsp/file-kinds.ts'
+import { mayHaveRole } from '../../server/src/lsp/files/file-kinds.ts'
 import { createWorkspaceFiles, type FileAccess } from './files.ts'
 
 /** Answers the server's questions about files, which it only asks if it cannot read them itself. */

@@ -4,9 +4,9 @@ import type { StreamMessageReader } from 'vscode-languageserver/node'
 import manifest from '../package.json' with { type: 'json' }
 import { connectionOptions } from './lsp/connection-options.ts'
 import { browserEnvironment } from './lsp/environment.ts'
-import { createNodeDownloads } from './lsp/node-downloads.ts'
-import { createNodeEnvironment } from './lsp/node-host.ts'
-import { createNodeLogReader } from './lsp/node-logs.ts'
+import { createNodeDownloads } from './lsp/node/node-downloads.ts'
+import { createNodeEnvironment } from './lsp/node/node-host.ts'
+import { createNodeLogReader } from './lsp/node/node-logs.ts'
 import { serveLanguageClient } from './lsp/serve.ts'
 import { downloadCacheFolder } from './node/download/cache.ts'
 

@@ -33,7 +33,7 @@ compare('the table of resources', async () => {
   }
   const isServed = ({ introduced, removed = Number.POSITIVE_INFINITY }: Served) =>
     introduced <= minor && minor < removed
-  const builtIn = createResourceTable(resources, 'kube-apiserver').all.filter(
+  const builtIn = createResourceTable(resources, 'kube-apiserver').resources.filter(
     ({ origin }) => origin !== 'metrics-server',
   )
   const listed = builtIn.filter(isServed).flatMap(row =>

@@ -12,7 +12,7 @@ import { launchBrowser } from './vscode/browser.ts'
 import { screenshots } from './vscode/paths.ts'
 
 const nonce = 'n'
-const focus = { uri: URI, scope: {}, found: { namespaces: [], workloads: [], here: {} } }
+const focus = { uri: URI, scope: {}, workloads: { namespaces: [], workloads: [], here: {} } }
 const user = 'system:serviceaccount:observability:opentelemetrycollectorcontrollermanager'
 const example = (path: string) => readFileSync(new URL(`../../examples/${path}.yaml`, import.meta.url), 'utf8')
 

@@ -4,7 +4,7 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test } from 'vitest'
-import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { type Files, folderWith } from '../unit/cli/in-process.ts'
 import { startClient } from './client.ts'
 

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { onTestFinished } from 'vitest'
 import type { CodeLens, Location } from 'vscode-languageserver'
-import { nodeFiles } from '../../server/src/lsp/node-files.ts'
-import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { nodeFiles } from '../../server/src/lsp/node/node-files.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import {
   type CurrentDeployment,
   type DeploymentChoice,

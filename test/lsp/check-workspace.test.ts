@@ -15,7 +15,7 @@ import {
 } from 'vscode-languageserver'
 import { root } from '../../scripts/paths.ts'
 import type { Problem } from '../../server/src/api/problem.ts'
-import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { CheckWorkspaceRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
 import { type Files, folderWith, runIn } from '../unit/cli/in-process.ts'
 import { type Setup, startClient, type TestClient } from './client.ts'

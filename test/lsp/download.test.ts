@@ -11,8 +11,8 @@ import {
   WorkDoneProgress,
 } from 'vscode-languageserver'
 import type { TraceStep } from '../../server/src/api/explanation.ts'
-import { createNodeDownloads } from '../../server/src/lsp/node-downloads.ts'
-import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { createNodeDownloads } from '../../server/src/lsp/node/node-downloads.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import {
   AnswersChangedNotification,
   DOWNLOAD_SCHEME,

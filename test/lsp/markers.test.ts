@@ -12,7 +12,7 @@ import {
 } from 'vscode-languageserver'
 import { root } from '../../scripts/paths.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import {
   AllowRequest,
   ExplainRequest,

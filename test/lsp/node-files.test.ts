@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
-import { nodeFiles } from '../../server/src/lsp/node-files.ts'
+import { nodeFiles } from '../../server/src/lsp/node/node-files.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-files-'))
 afterAll(() => rmSync(folder, { recursive: true }))

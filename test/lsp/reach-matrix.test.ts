@@ -6,7 +6,7 @@ import { startClient, URI } from './client.ts'
 import { writeMall, writeWorkload } from './mall.ts'
 
 const textDocument = { uri: URI }
-const FOCUS = { uri: URI, scope: {}, found: { namespaces: [], workloads: [], here: {} } }
+const FOCUS = { uri: URI, scope: {}, workloads: { namespaces: [], workloads: [], here: {} } }
 
 async function open(text: string) {
   const { connection, open: openText } = await startClient()

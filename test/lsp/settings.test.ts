@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import { WatchKind } from 'vscode-languageserver'
-import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { combineSettings, readEditorSettings } from '../../server/src/lsp/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
 

@@ -4,13 +4,13 @@ import { test } from 'vitest'
 import { listExamples } from '../../client/src/explain/examples.ts'
 import { FORBIDDEN, ROLE } from '../../client/src/walkthrough/example.ts'
 import { root } from '../../scripts/paths.ts'
+import { configurationUriIn, WALKTHROUGH_SCHEME } from '../../server/src/lsp/files/shared-uris.ts'
 import {
   BaselineNotification,
   DiffRequest,
   ExplainRequest,
   WalkthroughDiffRequest,
 } from '../../server/src/lsp/protocol.ts'
-import { configurationUriIn, WALKTHROUGH_SCHEME } from '../../server/src/lsp/shared-uris.ts'
 import { startClient, type TestClient, URI } from './client.ts'
 
 const FOLDER = 'file:///work'

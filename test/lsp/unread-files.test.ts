@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 import { onTestFinished, test } from 'vitest'
 import type { LogMessageParams, ShowMessageParams } from 'vscode-languageserver'
 import type { Environment } from '../../server/src/lsp/environment.ts'
-import { createNodeEnvironment } from '../../server/src/lsp/node-host.ts'
+import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { WorkloadsRequest } from '../../server/src/lsp/protocol.ts'
 import { startClient } from './client.ts'
 

@@ -113,8 +113,8 @@ const filesWith = (pattern: RegExp): string[] =>
     .map(name => name.replaceAll('\\', '/'))
     .sort()
 
-test('Only workspace/ creates clusters, and only across reads the cases of a scenario', () => {
-  const creating = filesWith(/\breader\.read\(|\bcreateClusterReader\(|import \{[^}]*\bclusterOf\b/)
+test('Only workspace/ creates clusters, and only askAcrossCases reads the cases of a scenario', () => {
+  const creating = filesWith(/\breader\.read\(|\bcreateClusterReader\(|import \{[^}]*\bbuildManifestCluster\b/)
   assert.deepEqual(new Set(creating.map(name => name.split('/')[0])), new Set(['workspace']))
   assert.deepEqual(filesWith(/\.scenario\(\)|\.assume\(/), ['workspace/scenarios/across.ts'])
 })

@@ -1,6 +1,6 @@
 import { type ExtensionContext, Uri, workspace } from 'vscode'
 import { isManifestFileName } from '../../../server/src/base/file-names.ts'
-import { findChartFolders, isArchive } from '../../../server/src/lsp/file-kinds.ts'
+import { findChartFolders, isArchive } from '../../../server/src/lsp/files/file-kinds.ts'
 import type { FileContent } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../languages.ts'
 import { serializeRuns } from '../serially.ts'

@@ -1,7 +1,7 @@
 import { commands, type ExtensionContext, Uri, window } from 'vscode'
 import type { Position } from '../../../server/src/api/text.ts'
+import { isConfigurationUri } from '../../../server/src/lsp/files/shared-uris.ts'
 import type { DocumentInfo, Page, Question, Questions } from '../../../server/src/lsp/protocol.ts'
-import { isConfigurationUri } from '../../../server/src/lsp/shared-uris.ts'
 import { WHO_CAN } from '../../../server/src/lsp/who-can.ts'
 import { findAskedUri } from '../asked-uri.ts'
 import { isGoDocument } from '../languages.ts'

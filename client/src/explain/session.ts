@@ -1,6 +1,6 @@
 import { type Event, EventEmitter, type ExtensionContext, l10n, Uri, workspace } from 'vscode'
+import { isConfigurationUri } from '../../../server/src/lsp/files/shared-uris.ts'
 import type { ExplainResult } from '../../../server/src/lsp/protocol.ts'
-import { isConfigurationUri } from '../../../server/src/lsp/shared-uris.ts'
 import { isSentToServer } from '../languages.ts'
 import type { Policies } from '../policies.ts'
 import { serializeRuns } from '../serially.ts'

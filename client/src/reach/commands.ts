@@ -60,7 +60,7 @@ function openPanel(context: ExtensionContext, server: Server): (uri: string, sco
         result && (await server.ask<WorkloadsResult | null>('whichrule/workloads', { textDocument }, token))
       // If the file is closed, the old page stays.
       return workloadsResult
-        ? renderReachPage(result, { uri, scope, found: workloadsResult }, nonce, server.canDownload())
+        ? renderReachPage(result, { uri, scope, workloads: workloadsResult }, nonce, server.canDownload())
         : undefined
     },
   })

@@ -14,7 +14,7 @@ import { type DiagramScope, FOCUS, formatDiagramScope, listDiagramScopeChoices }
 interface Focus {
   uri: string
   scope: DiagramScope
-  found: WorkloadsResult
+  workloads: WorkloadsResult
 }
 
 /** The page with allowed connections: a matrix, or a picture with lists below it. */
@@ -33,7 +33,7 @@ export function renderReachPage(result: ReachResult, focus: Focus, nonce: string
   return renderPageHtml({ title, nonce, body: [top(''), picture, notes, ...result.lists.map(listHtml)].join('\n') })
 }
 
-function focusHtml({ uri, scope: shown, found: workloadsResult }: Focus): string {
+function focusHtml({ uri, scope: shown, workloads: workloadsResult }: Focus): string {
   const links = listDiagramScopeChoices(workloadsResult).map(({ label, scope }) => {
     const href = linkToCommand(FOCUS, uri, scope)
     return `<li><a href="${escapeHtml(href)}">${escapeHtml(label)}</a></li>`

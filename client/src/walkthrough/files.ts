@@ -10,8 +10,8 @@ import {
   Uri,
   workspace,
 } from 'vscode'
+import { WALKTHROUGH_SCHEME } from '../../../server/src/lsp/files/shared-uris.ts'
 import type { FileContent } from '../../../server/src/lsp/protocol.ts'
-import { WALKTHROUGH_SCHEME } from '../../../server/src/lsp/shared-uris.ts'
 import { PATHS } from './example.ts'
 
 /** Copies of examples that can be edited and saved. They are in memory, so the walkthrough needs no folder, and leaves nothing. */

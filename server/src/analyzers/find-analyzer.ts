@@ -69,7 +69,10 @@ function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionS
   if (analyzer.detection.matchesContent) return analyzer.detection.matchesContent(object)
   const { apiVersion, root } = object
   const named = object.kind !== undefined && analyzer.kinds.includes(object.kind)
-  if (isOfOtherGroup(object, analyzer) || analyzer.detection.customKinds?.some(customKinds => isCustom(object, customKinds)))
+  if (
+    isOfOtherGroup(object, analyzer) ||
+    analyzer.detection.customKinds?.some(customKinds => isCustom(object, customKinds))
+  )
     return true
   if (apiVersion === undefined) return (object.kind === undefined || named) && analyzer.detection.looksLike(root)
   const group = groupOf(apiVersion)

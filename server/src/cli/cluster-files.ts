@@ -14,7 +14,7 @@ import { getDownloads } from '../workspace/downloads.ts'
 import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
 import { foldersAround } from '../workspace/gitops/repository.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
-import { readProject } from '../workspace/kustomize/project.ts'
+import { readProject } from '../workspace/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { openUserCache } from './cache.ts'
 

@@ -12,7 +12,7 @@ import {
   listKustomizationInputs,
   readKustomization,
 } from '../workspace/kustomize/kustomization.ts'
-import { isEntryFile } from '../workspace/kustomize/project.ts'
+import { isEntryFile } from '../workspace/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { findEntryPointFiles } from './cluster-files.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'

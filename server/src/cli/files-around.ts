@@ -63,7 +63,7 @@ export function findEnclosingChartFiles(files: readonly InputFile[], reader: Cha
   const samples = distinctBy(onDisk, ({ uri }) => (/(?:Chart|values)\.yaml$/.test(uri) ? uri : resolvePath(uri, '..')))
   const around = samples.flatMap(({ uri }) => chartFoldersAround(resolvePath(uri)).filter(isChart))
   return {
-    all: [...new Set([...inPath, ...around])].flatMap(reader.filesIn),
+    files: [...new Set([...inPath, ...around])].flatMap(reader.filesIn),
     inPath: inPath.flatMap(reader.filesIn),
   }
 }

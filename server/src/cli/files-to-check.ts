@@ -193,7 +193,7 @@ function withFound(group: Files, inputs: readonly InputFile[], reader: ChartRead
   const charts = findEnclosingChartFiles(inputs, reader, cwd)
   const around = findMissingFiles(group.files, [
     ...findEnclosingKustomizations(reader, group.files, cwd),
-    ...charts.all,
+    ...charts.files,
   ])
   const checked = otherTemplatesIn(charts.inPath, [...group.files, ...around])
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }

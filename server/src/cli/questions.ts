@@ -41,7 +41,7 @@ export const QUESTION_OPTIONS = {
   requests: { type: 'string' },
 } as const
 
-/** `own`: the lines of the command's other options. */
+/** `extraOptions`: the lines of the command's other options. */
 export const formatQuestionHelp = (extraOptions: string): string => `Options:
   --request TEXT             The same as REQUEST: one line in quotes, or a document. Can be repeated.
   --requests FILE|-          A log, or a file with one request per line; - for standard input. Other lines

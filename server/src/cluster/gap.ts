@@ -45,7 +45,7 @@ export interface Gap {
   /** The one that makes a controller apply them. */
   object?: KubernetesObject
   /** The objects are in a running cluster, and the user of this context cannot list them. */
-  unlisted?: { context: string; one: string; many: string }
+  unlisted?: { context: string; singular: string; plural: string }
 }
 
 /** A tree of YAML or its text, whose keys are compared, or a text that is compared as a whole. */

@@ -83,7 +83,7 @@ interface SubresourceRow {
 
 /** Indexes of the resources, as maps. */
 export interface ResourceTable {
-  all: readonly ApiResource[]
+  resources: readonly ApiResource[]
   byGroup: ReadonlyMap<string, ReadonlyMap<string, ApiResource>>
   byPlural: ReadonlyMap<string, readonly ApiResource[]>
   /** The lowercase plural, singular, kind or short name. */
@@ -107,7 +107,7 @@ export function createResourceTable(rows: readonly ResourceRow[], origin: string
     add(byPlural, resource.resource, resource)
     for (const [word, as] of wordsFor(resource)) if (word !== '') add(byWord, word, { resource, as })
   }
-  return { all: resources, byGroup, byPlural, byWord }
+  return { resources, byGroup, byPlural, byWord }
 }
 
 function add<T>(index: Map<string, T[]>, key: string, value: T): void {

@@ -20,8 +20,8 @@ export type { ApiResource, NamedResource, Subresource } from './resource-table.t
 const builtIn: ResourceTable = createResourceTable(builtInRows, 'kube-apiserver')
 const extra: ResourceTable = createResourceTable(extraRows, 'crd')
 
-export const builtInResources: readonly ApiResource[] = builtIn.all
-export const extraResources: readonly ApiResource[] = extra.all
+export const builtInResources: readonly ApiResource[] = builtIn.resources
+export const extraResources: readonly ApiResource[] = extra.resources
 
 /** By group and plural, exactly. */
 export const findResourceInGroup = (group: string, resource: string): ApiResource | undefined =>

@@ -17,31 +17,25 @@ import {
   ReferencesRequest,
   RenameRequest,
 } from 'vscode-languageserver'
-import { handleAllow } from './allow.ts'
-import { handleAuditLog } from './audit-log.ts'
-import { resolveChangeLens } from './change-lens.ts'
-import { checkWorkspaceRequest } from './check-workspace.ts'
-import { handleCodeActions, resolveCodeAction, uriOfCodeAction } from './code-actions.ts'
-import { handleCodeLenses, resolveCodeLens, uriOfCodeLens } from './code-lens.ts'
-import { handleCompletion, resolveCompletion, uriOfCompletionItem } from './completion.ts'
-import { handleCoverage } from './coverage.ts'
-import { createPullDiagnosticsHandler } from './diagnostics.ts'
-import { handleDiff } from './diff.ts'
+import { checkWorkspaceRequest } from './diagnostics/check-workspace.ts'
+import { createPullDiagnosticsHandler } from './diagnostics/diagnostics.ts'
 import { handleDocumentInfo } from './document-info.ts'
-import { handleDownload } from './download.ts'
-import { handleExplain, handleRequestExamples } from './explain.ts'
-import { handleFoldingRanges } from './folding.ts'
-import { handleHover } from './hover.ts'
-import { handleInlayHints } from './inlay-hints.ts'
-import { handleMarkerFixes } from './markers.ts'
+import { resolveChangeLens } from './language/change-lens.ts'
+import { handleCodeActions, resolveCodeAction, uriOfCodeAction } from './language/code-actions.ts'
+import { handleCodeLenses, resolveCodeLens, uriOfCodeLens } from './language/code-lens.ts'
+import { handleCompletion, resolveCompletion, uriOfCompletionItem } from './language/completion.ts'
+import { handleFoldingRanges } from './language/folding.ts'
+import { handleHover } from './language/hover.ts'
+import { handleInlayHints } from './language/inlay-hints.ts'
 import {
   handleDefinition,
   handleDocumentHighlights,
   handlePrepareRename,
   handleReferences,
   handleRename,
-} from './navigation.ts'
-import { handleHolders, handlePermissions, handleSubjects } from './permissions.ts'
+} from './language/navigation.ts'
+import { handleDocumentSymbols } from './language/symbols.ts'
+import { handleOnTypeFormatting } from './language/type-formatting.ts'
 import {
   AllowRequest,
   AuditLogRequest,
@@ -61,13 +55,19 @@ import {
   SubjectsRequest,
   WorkloadsRequest,
 } from './protocol.ts'
-import { handleQuestions, handleRequestCompletions } from './questions.ts'
-import { handleReach } from './reach.ts'
+import { handleAllow } from './questions/allow.ts'
+import { handleAuditLog } from './questions/audit-log.ts'
+import { handleCoverage } from './questions/coverage.ts'
+import { handleDiff } from './questions/diff.ts'
+import { handleDownload } from './questions/download.ts'
+import { handleExplain, handleRequestExamples } from './questions/explain.ts'
+import { handleMarkerFixes } from './questions/markers.ts'
+import { handleHolders, handlePermissions, handleSubjects } from './questions/permissions.ts'
+import { handleQuestions, handleRequestCompletions } from './questions/questions.ts'
+import { handleReach } from './questions/reach.ts'
+import { handleWorkloads } from './questions/workloads.ts'
 import type { Requests } from './requests.ts'
 import type { Session } from './session.ts'
-import { handleDocumentSymbols } from './symbols.ts'
-import { handleOnTypeFormatting } from './type-formatting.ts'
-import { handleWorkloads } from './workloads.ts'
 
 /** The requests about a file, with their handlers. */
 export function registerFileRequests({ answer, answerText, answerItem }: Requests, session: Session): void {

@@ -1,8 +1,8 @@
 import type { FindDownload, RemoteSource } from '../api/download.ts'
 import type { LogReader } from '../node/audit-log/read-log.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
-import type { FindConfiguration } from './configurations.ts'
-import type { FileSource } from './file-source.ts'
+import type { FindConfiguration } from './files/configurations.ts'
+import type { FileSource } from './files/file-source.ts'
 import type { DownloadResult } from './protocol.ts'
 
 /** What the server needs from its environment. main.ts provides it. */

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../objects/object.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { StreamDocument, YamlStream } from '../yaml/document.ts'
 import type { Converter } from './convert.ts'
-import { moveRange } from './to-diagnostic.ts'
+import { moveRange } from './diagnostics/to-diagnostic.ts'
 
 /** The current place of an object's document; undefined if it no longer exists. */
 export const findDocumentOfObject = (

@@ -20,10 +20,10 @@ import {
 import { isGoFile } from '../base/file-names.ts'
 import { once } from '../base/memoize.ts'
 import { CONFIG_FILE } from '../config/config.ts'
-import { createDiagnosticsPublisher } from './diagnostics.ts'
-import { createMarkerPublisher } from './markers.ts'
+import { createDiagnosticsPublisher } from './diagnostics/diagnostics.ts'
 import { isNonNegativeInteger, isObject, type Params, readItemUris } from './params.ts'
 import { AnswersChangedNotification, BaselineNotification } from './protocol.ts'
+import { createMarkerPublisher } from './questions/markers.ts'
 import { SECTION, type Session } from './session.ts'
 
 /** Handles the client's notifications about its files, its settings and the files related to them. */
@@ -85,7 +85,7 @@ export function handleNotifications(connection: Connection, session: Session): {
     () => client.registers.watchedFiles && watchFiles(connection, 'charts', [{ globPattern: '**/*' }]),
   )
   workspace.onListed(({ charts, configurationFor }) => {
-    if (charts.all.size > 0) watchAll()
+    if (charts.chartUris.size > 0) watchAll()
     if (configurationFor) scopes.forget()
     checkMarkers()
   })

@@ -9,13 +9,13 @@ import {
 } from 'vscode-languageserver'
 import { isGoFile } from '../base/file-names.ts'
 import type { Task } from '../base/task.ts'
-import { createFileContext, fileContextWithoutBuild } from './checker.ts'
-import type { OpenDocument } from './documents.ts'
+import { createFileContext, fileContextWithoutBuild } from './diagnostics/checker.ts'
+import type { OpenDocument } from './files/documents.ts'
+import { isConfigurationUri } from './files/shared-uris.ts'
+import type { Workspace } from './files/workspace.ts'
 import { readUriParam } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
-import { isConfigurationUri } from './shared-uris.ts'
 import { runCancellable } from './turn.ts'
-import type { Workspace } from './workspace.ts'
 
 type Type<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | RequestType<P, R, E>
 

@@ -1,7 +1,7 @@
 import type { CheckOptions } from '../api/problem.ts'
-import type { DownloadCache } from './download-cache.ts'
+import type { DownloadCache } from './files/download-cache.ts'
+import type { Workspace } from './files/workspace.ts'
 import { combineSettings, type EditorSettings, readEditorSettings, toCheckOptions } from './settings.ts'
-import type { Workspace } from './workspace.ts'
 
 /** The settings for one file: the editor's settings override those of the configuration file above it. */
 export interface FileSettings {

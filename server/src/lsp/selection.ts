@@ -9,8 +9,8 @@ import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { editedFile } from '../workspace/source-file.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { ClusterObjects, Environment } from './environment.ts'
+import type { Workspace } from './files/workspace.ts'
 import { type DeploymentChoice, RENDERED_SCHEME } from './protocol.ts'
-import type { Workspace } from './workspace.ts'
 
 /** What a cluster had when it was selected. */
 export interface LiveCluster extends ClusterObjects {

@@ -2,11 +2,11 @@ import { type Connection, ErrorCodes, type InitializeParams, type InitializeResu
 import manifest from '../../package.json' with { type: 'json' }
 import { registerFileRequests } from './answers.ts'
 import { buildServerCapabilities } from './capabilities.ts'
-import { registerDeploymentRequests } from './deployments.ts'
-import { diffWalkthrough } from './diff.ts'
 import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
 import { type DownloadCapabilities, WalkthroughDiffRequest } from './protocol.ts'
+import { registerDeploymentRequests } from './questions/deployments.ts'
+import { diffWalkthrough } from './questions/diff.ts'
 import { createRequestRouter, createResponseError } from './requests.ts'
 import { type ConnectionState, createServerSession } from './session.ts'
 

@@ -39,7 +39,7 @@ export function parseVerbLine(
 ): ParsedRequest {
   const [verb, resource] = words
   if (!verb || !LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
-  const { own: targetWords, place, who } = splitClauses(words.slice(1))
+  const { requestWords: targetWords, place, who } = splitClauses(words.slice(1))
   if (!resource || resource.text.startsWith('-')) return withoutResource(verb, resource?.offset ?? line.length)
   const args = parseFlags(targetWords, FLAGS, line.length)
   if ('problem' in args) return args
@@ -110,7 +110,7 @@ function requestFor(
 }
 
 interface Clauses {
-  own: Word[]
+  requestWords: Word[]
   /** "in shop" */
   place: { namespace: Word | undefined } | undefined
   /** "as alice groups dev" */
@@ -125,9 +125,9 @@ function splitClauses(words: readonly Word[]): Clauses {
   const targetWords = as < 0 ? [...words] : words.slice(0, as)
   const who = as < 0 ? [] : words.slice(as)
   const at = flagless.slice(0, targetWords.length).findIndex(isWord('in'))
-  if (at < 0) return { own: targetWords, place: undefined, who }
+  if (at < 0) return { requestWords: targetWords, place: undefined, who }
   const [, namespace] = targetWords.splice(at, 2)
-  return { own: targetWords, place: { namespace }, who }
+  return { requestWords: targetWords, place: { namespace }, who }
 }
 
 const takesValue = (word: Word | undefined): boolean => word !== undefined && FLAGS.get(word.text)?.takes === 'value'

@@ -14,7 +14,7 @@ import { supportedObjects } from './supported-objects.ts'
 export interface FindOld {
   (object: KubernetesObject, analyzer: Analyzer): KubernetesObject | undefined
   /** The same for objects of other kinds; absent if there is no baseline. */
-  other?: (object: KubernetesObject) => KubernetesObject | undefined
+  ofOtherKind?: (object: KubernetesObject) => KubernetesObject | undefined
 }
 
 /**
@@ -40,7 +40,7 @@ export function createBaseline(texts: readonly SourceText[] = []): FindOld {
 }
 
 /** Read on demand, because most rules only need the old object. */
-function openOthers(texts: readonly SourceText[]): NonNullable<FindOld['other']> {
+function openOthers(texts: readonly SourceText[]): NonNullable<FindOld['ofOtherKind']> {
   const known = once(() => {
     const objects = texts.flatMap(({ uri, text }) =>
       parseStream(text).documents.flatMap(document => objectsOfDocument(uri, document)),
@@ -75,7 +75,7 @@ export function createAcceptedBaseline(texts: readonly SourceText[], options: Fe
     const old = find(object, analyzer)
     return old && isStored(old, analyzer) ? old : undefined
   }
-  return Object.assign(findStored, find.other && { other: find.other })
+  return Object.assign(findStored, find.ofOtherKind && { other: find.ofOtherKind })
 }
 
 /**

@@ -26,7 +26,7 @@ export interface BuiltObject {
   /** If its deployment is a chart. */
   release?: CheckedRelease
   /** Its own deployment. Only these objects can contradict it. All plain files that can share a cluster count as one. */
-  own(): Cluster
+  deploymentCluster(): Cluster
   /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
   shared(): Cluster
   /** The same with charts, which are all rendered for this, and without the gaps that only concern their own deployment. */
@@ -151,7 +151,13 @@ function createFinder(snapshot: Snapshot) {
       const switchedOn = optional !== undefined && (deployment.source !== 'entry point' || optional)
       const { own: deploymentCluster, shared, withCharts } = clustersFor(deployment)
       const overlay = deployment.source === 'files' ? undefined : deployment.path
-      return { object, overlay, own: () => deploymentCluster(switchedOn), shared, withCharts: () => withCharts(choice) }
+      return {
+        object,
+        overlay,
+        deploymentCluster: () => deploymentCluster(switchedOn),
+        shared,
+        withCharts: () => withCharts(choice),
+      }
     }
     const path = snapshot.files.get(source.uri)?.path ?? ''
     const plain = plainByFile.get(path)

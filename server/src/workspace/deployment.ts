@@ -2,8 +2,8 @@ import type { DeploymentSummary } from '../api/deployment.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { deployerKindOf } from './gitops/kinds.ts'
-import type { Project } from './kustomize/project.ts'
 import type { Build, Resource } from './kustomize/resource.ts'
+import type { Project } from './project.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** Objects that are applied together. */

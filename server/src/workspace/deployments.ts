@@ -20,12 +20,12 @@ import { embeddedInFiles, isEntryPoint } from './deployment.ts'
 import { type EntrySettings, findEntryPoints } from './gitops/entry-points.ts'
 import { withApplications } from './gitops/installed-charts.ts'
 import { isInsideFolder } from './gitops/repository.ts'
-import { groupPlainFiles } from './gitops/starts.ts'
 import { createKustomizeBuilder } from './kustomize/build.ts'
 import { folderPath, resolvePath } from './kustomize/kustomization.ts'
-import { listInputPaths, type Project } from './kustomize/project.ts'
 import { createGapForSource, gapsOfUnread } from './kustomize/resource.ts'
 import { resolveVersionRange } from './options.ts'
+import { groupPlainFiles } from './plain-files.ts'
+import { listInputPaths, type Project } from './project.ts'
 
 export interface Deployments {
   /** The entry points, and then the other deployments that nothing includes. Without charts. */

@@ -18,8 +18,8 @@ import { serializeLabels } from './choice/alternatives.ts'
 import { type Cluster, type ClusterReader, findPartitionName, getClusterPart } from './cluster.ts'
 import { mayHaveDeployer } from './gitops/kinds.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
-import type { Project } from './kustomize/project.ts'
 import { readObjectName } from './kustomize/resource.ts'
+import type { Project } from './project.ts'
 import { listDocumentObjects, type SourceFile } from './source-file.ts'
 
 export interface Revisions {

@@ -9,7 +9,7 @@ export function withServerVersion(
   const { analyzer, object } = policy
   if (analyzer.id !== 'audit-policy' || object.index > 0 || object.clusterVersion !== undefined) return policy
   const [clusterVersion] = objectsByAnalyzer(listPolicies()).flatMap(
-    ({ analyzer, own: objects }) => analyzer.auditSetup?.versionFor(object.uri, objects) ?? [],
+    ({ analyzer, objects }) => analyzer.auditSetup?.versionFor(object.uri, objects) ?? [],
   )
   return clusterVersion === undefined
     ? policy

@@ -13,7 +13,7 @@ import { createDeploymentNamer, type DeploymentSettings, type Deployments, findD
 import { getDownloads } from './downloads.ts'
 import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
-import { type Project, readProject, searchFiles } from './kustomize/project.ts'
+import { type Project, readProject, searchFiles } from './project.ts'
 import { createFirstRevisions, createRevisionFinder, type Revisions, updateRevisions } from './revisions.ts'
 import { isSameFile, type SourceFile } from './source-file.ts'
 

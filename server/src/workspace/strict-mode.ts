@@ -8,7 +8,7 @@ export function withStrictMode(
 ): SupportedObject {
   const { analyzer, object } = policy
   if (analyzer.id !== 'audit-policy') return policy
-  const isStrict = objectsByAnalyzer(listPolicies()).some(({ analyzer, own: objects }) =>
+  const isStrict = objectsByAnalyzer(listPolicies()).some(({ analyzer, objects }) =>
     analyzer.auditSetup?.isStrictFor(object.uri, objects),
   )
   return isStrict ? { analyzer, object: createKubernetesObject({ ...object, isStrictlyAudited: true }) } : policy

@@ -98,6 +98,6 @@ export const isForcedAuditPolicy = (document: StreamDocument, { as }: Pick<Check
 export const objectsByAnalyzer = memoizeByObject((policies: readonly SupportedObject[]) =>
   analyzers.map(analyzer => ({
     analyzer,
-    own: policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object),
+    objects: policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object),
   })),
 )

@@ -5,11 +5,11 @@ import type { StoredCluster } from './source-file.ts'
 
 /** The words for several gaps together. */
 export function describeUnlisted(unlistedKinds: readonly NonNullable<Gap['unlisted']>[]) {
-  const many = listAnd([...new Set(unlistedKinds.map(({ many }) => many))])
+  const plurals = listAnd([...new Set(unlistedKinds.map(({ plural }) => plural))])
   return {
-    reason: `${many}, which context ${unlistedKinds[0]?.context} cannot list`,
-    condition: `no ${listOr([...new Set(unlistedKinds.map(({ one: singular }) => singular))])} changes this`,
-    note: `context ${unlistedKinds[0]?.context} cannot list ${many}`,
+    reason: `${plurals}, which context ${unlistedKinds[0]?.context} cannot list`,
+    condition: `no ${listOr([...new Set(unlistedKinds.map(({ singular }) => singular))])} changes this`,
+    note: `context ${unlistedKinds[0]?.context} cannot list ${plurals}`,
   }
 }
 

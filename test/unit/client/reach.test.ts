@@ -9,7 +9,7 @@ const FOUND = {
   here: {},
 }
 
-const FOCUS = { uri: 'u', scope: {}, found: FOUND }
+const FOCUS = { uri: 'u', scope: {}, workloads: FOUND }
 
 test('everything, each namespace and each workload can be the focus, and only namesakes show their kinds', () => {
   const workloads = [...FOUND.workloads, 'Deployment/cart', 'Job/seed', 'Pod/seed']

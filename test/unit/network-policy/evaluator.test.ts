@@ -20,7 +20,9 @@ describe('There is one evaluator of connections', () => {
       .sort()
 
   it('one function decides which policies select a pod', () => {
-    assert.deepEqual(filesWith(/\b(?:selects|matchSelector)\([\w.]*policy\.podSelector/), ['evaluate/selection.ts'])
+    assert.deepEqual(filesWith(/\b(?:selectsLabels|matchSelector)\([\w.]*policy\.podSelector/), [
+      'evaluate/selection.ts',
+    ])
     assert.deepEqual(filesWith(/\.candidates\(/), ['evaluate/selection.ts'])
   })
 
@@ -29,7 +31,7 @@ describe('There is one evaluator of connections', () => {
   })
 
   it('explain and reach compare no labels themselves, except to word a cause and to find the pods of a Service', () => {
-    const own = filesWith(/\b(?:selects|meets)\(/).filter(name => /^(?:explain|reach)\//.test(name))
+    const own = filesWith(/\b(?:selectsLabels|meetsRequirement)\(/).filter(name => /^(?:explain|reach)\//.test(name))
     assert.deepEqual(own, ['explain/peer-result.ts', 'explain/resolve-ends.ts', 'explain/trace/peer-words.ts'])
   })
 })

@@ -7,7 +7,6 @@ import type { Finding } from '../finding.ts'
 import { schemaOfKind } from '../schemas.ts'
 import { nullLabelFindings } from '../validation/label-without-value.ts'
 import { findConnectionObstacle } from './allow/obstacle.ts'
-import { analyzeNetworkPolicy } from './analyze.ts'
 import { diffConnections } from './diff/connection-changes.ts'
 import { editing } from './editor/editing.ts'
 import { policyPartitionKey } from './evaluate/policies.ts'
@@ -22,7 +21,8 @@ import { selectorReferences } from './references.ts'
 import { findNetworkRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { withoutPolicies } from './rules/unprotected-workloads.ts'
-import { applyNetworkPolicyDefaults } from './stored.ts'
+import { analyzeNetworkPolicy } from './validate/analyze.ts'
+import { applyNetworkPolicyDefaults } from './validate/stored.ts'
 
 /** NetworkPolicies: which traffic pods accept and send. */
 const analyzer = defineAnalyzer<PolicyContext>({

@@ -4,7 +4,7 @@ import { formatIp, parseIp } from '../../kubernetes/ip.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
 import { replaceValueFix } from '../validation/rejection.ts'
-import type { NetworkPolicyError } from './faults.ts'
+import type { NetworkPolicyError } from './validate/faults.ts'
 
 type CidrError = Extract<NetworkPolicyError, { fault: 'cidr-invalid' | 'cidr-not-strict' | 'except-outside' }>
 

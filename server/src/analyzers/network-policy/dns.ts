@@ -13,10 +13,10 @@ import { matchPeer } from './evaluate/peer.ts'
 import { reasonsAtPort } from './evaluate/port-set.ts'
 import { opensPort } from './evaluate/ports.ts'
 import type { SelectedPolicy } from './evaluate/selection.ts'
+import { sampleAddressEndpoint } from './lint/sample-ends.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { sectionPath } from './parts.ts'
 import { type ClusterContext, listAcceptingRules, listRulesInTiers } from './pod-policies.ts'
-import { sampleAddressEndpoint } from './sample-ends.ts'
 
 /** Whether a selector matches the cluster DNS by labels that only its pods have. */
 export const isDnsSelector = (selector: LabelSelector): boolean =>

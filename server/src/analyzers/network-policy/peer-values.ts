@@ -8,7 +8,7 @@ const selectorOf = (labels: Iterable<readonly [string, string]>): Selector => ({
   matchLabels: Object.fromEntries(labels),
 })
 
-/** A peer for pods with these labels; `own` is the policy's namespace. */
+/** A peer for pods with these labels; `policyNamespace` is the policy's namespace. */
 export const buildPodPeer = (
   labels: Iterable<readonly [string, string]>,
   namespace: string,

@@ -14,6 +14,7 @@ import type { Evaluator } from './evaluate/evaluator.ts'
 import type { IndexedPolicy, PolicyIndex } from './evaluate/policies.ts'
 import { reasonsAtPort } from './evaluate/port-set.ts'
 import { findUnevaluatedPolicy, type SelectedPolicy, selectPolicies, sideOfDirection } from './evaluate/selection.ts'
+import { STRANGERS } from './lint/sample-ends.ts'
 import type { PodLookup } from './lookup.ts'
 import {
   type Action,
@@ -23,7 +24,6 @@ import {
   rulesForDirection,
   type Tier,
 } from './model.ts'
-import { STRANGERS } from './sample-ends.ts'
 
 export interface ClusterContext {
   cluster: ManifestCluster

@@ -5,8 +5,6 @@ import { isSameObject } from '../../objects/object.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
-import { type BlockedRoutes, createBlockedRoutes } from './blocked-routes.ts'
-import { findLeadingPolicy, findUnprotectedNamespace, type NamespaceWithoutPolicies } from './coverage.ts'
 import { createEvaluator } from './evaluate/evaluator.ts'
 import {
   type IndexedPolicy,
@@ -15,6 +13,8 @@ import {
   policiesByNamespace,
   readPolicyNamespace,
 } from './evaluate/policies.ts'
+import { type BlockedRoutes, createBlockedRoutes } from './lint/blocked-routes.ts'
+import { findLeadingPolicy, findUnprotectedNamespace, type NamespaceWithoutPolicies } from './lint/coverage.ts'
 import { createPodLookup } from './lookup.ts'
 import type { NetworkPolicy } from './model.ts'
 import type { ClusterContext as PodContext } from './pod-policies.ts'

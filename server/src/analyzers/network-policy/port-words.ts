@@ -2,7 +2,7 @@ import { truncate } from '../../base/wording.ts'
 import { portNameProblem } from '../../kubernetes/names.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { replaceValueFix } from '../validation/rejection.ts'
-import type { NetworkPolicyError } from './faults.ts'
+import type { NetworkPolicyError } from './validate/faults.ts'
 
 type EndPortError = Extract<NetworkPolicyError, { fault: 'end-port' }>
 type PortNameError = Extract<NetworkPolicyError, { fault: 'port-name' }>

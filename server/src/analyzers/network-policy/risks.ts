@@ -2,8 +2,8 @@ import type { FixRisk } from '../../api/problem.ts'
 import type { Path } from '../../yaml/path.ts'
 import { areModelsEqual, compareRuleLists } from '../compare-lists.ts'
 import type { Risk } from '../risk.ts'
-import { coversPeers, coversPorts, coversRule } from './covers.ts'
 import { isolatesDirection, namespaceOfPolicy } from './defaults.ts'
+import { coversPeers, coversPorts, coversRule } from './lint/covers.ts'
 import { type Direction, type NetworkPolicy, type NetworkPolicyRule, type Peer, rulesForDirection } from './model.ts'
 
 /** The connections that would be allowed after the change, and are not before it. */

@@ -4,10 +4,10 @@ import type { Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, type Labels, selectsAll } from '../../objects/selectors.ts'
 import { namespaceOfPolicy } from './defaults.ts'
 import { createPodEndpoint, type PodEndpoint } from './evaluate/endpoint.ts'
+import { createOpenSamplePod } from './lint/sample-ends.ts'
 import { findSelectedNamespaces } from './lookup.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import type { PolicyContext } from './policy-context.ts'
-import { createOpenSamplePod } from './sample-ends.ts'
 
 /** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
 export function selectedPods(target: PolicyContext): PodEndpoint[] {

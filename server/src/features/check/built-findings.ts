@@ -89,14 +89,14 @@ function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<Analyzer
           return lookUp(withAdmitted(cluster(), build.object, analyzer, settings))
         }),
     })
-  if (lookUp) yield* validatePolicies(build.own(), analyzer, resolveServerSettings(settings))
-  const inOwnCluster = findIn(build.own)
+  if (lookUp) yield* validatePolicies(build.deploymentCluster(), analyzer, resolveServerSettings(settings))
+  const inOwnCluster = findIn(build.deploymentCluster)
   if (!inOwnCluster.some(({ finding }) => applyConfiguredSeverity(finding, settings).length > 0))
     return [...inOwnCluster, ...ofWorkload]
   const places = new Set(inOwnCluster.map(identifyFindingPlace))
   const wider = hasLookedUp ? yield* build.withCharts() : undefined
   const confirmed =
-    wider && wider !== build.own()
+    wider && wider !== build.deploymentCluster()
       ? findIn(() => wider).filter(report => places.has(identifyFindingPlace(report)))
       : inOwnCluster
   return [...withWrittenNames(confirmed, build, settings), ...ofWorkload]

@@ -57,7 +57,7 @@ export function checkPolicy(
     isVersionAssumed: (kubernetesVersion ?? object.clusterVersion) === undefined,
     bucketPermission,
     old: findOld?.(object, analyzer),
-    before: findOld?.other,
+    before: findOld?.ofOtherKind,
     deployed: cluster && (() => cluster().deployed(analyzer)),
     areTogether: snapshot?.memo(createTogetherTest),
     // Only the text of a template shows for which versions it prints a field.

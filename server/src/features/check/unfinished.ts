@@ -10,7 +10,7 @@ interface Lines {
 /**
  * The problems that do not depend on the line that is being written. Those in the same list item (a rule, a peer) also
  * have to exist without the line, and those elsewhere without the whole item. More text can follow at the end of the
- * document or item, so it is read like a template that can add to it. `all` are the problems of the current text with
+ * document or item, so it is read like a template that can add to it. `problems` are the problems of the current text with
  * the other files, and `check` finds those of a text alone.
  */
 export function* findFinishedProblems(

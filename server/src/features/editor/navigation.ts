@@ -22,7 +22,7 @@ export interface Navigation {
   /** In one file, or in all. */
   references(uri?: string): Reference[]
   /** The objects of all files. */
-  all: readonly KubernetesObject[]
+  objects: readonly KubernetesObject[]
 }
 
 /** `position` counts from the first line of the document. With `deployed`, the places are those of its objects. */
@@ -36,7 +36,7 @@ export function navigationAt(
   const allObjects = deployed?.objects() ?? snapshot.writtenObjects()
   const referencesOf = (object: KubernetesObject) =>
     objectsByAnalyzer(objects).flatMap(
-      ({ analyzer, own: policies }) => analyzer.relations?.references(object, policies, cluster) ?? [],
+      ({ analyzer, objects: policies }) => analyzer.relations?.references(object, policies, cluster) ?? [],
     )
   const isAtCursor = ({ object, at }: ObjectPlace) => {
     const source = nodeAt(object.document.root, at.path) && findWrittenPlace(object, at)
@@ -62,7 +62,7 @@ export function navigationAt(
         .filter(object => object.uri === (uri ?? object.uri))
         .flatMap(referencesOf)
         .filter(({ leadsTo }) => targets.some(leadsTo)),
-    all: allObjects,
+    objects: allObjects,
   }
 }
 

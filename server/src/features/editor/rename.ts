@@ -22,7 +22,7 @@ const KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
 
 /** A binding that is left behind silently grants nothing, so there is only a renaming if all places are certain. */
 export function prepareRenaming(
-  { word, definitions, references, all: objects }: Navigation,
+  { word, definitions, references, objects }: Navigation,
   snapshot: Snapshot,
 ): Renaming | { problem: string } {
   const object = definitions[0]?.object
@@ -95,7 +95,7 @@ const fileName = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 export function renameEdits(
   { object, places }: Renaming,
   name: string,
-  { all: objects }: Navigation,
+  { objects }: Navigation,
   placed: (object: KubernetesObject) => KubernetesObject,
 ): Pick<ProposedFix, 'edits'> | { problem: string } {
   const isValid = object.kind === 'ServiceAccount' ? isDns1123Subdomain(name) : /^(?!\.\.?$)[^/%\s]+$/.test(name)

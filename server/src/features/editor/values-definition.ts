@@ -7,7 +7,7 @@ import { type InstalledChart, installedChartOf } from '../../workspace/charts/in
 import { findWrittenSpan } from '../../workspace/charts/rendered-objects.ts'
 import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
-import type { Project } from '../../workspace/kustomize/project.ts'
+import type { Project } from '../../workspace/project.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt, spanOfPlace } from '../../yaml/locate.ts'

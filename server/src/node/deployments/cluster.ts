@@ -186,14 +186,14 @@ function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] 
   const missing = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)
   // The labels of other namespaces are unknown like those of any Namespace that is not in the files.
   const kinds = partial.flatMap(({ resource: { kind } }) => (kind === 'Namespace' ? [] : kind))
-  const [singular, many] = [`object outside of namespace ${outside}`, `objects outside of namespace ${outside}`]
+  const [singular, plural] = [`object outside of namespace ${outside}`, `objects outside of namespace ${outside}`]
   return [
     ...missing.map(resource => ({
-      unlisted: { context, one: resource.kind, many: pluralKind(resource) },
+      unlisted: { context, singular: resource.kind, plural: pluralKind(resource) },
       // Like the labels of a Namespace, the policy of a network plugin can change any answer about a connection.
       kinds: [!resource.isBuiltIn && resource.kind.endsWith('NetworkPolicy') ? 'Namespace' : resource.kind],
     })),
-    ...(outside === undefined ? [] : [{ unlisted: { context, one: singular, many }, kinds, outside }]),
+    ...(outside === undefined ? [] : [{ unlisted: { context, singular, plural }, kinds, outside }]),
   ].map(gap => ({ ...gap, reason: describeUnlisted([gap.unlisted]).reason, isClusterWide: true }))
 }
 

@@ -91,8 +91,10 @@ function tableHeadings(reach: Reach): HeadingCell[] {
 
 /** Whether both have the same results with everything in the scope. */
 function isLike({ matrix }: Reach, scopedActors: readonly DiagramNode[], a: DiagramNode, b: DiagramNode): boolean {
-  const [rowA, rowB] = [matrix[a.own] ?? [], matrix[b.own] ?? []]
-  return scopedActors.every(({ own: i }) => rowA[i] === rowB[i] && matrix[i]?.[a.own] === matrix[i]?.[b.own])
+  const [rowA, rowB] = [matrix[a.representative] ?? [], matrix[b.representative] ?? []]
+  return scopedActors.every(
+    ({ representative: i }) => rowA[i] === rowB[i] && matrix[i]?.[a.representative] === matrix[i]?.[b.representative],
+  )
 }
 
 /** Empty if there is no verdict for the pair. */

@@ -50,7 +50,7 @@ export const verdictReasonInWords = (reach: Reach, verdict: ReachVerdict): strin
     .map(({ text }) => text)
     .join('')
 
-/** The reason in parts. If the policies of the `own` side deny the connection, the other side is left out. */
+/** The reason in parts. If the policies of `preferredSide` deny the connection, the other side is left out. */
 export function verdictReasonParts(
   reach: Reach,
   verdict: ReachVerdict,

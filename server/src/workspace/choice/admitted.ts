@@ -29,7 +29,7 @@ export interface AdmittedPolicies {
   /** With the policies of one analyzer that kube-apiserver accepts, and that no later one replaces. */
   accepted: Cluster
   /** As if it accepted all. */
-  all: Cluster
+  asIfAccepted: Cluster
   rejected: readonly KubernetesObject[]
   /** The rejected and the replaced ones. */
   leftOut: ReadonlySet<KubernetesObject>
@@ -71,7 +71,7 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
           : []
       }
       return {
-        all: asIfAccepted,
+        asIfAccepted,
         rejected,
         leftOut,
         accepted: rejected.length > 0 ? clusterOf(objects.flatMap(inEffect)) : asIfAccepted,

@@ -14,8 +14,8 @@ import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { installRelease } from '../charts/install.ts'
 import { inputsOfValues } from '../gap-inputs.ts'
 import { emptyKustomization, type Kustomization } from '../kustomize/kustomization.ts'
-import { listInputPaths, type Project } from '../kustomize/project.ts'
 import { type Build, readObjectName, withUnknownChange } from '../kustomize/resource.ts'
+import { listInputPaths, type Project } from '../project.ts'
 import type { Repository } from './repository.ts'
 
 export interface Application {

@@ -11,8 +11,8 @@ import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { toFolderPrefix } from '../charts/find-charts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import { listPathPrefixes } from '../kustomize/kustomization.ts'
-import type { Project } from '../kustomize/project.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
+import type { Project } from '../project.ts'
 import {
   type Application,
   type Applied,

@@ -16,8 +16,8 @@ import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, versionInput } from '../gap-inputs.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { applyPatch, readPatches } from '../kustomize/patches.ts'
-import type { Project } from '../kustomize/project.ts'
 import { type Resource, readObjectName } from '../kustomize/resource.ts'
+import type { Project } from '../project.ts'
 import {
   type Application,
   type Applied,

@@ -3,16 +3,16 @@
 import type { DeploymentDefinition } from '../../api/deployment.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
-import { completedTask, mapTask, onceTask, runSync, type Task } from '../../base/task.ts'
+import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { describeRelease } from '../charts/chart-deployment.ts'
 import { findTopCharts } from '../charts/find-charts.ts'
 import { installRelease } from '../charts/install.ts'
-import { combineAlternatives } from '../choice/alternatives.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
-import { isEntryFile, listInputPaths, type Project } from '../kustomize/project.ts'
 import type { Build } from '../kustomize/resource.ts'
 import { gapsOfUnread } from '../kustomize/resource.ts'
+import { groupPlainFiles } from '../plain-files.ts'
+import { isEntryFile, listInputPaths, type Project } from '../project.ts'
 import type { Applied } from './application.ts'
 import { listManifestsBelow, withVariables } from './flux.ts'
 import { type Tools, withPlacedGaps } from './follow.ts'
@@ -101,14 +101,6 @@ function filesAt(path: string, project: Project): string[] {
     for (const inner of [...resources, ...components]) paths.add(inner)
   }
   return [...paths]
-}
-
-/** The plain files of a folder are applied together, unless they repeat objects. */
-export function groupPlainFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {
-  const files = paths.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
-  const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
-  const areTogether = files.length > 1 && runSync(combineAlternatives(alone, { mostSets: 1 })).isComplete
-  return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
 }
 
 function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: Reuse): Task<Applied> {

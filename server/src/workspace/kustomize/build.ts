@@ -13,6 +13,7 @@ import { isDns1123Label } from '../../kubernetes/names.ts'
 import { identifyInCluster } from '../choice/alternatives.ts'
 import { keyOfSource } from '../downloads.ts'
 import { fieldInputs } from '../gap-inputs.ts'
+import type { Project } from '../project.ts'
 import { withGeneratedResources } from './generators.ts'
 import { inflateCharts } from './helm-charts.ts'
 import { formatFolderTitle, type Kustomization, PATCHES, resolvePath } from './kustomization.ts'
@@ -26,7 +27,6 @@ import {
   readPatches,
   withWordsAsStrings,
 } from './patches.ts'
-import type { Project } from './project.ts'
 import { applyReplacements } from './replacements.ts'
 import {
   type Build,
@@ -140,12 +140,10 @@ function failuresOf(
     ...(missing === undefined ? [] : [`a patch is for ${missing}, which it does not have`]),
     ...repeated.map(title => `it has ${title} twice`),
   ]
-  return causes
-    .slice(0, 1)
-    .map(cause => ({
-      ...createGapForSource(`${formatFolderTitle(by.folder)}, which kustomize rejects (${cause})`),
-      isError: true,
-    }))
+  return causes.slice(0, 1).map(cause => ({
+    ...createGapForSource(`${formatFolderTitle(by.folder)}, which kustomize rejects (${cause})`),
+    isError: true,
+  }))
 }
 
 const asKustomizeReads = memoizeByObject((resource: Resource): Resource => {

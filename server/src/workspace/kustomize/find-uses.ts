@@ -5,11 +5,11 @@ import type { Reuse } from '../../base/reuse.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Deployments } from '../deployments.ts'
+import type { Project } from '../project.ts'
 import type { SourceFile } from '../source-file.ts'
 import { resolvePath } from './kustomization.ts'
 import { applyKustomizeUse, type FindKustomizeUse, type KustomizeUse } from './kustomize-use.ts'
 import { withAddedLabels } from './labels.ts'
-import type { Project } from './project.ts'
 
 export function findKustomizeUses(project: Project, { built }: Deployments): FindKustomizeUse {
   const ways = built.flatMap(({ source, resources }) => {

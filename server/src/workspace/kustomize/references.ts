@@ -38,7 +38,7 @@ export function createReferenceUpdater(
     // Any earlier kind counts with any earlier name.
     const kinds = [...new Set(names.map(({ kind }) => kind))]
     return [...new Set(names.map(({ name }) => name))].flatMap(name =>
-      kinds.map(kind => ({ one: resource, key: `${kind} ${name}` })),
+      kinds.map(kind => ({ target: resource, key: `${kind} ${name}` })),
     )
   })
   if (earlier.length === 0) return resource => resource
@@ -61,7 +61,7 @@ export function createReferenceUpdater(
     let changedBy: string | undefined
 
     function find(kind: string, name: string, namespace = '') {
-      const visible = (byName.get(`${kind} ${name}`) ?? []).map(({ one: target }) => target).filter(isVisible)
+      const visible = (byName.get(`${kind} ${name}`) ?? []).map(({ target }) => target).filter(isVisible)
       // A namespace means the one in the files, if any object had it there.
       const isFirst = moves.has(`${namespace} ${home}`) || visible.some(target => firstHomeOf(target) === namespace)
       const there = visible.filter(target => namespace === '' || (isFirst ? firstHomeOf : homeOf)(target) === namespace)

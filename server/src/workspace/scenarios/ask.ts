@@ -207,7 +207,7 @@ function* findRejected<T>(
   const rejected = asked.flatMap(candidate => storedFor(candidate).rejected)
   const [first] = rejected
   if (!first) return undefined
-  const { value } = yield* ask(asked, candidate => storedFor(candidate).all)
+  const { value } = yield* ask(asked, candidate => storedFor(candidate).asIfAccepted)
   if (question.isSame(value, answer.value)) {
     // What makes it invalid can also be why it would not allow the connection.
     const { allowed, byPolicies = [] } = question.connectionOf?.(value) ?? {}

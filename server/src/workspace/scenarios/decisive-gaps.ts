@@ -155,7 +155,7 @@ function gapsOfConnection(
     )
     const denying = gaps.filter(gap => gap.kinds?.includes('CiliumNetworkPolicy') && isIn(gap, places))
     return {
-      own: sideGaps,
+      sideGaps,
       denying,
       result: outcome?.[direction],
       isOpen: isBaseline || (outcome?.defaultAllow.includes(direction) ?? true),
@@ -166,9 +166,9 @@ function gapsOfConnection(
     ...sides.flatMap(({ denying }) => denying),
   ]
   const denied = sides.filter(({ result }) => result === 'denied')
-  if (denied.some(({ own: sideGaps }) => sideGaps.length === 0)) return overriding
+  if (denied.some(({ sideGaps }) => sideGaps.length === 0)) return overriding
   const open = sides.filter(({ result, isOpen }) => isOpen || result !== 'allowed' || outcome?.ports !== undefined)
-  return [...(denied.length > 0 ? denied : open).flatMap(({ own: sideGaps }) => sideGaps), ...overriding]
+  return [...(denied.length > 0 ? denied : open).flatMap(({ sideGaps }) => sideGaps), ...overriding]
 }
 
 /** No NetworkPolicy overrides a rule of the Admin tier, or a rule of Cilium that denies. */

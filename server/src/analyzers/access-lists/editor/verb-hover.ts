@@ -70,7 +70,7 @@ export const verbsOfRequestKind = (requests: RequestKind): string[] => [
   ...(requests === 'resource' ? [] : Object.keys(URL_VERBS)),
 ]
 
-/** `own` is the meaning of other verbs, which only this kind of object supports. */
+/** `specialMeaning` is the meaning of other verbs, which only this kind of object supports. */
 export function verbHover(verb: string, requests: RequestKind, specialMeaning?: string): string {
   const [ofResources, ofUrls] = wordsFor(verb, requests)
   return joinParagraphs(

@@ -8,7 +8,7 @@ import type { Path } from '../../../yaml/path.ts'
 import type { Node } from '../../../yaml/tree.ts'
 import type { Finding } from '../../finding.ts'
 import type { FindMisplaced, Misplaced } from '../../validation/unknown-field.ts'
-import { findMisplacedInSelector, isFieldUnset, jsonAtPath } from '../misplaced.ts'
+import { findMisplacedInSelector, isFieldUnset, jsonAtPath } from '../validate/misplaced.ts'
 
 export const findMisplacedAdminKey: FindMisplaced = (object, path) => {
   const key = String(path.at(-1))

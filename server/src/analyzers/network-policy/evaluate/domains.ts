@@ -24,14 +24,14 @@ export function matchDomainPattern(written: string, name: string): Truth {
 /** The patterns of the dns rules through which Cilium learns the addresses of names. */
 export interface Lookups {
   /** Those for the pod. */
-  own: readonly string[]
+  ofPod: readonly string[]
   /** Those of all pods. Pods on one node share the addresses. */
-  all: readonly string[]
+  ofAllPods: readonly string[]
 }
 
 /** Without `lookups`, the plugin knows the addresses of all names. */
 export function matchDomain(pattern: string, end: Endpoint, lookups: Lookups | undefined): Truth {
-  if (end.type === 'pod' || end.hostName === false || lookups?.all.length === 0) return false
+  if (end.type === 'pod' || end.hostName === false || lookups?.ofAllPods.length === 0) return false
   const { title, hostName } = end
   if (hostName !== undefined)
     return allHold([matchDomainPattern(pattern, hostName), !lookups || isLearned(hostName, lookups)])
@@ -42,5 +42,5 @@ export function matchDomain(pattern: string, end: Endpoint, lookups: Lookups | u
 function isLearned(name: string, lookups: Lookups): Truth {
   const isAmong = (patterns: readonly string[]) => anyHolds(patterns.map(pattern => matchDomainPattern(pattern, name)))
   const byOthers = holdsOnlyIf('the DNS lookups of other pods', `another pod on the node has looked up ${name}`)
-  return isAmong(lookups.own) || (isAmong(lookups.all) !== false && byOthers)
+  return isAmong(lookups.ofPod) || (isAmong(lookups.ofAllPods) !== false && byOthers)
 }

@@ -130,7 +130,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
   let count = 0
   const numberOf = memoize((_: IndexedPolicy) => count++)
   const policyKey = ({ indexed, selects, lookups }: SelectedPolicy) =>
-    `${numberOf(indexed)}${keyOfTruth(selects)}${lookups ? JSON.stringify(lookups.own) : ''}`
+    `${numberOf(indexed)}${keyOfTruth(selects)}${lookups ? JSON.stringify(lookups.ofPod) : ''}`
   const matchers = new Map<string, Matcher>()
   const sets = new Map<string, Pick<PreparedSide, 'policies' | 'set'>>()
   return (side, end) => {

@@ -76,7 +76,7 @@ export function createPolicySet(policies: readonly SelectedPolicy[], matchers: r
   return (peer, destination) => decisionsFor(peer)(destination)
 }
 
-/** The decisions for all endpoints that match the same rules as `other`. They differ only in the ports of the destination. */
+/** The decisions for all endpoints that match the same rules as `peer`. They differ only in the ports of the destination. */
 function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly Matcher[], peer: NumberedEndpoint) {
   const reasons = matchers.flatMap(matcher => matcher(peer).reasons)
   const hasNames = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))

@@ -45,7 +45,7 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
     selected.push({ indexed, selects: allHold([isSubject, applies]), isolates: isolating })
   }
   if (index.ofOtherKinds.length === 0) return selected
-  const lookups = { own: selected.flatMap(({ indexed }) => dnsLookupsOfPolicy(indexed)), all: index.lookups }
+  const lookups = { ofPod: selected.flatMap(({ indexed }) => dnsLookupsOfPolicy(indexed)), ofAllPods: index.lookups }
   return selected
     .map(selected => (side === 'egress' && hasLearnedNames(selected.indexed) ? { ...selected, lookups } : selected))
     .sort((a, b) => TIERS.indexOf(a.indexed.tier) - TIERS.indexOf(b.indexed.tier))

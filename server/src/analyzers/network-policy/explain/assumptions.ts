@@ -19,7 +19,7 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
   return [
     ...(restsOnPodIp(side) ? (['ipBlock-pod-ip'] as const) : []),
     ...(restsOnNode(side) ? (['node-local'] as const) : []),
-    ...(side.why === 'loopback' && side.other.type === 'pod' ? (['loopback'] as const) : []),
+    ...(side.why === 'loopback' && side.otherEnd.type === 'pod' ? (['loopback'] as const) : []),
     ...(restsOnServiceIp(side, cluster) ? (['service-ip'] as const) : []),
     ...(restsOnApiServer(side) ? (['apiserver-node'] as const) : []),
     ...(restsOnCilium(side) ? (['cilium-defaults'] as const) : []),
@@ -35,7 +35,7 @@ const restsOnCilium = ({ policies }: SideResult): boolean =>
   )
 
 /** Only a rule for every source allows kube-apiserver wherever it connects from. */
-const restsOnApiServer = ({ side, other: peer, verdict, policies }: SideResult): boolean =>
+const restsOnApiServer = ({ side, otherEnd: peer, verdict, policies }: SideResult): boolean =>
   side === 'ingress' &&
   isApiServer(peer) &&
   (verdict !== 'allowed' || isOnlyByPeers(policies.flatMap(({ rules }) => rules)))
@@ -46,7 +46,7 @@ function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
 }
 
 /** A source without the label can also use the tunnel, if it is a gateway or has a sidecar. */
-const restsOnMesh = ({ side, subject, other: peer, protocol, why }: SideResult): boolean =>
+const restsOnMesh = ({ side, subject, otherEnd: peer, protocol, why }: SideResult): boolean =>
   why === 'policies' &&
   protocol === TUNNEL.protocol &&
   (side === 'ingress' ? isInAmbientMesh(subject) && peer.type === 'pod' : isTunneled(subject, peer))
@@ -67,13 +67,13 @@ function restsOnPodIp(side: SideResult): boolean {
 }
 
 /** The address is that of the pod's own node, or the answer would change if it were another address of that node. */
-function restsOnNode({ subject, other: peer, why, verdict }: SideResult): boolean {
+function restsOnNode({ subject, otherEnd: peer, why, verdict }: SideResult): boolean {
   if (why === 'node-local') return true
   return verdict === 'denied' && subject.type === 'pod' && subject.hostIPs.length > 0 && peer.type === 'address'
 }
 
 /** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */
-function restsOnServiceIp({ other: peer, policies }: SideResult, cluster: ManifestCluster): boolean {
+function restsOnServiceIp({ otherEnd: peer, policies }: SideResult, cluster: ManifestCluster): boolean {
   const ip = peer.type === 'address' ? peer.ip : peer.serviceIPs[0]
   if (!ip || !isServiceAddress(ip, cluster)) return false
   return policies.some(({ rules }) => rules.some(({ peers }) => peers.some(({ peer }) => peer.ipBlock)))

@@ -117,7 +117,7 @@ export type ShownSide = SideResult & { isDeciding: boolean }
 export interface SideResult {
   side: TrafficSide
   subject: Endpoint
-  other: Endpoint
+  otherEnd: Endpoint
   protocol: string
   verdict: Verdict
   /** 'unmatched': policies select the pod, but none isolates it, and no rule decides. */

@@ -55,7 +55,7 @@ export function explainSideDecision(
     return around.filter(indexed => !selecting.has(indexed) && hasSay(indexed))
   }
   return {
-    ...{ side, subject, other: peer, protocol: asking.connection.protocol, policies, others },
+    ...{ side, subject, otherEnd: peer, protocol: asking.connection.protocol, policies, others },
     verdict: verdictAtPort(decision, asking.connection),
     rejected: around.filter(
       indexed => isRejected(indexed) && subject.type === 'pod' && matchSubject(indexed, subject) !== false,

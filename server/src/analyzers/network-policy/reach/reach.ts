@@ -55,7 +55,7 @@ export function* computeNetworkReach(
     ends: described,
     inScope,
     matrix: withLoopback(between, ends, classes, pairs),
-    verdicts: verdicts.all,
+    verdicts: verdicts.verdicts,
     policies: sides.policies,
     rules: sides.rules,
     assumes: [

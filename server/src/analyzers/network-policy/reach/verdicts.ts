@@ -6,7 +6,7 @@ import { classifyPortCoverage, type NumberedSide, toReachPorts } from './sides.t
 
 /** Numbers of verdicts by their two sides. Equal verdicts have the same number. */
 export interface VerdictNumbers {
-  all: ReachVerdict[]
+  verdicts: ReachVerdict[]
   numberOf(egress: NumberedSide, ingress: NumberedSide): number
 }
 
@@ -25,7 +25,7 @@ export function createVerdictTable(isBrief: boolean): VerdictNumbers {
     return verdicts.push(verdictOf(egress, ingress)) - 1
   }
   return {
-    all: verdicts,
+    verdicts,
     numberOf: (egress, ingress) =>
       isBrief && (isCertainDenial(egress) || isCertainDenial(ingress))
         ? intern(egress.unnamed ?? egress, ingress.unnamed ?? ingress)

@@ -7,11 +7,11 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
+import { findUnmatchedSelector } from '../lint/unmatched-selector.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { namespacesOfPeer } from '../selected-pods.ts'
-import { findUnmatchedSelector } from '../unmatched-selector.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/labels-of-workload-not-pod',

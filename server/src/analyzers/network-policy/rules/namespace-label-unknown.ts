@@ -5,7 +5,7 @@ import type { Change } from '../../../yaml/change.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../rule.ts'
-import { networkPolicyExample } from '../example.ts'
+import { networkPolicyExample } from '../lint/example.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 

@@ -2,9 +2,9 @@ import { isFinalObject } from '../../../objects/object.ts'
 import { meetsRequirement } from '../../../objects/selectors.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { listOptOutConditions } from '../coverage.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
-import { networkPolicyExample } from '../example.ts'
+import { listOptOutConditions } from '../lint/coverage.ts'
+import { networkPolicyExample } from '../lint/example.ts'
 import { DIRECTIONS } from '../parts.ts'
 import {
   findIsolatingPolicies,

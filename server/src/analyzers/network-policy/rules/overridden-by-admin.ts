@@ -12,12 +12,12 @@ import { type PolicyIndex, priorityOfPolicy } from '../evaluate/policies.ts'
 import { intersectPorts, unionOfPorts } from '../evaluate/port-set.ts'
 import { portsOfRule } from '../evaluate/ports.ts'
 import { sideOfDirection } from '../evaluate/selection.ts'
-import { adminPolicyExample, webPortPolicyExample } from '../example.ts'
+import { adminPolicyExample, webPortPolicyExample } from '../lint/example.ts'
+import { boundsOfIpBlock, createOpenSamplePod, sampleAddressEndpoint } from '../lint/sample-ends.ts'
 import { type NetworkPolicyRule, networkRuleLabel } from '../model.ts'
 import { allPolicyRules } from '../parts.ts'
 import { decidePodTraffic, listRulesInTiers } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { boundsOfIpBlock, createOpenSamplePod, sampleAddressEndpoint } from '../sample-ends.ts'
 
 const example = (action: string): string =>
   joinDocuments(

@@ -1,8 +1,8 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
-import { networkPolicyExample } from '../example.ts'
-import { findFirstOrPair, findOrPairEvidence, joinOrPairFix } from '../or-pair.ts'
+import { networkPolicyExample } from '../lint/example.ts'
+import { findFirstOrPair, findOrPairEvidence, joinOrPairFix } from '../lint/or-pair.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 

@@ -1,9 +1,9 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { findEmptyRuleLists } from '../empty-lists.ts'
-import { networkPolicyExample } from '../example.ts'
-import { findExposedPorts } from '../exposure.ts'
+import { findEmptyRuleLists } from '../lint/empty-lists.ts'
+import { networkPolicyExample } from '../lint/example.ts'
+import { findExposedPorts } from '../lint/exposure.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 

@@ -5,8 +5,8 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { protocolOfPort } from '../defaults.ts'
-import { WEB_DEPLOYMENT, webPortPolicyExample } from '../example.ts'
-import { listNamedPorts } from '../named-ports.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample } from '../lint/example.ts'
+import { listNamedPorts } from '../lint/named-ports.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 const unknownName = defineCheck<PolicyContext>()({

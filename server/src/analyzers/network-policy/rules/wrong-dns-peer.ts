@@ -6,7 +6,7 @@ import { defineCheck, defineRule } from '../../rule.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
 import { isDnsSelector } from '../dns.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
-import { networkPolicyExample } from '../example.ts'
+import { networkPolicyExample } from '../lint/example.ts'
 import type { Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 

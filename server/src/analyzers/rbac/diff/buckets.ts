@@ -79,16 +79,16 @@ export function bucketsOfPermission(
 
 /** One version of a user: the roles, also those of its groups, and the patterns. */
 interface Writer {
-  all: readonly Holding[]
+  holdings: readonly Holding[]
   grants: readonly BucketGrant[]
   /** The writes that the change is meant to allow. */
   wantedBuckets: readonly { write: GuardedWrite; rule: GrantedRule }[]
 }
 
-/** The buckets that only `own` can write, without those that `bucketsOfPermission` shows with a changed permission. */
+/** The buckets that only `writer` can write, without those that `bucketsOfPermission` shows with a changed permission. */
 export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group }: BucketNames) =>
   writer.grants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
-    writer.all.flatMap(holding => {
+    writer.holdings.flatMap(holding => {
       const namespace = holding.namespace || grant.namespace
       if (!appliesInNamespace(grant, namespace)) return []
       const old = patternsIn(otherWriter.grants, namespace, resource)
@@ -98,7 +98,7 @@ export const findChangedBuckets = (writer: Writer, otherWriter: Writer, { group 
       const isNarrower = namespace !== holding.namespace
       if (fresh.length === 0 && !isNarrower) return []
       const others = rulesOfHoldings(
-        otherWriter.all.filter(otherHolding => appliesInNamespace(otherHolding, namespace)),
+        otherWriter.holdings.filter(otherHolding => appliesInNamespace(otherHolding, namespace)),
       )
       return writesOf(holding, group, resource).flatMap(({ rule, effective }) => {
         const isNew = findUncoveredPermissions(toPolicyRule(rule), namespace, others).length > 0

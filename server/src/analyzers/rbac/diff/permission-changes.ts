@@ -55,9 +55,9 @@ type Entry = EntryDraft<PermissionChange>
 interface Holder {
   version: Version
   index: RbacIndex
-  own: readonly Holding[]
+  directHoldings: readonly Holding[]
   /** Also through its groups. */
-  all: readonly Holding[]
+  holdings: readonly Holding[]
   grants: readonly BucketGrant[]
   /** What is not listed in a namespace: it is meant to gain it, or another entry implies it. */
   leftOut(namespace: string): readonly PolicyRule[]
@@ -139,8 +139,8 @@ function holderIn(version: Version, name: string, { indexes, holdings, names }: 
   return {
     version,
     index,
-    own: distinctHoldings(ownHoldings),
-    all: listHolderAndGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? [])),
+    directHoldings: distinctHoldings(ownHoldings),
+    holdings: listHolderAndGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? [])),
     grants: listBucketGrants(ownHoldings, version, index, names),
     leftOut: () => [],
     wantedBuckets: [],
@@ -220,11 +220,11 @@ const TOO_MANY = `permissions that are not compared, because the changed rules o
 
 /** The permissions of the holder's own roles that the other version lacks. */
 function grantedParts(holder: Holder, otherHolder: Holder, names: BucketNames): HeldPart[] {
-  const othersIn = indexHoldingsByNamespace(otherHolder.all)
+  const othersIn = indexHoldingsByNamespace(otherHolder.holdings)
   // Until kube-apiserver restarts, a replaced default role has only the rules in the files.
-  const writtenIn = indexHoldingsByNamespace(otherHolder.all.filter(({ isRestored }) => !isRestored))
+  const writtenIn = indexHoldingsByNamespace(otherHolder.holdings.filter(({ isRestored }) => !isRestored))
   const comparedIn = memoize((_namespace: string) => new Set<string>())
-  return holder.own.flatMap(holding => {
+  return holder.directHoldings.flatMap(holding => {
     const others = (holding.isRestored ? othersIn : writtenIn)(holding.namespace)
     const compared = comparedIn(holding.namespace)
     let count = 0
@@ -270,7 +270,9 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
     effective,
     rule,
     ...(holder.version === 'after'
-      ? { danger: describeDanger(rule, namespace, () => rulesOfHoldings(holder.all), holder.index, holding.holder) }
+      ? {
+          danger: describeDanger(rule, namespace, () => rulesOfHoldings(holder.holdings), holder.index, holding.holder),
+        }
       : { keptFor: listAllowedNames(rulesOfHoldings(others), rule) }),
     dependsOn,
   }))

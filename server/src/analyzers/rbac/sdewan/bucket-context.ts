@@ -20,7 +20,7 @@ export interface BucketContext {
   /** The keys of these entries. */
   keys: ReadonlySet<string>
   /** The guarded resources that the role's rules name, for any verb and group. */
-  own: ReadonlySet<string>
+  namedResources: ReadonlySet<string>
 }
 
 export interface ReviewedEntry extends EvaluatedKey {
@@ -43,7 +43,7 @@ export function createBucketContext(target: RbacContext, _version?: Minor): Buck
     role,
     entries,
     keys: new Set(entries.map(({ entry }) => entry.key)),
-    own: role ? guardedResourcesOfRole(role, names, () => true) : new Set(),
+    namedResources: role ? guardedResourcesOfRole(role, names, () => true) : new Set(),
   }
 }
 

@@ -24,8 +24,8 @@ export function findConnections(reach: Reach, source: Heading, destination: Head
   if (!source.inScope && !destination.inScope) return []
   const isDiagonal = source === destination
   const verdict = isDiagonal ? verdictWithinNode(reach, source) : verdictBetweenNodes(reach, source, destination)
-  const from = reach.ends[source.own]
-  const to = reach.ends[isDiagonal ? (source.ends[1] ?? source.own) : destination.own]
+  const from = reach.ends[source.representative]
+  const to = reach.ends[isDiagonal ? (source.ends[1] ?? source.representative) : destination.representative]
   return verdict && from && to ? [{ from, to, verdict }] : []
 }
 

@@ -12,7 +12,7 @@ export interface NodeContent {
 /** Ends that policies treat alike, and what is known about them. */
 export interface DiagramNode extends NodeContent {
   /** One of the ends; all have the same results. */
-  own: number
+  representative: number
   /** undefined: pods of other namespaces. */
   workload: ReachWorkload | undefined
   inScope: boolean
@@ -36,7 +36,7 @@ function actorOf(reach: Reach, ends: number[]): DiagramNode {
     type: end?.type === 'workload' ? 'workload' : 'pods',
     title: formatShortList(titles, unquoted),
     ends,
-    own: firstEnd,
+    representative: firstEnd,
     workload: end?.type === 'workload' ? end : undefined,
     inScope: firstEnd < reach.inScope,
   }
@@ -50,14 +50,14 @@ export function verdictBetweenNodes(
   from: DiagramNode,
   to: DiagramNode,
 ): ReachVerdict | undefined {
-  const number = matrix[from.own]?.[to.own]
+  const number = matrix[from.representative]?.[to.representative]
   return number === undefined ? undefined : verdicts[number]
 }
 
 /** The verdict between two of these ends. */
 export function verdictWithinNode(
   { matrix, verdicts }: Reach,
-  { ends, workload, own: firstEnd }: DiagramNode,
+  { ends, workload, representative: firstEnd }: DiagramNode,
 ): ReachVerdict | undefined {
   const secondEnd = ends[1] ?? (workload?.kind === 'Pod' ? undefined : firstEnd)
   const number = secondEnd === undefined ? undefined : matrix[firstEnd]?.[secondEnd]

@@ -112,7 +112,7 @@ function marksOf(reach: Reach, actor: DiagramNode): string[] {
 /** The verdicts about connections with all other ends. */
 function verdictsWith(
   { matrix, verdicts }: Reach,
-  { own: firstEnd, ends, workload }: DiagramNode,
+  { representative: firstEnd, ends, workload }: DiagramNode,
   direction: 'from' | 'to',
 ) {
   const numbers = direction === 'to' ? (matrix[firstEnd] ?? []) : matrix.map(row => row[firstEnd])

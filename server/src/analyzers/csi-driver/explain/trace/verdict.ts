@@ -65,7 +65,7 @@ function tokensInWords({ handover: { tokens, noTokens } }: Mounted): string {
 
 const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
 
-/** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
+/** The answer if the files do not lead to a CSI volume. `fallbackObject`: the place to show if `at` is undefined. */
 export function explainUnresolvedMount(
   failure: Unresolved,
   fallbackObject: KubernetesObject,

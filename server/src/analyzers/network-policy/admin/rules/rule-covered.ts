@@ -1,10 +1,10 @@
 import { isFinalObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineRule } from '../../../rule.ts'
-import { coversPeer, coversPeers, coversPorts } from '../../covers.ts'
 import { hasAllIpv4 } from '../../evaluate/peer.ts'
 import { type IndexedPolicy, priorityOfPolicy } from '../../evaluate/policies.ts'
-import { adminPolicyExample } from '../../example.ts'
+import { coversPeer, coversPeers, coversPorts } from '../../lint/covers.ts'
+import { adminPolicyExample } from '../../lint/example.ts'
 import { type NetworkPolicyRule, networkRuleLabel, rulesForDirection } from '../../model.ts'
 import { allPolicyRules, SECTIONS } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
@@ -69,7 +69,7 @@ export default defineRule<PolicyContext>()({
   },
 })
 
-/** Whether a policy decides before `own` for all of its pods. One with the same name is another version of it. */
+/** Whether a policy decides before `checkedPolicy` for all of its pods. One with the same name is another version of it. */
 const precedes = (otherPolicy: IndexedPolicy, checkedPolicy: IndexedPolicy): boolean =>
   otherPolicy.tier === checkedPolicy.tier &&
   otherPolicy.object.apiVersion === checkedPolicy.object.apiVersion &&

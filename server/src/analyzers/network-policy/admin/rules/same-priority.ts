@@ -6,12 +6,12 @@ import { type Reason, truthOfReason, uncertainPorts } from '../../evaluate/decis
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import { type IndexedPolicy, priorityOfPolicy } from '../../evaluate/policies.ts'
 import { policyOrderInWords } from '../../evaluate/tiers.ts'
-import { adminPolicyExample } from '../../example.ts'
+import { adminPolicyExample } from '../../lint/example.ts'
+import { boundsOfIpBlock, sampleAddressEndpoint } from '../../lint/sample-ends.ts'
 import { type Direction, networkRuleLabel, rulesForDirection } from '../../model.ts'
 import { DIRECTIONS } from '../../parts.ts'
 import { decidePodTraffic, isDecidedElsewhere, selectPoliciesOfOtherKinds } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { boundsOfIpBlock, sampleAddressEndpoint } from '../../sample-ends.ts'
 import { samplePods } from '../../selected-pods.ts'
 import { findCheckedPolicy, subjectAsPeer } from '../subject.ts'
 
@@ -67,7 +67,7 @@ export default defineRule<PolicyContext>()({
   },
 })
 
-/** The rules of `own` with a rival's, for the connections that depend on nothing but their order. */
+/** The rules of `checkedPolicy` with a rival's, for the connections that depend on nothing but their order. */
 function findTies(checkedPolicy: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, target: PolicyContext) {
   const isOnlyTied = (reason: Reason, truth = truthOfReason(reason)) =>
     !hasConditions(truth) || truth.every(({ on }) => on === policyOrderInWords(checkedPolicy))

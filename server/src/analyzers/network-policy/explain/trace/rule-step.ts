@@ -28,7 +28,7 @@ export function buildNetworkRuleStep(
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
   const { reason, at } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
   const isNear = side.isDeciding && side.verdict !== 'allowed' && distanceOf(evaluation, side) !== undefined
-  const miss = evaluation.peerMatches === false ? side.other.title : requestedPortInWords(asking.connection)
+  const miss = evaluation.peerMatches === false ? side.otherEnd.title : requestedPortInWords(asking.connection)
   return {
     role: 'rule',
     label: networkRuleLabel(rule),
@@ -68,7 +68,7 @@ type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 /** How far a rule is from allowing the connection, if it is a near miss. The right port counts more than the right peer. */
 function distanceOf(
   { rule, peers, ports, matches, peerMatches, portMatches }: NetworkPolicyRuleResult,
-  { other: peerEndpoint, ruling }: SideResult,
+  { otherEnd: peerEndpoint, ruling }: SideResult,
 ): number | undefined {
   if (matches !== false || ruling || rule.action !== undefined || rule.noMatch !== undefined) return undefined
   if (portMatches === false) return peerMatches === false ? undefined : 2
@@ -93,7 +93,7 @@ function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: 
   const peer = peers.find(({ matches }) => matches !== false)
   const port = ports.find(({ matches }) => matches !== false)
   const colon = peer?.cause.type === 'selected' ? '' : ':'
-  const who = peer ? `peer ${peer.peer.index + 1}${colon} ${peerMatchInWords(peer, side.other)}` : anyone(side)
+  const who = peer ? `peer ${peer.peer.index + 1}${colon} ${peerMatchInWords(peer, side.otherEnd)}` : anyone(side)
   const what = port ? portCauseInWords(port, asking.connection, asking.to) : 'every port'
   return { reason: `${effectOf(evaluation, side)} (${who}; ${what})`, at: atEntry(rule.path) }
 }
@@ -110,10 +110,10 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
     return { reason: `${who}, but ${describePortMismatch(evaluation, asking)}`, at }
   }
   if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
-  const near = peers.find(peer => isNearPeer(peer, side.other))
+  const near = peers.find(peer => isNearPeer(peer, side.otherEnd))
   const told = near ?? (peers.length === 1 ? peers[0] : undefined)
   if (!told) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
-  return { reason: peerMatchInWords(told, side.other), at: atValue(told.at) }
+  return { reason: peerMatchInWords(told, side.otherEnd), at: atValue(told.at) }
 }
 
 /** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve, after `lead`. */
@@ -137,7 +137,7 @@ export function describePortMismatch(
 const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>
   (ports.length === 1 ? ports[0] : findNearestPort(ports))?.at ?? [...rule.path, 'ports']
 
-const peerStep = (evaluation: PeerResult, { other: peer }: SideResult): StepDraft => ({
+const peerStep = (evaluation: PeerResult, { otherEnd: peer }: SideResult): StepDraft => ({
   label: `peer ${evaluation.peer.index + 1}`,
   result: stepResultOfNetworkTruth(evaluation.matches),
   reason: peerMatchInWords(evaluation, peer),

@@ -9,7 +9,7 @@ import { EFFECTS } from './rule-step.ts'
 
 /** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {
-  const { subject, other: peer, conditions } = evaluated
+  const { subject, otherEnd: peer, conditions } = evaluated
   switch (evaluated.why) {
     case 'address':
       return undefined
@@ -74,7 +74,7 @@ export function allowingRuleInWords({ policies, by, ruling }: SideResult): strin
 /** The text for an assumption. */
 export function assumptionInWords(
   assumption: Assumption,
-  { verdict, why, subject, other: peer, policies }: SideResult,
+  { verdict, why, subject, otherEnd: peer, policies }: SideResult,
 ): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':

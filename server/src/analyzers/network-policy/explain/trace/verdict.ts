@@ -122,7 +122,7 @@ function allowedInWords(sides: readonly SideResult[]): string {
 
 /** The rule to change, and then what its peer lacks. */
 function denialInWords(evaluated: SideResult, asking: ResolvedConnection): string[] {
-  const { side, subject, other: peerEndpoint, ruling } = evaluated
+  const { side, subject, otherEnd: peerEndpoint, ruling } = evaluated
   if (ruling) return [`${capitalize(side)} ${rulingInWords(ruling)}`]
   const closest = findClosestNetworkRule(evaluated)
   const policies = listDenyingPolicies(evaluated)

@@ -1,9 +1,9 @@
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { allowCallerFixes, formatBlockedPorts, missingIngressPlace } from '../../allow-caller.ts'
 import { API_SERVER_ENTITY } from '../../api-server.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
+import { allowCallerFixes, formatBlockedPorts, missingIngressPlace } from '../../lint/allow-caller.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { allowEntityAdvice } from '../../words.ts'
 

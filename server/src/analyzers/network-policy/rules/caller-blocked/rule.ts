@@ -1,6 +1,6 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT, webServiceExample } from '../../example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT, webServiceExample } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import apiClient from './api-client.ts'
 import apiServer from './api-server.ts'

@@ -4,7 +4,7 @@ import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { defineCheck } from '../../../rule.ts'
 import { isolatesDirection } from '../../defaults.ts'
 import { buildDnsRuleNextTo } from '../../dns.ts'
-import { canReachDns } from '../../dns-reach.ts'
+import { canReachDns } from '../../lint/dns-reach.ts'
 import { hasDirectionSection, policySpecPath, sectionPath } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 

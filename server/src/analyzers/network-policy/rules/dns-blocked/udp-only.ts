@@ -2,7 +2,7 @@ import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { isolatesDirection } from '../../defaults.ts'
 import { isDnsPort } from '../../dns.ts'
-import { canReachDns } from '../../dns-reach.ts'
+import { canReachDns } from '../../lint/dns-reach.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 
 export default defineCheck<PolicyContext>()({

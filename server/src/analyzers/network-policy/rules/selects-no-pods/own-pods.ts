@@ -1,8 +1,8 @@
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
+import { findUnmatchedSelector } from '../../lint/unmatched-selector.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { findUnmatchedSelector } from '../../unmatched-selector.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {

@@ -2,9 +2,9 @@ import type { Namespace } from '../../../../cluster/workload.ts'
 import { type LabelSelector, selectsAll, selectsLabels } from '../../../../objects/selectors.ts'
 import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
+import { findLabelTypo } from '../../lint/unmatched-selector.ts'
 import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { findLabelTypo } from '../../unmatched-selector.ts'
 
 export default defineCheck<PolicyContext>()({
   severity: 'warning',

@@ -6,12 +6,12 @@ import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck } from '../../../rule.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
 import { isDnsSelector } from '../../dns.ts'
+import { findFirstOrPair, findOrPairEvidence } from '../../lint/or-pair.ts'
+import { findUnmatchedSelector } from '../../lint/unmatched-selector.ts'
 import type { NetworkPolicyRule, Peer } from '../../model.ts'
-import { findFirstOrPair, findOrPairEvidence } from '../../or-pair.ts'
 import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { namespacesOfPeer } from '../../selected-pods.ts'
-import { findUnmatchedSelector } from '../../unmatched-selector.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {

@@ -1,6 +1,6 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../../example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import ownPods from './own-pods.ts'
 import peerNamespaces from './peer-namespaces.ts'

@@ -4,10 +4,10 @@ import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { protocolOfPort } from '../../defaults.ts'
 import { opensPort } from '../../evaluate/ports.ts'
+import { targetPortNumber } from '../../lint/route-targets.ts'
 import type { Peer, PolicyPort } from '../../model.ts'
 import { allPolicyRules } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { targetPortNumber } from '../../route-targets.ts'
 import { destinationsOfRule, selectsWholeNamespace } from '../../selected-pods.ts'
 
 export default defineCheck<PolicyContext>()({

@@ -1,6 +1,6 @@
 import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
-import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../../example.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import clusterIp from './cluster-ip.ts'
 import port from './port.ts'

@@ -70,6 +70,6 @@ function keyFixes(
   const title =
     keys.length === 1 ? `Change to "${keys[0]}"` : `Change to the keys ${joinShortList(keys, 'and', unquoted)}`
   // The webhook also applies the annotation to writes that other roles of the user allow.
-  const preferred = resourcesMatchingKeys(keys, bucket.names).every(resource => bucket.own.has(resource))
+  const preferred = resourcesMatchingKeys(keys, bucket.names).every(resource => bucket.namedResources.has(resource))
   return [{ title: preferred ? title : `${title} (allows resources outside this role's rules)`, preferred, changes }]
 }

@@ -69,7 +69,7 @@ const keyWithoutRule = defineCheck<RbacContext>()({
   check(_, { report, memo }) {
     const bucket = memo(createBucketContext)
     const annotation = bucketAnnotationOfRole(bucket)
-    const { role, names, own: namedResources } = bucket
+    const { role, names, namedResources } = bucket
     if (!annotation || !role || role.incomplete) return
     const written = guardedResourcesOfRole(role, names, rule => ruleHasGuardedGroup(rule, names) && grantsWrites(rule))
     // A role without any such rule exists only for its annotation.

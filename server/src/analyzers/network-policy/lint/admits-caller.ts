@@ -1,0 +1,90 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import type { Caller, Route, Workload } from '../../../cluster/workload.ts'
+import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
+import { createPodEndpoint } from '../evaluate/endpoint.ts'
+import { opensPort } from '../evaluate/ports.ts'
+import type { PodLookup } from '../lookup.ts'
+import type { NetworkPolicyRule, Peer, PolicyPort } from '../model.ts'
+
+/** A port of a pod that requests are sent to. */
+export interface CalledPort {
+  protocol: string
+  number: number
+}
+
+export interface CallerContext {
+  caller: Caller
+  pod: Workload
+  port: CalledPort
+  /** The port of the Service. */
+  servicePort?: number
+  /** Whether to assume that the caller's pods are in the pod's namespace, or that kube-apiserver connects through a pod. */
+  isInside: boolean
+  lookup: PodLookup
+}
+
+/** Whether a rule may allow the caller: usually pods in another namespace, or nodes. */
+export function admitsCaller(rule: NetworkPolicyRule, context: CallerContext): boolean {
+  if (rule.incomplete) return true
+  if (!opensTo(rule, context)) return false
+  return rule.peers.length === 0 || rule.peers.some(peer => mayMeanCaller(peer, context))
+}
+
+/** Other rules report the port of a Service, and names that no container has. */
+function opensTo(rule: NetworkPolicyRule, { pod, port: { protocol, number }, servicePort }: CallerContext): boolean {
+  const isUnknownName = (port: PolicyPort['port']) =>
+    typeof port === 'string' && !pod.ports.some(({ name }) => name === port)
+  const { namespace, labels, ports } = pod
+  return (
+    opensPort(rule, protocol, number, createPodEndpoint({ namespace, namespaceLabels: new Map(), labels, ports })) ||
+    rule.ports.some(({ port }) => port === servicePort || isUnknownName(port))
+  )
+}
+
+function mayMeanCaller(peer: Peer, context: CallerContext): boolean {
+  const { caller, pod, isInside } = context
+  const { ipBlock, namespaceSelector, podSelector, incomplete } = peer
+  if (incomplete || ipBlock || peer.target) return true
+  if (namespaceSelector && selectsOpenShiftNodes(namespaceSelector)) return true
+  if (caller === 'outside') return false
+  if (caller === 'apiServer') return mayMeanApiServer(peer, context)
+  if (isInside || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace))) return true
+  // Any pod can be a controller or Prometheus.
+  return podSelector !== undefined && !selectsAll(podSelector)
+}
+
+/** kube-apiserver connects from a node, unless its traffic goes through the agents of Konnectivity, usually in kube-system. */
+function mayMeanApiServer({ namespaceSelector, podSelector }: Peer, { pod, isInside, lookup }: CallerContext): boolean {
+  if ([...(podSelector?.matchLabels.values() ?? [])].includes('konnectivity-agent')) return true
+  if (pod.namespace === 'kube-system' || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace)))
+    return isInside
+  // Some control planes run in pods, which are then not among the workloads.
+  return (
+    podSelector !== undefined && !selectsAll(podSelector) && lookup.workloads(pod.namespace, podSelector).length === 0
+  )
+}
+
+const isOnly = ({ matchLabels }: LabelSelector, namespace: string): boolean =>
+  matchLabels.get(NAMESPACE_NAME_LABEL) === namespace
+
+/** OpenShift defines labels with which a namespaceSelector matches traffic that comes through the nodes. */
+const selectsOpenShiftNodes = (selector: LabelSelector): boolean =>
+  isOnly(selector, 'openshift-host-network') || OPENSHIFT_LABELS.some(key => selector.matchLabels.has(key))
+
+const OPENSHIFT_LABELS = [
+  'network.openshift.io/policy-group',
+  'policy-group.network.openshift.io/ingress',
+  'policy-group.network.openshift.io/host-network',
+]
+
+/** The namespaces of the Prometheus objects, where the operator starts their pods. */
+export const prometheusNamespaces = ({ routes }: ManifestCluster): ReadonlySet<string> =>
+  new Set(routes.filter(({ kind }) => kind.startsWith('Prometheus')).map(({ namespace }) => namespace))
+
+/** Whether the files place the caller in this namespace. Files without a namespace may be applied to that of Prometheus. */
+export function isCallerInNamespace({ caller, gateways }: Route, namespace: string, cluster: ManifestCluster): boolean {
+  if (caller === 'apiServer') return false
+  if (caller !== 'prometheus') return gateways?.includes(namespace) ?? false
+  return namespace === 'default' || cluster.memo(prometheusNamespaces).has(namespace)
+}

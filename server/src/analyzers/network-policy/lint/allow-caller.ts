@@ -1,0 +1,36 @@
+import { listAnd } from '../../../base/wording.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { isDns1123Label } from '../../../kubernetes/names.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atKey, type Place } from '../../../yaml/path.ts'
+import { appendNetworkRule, directionPlace, hasDirectionSection, sectionPath } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { prometheusNamespaces } from './admits-caller.ts'
+import type { BlockedRoute } from './blocked-routes.ts'
+
+/** Where a missing ingress rule is reported. */
+export const missingIngressPlace = (target: PolicyContext): Place =>
+  hasDirectionSection(target, 'Ingress')
+    ? atKey(sectionPath(target.policy, 'Ingress'))
+    : directionPlace(target.policy, 'Ingress')
+
+export const formatBlockedPorts = ({ ports }: BlockedRoute): string =>
+  listAnd(ports.map(({ protocol, number }) => `${protocol} ${number}`))
+
+/** Not preferred: the author of the policy decides what it allows. */
+export function allowCallerFixes(
+  { route: { caller }, ports: blocked, pod }: BlockedRoute,
+  target: PolicyContext,
+): FixPlan[] {
+  const ports = blocked.map(({ protocol, number }) => ({ protocol, port: number }))
+  const onPorts = `on port ${listAnd(ports.map(({ port }) => `${port}`))}`
+  const [namespace] = caller === 'prometheus' ? target.cluster.memo(prometheusNamespaces) : []
+  if (namespace === undefined || !isDns1123Label(namespace)) {
+    const isWide = target.lookup.workloads(pod.namespace, target.policy.podSelector).length > 1
+    const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
+    return [{ title, changes: [appendNetworkRule(target, 'Ingress', { ports })] }]
+  }
+  const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
+  const title = `Allow namespace ${namespace} ${onPorts}`
+  return [{ title, changes: [appendNetworkRule(target, 'Ingress', { from, ports })] }]
+}

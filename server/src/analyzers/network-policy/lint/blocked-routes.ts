@@ -1,0 +1,91 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import type { Route, Workload } from '../../../cluster/workload.ts'
+import { isSameObject, type KubernetesObject } from '../../../objects/object.ts'
+import type { AreTogether } from '../../context.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import {
+  type ClusterContext,
+  isWrittenForWorkload,
+  listAcceptingRules,
+  policiesIsolatingWorkload,
+  runningPodOfWorkload,
+  selectPoliciesOfOtherKinds,
+} from '../pod-policies.ts'
+import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
+import { listRouteTargets, type RouteTarget } from './route-targets.ts'
+
+/** Connections that an object in the files needs, and that no policy allows. */
+export interface BlockedRoute extends RouteTarget {
+  /** The policy to report: the first one that isolates the pods and has rules, or else the first one that isolates them. */
+  by: IndexedPolicy
+  /** The ports that this policy has to open for the route, starting with `port`. */
+  ports: RouteTarget['port'][]
+  /** Other ports or pods of the route are open. */
+  isPartlyOpen: boolean
+  /** The port is open to the pods' own namespace, where the caller may run although no file shows it; for kube-apiserver, to pods that may relay it. */
+  isOpenInside: boolean
+}
+
+/** The blocked routes that are reported at this policy. */
+export type BlockedRoutes = (
+  policy: { object: KubernetesObject; areTogether: AreTogether },
+  namespace: string,
+) => BlockedRoute[]
+
+/** Evaluates the routes to a namespace on first use. */
+export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRoutes {
+  const foundIn = memoizeByObject((areTogether: AreTogether) =>
+    memoize((namespace: string) =>
+      groupBy(blockedIn(namespace, clusterContext, areTogether), ({ by }) => by.object.outer),
+    ),
+  )
+  return ({ object, areTogether }, namespace) =>
+    (foundIn(areTogether)(namespace).get(object.outer) ?? []).filter(({ by }) => isSameObject(by.object, object))
+}
+
+/** Routes that need the same rule in the same policy are one finding. */
+function blockedIn(namespace: string, clusterContext: ClusterContext, areTogether: AreTogether): BlockedRoute[] {
+  const policiesOf = memoize((pod: Workload) => policiesIsolatingWorkload(pod, 'Ingress', clusterContext) ?? [])
+  const otherRulesOf = memoize((pod: Workload) =>
+    listAcceptingRules(
+      selectPoliciesOfOtherKinds(runningPodOfWorkload(pod, clusterContext), 'Ingress', clusterContext),
+      'Ingress',
+    ),
+  )
+  const isInNamespace = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
+  const open = new Set<Route>()
+  const seen = new Set<string>()
+  const blocked = listRouteTargets(namespace, clusterContext).flatMap(target => {
+    const { route, pod, port } = target
+    const policies = policiesOf(pod)
+    const intendedPolicies = policies.filter(
+      indexed => indexed.namespace === namespace && isWrittenForWorkload(indexed, pod, areTogether),
+    )
+    const by = intendedPolicies.find(({ policy }) => policy.ingress.length > 0) ?? intendedPolicies[0]
+    const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }
+    const admits = (isInside: boolean) =>
+      [...policies.map(({ policy }) => policy.ingress), otherRulesOf(pod)].some(rules =>
+        rules.some(rule => admitsCaller(rule, { ...context, isInside })),
+      )
+    if (!by || admits(isInNamespace(route))) {
+      open.add(route)
+      return []
+    }
+    const isOpenInside = admits(true)
+    const key = [by.number, isOpenInside, route.caller, port.protocol, port.number].join()
+    if (seen.has(key)) return []
+    seen.add(key)
+    return [{ ...target, by, isOpenInside }]
+  })
+  const groups = groupBy(blocked, ({ by, route, backend, isOpenInside }) =>
+    [by.number, isOpenInside, route.kind, route.name, backend.service].join(),
+  )
+  return [...groups.values()].flatMap(group =>
+    group.slice(0, 1).map(first => ({
+      ...first,
+      ports: group.map(blockedPort => blockedPort.port),
+      isPartlyOpen: open.has(first.route),
+    })),
+  )
+}

@@ -1,0 +1,33 @@
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { ObjectMeta } from '../../../objects/object-meta.ts'
+import type { FixPlan, Json } from '../../../yaml/change.ts'
+import { buildDnsRuleNextTo } from '../dns.ts'
+import type { PodLookup } from '../lookup.ts'
+import type { Direction } from '../model.ts'
+import { DIRECTIONS } from '../parts.ts'
+
+/** A policy or a workload. A new policy next to it is deployed to the same namespace. */
+export interface Host {
+  namespace: string
+  object: KubernetesObject
+  metadata: ObjectMeta
+}
+
+/** The fixes that add a default deny for the namespace of an object to its file. */
+export function defaultDenyFixes(host: Host, gaps: readonly Direction[], lookup: PodLookup): FixPlan[] {
+  const { namespace } = host
+  // It needs a new name, because it would replace a policy with the same one.
+  const taken = new Set(lookup.policiesIn(namespace).map(indexed => indexed.policy.metadata.name))
+  let name = 'default-deny'
+  for (let i = 2; taken.has(name); i++) name = `default-deny-${i}`
+  const metadata = { name, ...(host.metadata.namespace !== '' && { namespace }) }
+  const fix = (what: string, spec: Record<string, Json>): FixPlan => ({
+    title: `Add a default deny ${what} (blocks what no policy allows)`,
+    changes: [],
+    beside: { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec: { podSelector: {}, ...spec } },
+  })
+  return [
+    fix('that allows DNS', { policyTypes: [...DIRECTIONS], egress: [buildDnsRuleNextTo(host.object)] }),
+    ...(gaps.includes('Egress') ? [] : [fix('for ingress', { policyTypes: ['Ingress'] })]),
+  ]
+}

@@ -1,0 +1,11 @@
+import { isolatesDirection } from '../defaults.ts'
+import { type DnsProtocol, isRuleForDns, mayReachDns } from '../dns.ts'
+import { isDecidedElsewhere } from '../pod-policies.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { selectedPods } from '../selected-pods.ts'
+
+/** Whether every pod that the policy selects can reach the cluster DNS, or may through another engine. */
+export const canReachDns = (target: PolicyContext, protocol: DnsProtocol): boolean =>
+  // If the policy has a rule for DNS itself, only a Deny rule can take that away, and that is a problem of its own.
+  (isolatesDirection(target.policy, 'Egress') && target.policy.egress.some(rule => isRuleForDns(rule, protocol))) ||
+  selectedPods(target).every(pod => mayReachDns(pod, protocol, target) || isDecidedElsewhere(pod, 'Egress', target))

@@ -1,0 +1,51 @@
+import { hasUnknownChanges } from '../../../objects/object.ts'
+import { isUnsetNode } from '../../../objects/struct-reader.ts'
+import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
+import { valueBelow } from '../../../yaml/template/written.ts'
+import { isolatesDirection } from '../defaults.ts'
+import { type NetworkPolicyRule, type PolicyPort, rulesForDirection } from '../model.ts'
+import { DIRECTIONS } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+
+type ListKey = 'from' | 'to' | 'ports'
+
+/** The items of "ports" with neither a port nor a protocol, or whose "port" has no value. They allow every port. */
+export function findEmptyPorts({ policy, object }: PolicyContext): PolicyPort[] {
+  if (hasUnknownChanges(object) || object.document.problems.length > 0) return []
+  const rules = DIRECTIONS.filter(direction => isolatesDirection(policy, direction)).flatMap(direction =>
+    rulesForDirection(policy, direction),
+  )
+  return rules
+    .flatMap(({ ports }) => ports)
+    .filter(({ path, port, incomplete }) => {
+      const node = port === undefined && !incomplete && deref(valueBelow(object.root, path.slice(object.path.length)))
+      if (!node) return false
+      return node.type === 'mapping'
+        ? node.entries.length === 0 || fieldOf(node, 'port') !== undefined
+        : isUnsetNode(node)
+    })
+}
+
+/** The rules with lists that are written but empty, each with the keys of those lists. */
+export function findEmptyRuleLists({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
+  const emptyKeysByRule = new Map<NetworkPolicyRule, ListKey[]>()
+  if (hasUnknownChanges(object) || object.document.problems.length > 0) return emptyKeysByRule
+  for (const direction of DIRECTIONS.filter(candidate => isolatesDirection(policy, candidate))) {
+    const keys: ListKey[] = [direction === 'Ingress' ? 'from' : 'to', 'ports']
+    const rules = rulesForDirection(policy, direction).flatMap(rule => {
+      const node = valueBelow(object.root, rule.path.slice(object.path.length))
+      return node?.type === 'mapping' ? [{ rule, node, fields: fieldsOf(node).all }] : []
+    })
+    // Items that are not indented enough leave their list empty, and are reported as unknown fields.
+    if (rules.some(({ fields }) => fields.some(({ key }) => !keys.some(listKey => listKey === key)))) continue
+    for (const { rule, node, fields } of rules) {
+      const empty = keys.filter(key => {
+        const value = deref(fields.find(field => field.key === key)?.value)
+        if (value?.type === 'sequence') return value.items.length === 0 && !value.open
+        return value !== undefined && isUnsetNode(value) && !node.hasOutput
+      })
+      if (empty.length > 0) emptyKeysByRule.set(rule, empty)
+    }
+  }
+  return emptyKeysByRule
+}

@@ -1,0 +1,97 @@
+import { type Cidr, parseCidr } from '../../../kubernetes/cidr.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue, type Place } from '../../../yaml/path.ts'
+import { joinShortList } from '../../quoting.ts'
+import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import type { Direction, NetworkPolicyRule, Peer } from '../model.ts'
+import { rulesForDirection } from '../model.ts'
+import { addExceptRanges } from '../peer-values.ts'
+import { hasKnownNamespace, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
+import { coversPeer, coversSelector, createBlockRangeTest, isExclusion } from './covers.ts'
+
+interface Exclusion {
+  at: Place
+  word: string
+  what: string
+  range?: Cidr
+  isAllowedBy(rival: Rival): boolean
+}
+
+/** The exclusions of a selector are undone by a peer that covers it without them. */
+export function listPeerExclusions(peer: Peer, { policy }: PolicyContext): Exclusion[] {
+  const { ipBlock } = peer
+  if (ipBlock) {
+    return ipBlock.except.flatMap((what, i): Exclusion[] => {
+      const range = parseCidr(what)
+      const at = atValue([...ipBlock.path, 'except', i])
+      return range ? [{ at, word: '"except"', what, range, isAllowedBy: rival => rival.allowsAddresses(range) }] : []
+    })
+  }
+  return (['namespaceSelector', 'podSelector'] as const).flatMap(key => {
+    const conditions = peer[key]?.matchExpressions ?? []
+    const first = conditions.find(isExclusion)
+    if (!first) return []
+    const wider = {
+      ...peer,
+      [key]: { ...peer[key], matchExpressions: conditions.filter(condition => !isExclusion(condition)) },
+    }
+    const isAllowedBy = (rival: Rival) => !rival.peer || coversPeer(rival.peer, wider, namespaceOfPolicy(policy))
+    return [
+      {
+        at: atValue([...first.path, 'operator']),
+        word: first.operator,
+        what: first.values[0] ?? first.key,
+        isAllowedBy,
+      },
+    ]
+  })
+}
+
+/** Only if the other rule allows a wider range than the exception. */
+export function extendExceptFixes({ rule, peer }: Rival, ranges: readonly Cidr[]): FixPlan[] {
+  const block = peer?.ipBlock
+  const outer = block && parseCidr(block.cidr)
+  if (!outer || ranges.some(({ prefix }) => outer.prefix >= prefix)) return []
+  const texts = ranges.map(({ text }) => text)
+  const title = `Also exclude ${joinShortList(texts, 'and')} from rule ${rule.index + 1}`
+  return [{ title, changes: addExceptRanges(block, texts) }]
+}
+
+interface Rival {
+  rule: NetworkPolicyRule
+  /** undefined: every peer. */
+  peer: Peer | undefined
+  allowsAddresses(range: Cidr): boolean
+  /** undefined: this policy. */
+  policy: IndexedPolicy | undefined
+}
+
+export function listRivalPeers(direction: Direction, target: PolicyContext): Rival[] {
+  const { policy, lookup } = target
+  const others = lookup
+    .policies(namespaceOfPolicy(policy), policy.podSelector.matchLabels)
+    .filter(
+      indexed =>
+        isOtherPolicy(target, indexed) &&
+        hasKnownNamespace(target) &&
+        isolatesDirection(indexed.policy, direction) &&
+        coversSelector(indexed.policy.podSelector, policy.podSelector),
+    )
+    .flatMap(indexed => peersIn(rulesForDirection(indexed.policy, direction), indexed))
+  return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0)
+}
+
+const peersIn = (rules: readonly NetworkPolicyRule[], policy: IndexedPolicy | undefined): Rival[] =>
+  rules
+    .filter(({ incomplete }) => !incomplete)
+    .flatMap((rule): Rival[] =>
+      rule.peers.length === 0
+        ? [{ rule, peer: undefined, allowsAddresses: () => true, policy }]
+        : rule.peers.map(peer => ({
+            rule,
+            peer,
+            allowsAddresses: peer.ipBlock ? createBlockRangeTest(peer.ipBlock) : () => false,
+            policy,
+          })),
+    )

@@ -1,0 +1,81 @@
+import { selectsAllNamespaces } from '../../../cluster/read-namespace.ts'
+import { parseCidr } from '../../../kubernetes/cidr.ts'
+import { isFinalObject } from '../../../objects/object.ts'
+import { selectsAll } from '../../../objects/selectors.ts'
+import { isolatesDirection, protocolOfPort } from '../defaults.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import { opensPort } from '../evaluate/ports.ts'
+import type { NetworkPolicyRule, Peer } from '../model.ts'
+import { isDecidedElsewhere, isWrittenForWorkload, mayDenyTcpPort } from '../pod-policies.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { selectedPods } from '../selected-pods.ts'
+import { hasExclusions } from './covers.ts'
+import { findFirstOrPair, findOrPairEvidence } from './or-pair.ts'
+import { STRANGERS } from './sample-ends.ts'
+import { findSensitivePort, listSensitivePorts, type SensitivePort } from './sensitive-ports.ts'
+
+export interface Exposure extends SensitivePort {
+  audience: 'everyone' | 'internet' | 'cluster'
+  /** The peer that is too wide; undefined if the rule has none. */
+  peer: Peer | undefined
+}
+
+/** The ingress rules that open a sensitive port to everyone, each with the first such port. */
+export function findExposedPorts(target: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
+  const { policy, object } = target
+  const exposuresByRule = new Map<NetworkPolicyRule, Exposure>()
+  const wide = policy.ingress.filter(rule => isWide(rule, target))
+  if (wide.length === 0 || policy.incomplete || !isFinalObject(object) || !isolatesDirection(policy, 'Ingress'))
+    return exposuresByRule
+  const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isDecidedElsewhere(pod, 'Ingress', target))
+  if (pods.length === 0) return exposuresByRule
+  const workloads = pods.flatMap(({ workload }) =>
+    workload && isWrittenForWorkload(target, workload, target.areTogether) ? [workload] : [],
+  )
+  const declared = workloads.flatMap(({ ports }) => ports)
+  const named = new Map(declared.map(({ name, port }) => [name, port]))
+  const servers = new Map(workloads.flatMap(listSensitivePorts).map(server => [server.port, server]))
+  for (const rule of wide) {
+    const listed = rule.ports
+      .filter(port => protocolOfPort(port) === 'TCP')
+      .flatMap(({ port }) => (typeof port === 'string' ? named.get(port) : port) ?? [])
+    const [exposure] = [
+      ...listed.flatMap(port => findSensitivePort(port) ?? []),
+      ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
+    ].flatMap(exposed => {
+      const isOpenTo = (source: Endpoint) =>
+        pods.some(pod => !mayDenyTcpPort(pod, 'Ingress', source, exposed.port, target))
+      const audience = audienceOf(rule, isOpenTo(STRANGERS.internet), isOpenTo(STRANGERS.cluster))
+      return audience ? { ...exposed, ...audience } : []
+    })
+    if (exposure) exposuresByRule.set(rule, exposure)
+  }
+  return exposuresByRule
+}
+
+/** The sources that the rule allows, and that no policy of another kind denies. */
+function audienceOf({ peers }: NetworkPolicyRule, isOpenToInternet: boolean, isOpenToCluster: boolean) {
+  const peer =
+    peers.find(candidatePeer => isOpenToInternet && isInternet(candidatePeer)) ??
+    peers.find(candidatePeer => isOpenToCluster && isEveryPod(candidatePeer))
+  if (peer) return { peer, audience: peer.ipBlock ? 'internet' : 'cluster' } as const
+  if (peers.length > 0 || !(isOpenToInternet || isOpenToCluster)) return undefined
+  return { peer, audience: !isOpenToCluster ? 'internet' : isOpenToInternet ? 'everyone' : 'cluster' } as const
+}
+
+/** If a second dash or an undone exclusion is the cause, other rules report that. */
+function isWide(rule: NetworkPolicyRule, target: PolicyContext): boolean {
+  const { peers } = rule
+  if (peers.length === 0 || peers.some(isInternet)) return true
+  if (!peers.some(isEveryPod) || peers.some(peer => !peer.ipBlock && hasExclusions(peer))) return false
+  const pair = findFirstOrPair(rule)
+  return !pair || !findOrPairEvidence(pair, target)
+}
+
+/** Two halves are a common way around checks for 0.0.0.0/0. */
+const isInternet = ({ ipBlock }: Peer): boolean => ipBlock !== undefined && (parseCidr(ipBlock.cidr)?.prefix ?? 2) <= 1
+
+const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
+  namespaceSelector !== undefined &&
+  selectsAllNamespaces(namespaceSelector) &&
+  (!podSelector || selectsAll(podSelector))

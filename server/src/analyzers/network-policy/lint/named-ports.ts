@@ -1,0 +1,39 @@
+import type { ContainerPort } from '../../../cluster/workload.ts'
+import { portNameProblem } from '../../../kubernetes/names.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { PolicyPort } from '../model.ts'
+import { allPolicyRules } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { destinationsOfRule, selectsWholeNamespace } from '../selected-pods.ts'
+
+export interface NamedPort {
+  port: PolicyPort
+  name: string
+  /** All port names of its rule. */
+  listed: ReadonlySet<string>
+  /** All container ports that the name may refer to. */
+  ports: ContainerPort[]
+  /** See selectsWholeNamespace. */
+  wide: boolean
+}
+
+/** Named ports of rules whose pods are in the files. */
+export function listNamedPorts(target: PolicyContext): NamedPort[] {
+  // A program completes a policy without a name, usually also its selector and the pods' ports.
+  if (target.policy.metadata.name === '') return []
+  return allPolicyRules(target.policy).flatMap(rule => {
+    const named = rule.ports.flatMap(port =>
+      typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],
+    )
+    if (named.length === 0 || rule.incomplete || target.policy.podSelector.incomplete) return []
+    const pods = destinationsOfRule(rule, target)
+    if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
+    const ports = pods.flatMap(pod => pod.ports)
+    const wide = selectsWholeNamespace(rule, target)
+    const listed = new Set(named.map(({ name }) => name))
+    return named.map(namedPort => ({ ...namedPort, listed, ports, wide }))
+  })
+}
+
+/** Other rules report names that kube-apiserver rejects. */
+const isPortName = (text: string): boolean => !hasPlaceholder(text) && portNameProblem(text) === undefined

@@ -1,0 +1,94 @@
+import { groupBy } from '../../../base/group-by.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { ANY_NAMESPACE } from '../../../cluster/read-caller.ts'
+import type { Backend, Route, Service, ServicePort, Workload } from '../../../cluster/workload.ts'
+import { isFinalObject } from '../../../objects/object.ts'
+import type { ClusterContext } from '../pod-policies.ts'
+import { indexByLabels } from '../selector-index.ts'
+import type { CalledPort } from './admits-caller.ts'
+
+/** A port of a pod that an object in the files needs to be open. */
+export interface RouteTarget {
+  route: Route
+  backend: Backend
+  pod: Workload
+  port: CalledPort
+  /** The port of the Service in between, if there is one. */
+  servicePort?: number
+}
+
+/** Empty if a template may add pods. */
+export function listRouteTargets(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
+  const sentTo = (name: string) => cluster.memo(sentByNamespace).get(name) ?? []
+  const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE)]
+  if (sent.length === 0 || lookup.hasIncomplete(namespace)) return []
+  const services = cluster
+    .servicesIn(namespace)
+    .filter(service => !service.incomplete && isFinalObject(service.object) && service.selector.size > 0)
+  const named = groupBy(services, ({ name }) => name)
+  const labeled = indexByLabels(services, ({ metadata }) => metadata.labels)
+  return sent.flatMap(({ route, backend }) => {
+    const targetsOf = (pods: readonly Workload[], entry: Forwarding): RouteTarget[] =>
+      pods.flatMap(pod => {
+        const number = targetPortNumber(entry, pod)
+        return number
+          ? [{ route, backend, pod, port: { protocol: entry.protocol, number }, servicePort: entry.port }]
+          : []
+      })
+    if (backend.pods)
+      return targetsOf(lookup.workloads(namespace, backend.pods), {
+        port: 0,
+        targetPort: backend.port,
+        protocol: 'TCP',
+      })
+    const backendServices = backend.services ? labeled(backend.services) : (named.get(backend.service) ?? [])
+    return backendServices.flatMap(service => {
+      const selector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
+      const pods = lookup.workloads(namespace, selector)
+      return (route.caller === 'outside' ? service.ports : portsOf(service, backend)).flatMap(servicePort =>
+        targetsOf(pods, servicePort),
+      )
+    })
+  })
+}
+
+/** Routes without a Gateway receive no requests. Some controllers need a NodePort, which is then not meant for other clients. */
+function sentByNamespace({ routes, services }: ManifestCluster) {
+  const routed = new Set(
+    routes
+      .flatMap(route => (route.caller === 'controller' ? route.backends : []))
+      .map(backend => `${backend.namespace}/${backend.service}`),
+  )
+  const exposed = services.filter(
+    ({ type, namespace, name }) =>
+      type === 'LoadBalancer' || (type === 'NodePort' && !routed.has(`${namespace}/${name}`)),
+  )
+  return groupBy(
+    [...routes, ...exposed.map(routeFromOutside)]
+      .filter(({ incomplete, gateways, object }) => !incomplete && !object.document.template && gateways?.length !== 0)
+      .flatMap(route => route.backends.map(backend => ({ route, backend }))),
+    ({ backend }) => backend.namespace,
+  )
+}
+
+function routeFromOutside({ object, type, name, namespace, incomplete }: Service): Route {
+  const backends = [{ path: [...object.path, 'spec', 'type'], namespace, service: name, port: undefined }]
+  return { object, kind: type, name, namespace, incomplete, caller: 'outside', gateways: undefined, backends }
+}
+
+/** kube-apiserver rejects a backend without a port, unless the Service has only one. */
+function portsOf({ ports }: Service, { port }: Backend): ServicePort[] {
+  if (port === undefined) return ports.length === 1 ? ports : []
+  const matchingPort = ports.find(servicePort =>
+    typeof port === 'number' ? servicePort.port === port : servicePort.name === port,
+  )
+  return matchingPort ? [matchingPort] : []
+}
+
+type Forwarding = Pick<ServicePort, 'port' | 'targetPort' | 'protocol'>
+
+/** undefined: the pod has no port with this name. */
+export function targetPortNumber({ port, targetPort, protocol }: Forwarding, { ports }: Workload): number | undefined {
+  if (typeof targetPort !== 'string' || targetPort === '') return Number(targetPort || port)
+  return ports.find(containerPort => containerPort.name === targetPort && containerPort.protocol === protocol)?.port
+}

@@ -1,0 +1,55 @@
+/** Made-up ends, with which rules ask the evaluator about the policies of other kinds. */
+import { memoizeByObject } from '../../../base/memoize.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { type IpAddress, parseIp } from '../../../kubernetes/ip.ts'
+import { createPodEndpoint, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { parseIpBlock } from '../evaluate/peer.ts'
+import type { IPBlock, Peer } from '../model.ts'
+
+/** No namespace has this name. */
+const UNNAMED = '-'
+
+export const sampleAddressEndpoint = (ip: IpAddress | undefined): Endpoint => ({
+  type: 'address',
+  title: '',
+  ip,
+  hostName: false,
+})
+
+/** A pod and a public address that no policy names. */
+export const STRANGERS = {
+  cluster: createPodEndpoint({ namespace: UNNAMED, namespaceLabels: new Map(), labels: new Map(), ports: [] }),
+  internet: sampleAddressEndpoint(parseIp('1.2.3.4')),
+}
+
+export type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector'>>
+
+/** It may have any further label, so what is certain for it is true for all pods that the selectors can match. */
+export function createOpenSamplePod(
+  { podSelector, namespaceSelector }: PodSelectors,
+  cluster: ManifestCluster,
+  policyNamespace = UNNAMED,
+) {
+  const namespace = namespaceSelector
+    ? (namespaceSelector.matchLabels.get(NAMESPACE_NAME_LABEL) ?? UNNAMED)
+    : policyNamespace
+  const known = namespace === UNNAMED ? [] : cluster.namespaceLabels(namespace)
+  const namespaceLabels = new Map([...known, ...(namespaceSelector?.matchLabels ?? [])])
+  const pod = createPodEndpoint({
+    namespace,
+    namespaceLabels,
+    labels: podSelector?.matchLabels ?? new Map(),
+    ports: [],
+  })
+  const isNamespaceUnknown = !cluster.namespaces.has(namespace)
+  return { ...pod, unknown: true, portsKnown: false, isNamespaceUnknown } satisfies PodEndpoint
+}
+
+/** The addresses at which a block starts or stops to match. Between those of all blocks, no answer changes. */
+export const boundsOfIpBlock = memoizeByObject((block: IPBlock): IpAddress[] => {
+  const { cidr, except } = parseIpBlock(block)
+  return [cidr, ...except].flatMap(range =>
+    range ? [range.first, range.last + 1n].map(value => ({ family: range.family, value })) : [],
+  )
+})

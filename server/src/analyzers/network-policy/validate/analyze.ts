@@ -1,0 +1,94 @@
+import { NetworkPolicy as validate } from '../../../generated/validators.js'
+import { isGateEnabled } from '../../../kubernetes/feature-gates.ts'
+import { subdomainName } from '../../../kubernetes/name-rules.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { validateObjectMeta } from '../../../objects/validate-object-meta.ts'
+import { validateSelector } from '../../../objects/validate-selector.ts'
+import type { CheckContext } from '../../context.ts'
+import { type Finding, MAX_FINDINGS } from '../../finding.ts'
+import { schemaOfKind } from '../../schemas.ts'
+import { type ServedAs, typeHeaderFindings } from '../../validation/cluster-header.ts'
+import { objectMetaFinding } from '../../validation/object-meta-rejections.ts'
+import { selectorFinding } from '../../validation/selector-rejections.ts'
+import { createDecodableFilter, findStructureProblems } from '../../validation/structure.ts'
+import { structureFindings } from '../../validation/structure-findings.ts'
+import type { NetworkPolicy } from '../model.ts'
+import { readLatestNetworkPolicy, readNetworkPolicy } from '../read.ts'
+import type { NetworkPolicyError } from './faults.ts'
+import { findMisplacedNetworkKey } from './misplaced.ts'
+import { networkErrorToFinding } from './rejections.ts'
+import { validateNetworkPolicy } from './validate.ts'
+import type { PeerValidationOptions } from './validate-peers.ts'
+import { cidrWarnings, listPolicyCidrs } from './warnings.ts'
+
+export const SERVED: ServedAs = {
+  apiVersion: 'networking.k8s.io/v1',
+  kinds: ['NetworkPolicy'],
+  former: { 'extensions/v1beta1': '1.16' },
+}
+
+/** Since this version kube-apiserver warns about CIDR ranges that later versions reject. */
+const WARNS_OF_CIDRS: Minor = 33
+/** Since this version kube-apiserver validates the values of matchExpressions. */
+const CHECKS_SELECTOR_VALUES: Minor = 26
+
+/** The policy, and all errors of kubectl and kube-apiserver, or the warnings if they accept it. */
+export function analyzeNetworkPolicy(
+  object: KubernetesObject,
+  context: CheckContext,
+): { model: NetworkPolicy; findings: Finding[] } {
+  const { version } = context
+  const schema = schemaOfKind('network-policy', version)
+  const structure = findStructureProblems(object.root, validate, schema)
+  const old = context.old && readOld(context.old)
+  const endPort = old?.usesEndPort || isGateEnabled('NetworkPolicyEndPort', version, context.gates)
+  const complete = structure.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
+  const isWhole = complete && endPort
+  const model = isWhole
+    ? object.memo(readLatestNetworkPolicy)
+    : readNetworkPolicy(object.root, { path: object.path, complete, endPort })
+  const rules = { name: subdomainName, namespaced: true, version, ...(old && { old: old.policy.metadata }) }
+  const invalid = [
+    ...validateObjectMeta(model.metadata, rules).map(error => objectMetaFinding(error, 'NetworkPolicy')),
+    ...validateNetworkPolicy(model, optionsFor(context, old)).slice(0, MAX_FINDINGS).map(toFinding),
+  ]
+  const findings = [
+    ...typeHeaderFindings(object, SERVED),
+    ...structure.flatMap(problem => structureFindings(object, problem, schema, findMisplacedNetworkKey)),
+    ...invalid.filter(createDecodableFilter(structure, object)),
+  ]
+  const isTaken = !findings.some(({ apiServer }) => apiServer?.fatal)
+  const warnings = isTaken && version >= WARNS_OF_CIDRS ? cidrWarnings(model) : []
+  return { model, findings: [...findings, ...warnings] }
+}
+
+const toFinding = (error: ReturnType<typeof validateNetworkPolicy>[number]): Finding =>
+  isPolicyError(error) ? networkErrorToFinding(error) : selectorFinding(error)
+
+const SELECTOR_FAULTS = ['label-key', 'label-value', 'operator-unknown', 'values-missing', 'values-forbidden']
+
+const isPolicyError = (error: ReturnType<typeof validateNetworkPolicy>[number]): error is NetworkPolicyError =>
+  !SELECTOR_FAULTS.includes(error.fault)
+
+interface Old {
+  policy: NetworkPolicy
+  usesEndPort: boolean
+}
+
+function readOld(object: KubernetesObject): Old {
+  const policy = readLatestNetworkPolicy(object)
+  const rules = [...policy.ingress, ...policy.egress]
+  return { policy, usesEndPort: rules.some(({ ports }) => ports.some(({ endPort }) => endPort !== undefined)) }
+}
+
+/** ValidationOptionsForNetworking: a newer check does not reject values that the object had before. */
+function optionsFor({ version, gates }: CheckContext, old: Old | undefined): PeerValidationOptions {
+  const oldSelectorInvalid =
+    old !== undefined && validateSelector(old.policy.podSelector, '', { values: true }).length > 0
+  return {
+    selectorValues: version >= CHECKS_SELECTOR_VALUES && !oldSelectorInvalid,
+    strictCidrs: isGateEnabled('StrictIPCIDRValidation', version, gates),
+    oldCidrs: new Set(old ? listPolicyCidrs(old.policy).map(({ text }) => text) : []),
+  }
+}

@@ -1,0 +1,205 @@
+import { memoize } from '../../../base/memoize.ts'
+import { listAnd } from '../../../base/wording.ts'
+import { selectorRequirement } from '../../../objects/label-selector-schema.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { isFieldOf } from '../../../objects/schema-terms.ts'
+import { isUnsetNode } from '../../../objects/struct-reader.ts'
+import type { Change, FixPlan, Json } from '../../../yaml/change.ts'
+import { deref, fieldOf, fieldsOf } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { Path } from '../../../yaml/path.ts'
+import type { MappingNode } from '../../../yaml/tree.ts'
+import { nodeToValue } from '../../../yaml/value.ts'
+import type { FindMisplaced, Misplaced } from '../../validation/unknown-field.ts'
+import { peer, port } from '../schema.ts'
+
+/** Keys of a NetworkPolicy that are one level too high or too low, or in the wrong direction. */
+export const findMisplacedNetworkKey: FindMisplaced = (object, path) => {
+  const key = String(path.at(-1))
+  const parent = path.slice(0, -1)
+  const place = parent.filter(step => typeof step === 'string').join('.')
+  if (place === 'spec') return inSpec(object, path, key)
+  if (place === 'spec.ingress' || place === 'spec.egress') return inRule(object, path, key)
+  if (/^spec\.(ingress\.from|egress\.to)$/.test(place)) return inPeer(object, path, key)
+  if (/^spec\.(in|e)gress\.ports$/.test(place)) return inPort(object, path, key)
+  return /[sS]elector$/.test(place) ? findMisplacedInSelector(object, path, key) : undefined
+}
+
+function inSpec(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+  if (key === 'types') return renameTo(object, path, 'policyTypes')
+  if (key === 'from' || key === 'to') {
+    const field = key === 'from' ? 'ingress' : 'egress'
+    return { advice: `It belongs in a rule of "${field}".`, fixes: inNewList(object, path, field) }
+  }
+  return undefined
+}
+
+function inRule(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+  const [list, oppositeList] = path[1] === 'ingress' ? ['from', 'to'] : ['to', 'from']
+  if (key === oppositeList) {
+    const side = path[1] === 'ingress' ? 'An ingress rule has "from"' : 'An egress rule has "to"'
+    const fixes = isFieldUnset(object, path, list) ? [rename(object, path, list)] : []
+    return { advice: `${side}, for the other end of the connection.`, fixes }
+  }
+  if (isFieldOf(peer, key)) {
+    return { advice: `It belongs in a peer, in the list "${list}".`, fixes: inNewList(object, path, list) }
+  }
+  if (key === 'port' && deref(nodeAt(object.root, path))?.type === 'sequence') return renameTo(object, path, 'ports')
+  if (isFieldOf(port, key)) {
+    return { advice: 'It belongs in an entry of "ports".', fixes: inNewList(object, path, 'ports') }
+  }
+  return undefined
+}
+
+function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+  if (key === 'ports') {
+    return { advice: 'Ports belong to the rule and apply to all of its peers.', fixes: moveUp(object, path) }
+  }
+  if (key === 'cidr' || key === 'except') return { advice: 'It belongs in "ipBlock".', fixes: [] }
+  if (key === 'matchLabels' || key === 'matchExpressions') {
+    const fixes = wrapIn(object, path, ['podSelector', 'namespaceSelector'])
+    return { advice: 'It belongs in "podSelector" or "namespaceSelector".', fixes }
+  }
+  return undefined
+}
+
+function inPort(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+  if (key !== (path[1] === 'ingress' ? 'from' : 'to')) return undefined
+  return { advice: `"${key}" belongs in the rule, next to "ports".`, fixes: moveUp(object, path) }
+}
+
+/** From a list item to the object that contains the list. */
+function moveUp(object: KubernetesObject, path: Path): FixPlan[] {
+  const key = String(path.at(-1))
+  const up = path.slice(0, -3)
+  if (!isFieldUnset(object, [...up, key], key)) return []
+  const changes: Change[] = [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...up] }]
+  return [{ title: `Move "${key}" up to the rule`, changes }]
+}
+
+export function findMisplacedInSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+  if (isFieldOf(selectorRequirement, key)) {
+    return { advice: 'Conditions belong in the list "matchExpressions".', fixes: [] }
+  }
+  const nestedSelector = mappingAt(object, path)
+  if (nestedSelector && /[sS]elector$/.test(key)) return inNestedSelector(object, path, nestedSelector)
+  const { labels, advice, fixes } = object.memo(strayLabelsFinder)(JSON.stringify(path.slice(0, -1)))
+  return labels.has(key) ? { advice, fixes } : undefined
+}
+
+/** What a key selects: "pod" for podSelector, and "namespace" for "namespaces". */
+const selectedBy = (key: unknown): string | undefined => /^(?:pod|namespace|node)/.exec(String(key))?.[0]
+
+const PEER_SELECTORS: readonly unknown[] = ['podSelector', 'namespaceSelector']
+
+/** A selector inside another one either repeats it, or belongs next to it. */
+function inNestedSelector(object: KubernetesObject, path: Path, selector: MappingNode): Misplaced | undefined {
+  const [holderKey, outerKey, key] = path.slice(-3)
+  if (selectedBy(key) === undefined || selectedBy(key) === selectedBy(outerKey))
+    return { advice: `Its fields belong directly in "${outerKey}".`, fixes: unwrap(object, path, selector) }
+  if (holderKey === 'spec' || !PEER_SELECTORS.includes(key) || !PEER_SELECTORS.includes(outerKey)) return undefined
+  const move: FixPlan = {
+    title: `Move "${key}" up, next to "${outerKey}"`,
+    preferred: true,
+    changes: [{ op: 'moveEntry', path: [...object.path, ...path], to: [...object.path, ...path.slice(0, -2)] }],
+  }
+  const fixes = isFieldUnset(object, path.slice(0, -1), String(key)) ? [move] : []
+  return { advice: `It belongs next to "${outerKey}".`, fixes }
+}
+
+/** Replaces a key with the entries of its value. */
+function unwrap(object: KubernetesObject, path: Path, selector: MappingNode): FixPlan[] {
+  const keys = fieldsOf(selector).all.map(({ key }) => key)
+  if (keys.length === 0 || !keys.every(key => isFieldUnset(object, path, key))) return []
+  const wrapperPath = [...object.path, ...path]
+  const moves = keys.map(
+    (key): Change => ({ op: 'moveEntry', path: [...wrapperPath, key], to: wrapperPath.slice(0, -1) }),
+  )
+  const changes: Change[] = [...moves, { op: 'remove', path: wrapperPath }]
+  return [{ title: `Move ${listAnd(keys)} up to "${path.at(-2)}"`, preferred: true, changes }]
+}
+
+/** Labels directly under a selector. One fix moves all of them, so thousands of labels share it. */
+const strayLabelsFinder = (object: KubernetesObject) =>
+  memoize((path: string): Misplaced & { labels: ReadonlySet<string> } => {
+    const selectorPath: Path = JSON.parse(path)
+    const selector = mappingAt(object, selectorPath)
+    const labels = selector ? strayLabels(selector) : []
+    const at = [...object.path, ...selectorPath]
+    const removed = labels.map(([name]): Change => ({ op: 'remove', path: [...at, name] }))
+    const value = Object.fromEntries(labels)
+    const title = labels.length === 1 ? 'Move it under matchLabels' : 'Move the labels under matchLabels'
+    const written = selector && deref(fieldOf(selector, 'matchLabels')?.value)
+    const isFree = selector !== undefined && (written === undefined || isUnsetNode(written))
+    const added: Change = written
+      ? { op: 'set', path: [...at, 'matchLabels'], value }
+      : { op: 'insert', path: at, key: 'matchLabels', value }
+    return {
+      labels: new Set(labels.map(([name]) => name)),
+      advice: 'Labels belong under "matchLabels".',
+      fixes: isFree ? [{ title, preferred: true, changes: [...removed, added] }] : [],
+    }
+  })
+
+function strayLabels(selector: MappingNode): [string, string][] {
+  return selector.entries.flatMap(({ key, value }): [string, string][] => {
+    const valueNode = deref(value)
+    if (key.type !== 'scalar' || key.text === 'matchLabels' || key.text === 'matchExpressions') return []
+    return valueNode?.type === 'scalar' && typeof valueNode.value === 'string' ? [[key.text, valueNode.value]] : []
+  })
+}
+
+const mappingAt = (object: KubernetesObject, path: Path): MappingNode | undefined => {
+  const node = deref(nodeAt(object.root, path))
+  return node?.type === 'mapping' ? node : undefined
+}
+
+/** Whether the object that contains `path` does not have this field yet. */
+export function isFieldUnset(object: KubernetesObject, path: Path, field: string): boolean {
+  const mapping = mappingAt(object, path.slice(0, -1))
+  return mapping !== undefined && fieldOf(mapping, field) === undefined
+}
+
+const rename = (object: KubernetesObject, path: Path, to: string): FixPlan => ({
+  title: `Rename to "${to}"`,
+  changes: [{ op: 'rename', path: [...object.path, ...path], to }],
+})
+
+const renameTo = (object: KubernetesObject, path: Path, to: string): Misplaced => ({
+  advice: `The field is "${to}".`,
+  fixes: isFieldUnset(object, path, to) ? [{ ...rename(object, path, to), preferred: true }] : [],
+})
+
+export const jsonAtPath = (object: KubernetesObject, path: Path): Json => nodeToValue(nodeAt(object.root, path)) as Json
+
+/** `podSelector: …` of a rule as the only item of a new list `from`. */
+function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[] {
+  if (!isFieldUnset(object, path, list)) return []
+  const key = String(path.at(-1))
+  const parent = [...object.path, ...path.slice(0, -1)]
+  return [
+    {
+      title: `Move it into "${list}"`,
+      preferred: true,
+      changes: [
+        { op: 'remove', path: [...parent, key] },
+        { op: 'insert', path: parent, key: list, value: [{ [key]: jsonAtPath(object, path) }] },
+      ],
+    },
+  ]
+}
+
+/** The key and its value in a new object with one of these names. */
+function wrapIn(object: KubernetesObject, path: Path, names: readonly string[]): FixPlan[] {
+  const key = String(path.at(-1))
+  const parent = [...object.path, ...path.slice(0, -1)]
+  return names
+    .filter(name => isFieldUnset(object, path, name))
+    .map(name => ({
+      title: `Move it into "${name}"`,
+      changes: [
+        { op: 'remove', path: [...parent, key] },
+        { op: 'insert', path: parent, key: name, value: { [key]: jsonAtPath(object, path) } },
+      ],
+    }))
+}

@@ -1,0 +1,95 @@
+import type { ApiServerVerdict } from '../../../api/problem.ts'
+import { type Cidr, formatNetwork, hasHostBits, parseCidr } from '../../../kubernetes/cidr.ts'
+import { goQuote } from '../../../kubernetes/go-text.ts'
+import { formatIp } from '../../../kubernetes/ip.ts'
+import { atValue, type Path } from '../../../yaml/path.ts'
+import type { Finding } from '../../finding.ts'
+import { canonicalCidrFixes, formatSingleAddressCidr } from '../cidr-words.ts'
+import type { NetworkPolicy } from '../model.ts'
+
+/** A CIDR range exactly as the policy has it. */
+export interface WrittenCidr {
+  text: string
+  at: Path
+  /** The field path in messages of kube-apiserver. */
+  path: string
+}
+
+/** The ranges of all peers, including exceptions. */
+export function listPolicyCidrs({ ingress, egress }: NetworkPolicy): WrittenCidr[] {
+  const of = (rules: NetworkPolicy['ingress'], field: string, peersKey: string) =>
+    rules.flatMap((rule, i) =>
+      rule.peers.flatMap(({ ipBlock }, j): WrittenCidr[] => {
+        if (!ipBlock) return []
+        const path = `spec.${field}[${i}].${peersKey}[${j}].ipBlock`
+        const { cidr, except, path: at } = ipBlock
+        const blockCidrs = cidr === '' ? [] : [{ text: cidr, at: [...at, 'cidr'], path: `${path}.cidr` }]
+        return [
+          ...blockCidrs,
+          ...except.map((text, k) => ({ text, at: [...at, 'except', k], path: `${path}.except[${k}]` })),
+        ]
+      }),
+    )
+  return [...of(ingress, 'ingress', 'from'), ...of(egress, 'egress', 'to')]
+}
+
+/** GetWarningsForCIDR of apimachinery, pkg/util/validation/ip.go, which the strategy calls in Kubernetes 1.33 and later. */
+export const cidrWarnings = (policy: NetworkPolicy): Finding[] =>
+  listPolicyCidrs(policy).flatMap(written => {
+    const cidr = parseCidr(written.text)
+    return cidr ? warningsFor(cidr, written) : []
+  })
+
+type WarningKind = NonNullable<ApiServerVerdict['warningKind']>
+
+function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
+  // Nearly all ranges are ordinary IPv4 ranges, and need none of the texts below.
+  if (cidr.strict && cidr.written.bits === 32 && !hasHostBits(cidr)) return []
+  const value = goQuote(cidr.text)
+  const network = formatNetwork(cidr)
+  const findings: Finding[] = []
+  const warn = (warningKind: WarningKind, message: string, server: string, suggest: string[]) =>
+    findings.push({
+      rule: 'apiserver/warning',
+      severity: warningKind === 'noncanonical' ? 'information' : 'warning',
+      message,
+      at: atValue(at),
+      apiServer: {
+        type: 'Warning',
+        path,
+        stage: 'accepted',
+        message: `${path}: ${server}`,
+        fatal: false,
+        warningKind,
+        suggest,
+      },
+      fixes: canonicalCidrFixes(cidr, at),
+    })
+  if (hasHostBits(cidr)) {
+    const single = `${formatIp(cidr.address)}/${cidr.written.bits}`
+    const server = `CIDR value ${value} is ambiguous in this context (should be ${goQuote(network)} or ${goQuote(single)}?)`
+    warn('ambiguous', ambiguous(cidr), server, [network, single])
+  }
+  if (!cidr.strict || cidr.mapped) {
+    const server = `non-standard CIDR value ${value} will be considered invalid in a future Kubernetes release: use ${goQuote(network)}`
+    warn('nonstandard', nonstandard(cidr), server, [network])
+  }
+  if (findings.length === 0 && cidr.written.bits === 128 && cidr.text !== network) {
+    const server = `IPv6 CIDR value ${value} should be in RFC 5952 canonical format (${goQuote(network)})`
+    warn('noncanonical', noncanonical(cidr), server, [network])
+  }
+  return findings
+}
+
+const ambiguous = (cidr: Cidr): string =>
+  `The cluster reads "${cidr.text}" as the range ${formatNetwork(cidr)}, and Kubernetes 1.36 and later rejects it. For one address, use ${formatSingleAddressCidr(cidr)}.`
+
+function nonstandard(cidr: Cidr): string {
+  const what = cidr.mapped
+    ? 'is an IPv4 range in IPv6 notation'
+    : 'has leading zeros, which some programs read as octal'
+  return `"${cidr.text}" ${what}. Kubernetes 1.36 and later rejects it. Use ${formatNetwork(cidr)}.`
+}
+
+const noncanonical = (cidr: Cidr): string =>
+  `kube-apiserver warns about "${cidr.text}", because programs that compare text may not match it. Use ${formatNetwork(cidr)}.`

@@ -1,0 +1,58 @@
+/** The configuration of the baseline holds for both versions. Otherwise a change could ignore its own files. */
+
+import { basename, dirname, resolve } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { CONFIG_FILE } from '../../config/config.ts'
+import type { UnreadChange } from '../../features/diff/diff.ts'
+import type { ConfigFile } from '../../node/files/configuration.ts'
+import type { FileTree } from '../../node/files/tree.ts'
+import { createCliConfigFinder } from '../deployment.ts'
+import type { Terminal } from '../terminal.ts'
+
+export interface BaselineConfiguration {
+  /** The current files, with the configuration files of the baseline. */
+  configTree: FileTree
+  /** The configuration files that now say something else, of those that were looked for. `named` sets the boundary. */
+  findChanges(named: readonly string[]): UnreadChange[]
+}
+
+export function openBaselineConfiguration(baseline: Terminal, terminal: Terminal): BaselineConfiguration {
+  const searched = new Set<string>()
+  function treeFor(path: string): FileTree {
+    if (basename(path) !== CONFIG_FILE) return terminal.tree
+    searched.add(path)
+    return baseline.tree
+  }
+  return {
+    configTree: {
+      typeAt: path => treeFor(path).typeAt(path),
+      realPath: path => treeFor(path).realPath(path),
+      entries: terminal.tree.entries,
+      read: (path, limit) => treeFor(path).read(path, limit),
+    },
+    findChanges: named => changedConfigurations([...searched], named, baseline, terminal),
+  }
+}
+
+function changedConfigurations(
+  paths: readonly string[],
+  named: readonly string[],
+  baseline: Terminal,
+  terminal: Terminal,
+): UnreadChange[] {
+  const [findBefore, findAfter] = [createCliConfigFinder(baseline, named), createCliConfigFinder(terminal, named)]
+  const uris = paths.flatMap(path => {
+    const [before, after] = [findBefore({ path }), findAfter({ path })]
+    // A folder without a file of its own only inherits the change.
+    const fileHere = [after, before].find(file => file && resolve(terminal.cwd, file.uri) === path)
+    return fileHere && !isDeepStrictEqual(settingsOf(before), settingsOf(after)) ? fileHere.uri : []
+  })
+  return uris.map(uri => ({ uri, reason: "has other settings (both versions were read with the baseline's)" }))
+}
+
+/** Those that can change an answer. The paths in them start at the folder of the file. */
+function settingsOf(file: ConfigFile | undefined) {
+  const { presets, rules, operations, ...settings } = file?.config ?? {}
+  const hasPaths = settings.ignore !== undefined || settings.deployments !== undefined
+  return { ...settings, folder: file && hasPaths ? dirname(file.uri) : undefined }
+}

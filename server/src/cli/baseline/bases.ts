@@ -1,0 +1,54 @@
+/** What kustomizations read besides the files that PATH names. A change there changes their deployments, so diff compares it. */
+
+import { dirname, resolve } from 'node:path'
+import type { SourceText } from '../../api/text.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import type { ChartReader } from '../../node/files/chart-files.ts'
+import { decodeText } from '../../node/files/decode.ts'
+import { isKustomization, KUSTOMIZATION_FILES, resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { fileOfText, type SourceFile } from '../../workspace/source-file.ts'
+import { kustomizeFileAt } from '../deployment-files.ts'
+import type { FilesToCheck } from '../files-to-check.ts'
+import { type FileGroup, findMissingFiles } from '../group.ts'
+import type { FindReferences } from './references.ts'
+
+export function withKustomizeBases(input: FilesToCheck, findReferences: FindReferences, cwd: string): FilesToCheck {
+  const { groups, reader } = input
+  const texts = groups.flatMap(group => group.files)
+  if (!texts.some(({ uri }) => isKustomization(uri))) return input
+  const inPath = new Set(texts.map(({ uri }) => resolvePath(uri)))
+
+  /** Most references are to these, and then nothing has to be looked up on the disk. */
+  const isInPath = (path: string) => inPath.has(path) || inPath.has(`${path}/${KUSTOMIZATION_FILES[0]}`)
+
+  function basesOf(group: FileGroup): SourceFile[] {
+    const bases = new Map<string, SourceFile>()
+    const kustomizations: SourceText[] = group.files.filter(({ uri }) => isKustomization(uri))
+    for (const kustomization of kustomizations) {
+      const folder = dirname(resolve(cwd, kustomization.uri))
+      for (const reference of findReferences(kustomization)) {
+        if (reference.reader !== 'kustomize' || isInPath(reference.path)) continue
+        const uri = kustomizeFileAt(reader.tree, reference.path, cwd)
+        if (uri === undefined || inPath.has(uri) || bases.has(uri)) continue
+        const base = readBase(uri, folder, reader, cwd)
+        bases.set(uri, base)
+        if (isKustomization(uri)) kustomizations.push({ uri, text: base.text() })
+      }
+    }
+    return findMissingFiles(group.around, [...bases.values()])
+  }
+
+  return { ...input, groups: groups.map(group => ({ ...group, around: [...group.around, ...basesOf(group)] })) }
+}
+
+/** `origin` is the folder of the kustomization that names it. */
+function readBase(uri: string, origin: string, reader: ChartReader, cwd: string): SourceFile {
+  const path = resolve(cwd, uri)
+  const problem = reader.checkPath(path, origin)
+  if (problem) return reader.skip(uri, problem)
+  try {
+    return fileOfText({ uri, text: decodeText(reader.tree.read(path, INPUT_LIMITS.foundFileBytes)).text })
+  } catch (error) {
+    return reader.skip(uri, error)
+  }
+}

@@ -1,0 +1,42 @@
+/** Questions about a path that look at both versions of the files. */
+
+import { join, relative } from 'node:path'
+import { isManifestFileName } from '../../base/file-names.ts'
+import { withForwardSlashes } from '../../node/files/configuration.ts'
+import type { FileTree } from '../../node/files/tree.ts'
+import { isFileAt, joinChildPath, listFilesBelow } from '../../node/files/walk.ts'
+import { VERSIONS, type Versions } from '../../objects/changes.ts'
+import { CHART_FILE, chartFoldersAround } from '../../workspace/charts/find-charts.ts'
+import type { FilesToCheck } from '../files-to-check.ts'
+import type { Baseline } from './baseline.ts'
+import type { FindReferences } from './references.ts'
+
+export interface ReadVersions extends Versions<FilesToCheck> {
+  baseline: Baseline
+  findReferences: FindReferences
+  /** Those that the search for files has not entered, in either version. */
+  skippedFolders: ReadonlySet<string>
+}
+
+export const relativeUriOfPath = (path: string, cwd: string): string => withForwardSlashes(relative(cwd, path))
+
+/** The manifests and files of charts in a folder of either version. It does not enter what Git ignores. */
+export function listFilesInBothVersions(folder: string, versions: ReadVersions) {
+  const { isSamePlace } = versions.baseline
+  if (isSamePlace(folder)) return []
+  return VERSIONS.flatMap(version => {
+    const { tree, checkPath } = versions[version].reader
+    const entries: FileTree['entries'] = path =>
+      tree.entries(path).filter(({ name }) => !isSamePlace(joinChildPath(path, name)))
+    return tree.typeAt(folder) === 'folder' ? listFilesBelow({ ...tree, entries }, folder, checkPath) : []
+  }).filter(({ path, isFile }) => !isFile || isManifestFileName(path) || isRenderedByHelm(path, versions))
+}
+
+/** Whether Helm makes objects of it. The definitions in crds/ are not read by any answer. */
+export function isRenderedByHelm(path: string, versions: ReadVersions): boolean {
+  const hasChart = (folder: string) =>
+    VERSIONS.some(version => isFileAt(versions[version].reader.tree, join(folder, CHART_FILE)))
+  const uri = withForwardSlashes(path)
+  const folders = [...chartFoldersAround(uri), ...(/^(.*)\/charts\/[^/]+\.tgz$/.exec(uri)?.slice(1) ?? [])]
+  return folders.some(folder => folder !== '' && !uri.startsWith(`${folder}/crds/`) && hasChart(folder))
+}

@@ -1,0 +1,100 @@
+/** Finds the files outside of PATH that the files in it name, directly or through others. */
+
+import { existsSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import type { SourceText } from '../../api/text.ts'
+import { isManifestFileName } from '../../base/file-names.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoize } from '../../base/memoize.ts'
+import { isPathWithin } from '../../node/files/boundary.ts'
+import { decodeText } from '../../node/files/decode.ts'
+import type { FileTree } from '../../node/files/tree.ts'
+import type { FoundFile } from '../../node/files/walk.ts'
+import { VERSIONS } from '../../objects/changes.ts'
+import { isChartFile } from '../../workspace/charts/find-charts.ts'
+import { kustomizeFileAt } from '../deployment-files.ts'
+import { listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
+import type { Reference } from './references.ts'
+
+/** A file or folder that a reference leads to. */
+export interface Target {
+  path: string
+  reference: Reference
+  /** The URI of the file that has the reference. */
+  referrer: string
+  files: readonly Pick<FoundFile, 'path' | 'problem'>[]
+}
+
+/** All that the current files lead to, the most specific first. If a change removes a reference, the file that had it has changed. */
+export function followFileReferences(versions: ReadVersions): Target[] {
+  const { after, baseline, findReferences } = versions
+  // An ignored file can matter only because something names it.
+  const searched = after.ignored.length + versions.before.ignored.length === 0 ? after.paths : []
+  if (searched.some(isWorkTree)) return []
+  const texts = after.groups.flatMap(group => group.files)
+  const charts = after.groups.flatMap(group => group.around.filter(({ uri }) => isChartFile(uri)))
+  const referrers: SourceText[] = [...texts, ...charts.map(file => ({ uri: file.uri, text: file.text() }))]
+  const visited = new Set(texts.map(({ path }) => path))
+  const targets = new Map<string, Target>()
+  const pathsOf = createPathFinder(versions)
+  function follow(reference: Reference, referrer: string): void {
+    const origin = dirname(resolve(baseline.cwd, referrer))
+    for (const path of pathsOf(reference, origin)) {
+      if (targets.has(path) || searched.some(folder => isPathWithin(folder, path))) continue
+      const files = filesReadAt(path, origin, versions)
+      targets.set(path, { path, reference, referrer, files })
+      for (const file of files) {
+        if (!file.problem && !visited.has(file.path)) referrers.push(...referrerAt(file.path, versions))
+        visited.add(file.path)
+      }
+    }
+  }
+  for (const referrer of referrers) for (const reference of findReferences(referrer)) follow(reference, referrer.uri)
+  return [...targets.values()].sort((a, b) => b.path.length - a.path.length)
+}
+
+const isWorkTree = (folder: string): boolean => existsSync(join(folder, '.git'))
+
+/** The top of the repository that Flux or Argo CD means can be any folder around the file, within the boundary. */
+function createPathFinder({ after, baseline }: ReadVersions): (reference: Reference, origin: string) => string[] {
+  const topsAround: (folder: string) => string[] = memoize((folder: string) => {
+    const parent = dirname(folder)
+    const isLast = parent === folder || isWorkTree(folder) || after.reader.checkPath(parent, folder) !== undefined
+    return isLast ? [folder] : [folder, ...topsAround(parent)]
+  })
+  return ({ path, reader }, origin) => {
+    if (reader !== 'gitops') return [resolve(baseline.cwd, path)]
+    const tops = topsAround(origin)
+    return (path === '' ? tops.slice(-1) : tops).map(top => resolve(top, path))
+  }
+}
+
+/** A kustomization decides what is read in its folder. */
+function filesReadAt(path: string, origin: string, versions: ReadVersions): Target['files'] {
+  if (!VERSIONS.some(version => exists(versions[version].reader.tree, path))) return []
+  const problem = versions.after.reader.checkPath(path, origin)
+  if (problem) return [{ path, problem }]
+  const { cwd } = versions.baseline
+  const [before, after] = VERSIONS.map(version => kustomizeFileAt(versions[version].reader.tree, path, cwd))
+  const named = [before, after].flatMap(file => (file === undefined ? [] : { path: resolve(file) }))
+  return after === undefined ? [...named, ...listFilesInBothVersions(path, versions)] : named
+}
+
+function exists(tree: FileTree, path: string): boolean {
+  try {
+    return tree.typeAt(path) !== undefined
+  } catch {
+    return false
+  }
+}
+
+function referrerAt(path: string, { after, baseline }: ReadVersions): SourceText[] {
+  try {
+    if (!isManifestFileName(path) || after.reader.checkPath(path)) return []
+    const { text } = decodeText(after.reader.tree.read(path, INPUT_LIMITS.foundFileBytes))
+    return [{ uri: relativeUriOfPath(path, baseline.cwd), text }]
+  } catch {
+    // If it has changed, it is reported itself.
+    return []
+  }
+}

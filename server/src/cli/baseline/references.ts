@@ -1,0 +1,119 @@
+/** The paths that a file names: those of a kustomization, of a chart, and of Flux and Argo CD. */
+
+import { posix } from 'node:path'
+import type { SourceText } from '../../api/text.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
+import { isChartFile } from '../../workspace/charts/find-charts.ts'
+import { deployerKindOf, mayHaveEntryPoint, readSpec, structAt } from '../../workspace/gitops/kinds.ts'
+import { literalPathPart } from '../../workspace/gitops/repository.ts'
+import { listGeneratorFiles } from '../../workspace/kustomize/generators.ts'
+import { listHelmChartItems } from '../../workspace/kustomize/helm-charts.ts'
+import {
+  isKustomization,
+  listKustomizationInputs,
+  readKustomization,
+  resolvePath,
+} from '../../workspace/kustomize/kustomization.ts'
+import { fileOfText } from '../../workspace/source-file.ts'
+
+export interface Reference {
+  /** A file or folder. It starts where the `uri` of the file does, except for `gitops`. */
+  path: string
+  /** `gitops` is Flux or Argo CD, whose paths start at the top of a repository. */
+  reader: 'kustomize' | 'helm' | 'gitops'
+  /** It can decide what is deployed without having an object, like a values file. */
+  isData?: boolean
+}
+
+export type FindReferences = (file: SourceText) => readonly Reference[]
+
+/** Most files are the same in both versions, and are only parsed once. */
+export function createReferenceFinder(): FindReferences {
+  const known = new Map<string, { text: string; references: Reference[] }>()
+  return ({ uri, text }) => {
+    const last = known.get(uri)
+    if (last?.text === text) return last.references
+    const references = referencesOf({ uri, text })
+    known.set(uri, { text, references })
+    return references
+  }
+}
+
+function referencesOf(file: SourceText): Reference[] {
+  if (isKustomization(file.uri)) return referencesOfKustomization(file)
+  if (isChartFile(file.uri) || posix.basename(file.uri) === 'requirements.yaml') return localDependenciesOf(file)
+  // A HelmRelease only has paths if its chart is in a GitRepository.
+  return mayHaveEntryPoint(file.text) || file.text.includes('GitRepository') ? referencesOfDeployers(file) : []
+}
+
+function referencesOfKustomization(file: SourceText): Reference[] {
+  const kustomizations = fileOfText(file).documents().flatMap(readKustomization)
+  const charts = kustomizations.flatMap(listHelmChartItems)
+  return [
+    ...kustomizations.flatMap(listKustomizationInputs).map((path): Reference => ({ path, reader: 'kustomize' })),
+    ...kustomizations
+      .flatMap(listGeneratorFiles)
+      .map((path): Reference => ({ path, reader: 'kustomize', isData: true })),
+    ...charts.map(({ folder }): Reference => ({ path: folder, reader: 'helm' })),
+    ...charts.flatMap(chart => chart.valuesFiles).map((path): Reference => ({ path, reader: 'helm', isData: true })),
+  ]
+}
+
+const localDependenciesOf = ({ uri, text }: SourceText): Reference[] =>
+  Array.from(text.matchAll(/file:\/\/([^\s"',}]+)/g), ([, path]) => ({
+    path: resolvePath(uri, `../${path}`),
+    reader: 'helm',
+  }))
+
+const referencesOfDeployers = (file: SourceText): Reference[] =>
+  fileOfText(file)
+    .objects()
+    .filter(deployerKindOf)
+    .map(readSpec)
+    .flatMap(spec => [
+      ...referencesOfFlux(spec),
+      ...[spec, structAt(spec, 'template', 'spec')].flatMap(referencesOfApplication),
+      ...referencesOfGenerators(spec),
+    ])
+
+function referencesOfFlux(spec: StructReader): Reference[] {
+  const chart = structAt(spec, 'chart', 'spec')
+  const isInGit = (owner: StructReader) => structAt(owner, 'sourceRef').text('kind') === 'GitRepository'
+  const components = spec.texts('components').map(component => posix.join(spec.text('path'), component))
+  const sync = structAt(spec, 'sync')
+  return [
+    ...(isInGit(spec) ? [spec.text('path'), ...components] : []).flatMap(path => fromTop(path)),
+    ...(sync.given('path') ? fromTop(sync.text('path')) : []),
+    ...(isInGit(chart) ? fromTop(chart.text('chart')) : []),
+    ...(isInGit(chart) ? chart.texts('valuesFiles') : []).flatMap(path => fromTop(path, true)),
+  ]
+}
+
+function referencesOfApplication(spec: StructReader): Reference[] {
+  return [structAt(spec, 'source'), ...spec.structs('sources')].flatMap(source => {
+    const folder = source.text('path')
+    // "$values/shop.yaml" and "/shop.yaml" start at the top.
+    const place = (path: string) => (/^[$/]/.test(path) ? path.replace(/^[^/]*\//, '') : posix.join(folder, path))
+    const values = structAt(source, 'helm').texts('valueFiles').map(place)
+    const components = structAt(source, 'kustomize').texts('components').map(place)
+    return [
+      ...(source.given('path') ? [folder, ...components] : []).flatMap(path => fromTop(path)),
+      ...values.flatMap(path => fromTop(path, true)),
+    ]
+  })
+}
+
+function referencesOfGenerators(owner: StructReader): Reference[] {
+  return owner.structs('generators').flatMap(generator => {
+    const git = structAt(generator, 'git')
+    return [
+      ...git.structs('directories').flatMap(directory => fromTop(directory.text('path'))),
+      ...git.structs('files').flatMap(file => fromTop(file.text('path'), true)),
+      ...['matrix', 'merge'].flatMap(kind => referencesOfGenerators(structAt(generator, kind))),
+    ]
+  })
+}
+
+/** A pattern means the folder around all of its matches. A path that starts with a variable comes from a generator. */
+const fromTop = (path: string, isData = false): Reference[] =>
+  /^(?:\.\/)?[{$\ue000]/.test(path) ? [] : [{ path: literalPathPart(path), reader: 'gitops', isData }]

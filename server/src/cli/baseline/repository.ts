@@ -1,0 +1,64 @@
+/** Reads the blobs of a Git repository with few runs of Git. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { TooLargeError } from '../../node/files/read-file.ts'
+import { GitError, runGitReadOnly } from '../git.ts'
+
+export interface Repository {
+  run(args: string[], input?: string): Buffer
+  /** The next run of Git also reads this blob, unless it is large or no longer needed. */
+  expect(id: string, isNeeded: () => boolean): void
+  read(id: string, limit: number): Buffer
+}
+
+type Failure = (details?: string) => Error
+
+export function runGitOrFail(args: string[], cwd: string, failure: Failure, input?: string): Buffer {
+  try {
+    return runGitReadOnly(args, cwd, input)
+  } catch (error) {
+    throw error instanceof GitError ? failure(error.message) : error
+  }
+}
+
+export function openRepository(folder: string, failure: Failure): Repository {
+  const run = (args: string[], input?: string) => runGitOrFail(args, folder, failure, input)
+  const ask = (option: string, ids: readonly string[]) => run(['cat-file', option], ids.map(id => `${id}\n`).join(''))
+  const [blobs, sizes, expected] = [
+    new Map<string, Buffer>(),
+    new Map<string, number>(),
+    new Map<string, () => boolean>(),
+  ]
+  /** Git prints "ID blob SIZE" or "ID missing". With --batch, the content and a line break follow. */
+  function load(id: string, limit: number): void {
+    const ids = [
+      id,
+      ...[...expected].flatMap(([expectedId, isNeeded]) => (expectedId !== id && isNeeded() ? expectedId : [])),
+    ]
+    expected.clear()
+    for (const [, blobId = '', size] of ask('--batch-check', ids)
+      .toString()
+      .matchAll(/^(\w+) blob (\d+)$/gm))
+      sizes.set(blobId, Number(size))
+    const wanted = ids.filter(
+      blobId => (sizes.get(blobId) ?? Infinity) <= (blobId === id ? limit : INPUT_LIMITS.smallFileBytes),
+    )
+    const output = ask('--batch', wanted)
+    let at = 0
+    for (const blobId of wanted) {
+      const start = output.indexOf('\n', at) + 1
+      at = start + (sizes.get(blobId) ?? 0) + 1
+      blobs.set(blobId, output.subarray(start, at - 1))
+    }
+  }
+  return {
+    run,
+    expect: (id, isNeeded) => void (sizes.has(id) || expected.set(id, isNeeded)),
+    read(id, limit) {
+      if (!blobs.has(id)) load(id, limit)
+      if ((sizes.get(id) ?? 0) > limit) throw new TooLargeError(limit)
+      const blob = blobs.get(id)
+      if (!blob) throw failure()
+      return blob
+    },
+  }
+}

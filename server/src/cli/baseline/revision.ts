@@ -1,0 +1,191 @@
+/** The disk as it would be with a revision of Git checked out. Nothing is written, and only blobs that can matter are read. */
+
+import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { basename, dirname, join, resolve, sep } from 'node:path'
+import { isManifestFileName } from '../../base/file-names.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { DISK, type FileTree } from '../../node/files/tree.ts'
+import { joinChildPath } from '../../node/files/walk.ts'
+import { CHART_FILE } from '../../workspace/charts/find-charts.ts'
+import type { Terminal } from '../terminal.ts'
+import { openRepository, type Repository, runGitOrFail } from './repository.ts'
+
+/** "120000" for a link, "160000" for a submodule, "040000" for a folder. The modes of regular files start with 100. */
+const MODES = { '120': 'link', '160': 'submodule', '040': 'folder', '100': 'file' } as const
+
+/** `ignored`: it is on the disk, and Git ignores it. */
+interface Entry {
+  type: (typeof MODES)[keyof typeof MODES] | 'ignored'
+  id: string
+  repository: Repository
+}
+
+type Folders = Map<string, Map<string, Entry>>
+
+/** Makes the error for a baseline that cannot be read. */
+export type Failure = (reason: string, details?: string) => Error
+
+export interface EarlierTree extends FileTree {
+  /** The real path that it is read from. A revision only has one for what Git ignores, or what is outside of the repository. */
+  placeOnDisk(path: string): string | undefined
+  /** The submodules that are now at another commit, and that are not checked out. */
+  findChangedSubmodules(): string[]
+}
+
+export function openRevision(
+  revision: string,
+  { cwd, tree }: Pick<Terminal, 'cwd' | 'tree'>,
+  failure: Failure,
+): EarlierTree {
+  const ask = (args: string[], reason: string) =>
+    runGitOrFail(args, cwd, details => failure(reason, details)).toString()
+  const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel'], NO_WORK_TREE)
+  const [, isShallow, top = ''] = /^(?:(true)|false)\r?\n(.*?)\r?\n$/s.exec(place) ?? []
+  const commit = findCommit(revision, ask, isShallow ? ` ${SHALLOW_CLONE}` : '')
+  return treeOf(resolve(top), commit, tree, details => failure(notFetched(revision), details))
+}
+
+/** As in "git diff REV...", three dots mean the merge base of REV and HEAD. `advice` follows the reason for a failure. */
+function findCommit(revision: string, ask: (args: string[], reason: string) => string, advice: string): string {
+  const name = revision.replace(/\.\.\.$/, '')
+  const unknown = name === 'HEAD' ? NO_COMMIT : UNKNOWN + advice
+  const commit = ask(['rev-parse', '--verify', '--quiet', '--end-of-options', `${name}^{commit}`], unknown).trim()
+  return name === revision ? commit : ask(['merge-base', commit, 'HEAD'], NO_MERGE_BASE + advice).trim()
+}
+
+const NO_WORK_TREE = 'this folder is not in a work tree that Git can read.'
+const NO_COMMIT = 'the repository has no commit yet, or it is damaged.'
+const UNKNOWN = 'Git does not know this revision.'
+const NO_MERGE_BASE = 'Git finds no commit that this revision has in common with HEAD.'
+const SHALLOW_CLONE = 'The clone is shallow: "git fetch --unshallow" gets the rest of its history.'
+
+/** A partial clone has the files of the current commit, and gets others when a command asks for them. */
+const notFetched = (revision: string): string =>
+  `the clone does not have all files of this revision. To fetch them, run "git diff ${revision}".`
+
+function treeOf(top: string, commit: string, workTree: FileTree, failure: (details?: string) => Error): EarlierTree {
+  const folders: Folders = new Map()
+  const load = (folder: string, commit: string) => addCommit(folders, commit, folder, openRepository(folder, failure))
+  const submodules = load(top, commit)
+  const entryAt = (path: string) => folders.get(dirname(path))?.get(basename(path))
+  const isOnDisk: (real: string) => boolean = memoize(
+    (real: string) =>
+      real !== top && (real === dirname(real) || entryAt(real)?.type === 'ignored' || isOnDisk(dirname(real))),
+  )
+  const isInChart: (folder: string) => boolean = memoize(
+    (folder: string) => !!folders.get(folder)?.has(CHART_FILE) || (folders.has(folder) && isInChart(dirname(folder))),
+  )
+  const expect = (path: string, { type, id, repository }: Entry) => {
+    const isChanged = () => type === 'link' || !unchangedContent(workTree, path, id, INPUT_LIMITS.foundFileBytes)
+    if (type === 'link' || (type === 'file' && (isManifestFileName(path) || isInChart(dirname(path)))))
+      repository.expect(id, isChanged)
+  }
+  const known = new Map<string, string>()
+  /** A link that leads back to itself stays, and has no type. */
+  function realPath(path: string): string {
+    if (path === dirname(path) || known.has(path)) return known.get(path) ?? path
+    const inRealFolder = joinChildPath(realPath(dirname(path)), basename(path))
+    known.set(path, inRealFolder)
+    const real = inRealFolder === path ? follow(inRealFolder) : realPath(inRealFolder)
+    known.set(path, real)
+    return real
+  }
+  function follow(path: string): string {
+    if (isOnDisk(path)) return existsSync(path) ? DISK.realPath(path) : path
+    const entry = entryAt(path)
+    // A submodule that is not checked out is empty in both versions.
+    if (entry?.type === 'submodule' && existsSync(join(path, '.git'))) load(path, entry.id)
+    if (entry?.type !== 'link') return path
+    return realPath(resolve(dirname(path), entry.repository.read(entry.id, INPUT_LIMITS.foundFileBytes).toString()))
+  }
+  return {
+    realPath,
+    placeOnDisk: path => (isOnDisk(realPath(path)) ? realPath(path) : undefined),
+    findChangedSubmodules() {
+      if (submodules.length === 0 && !existsSync(join(top, '.gitmodules'))) return []
+      const now = submodulesInIndex(top, openRepository(top, failure))
+      const paths = new Set([...submodules, ...now.keys()])
+      // A folder with content has replaced the submodule, or is its checkout.
+      const isEmpty = (path: string) => workTree.typeAt(path) !== 'folder' || workTree.entries(path).length === 0
+      return [...paths].filter(path => now.get(path) !== entryAt(path)?.id && isEmpty(path))
+    },
+    isShared(path) {
+      const real = realPath(path)
+      return unchangedContent(workTree, real, entryAt(real)?.id ?? '', INPUT_LIMITS.foundFileBytes) !== undefined
+    },
+    typeAt(path) {
+      const real = realPath(path)
+      if (isOnDisk(real)) return DISK.typeAt(real)
+      const entry = entryAt(real)
+      if (entry) expect(real, entry)
+      return entry?.type === 'file' ? 'file' : folders.has(real) ? 'folder' : undefined
+    },
+    entries(folder) {
+      const real = realPath(folder)
+      if (isOnDisk(real)) return DISK.entries(real)
+      return Array.from(folders.get(real) ?? [], ([name, entry]) => {
+        expect(joinChildPath(real, name), entry)
+        return { name, isFile: () => entry.type === 'file', isDirectory: () => entry.type === 'folder' }
+      })
+    },
+    read(path, limit) {
+      const real = realPath(path)
+      if (isOnDisk(real)) return DISK.read(real, limit)
+      const entry = entryAt(real)
+      if (entry?.type !== 'file') throw new Error('it is not a regular file')
+      return unchangedContent(workTree, real, entry.id, limit) ?? entry.repository.read(entry.id, limit)
+    },
+  }
+}
+
+/** Their commits, by their paths. A line of ls-files is "MODE ID STAGE\tNAME". */
+function submodulesInIndex(top: string, repository: Repository): Map<string, string> {
+  const lines = repository.run(['ls-files', '--stage', '-z']).toString().split('\0')
+  const matches = lines.map(line => /^160000 (\w+) \d\t(.+)$/s.exec(line)).filter(match => match !== null)
+  return new Map(matches.map(([, id = '', name = '']) => [join(top, name), id]))
+}
+
+/**
+ * The content of the file in the work tree, if it is this blob. Git's own commands for changed files can run the filters of a
+ * repository, so the id is computed here.
+ */
+function unchangedContent(workTree: FileTree, path: string, id: string, limit: number): Buffer | undefined {
+  try {
+    const content = workTree.read(path, limit)
+    return blobIdOf(content)(id.length === 40 ? 'sha1' : 'sha256') === id ? content : undefined
+  } catch {
+    return undefined
+  }
+}
+
+const blobIdOf = memoizeByObject((content: Buffer) =>
+  memoize((algorithm: string) =>
+    createHash(algorithm).update(`blob ${content.length}\0`).update(content).digest('hex'),
+  ),
+)
+
+/** A line of ls-tree is "MODE TYPE ID\tNAME", and folders come before their content. Returns the paths of the submodules. */
+function addCommit(folders: Folders, commit: string, top: string, repository: Repository): string[] {
+  const submodules: string[] = []
+  const add = (name: string, type: Entry['type'], id = '') => {
+    // A commit can have any name, also "..".
+    if (/(?:^|[/\\])\.{0,2}(?:[/\\]|$)/.test(name)) return
+    const path = joinChildPath(top, name.replaceAll('/', sep))
+    const siblings = folders.get(dirname(path))
+    if (!siblings || siblings.has(basename(path))) return
+    siblings.set(basename(path), { type, id, repository })
+    if (type === 'folder') folders.set(path, new Map())
+    if (type === 'submodule') submodules.push(path)
+  }
+  const list = (...args: string[]) => repository.run(args).toString().split('\0')
+  folders.set(top, new Map())
+  for (const line of list('ls-tree', '-r', '-t', '-z', '--full-tree', commit)) {
+    const [, mode, id, name] = /^(120|160|040|100)\d+ \w+ (\w+)\t(.+)$/s.exec(line) ?? []
+    if (name !== undefined) add(name, MODES[mode as keyof typeof MODES], id)
+  }
+  for (const name of list('ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'))
+    add(name.replace(/\/$/, ''), 'ignored')
+  return submodules
+}

@@ -1,0 +1,140 @@
+import { basename, join, resolve } from 'node:path'
+import { distinctBy } from '../../base/distinct-by.ts'
+import { mayBeDataFile } from '../../base/file-names.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { once } from '../../base/memoize.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
+import type { UnreadChange } from '../../features/diff/diff.ts'
+import { isPathWithin } from '../../node/files/boundary.ts'
+import { decodeText } from '../../node/files/decode.ts'
+import { describeSystemError } from '../../node/files/read-file.ts'
+import { PACKAGES_FOLDER } from '../../node/files/walk.ts'
+import { mapVersions, VERSIONS, type Version } from '../../objects/changes.ts'
+import { fileOfText, isSameFile, type SourceFile } from '../../workspace/source-file.ts'
+import { mayBeManifest } from '../../workspace/supported-objects.ts'
+import type { FilesToCheck } from '../files-to-check.ts'
+import { isRenderedByHelm, listFilesInBothVersions, type ReadVersions, relativeUriOfPath } from './both-versions.ts'
+import { followFileReferences, type Target } from './follow-references.ts'
+
+/** A file that may have changed unnoticed. Its path is absolute. */
+interface Candidate {
+  path: string
+  reason: string
+  /** It matters also if it has no object. */
+  isData?: boolean
+  /** Why it must not be read. */
+  problem?: unknown
+}
+
+export function findUnreadChanges(versions: ReadVersions): UnreadChange[] {
+  const { cwd } = versions.baseline
+  const targets = followFileReferences(versions)
+  const candidates = [
+    ...ignoredFiles(versions),
+    ...unreadFiles(versions),
+    ...targets.flatMap(referencedFiles),
+    // The other searches can skip further folders.
+    ...filesInSkippedFolders(versions),
+  ]
+  const isInSnapshots = createSnapshotCheck(versions)
+  const changed = [
+    ...candidates.filter(candidate => !isInSnapshots(candidate.path) && hasChanged(candidate, versions)),
+    ...changedSubmodules(targets, versions),
+  ]
+  return distinctBy(changed, ({ path }) => path).map(({ path, reason }) => ({
+    uri: relativeUriOfPath(path, cwd),
+    reason,
+  }))
+}
+
+const ignoredFiles = ({ before, after }: ReadVersions): Candidate[] =>
+  [...after.ignored, ...before.ignored].flatMap(({ path, problem }) =>
+    path === undefined ? [] : { path, problem, reason: `is ignored by ${CONFIG_FILE}` },
+  )
+
+const unreadFiles = ({ after }: ReadVersions): Candidate[] =>
+  after.unread.flatMap(({ path, problem }) => {
+    const reason = problem ? notRead(problem) : 'is too large to be read in a folder'
+    return path === undefined ? [] : { path, problem, reason }
+  })
+
+const notRead = (problem: unknown): string => `was not read (${describeSystemError(problem)})`
+
+function filesInSkippedFolders(versions: ReadVersions): Candidate[] {
+  const candidates: Candidate[][] = []
+  // The set grows meanwhile, by the folders that are skipped in these.
+  for (const folder of versions.skippedFolders) {
+    const isOfPackages = basename(folder) === PACKAGES_FOLDER
+    // The files of a folder with two paths were read under the other one. But only the path makes a file a template.
+    if (!isOfPackages && !isRenderedByHelm(join(folder, 'file'), versions)) continue
+    const reason = isOfPackages ? 'is in node_modules' : 'is in a folder that a link also leads to'
+    candidates.push(listFilesInBothVersions(folder, versions).map(file => ({ ...file, reason })))
+  }
+  return candidates.flat()
+}
+
+function changedSubmodules(targets: readonly Target[], { after, baseline }: ReadVersions): Candidate[] {
+  const places = [...after.paths, ...targets.map(({ path }) => path)]
+  return baseline
+    .findChangedSubmodules()
+    .filter(submodule => places.some(place => isPathWithin(place, submodule) || isPathWithin(submodule, place)))
+    .map(path => ({ path, reason: 'is a submodule that is not checked out' }))
+}
+
+const referencedFiles = ({ reference, referrer, files }: Target): Candidate[] =>
+  files.map(({ path, problem }) => ({
+    path,
+    problem,
+    // A generator also takes in code and dashboards.
+    isData: reference.isData && (reference.reader !== 'kustomize' || mayBeDataFile(path)),
+    reason: problem ? notRead(problem) : `is not among the compared files, although ${referrer} may read it`,
+  }))
+
+/** Returns whether the engine can tell without help that a file has changed, and how. */
+function createSnapshotCheck(versions: ReadVersions): (path: string) => boolean {
+  const { cwd } = versions.baseline
+  const groupsOf = (version: Version) => versions[version].groups
+  const texts = once(() => new Set(VERSIONS.flatMap(groupsOf).flatMap(group => group.files.map(({ path }) => path))))
+  const around = once(() =>
+    mapVersions(
+      version => new Map(groupsOf(version).flatMap(group => group.around.map(file => [resolve(cwd, file.uri), file]))),
+    ),
+  )
+  return path => {
+    if (texts().has(path)) return true
+    const [before, after] = [around().before.get(path), around().after.get(path)]
+    if (isSameFile(before, after)) return false
+    return isRenderedByHelm(path, versions) || ![before, after].some(hasHiddenObjects)
+  }
+}
+
+/** A file in the folder of a chart is only there for Helm, although it can be applied as it is. */
+const hasHiddenObjects = (file: SourceFile | undefined): boolean =>
+  file?.objects().length === 0 && fileOfText({ uri: file.uri, text: file.text() }).objects().length > 0
+
+/** In a way that can matter. What cannot be read counts, unless both versions are the same place on the disk. */
+function hasChanged({ path, problem, isData }: Candidate, versions: ReadVersions): boolean {
+  if (versions.baseline.isSamePlace(path)) return false
+  if (problem) return true
+  try {
+    const [before, after] = VERSIONS.map(version => contentOf(path, versions[version]))
+    if (before === after || (before && after && before.equals(after))) return false
+    return isData || isRenderedByHelm(path, versions) || [before, after].some(content => mayHaveObjects(path, content))
+  } catch {
+    return true
+  }
+}
+
+/** The earlier version of a path can be a link to anywhere. */
+function contentOf(path: string, { reader }: FilesToCheck): Buffer | undefined {
+  if (reader.tree.typeAt(path) !== 'file') return undefined
+  const problem = reader.checkPath(path)
+  if (problem) throw problem
+  return reader.tree.read(path, INPUT_LIMITS.namedFileBytes)
+}
+
+/** A file over the limit is not searched. */
+function mayHaveObjects(path: string, content: Buffer | undefined): boolean {
+  if (content === undefined) return false
+  return content.length > INPUT_LIMITS.foundFileBytes || mayBeManifest({ uri: path, text: decodeText(content).text })
+}

@@ -1,0 +1,134 @@
+/** Reads the two versions that diff compares. */
+
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import type { Diff } from '../../api/diff.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import { isGlob } from '../../config/glob.ts'
+import { diffSnapshots, joinDiffs, type UnreadChange } from '../../features/diff/diff.ts'
+import { cacheTreeReads } from '../../node/files/tree.ts'
+import type { Versions } from '../../objects/changes.ts'
+import { withAllFiles } from '../../workspace/snapshot.ts'
+import { isSameFile } from '../../workspace/source-file.ts'
+import { CommandError, type OnMissing } from '../command.ts'
+import {
+  type DeploymentValues,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
+  isExternalDeployment,
+  pathsOrDefault,
+} from '../deployment.ts'
+import { parseFileDescriptor } from '../files.ts'
+import { readFilesToCheck } from '../files-to-check.ts'
+import { type FileGroup, openGroupsAsCluster } from '../group.ts'
+import { runWithProgress } from '../progress.ts'
+import type { Terminal } from '../terminal.ts'
+import { isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
+import { openBaselineConfiguration } from './baseline-configuration.ts'
+import { withKustomizeBases } from './bases.ts'
+import { createReferenceFinder } from './references.ts'
+import { findUnreadChanges } from './unread-changes.ts'
+
+export interface Comparison {
+  baseline: string
+  words: readonly string[]
+  values: DeploymentValues
+  given: CheckOptions
+}
+
+export async function diffAgainstBaseline(comparison: Comparison, given: Terminal): Promise<Diff> {
+  const terminal = { ...given, tree: cacheTreeReads(given.tree) }
+  if (!isTreeBaseline(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
+  const versions = await readBothVersions(comparison, terminal)
+  const { before, after, baseline, configuration } = versions
+  const files = after.groups.flatMap(group => group.files)
+  const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
+  const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, unquoted)}.`
+  if (untracked.length > 0 && untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
+  const unreadChanges = [...configuration.findChanges(after.paths), ...findUnreadChanges(versions)]
+  const diff = compare({ before: before.groups, after: after.groups }, comparison, terminal, unreadChanges)
+  baseline.requireComplete()
+  if (untracked.length > 0) diff.notes.push(`${note} They count as unchanged.`)
+  return diff
+}
+
+/** For a baseline that is a revision or a folder. An input only has to exist in one of the versions. */
+export async function readBothVersions(comparison: Comparison, terminal: Terminal) {
+  const { baseline: option, words, values } = comparison
+  if (words.some(word => parseFileDescriptor(word) !== undefined))
+    throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
+  const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
+  const baseline = openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
+  const configuration = openBaselineConfiguration(baseline, terminal)
+  const findReferences = createReferenceFinder()
+  const skippedFolders = new Set<string>()
+  const readVersion = async (version: Terminal, onMissing: OnMissing) => {
+    const tree = { ...version.tree, onSkipped: (folder: string) => void skippedFolders.add(folder) }
+    const files = await read(comparison, { ...version, tree }, onMissing)
+    return withKustomizeBases(files, findReferences, terminal.cwd)
+  }
+  const missing = new Map<string, CommandError>()
+  const after = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
+    missing.set(input, error),
+  )
+  const before = await readVersion(baseline, input => {
+    if (missing.has(input)) throw missing.get(input)
+  }).finally(baseline.requireComplete)
+  return { before, after, baseline, configuration, findReferences, skippedFolders }
+}
+
+function read({ words, values: typed, given }: Comparison, terminal: Terminal, onMissing?: OnMissing) {
+  const values = expandDeploymentOption(typed, terminal)
+  if (isExternalDeployment(values))
+    throw new CommandError('diff cannot use --external or --context. Save both outputs, and use --baseline OLD NEW.')
+  return readFilesToCheck(pathsOrDefault(words, values), terminal, values, given, {}, onMissing)
+}
+
+async function compareFiles(comparison: Comparison, terminal: Terminal): Promise<Diff> {
+  const [old, ...others] = await readBaselineFiles(comparison.baseline, terminal)
+  const { groups } = await read(comparison, terminal)
+  if (others.length > 0 || groups.flatMap(({ files }) => files).length > 1)
+    throw new CommandError(`--baseline ${comparison.baseline}: a file can only be compared with one file.`)
+  const before = groups.map(group => ({
+    ...group,
+    files: group.files.map(file => ({ ...file, text: old?.text ?? '' })),
+  }))
+  return compare({ before, after: groups }, comparison, terminal)
+}
+
+function compare(
+  groups: Versions<FileGroup[]>,
+  { values, given }: Comparison,
+  terminal: Terminal,
+  unreadChanges: readonly UnreadChange[] = [],
+): Diff {
+  const isSame = unreadChanges.length === 0 && isSameGroups(groups.before, groups.after)
+  if (isSame && values.deployment === undefined) return joinDiffs([])
+  const [was, now] = [openGroupsAsCluster(groups.before, given), openGroupsAsCluster(groups.after, given)]
+  // Both versions share equal files, except those whose objects only one of them has read.
+  const isAround = new Set(was.group.around.map(({ uri }) => uri))
+  const differing = [
+    ...now.group.files.filter(({ uri }) => isAround.has(uri)),
+    ...now.group.around.filter(({ uri }) => !isAround.has(uri)),
+  ]
+  const shared = now.snapshot.withFiles(differing.map(({ uri }) => [uri, undefined]))
+  const before = withAllFiles(shared, [...was.snapshot.files.values()]).withDefinitions(was.group.definitions)
+  const deployment = filterGroupsByDeployment([now, { snapshot: before }], values.deployment)[0]?.deployment
+  return runWithProgress(
+    diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment, unreadChanges }),
+    'Comparing the versions',
+    terminal,
+  )
+}
+
+function isSameGroups(before: readonly FileGroup[], after: readonly FileGroup[]): boolean {
+  const isSameList = <T>(a: readonly T[], b: readonly T[], isSame: (a: T, b: T) => boolean) =>
+    a.length === b.length && a.every((item, i) => isSame(item, b[i] as T))
+  return isSameList(
+    before,
+    after,
+    (a, b) =>
+      JSON.stringify(a.definitions) === JSON.stringify(b.definitions) &&
+      isSameList(a.files, b.files, (was, now) => was.uri === now.uri && was.text === now.text) &&
+      isSameList(a.around, b.around, (was, now) => was.uri === now.uri && isSameFile(was, now)),
+  )
+}

@@ -1,0 +1,126 @@
+import { resolve } from 'node:path'
+import type { AllowEdit } from '../../api/allow.ts'
+import type { Request } from '../../api/request.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { allowRequests } from '../../features/allow/allow.ts'
+import { decodeText } from '../../node/files/decode.ts'
+import { describeSystemError } from '../../node/files/read-file.ts'
+import { parseCliArguments } from '../arguments.ts'
+import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import { expandDeploymentOption, isExternalDeployment } from '../deployment.ts'
+import { PATHS_HELP, parseFileDescriptor } from '../files.ts'
+import { ALLOW_FORMATS, type FileChange, formatAllowance } from '../formats/allow.ts'
+import { reportOtherGaps } from '../gaps.ts'
+import type { OpenGroup } from '../group.ts'
+import { parseChoiceOption } from '../options.ts'
+import { runWithProgress } from '../progress.ts'
+import { formatQuestionHelp, openQuestions, QUESTION_OPTIONS } from '../questions.ts'
+import type { Terminal } from '../terminal.ts'
+import { type TextFile, writeTextFile } from '../text-file.ts'
+
+const HELP = `whichrule allow: find the edit that allows a request, and print it as a patch.
+
+Usage: whichrule allow REQUEST [OPTIONS] [PATH…]
+       whichrule allow --requests FILE|- [OPTIONS] [PATH…]
+
+${PATHS_HELP}
+
+${formatQuestionHelp(`  --write                    Apply the first edit to the files. With --requests, an edit that is dangerous
+                             or for several subjects is only printed.
+  --exact                    Grant only the request. By default, a service account gets what it needs to go
+                             on working: other objects, the scope of its role, and related verbs.
+  --format FORMAT            ${ALLOW_FORMATS.join(', ')}. Default: text.`)}
+
+A request has the same forms as for "whichrule explain". Several requests get one edit.
+
+Exit status: 0 the edit allows every request, or none is needed, 1 no edit allows at least one of them,
+or --write leaves something to apply, 2 the command failed, or a file could not be read or written.
+
+Examples:
+  whichrule allow 'shop/web -> db/postgres 5432'
+  kubectl logs deploy/web | whichrule allow --requests -
+`
+
+const OPTIONS = { ...QUESTION_OPTIONS, write: { type: 'boolean' }, exact: { type: 'boolean' } } as const
+
+export const allowCommand: Command = {
+  name: 'allow',
+  summary: 'find the edit that allows a request',
+  help: HELP,
+  run,
+}
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const parsed = parseCliArguments(args, OPTIONS)
+  const { values, positionals } = parsed
+  const format = parseChoiceOption('format', values.format, ALLOW_FORMATS) ?? 'text'
+  const isPiped = positionals.some(word => parseFileDescriptor(word) !== undefined)
+  if (values.write && (isPiped || isExternalDeployment(expandDeploymentOption(values, terminal))))
+    throw new CommandError('--write cannot be used with objects from standard input, --external or --context.')
+  const { lines, chosen, together } = await openQuestions('allow', parsed, terminal)
+  const requests: Request[] = []
+  for await (const line of lines) requests.push(...line.requests)
+  if (requests.length === 0) throw new CommandError(`${values.requests} has no request.`)
+  const broken = chosen.find(({ group }) => group.config?.isComplete === false)?.group.config
+  if (broken && values.write) throw new CommandError(`correct ${broken.uri} first, because it can exclude files.`)
+  // A file that cannot be read can change what an edit opens.
+  if (terminal.hasFailed()) return 2
+  const { snapshot, options, deployment } = together
+  const isLog = values.requests !== undefined
+  const allowance = runWithProgress(
+    allowRequests(requests, snapshot, { ...options, deployment, isLog, exact: values.exact }),
+    'Looking for an edit',
+    terminal,
+  )
+  const changes = (allowance.edits[0]?.files ?? []).map(({ uri, text }) => ({
+    file: fileAt(uri, together, terminal),
+    text,
+  }))
+  const [edit] = allowance.edits
+  const refusal = values.write && isLog && edit ? whyReviewIsNeeded(edit) : undefined
+  if (refusal !== undefined)
+    terminal.err(`whichrule: nothing was written, because ${refusal}. Review the patch, and use "git apply".`)
+  else if (values.write) await write(changes, terminal)
+  if (format === 'json') await terminal.out(`${JSON.stringify(allowance)}\n`, format)
+  else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
+  const isUnfinished = refusal !== undefined || (values.write && edit?.objects !== undefined)
+  if (allowance.remaining.length === 0) return isUnfinished ? 1 : 0
+  reportOtherGaps(chosen, terminal)
+  return 1
+}
+
+/** Anyone who can send a request to a program may be able to write a line into its log. */
+function whyReviewIsNeeded({ dangers, subjectCount }: AllowEdit): string | undefined {
+  if (dangers.length > 0) return 'this edit from a log is dangerous'
+  return subjectCount > 1 ? 'this edit from a log is for several subjects' : undefined
+}
+
+/** The file as the edit has seen it. Of one that only a build has read, the encoding is not known yet. */
+function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Terminal): TextFile {
+  const known = group.files.find(file => file.uri === uri)
+  if (known) return known
+  const path = resolve(cwd, uri)
+  const text = snapshot.files.get(uri)?.text()
+  if (text === undefined) return { uri, path, text: '', byteOrderMark: false, writable: true, isNew: true }
+  try {
+    return { ...decodeText(tree.read(path, INPUT_LIMITS.namedFileBytes)), uri, path, text }
+  } catch (error) {
+    throw new CommandError(`${uri} cannot be read: ${describeSystemError(error)}.`)
+  }
+}
+
+/** Only the whole edit is proved, so a failure undoes the changed files. New files come last, and are never deleted. */
+async function write(changes: readonly FileChange[], terminal: Terminal): Promise<void> {
+  const written: FileChange[] = []
+  for (const change of changes.toSorted((a, b) => Number(!!a.file.isNew) - Number(!!b.file.isNew))) {
+    const problem = await writeTextFile(change.file, change.text)
+    if (problem !== undefined) {
+      for (const { file, text } of written) {
+        if (file.isNew || (await writeTextFile({ ...file, text }, file.text))) terminal.err(`wrote ${file.uri}`)
+      }
+      throw new CommandError(`${change.file.uri} was not written: ${problem}.`)
+    }
+    written.push(change)
+  }
+  for (const { file } of written) terminal.err(`wrote ${file.uri}`)
+}

@@ -1,0 +1,287 @@
+import type { CheckOptions, Preset, Problem, Severity } from '../../api/problem.ts'
+import type { SourceText } from '../../api/text.ts'
+import { isGoFile } from '../../base/file-names.ts'
+import { listOr } from '../../base/wording.ts'
+import { isRootCause } from '../../features/fix/fix-rounds.ts'
+import { fixTexts } from '../../features/fix/fix-texts.ts'
+import { formatMinor, NEWEST } from '../../kubernetes/version.ts'
+import { PRESETS } from '../../rules/presets.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { hasSupportedObjects } from '../../workspace/supported-objects.ts'
+import { parseStream } from '../../yaml/stream.ts'
+import { parseCliArguments } from '../arguments.ts'
+import { readBaselineTexts } from '../baseline/baseline.ts'
+import { checkGroupFiles } from '../check-files.ts'
+import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import {
+  DEPLOYMENT_HELP,
+  DEPLOYMENT_OPTIONS,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
+  isExternalDeployment,
+  pathsOrDefault,
+} from '../deployment.ts'
+import { PATHS_HELP } from '../files.ts'
+import { type FilesToCheck, readFilesToCheck } from '../files-to-check.ts'
+import { CHECK_FORMATS, checkFormats } from '../formats/index.ts'
+import { deploymentsOfGroup, reportGaps } from '../gaps.ts'
+import { createObjectNamer, type FileGroup, type OpenGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
+import {
+  BUCKET_HELP,
+  BUCKET_OPTIONS,
+  CLUSTER_OPTIONS,
+  GATES_HELP,
+  NAMESPACE_HELP,
+  parseBucketOption,
+  parseChoiceOption,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  parseVersionOption,
+  VERSION_HELP,
+} from '../options.ts'
+import {
+  type CheckReport,
+  filterReportBySeverity,
+  hasSeverityAtLeast,
+  isFailedReport,
+  riskOfFixes,
+  SEVERITIES,
+} from '../report.ts'
+import type { Terminal } from '../terminal.ts'
+import { type TextFile, writeTextFile } from '../text-file.ts'
+
+const HELP = `whichrule check: find problems in Kubernetes policy files.
+
+Usage: whichrule check [OPTIONS] [PATH…]
+
+${PATHS_HELP}
+
+Options:
+  --format FORMAT            ${CHECK_FORMATS.join(', ')}. Default: text.
+  --preset NAME              More rules: security (what works but is risky) or tidy (text without effect).
+                             Can be repeated.
+  --severity SEVERITY        List the problems down to this severity: error, warning, information or hint.
+                             Default: warning. With security: information. With tidy, and for json: hint.
+${NAMESPACE_HELP}
+${DEPLOYMENT_HELP}
+${VERSION_HELP} A range such as 1.33-1.36
+                             reports problems in any of its versions.
+${GATES_HELP}
+${BUCKET_HELP}
+  --baseline PATH|git:REV    The earlier version of the files, to find changes that Kubernetes rejects.
+                             git:REV... is the merge base of REV and HEAD.
+  --as audit-policy          Read each file as kube-apiserver reads --audit-policy-file.
+  --fix                      Apply the safe fixes to the files, and report the rest. Safe fixes never reduce what
+                             is logged, allow or grant more, or move a rule.
+  --fix --unsafe             Also apply other fixes, if they are the usual way to solve the problem.
+  --help                     Show this help.
+
+Settings are read from the nearest .whichrule.yaml above each file. Options override it.
+Comments disable a rule: "# whichrule-disable-next-line RULE -- why" for one line,
+"# whichrule-disable RULE -- why" for the document.
+
+Exit status: 0 no errors, 1 at least one problem of severity error, 2 the command failed,
+or a file could not be read or written.
+
+Examples:
+  whichrule check audit-policy.yaml
+  whichrule check --format sarif policies > whichrule.sarif
+  helm template . | whichrule check -
+`
+
+const OPTIONS = {
+  ...CLUSTER_OPTIONS,
+  ...BUCKET_OPTIONS,
+  ...DEPLOYMENT_OPTIONS,
+  format: { type: 'string' },
+  preset: { type: 'string', multiple: true },
+  severity: { type: 'string' },
+  baseline: { type: 'string' },
+  as: { type: 'string' },
+  fix: { type: 'boolean' },
+  unsafe: { type: 'boolean' },
+} as const
+
+export const checkCommand: Command = { name: 'check', summary: 'find problems in files', help: HELP, run }
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const { values: typed, positionals } = parseCliArguments(args, OPTIONS)
+  const values = expandDeploymentOption(typed, terminal)
+  const format = parseChoiceOption('format', values.format, CHECK_FORMATS) ?? 'text'
+  const severity = parseChoiceOption('severity', values.severity, SEVERITIES)
+  const given = {
+    kubernetesVersion: parseVersionOption(values['kubernetes-version']),
+    featureGates: parseFeatureGatesOption(values['feature-gates']),
+    bucketPermission: parseBucketOption(values['bucket-permission']),
+    namespace: parseNamespaceOption(values.namespace),
+    presets: values.preset
+      ?.flatMap(names => names.split(','))
+      .flatMap(name => parseChoiceOption('preset', name, PRESETS) ?? []),
+    as: parseChoiceOption('as', values.as, ['audit-policy'] as const),
+  }
+  if (values.fix && positionals.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
+  if (isExternalDeployment(values) && (values.fix || values.baseline?.startsWith('git:')))
+    throw new CommandError('--fix and --baseline git:REV cannot be used with --external or --context.')
+  if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
+  const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
+    needsMarkers: true,
+  })
+  const presets = workload.groups.flatMap(group => resolveCheckOptions(group, given).presets ?? [])
+  const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
+  const baseline =
+    values.baseline === undefined ? undefined : await readBaselineTexts(values.baseline, positionals, values, terminal)
+  if (values.fix) failIncomplete(workload.groups, terminal)
+  const opened = filterGroupsByDeployment(
+    workload.groups.map(group => openFileGroup(group, { ...given, baseline })),
+    values.deployment,
+  ).map(group => withOwnFiles(group, terminal))
+  const results = opened.map(group => checkGroup(group, { ...values, least }, terminal))
+  reportGaps(opened, terminal)
+  const written: GroupResult[] = []
+  for (const result of results) written.push(await writeFixed(result, terminal))
+  if (values.fix)
+    writeLeft(
+      written.flatMap(({ problems }) => problems.filter(hasSeverityAtLeast(least))),
+      values.unsafe === true,
+      terminal,
+    )
+  const fullReport = toReport(workload, written, given, terminal)
+  // Programs get all problems, people only the first of those with the same cause.
+  const report = format === 'json' ? fullReport : { ...fullReport, problems: fullReport.problems.filter(isRootCause) }
+  await terminal.out(
+    checkFormats[format](filterReportBySeverity(report, least), {
+      ...terminal,
+      nameObject: createObjectNamer(workload.groups),
+    }),
+    format,
+  )
+  return isFailedReport(report) ? 1 : 0
+}
+
+/** Everything that a preset finds is listed if the user has turned it on. */
+const leastSeverity = (presets: readonly Preset[]): Severity =>
+  presets.includes('tidy') ? 'hint' : presets.includes('security') ? 'information' : 'warning'
+
+interface FixOptions {
+  /** Only problems that are shown are fixed. */
+  least: Severity
+  fix?: boolean | undefined
+  unsafe?: boolean | undefined
+}
+
+interface GroupResult extends OpenGroup {
+  texts: readonly SourceText[]
+  problems: Problem[]
+  fixed: ReadonlyMap<string, string[]>
+  rejected: string[]
+}
+
+/** With --deployment, the files of other deployments are only read. */
+function withOwnFiles(opened: OpenGroup, terminal: Terminal): OpenGroup {
+  const { group, snapshot, deployment } = opened
+  if (deployment === undefined) return opened
+  const deployedFiles = new Set(deploymentsOfGroup(opened, terminal).flatMap(({ files }) => [...files]))
+  const others = [...snapshot.files.values()].filter(({ path }) => !deployedFiles.has(path))
+  const files = group.files.filter(({ uri }) => deployedFiles.has(resolvePath(uri)))
+  const around = [...new Set([...group.around, ...others])]
+  return { ...opened, group: { ...group, files, around, unchecked: new Set([...group.unchecked, ...others]) } }
+}
+
+const checkTexts = (texts: readonly SourceText[], opened: OpenGroup, terminal: Terminal): Problem[] =>
+  checkGroupFiles({ ...opened, ...openFileGroup(opened.group, opened.options, texts) }, terminal)
+
+function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOptions, terminal: Terminal): GroupResult {
+  const { files, config } = opened.group
+  if (!fix || config?.isComplete === false)
+    return { ...opened, texts: files, problems: checkGroupFiles(opened, terminal), fixed: new Map(), rejected: [] }
+  const writable = new Set(files.filter(file => file.writable).map(({ uri }) => uri))
+  const texts = files.map(({ uri, text }) => ({ uri, text }))
+  const settings = { isWritable: (uri: string) => writable.has(uri), unsafe, isShown: hasSeverityAtLeast(least) }
+  return { ...opened, ...fixTexts(texts, changed => checkTexts(changed, opened, terminal), settings) }
+}
+
+/**
+ * Writes the changed files and reports the fixes on standard error. Files that cannot be written are reported
+ * unchanged.
+ */
+async function writeFixed(result: GroupResult, terminal: Terminal): Promise<GroupResult> {
+  const { group, fixed, rejected } = result
+  const files = new Map<string, TextFile>(group.files.map(file => [file.uri, file]))
+  const write = async (source: SourceText): Promise<SourceText> => {
+    const file = files.get(source.uri)
+    if (!file || file.text === source.text) return source
+    const problem = await writeTextFile(file, source.text)
+    if (problem !== undefined) {
+      terminal.fail(`${file.uri} was not fixed: ${problem}.`)
+      return { uri: file.uri, text: file.text }
+    }
+    for (const title of fixed.get(file.uri) ?? []) terminal.err(`fixed ${file.uri}: ${title}`)
+    return source
+  }
+  const texts: SourceText[] = []
+  for (const source of result.texts) texts.push(await write(source))
+  for (const uri of rejected) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
+  const isWritten = texts.every((source, i) => source === result.texts[i])
+  return isWritten ? result : { ...result, texts, problems: checkTexts(texts, result, terminal) }
+}
+
+/** A configuration with a mistake may mean to ignore files, so nothing that it applies to is fixed. */
+function failIncomplete(groups: readonly FileGroup[], terminal: Terminal): void {
+  for (const { config, files } of groups) {
+    if (config?.isComplete !== false) continue
+    const which = files.length === 1 ? `${files[0]?.uri} was` : `${files.length} files were`
+    terminal.fail(`${which} not fixed: correct ${config.uri} first, because it can exclude files.`)
+  }
+}
+
+/** Reports how many fixes need a decision, and why. */
+function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Terminal): void {
+  const risks = problems.filter(isRootCause).flatMap(({ fixes }) => riskOfFixes(fixes) ?? [])
+  if (risks.length === 0) return
+  const fixes = risks.length === 1 ? '1 fix' : `${risks.length} fixes`
+  // With --unsafe, only those are left whose problem appeared after another fix.
+  const how = unsafe ? 'run --fix --unsafe again' : 'apply with --fix --unsafe'
+  terminal.err(`skipped ${fixes} that would ${listOr([...new Set(risks)])}: ${how}`)
+}
+
+function toReport(
+  { ignored, unread }: FilesToCheck,
+  results: GroupResult[],
+  given: CheckOptions,
+  terminal: Terminal,
+): CheckReport {
+  const groups = results.map(({ group }) => group)
+  const files = groups.flatMap(group => group.files)
+  const configs = groups.flatMap(({ config }) => (config ? [config] : []))
+  const texts = results.flatMap(result => result.texts)
+  const versions = groups.map(group => resolveCheckOptions(group, given).kubernetesVersion ?? formatMinor(NEWEST))
+  const fileProblems = results.flatMap(result => result.problems)
+  const problems = [...configs.flatMap(config => config.problems), ...fileProblems]
+  const withProblems = new Set(fileProblems.map(({ uri }) => uri))
+  const led = groups
+    .flatMap(({ around }) => around.filter(({ uri }) => withProblems.has(uri)))
+    .map(file => ({ uri: file.uri, text: file.text() }))
+  return {
+    kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
+    problems,
+    texts: new Map([...configs, ...texts, ...led].map(({ uri, text }) => [uri, text])),
+    files: files.map(({ uri }) => uri),
+    writable: new Set(files.filter(({ writable }) => writable).map(({ uri }) => uri)),
+    notUtf8: new Set(files.filter(({ path, writable }) => path !== undefined && !writable).map(({ uri }) => uri)),
+    documents: () =>
+      texts.filter(({ uri }) => !isGoFile(uri)).reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
+    empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], resolveCheckOptions(group, given)), 0),
+    ignored: ignored.length,
+    unread: unread.length,
+    hasFailed: terminal.hasFailed(),
+  }
+}
+
+/** The number of files without supported objects, by a quick text search where that is enough. */
+function emptyFiles(result: GroupResult | undefined, options: CheckOptions): number {
+  const odd = new Set(result?.problems.map(({ uri }) => uri))
+  const quiet = result?.texts.filter(({ uri }) => !odd.has(uri) && !isGoFile(uri)) ?? []
+  return options.as
+    ? 0
+    : quiet.filter(source => !hasSupportedObjects(source, result?.snapshot.files.get(source.uri)?.stream)).length
+}

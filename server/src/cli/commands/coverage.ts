@@ -1,0 +1,97 @@
+import { formatShortList } from '../../analyzers/quoting.ts'
+import { acceptAuditPolicy, coverage as coverageOf, findAuditPolicy } from '../../features/query/coverage.ts'
+import { coverageLimitsInWords } from '../../features/query/coverage-rows.ts'
+import { buildAuditLogQuery, ENGINES } from '../../node/audit-log/sql.ts'
+import { parseCliArguments } from '../arguments.ts'
+import { readAuditLogs } from '../audit-log.ts'
+import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import { readFilesToCheck } from '../files-to-check.ts'
+import { COVERAGE_FORMATS, formatCoverage } from '../formats/coverage.ts'
+import { resolveCheckOptions } from '../group.ts'
+import { parseChoiceOption, requireSingleVersion, VERSION_HELP } from '../options.ts'
+import type { Terminal } from '../terminal.ts'
+
+const HELP = `whichrule coverage: show what an audit policy logs.
+
+Usage: whichrule coverage [OPTIONS] [POLICY]
+
+Lists security-relevant operations, such as reading Secrets or running commands in pods, with the level at
+which they are logged and the rule that decides. POLICY is a file, a folder with one audit policy, or - for
+standard input. The default is the current folder. To compare two versions, use "whichrule diff".
+
+Options:
+  --log FILE…                Also show which rules fill an audit log, and what this policy would drop. FILE is a log
+                             that kube-apiserver wrote, also compressed with gzip, or - for standard input.
+  --sql ENGINE               Only print a query that does the same where the log already is: ${ENGINES.join(' or ')}.
+  --format FORMAT            ${COVERAGE_FORMATS.join(', ')}. Default: text.
+${VERSION_HELP}
+  --help                     Show this help.
+
+Exit status: 0 success, 1 the file contains no audit policy that kube-apiserver accepts, 2 the command failed,
+or a file could not be read.
+
+Examples:
+  whichrule coverage audit-policy.yaml
+  whichrule coverage audit-policy.yaml --log /var/log/kubernetes/audit*
+`
+
+const OPTIONS = {
+  'kubernetes-version': { type: 'string' },
+  log: { type: 'string', multiple: true },
+  sql: { type: 'string' },
+  format: { type: 'string' },
+} as const
+
+export const coverageCommand: Command = { name: 'coverage', summary: 'show what an audit policy logs', help: HELP, run }
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const { values, positionals } = parseCliArguments(args, OPTIONS)
+  const format = parseChoiceOption('format', values.format, COVERAGE_FORMATS) ?? 'text'
+  const engine = parseChoiceOption('sql', values.sql, ENGINES)
+  // The shell replaces a pattern after --log by several words.
+  const [policy = '.', ...words] = positionals
+  const logs = values.log && [...values.log, ...words]
+  if (words.length > 0 && !logs) {
+    throw new CommandError('coverage needs one POLICY, or - for standard input.')
+  }
+  if (policy === '-' && logs?.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
+  const { file, kubernetesVersion, operations } = await readPolicy(policy, values['kubernetes-version'], terminal)
+  const coverage = coverageOf(file, { kubernetesVersion, operations })
+  const accepted = acceptAuditPolicy(findAuditPolicy(file), { kubernetesVersion, operations })
+  if (!coverage || !accepted) {
+    terminal.err(
+      findAuditPolicy(file)
+        ? `whichrule: kube-apiserver rejects the audit policy in ${file.uri}. whichrule check shows why.`
+        : `whichrule: ${file.uri} contains no audit policy.`,
+    )
+    return 1
+  }
+  const note = coverageLimitsInWords(coverage)
+  if (note) terminal.err(`whichrule: ${note}`)
+  if (engine) {
+    await terminal.out(buildAuditLogQuery(engine, accepted))
+    return 0
+  }
+  const log = logs && (await readAuditLogs(logs, accepted, terminal))
+  await terminal.out(formatCoverage({ ...coverage, ...(log && { log }) }, format, terminal), format)
+  return 0
+}
+
+async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {
+  const given = { kubernetesVersion: requireSingleVersion(version, 'coverage') }
+  const { groups } = await readFilesToCheck([path], terminal, {}, given)
+  const groupedFiles = groups.flatMap(group => group.files.map(file => ({ group, file })))
+  const policies = groupedFiles.length > 1 ? groupedFiles.filter(({ file }) => findAuditPolicy(file)) : groupedFiles
+  if (!policies[0]) throw new CommandError(`${path}: no audit policy in these files.`)
+  if (policies.length > 1) {
+    const names = formatShortList(policies.map(({ file }) => file.uri))
+    throw new CommandError(`coverage needs one POLICY, but there are several: ${names}.`)
+  }
+  const { group, file } = policies[0]
+  if (group.config?.problems.some(({ severity }) => severity === 'error')) {
+    terminal.err(
+      `whichrule: ${group.config.uri} has mistakes, so operations can be missing. whichrule check shows them.`,
+    )
+  }
+  return { file, ...resolveCheckOptions(group, given), operations: group.config?.config.operations }
+}

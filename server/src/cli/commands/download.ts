@@ -1,0 +1,175 @@
+import type { FindDownload, RemoteSource } from '../../api/download.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { toPrintableLine } from '../../base/printable.ts'
+import { countInWords } from '../../base/wording.ts'
+import { findMissingSources } from '../../features/query/missing-sources.ts'
+import { downloadCacheFolder } from '../../node/download/cache.ts'
+import {
+  type DownloadFailure,
+  type DownloadOptions,
+  downloadRemoteSources,
+  listMissingSources,
+} from '../../node/download/download.ts'
+import { formatRemoteSource } from '../../node/download/source.ts'
+import { parseCliArguments } from '../arguments.ts'
+import { isTreeBaseline } from '../baseline/baseline.ts'
+import { readBothVersions } from '../baseline/versions.ts'
+import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import {
+  DEPLOYMENT_OPTIONS,
+  type DeploymentValues,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
+  IN_PROCESS_HELP,
+  isExternalDeployment,
+  pathsOrDefault,
+} from '../deployment.ts'
+import { PATHS_HELP } from '../files.ts'
+import { readFilesToCheck } from '../files-to-check.ts'
+import { type FileGroup, type OpenGroup, openFileGroup, openGroupsAsCluster } from '../group.ts'
+import {
+  NAMESPACE_HELP,
+  NAMESPACE_OPTION,
+  parseNamespaceOption,
+  requireSingleVersion,
+  VERSION_HELP,
+} from '../options.ts'
+import { BUILDING, runWithProgress } from '../progress.ts'
+import type { Terminal } from '../terminal.ts'
+
+const HELP = `whichrule download: get the remote charts and resources that the deployments lack.
+
+Usage: whichrule download [OPTIONS] [PATH…]
+
+${PATHS_HELP}
+
+Runs your Helm and kubectl, which contact the servers that the files name. The downloads go into a cache,
+which all other commands read offline. WHICHRULE_CACHE sets its folder.
+
+Options:
+  --baseline git:REV|PATH    Also get those of this earlier version, for "whichrule diff".
+                             git:REV... is the merge base of REV and HEAD.
+  --dry-run                  List the addresses, and contact nothing.
+  --update                   Get again what can change: ranges of versions, and URLs without a commit.
+${NAMESPACE_HELP}
+${IN_PROCESS_HELP}
+${VERSION_HELP}
+  --help                     Show this help.
+
+Exit status: 0 success, 2 a download or the command failed, or a file could not be read.
+
+Examples:
+  whichrule download --dry-run
+  whichrule download --baseline git:origin/main...
+`
+
+const OPTIONS = {
+  ...NAMESPACE_OPTION,
+  ...DEPLOYMENT_OPTIONS,
+  'kubernetes-version': { type: 'string' },
+  baseline: { type: 'string' },
+  'dry-run': { type: 'boolean' },
+  update: { type: 'boolean' },
+} as const
+
+export const downloadCommand: Command = {
+  name: 'download',
+  summary: 'get remote charts and resources, for the other commands',
+  help: HELP,
+  run,
+}
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const { values, positionals: words } = parseCliArguments(args, OPTIONS)
+  if (isExternalDeployment(expandDeploymentOption(values, terminal)))
+    throw new CommandError('download cannot use --external or --context.')
+  const given = {
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'download'),
+    namespace: parseNamespaceOption(values.namespace),
+  }
+  const versions = await readAllVersions(words, values, given, terminal)
+  const opened = versions.flatMap(groups => openAsCommandsDo(groups, given))
+  const findMissing = async (findDownload: FindDownload) => {
+    const current = opened.map(({ snapshot }) => ({ snapshot: snapshot.withDownloads(findDownload) }))
+    return filterGroupsByDeployment(current, values.deployment).flatMap(({ snapshot, deployment }) =>
+      runWithProgress(findMissingSources(snapshot, { deployment }), BUILDING, terminal),
+    )
+  }
+  const options = { folder: downloadCacheFolder(), update: values.update, findMissing }
+  await (values['dry-run'] ? printAddresses(options, terminal) : download(options, terminal))
+  return 0
+}
+
+async function readAllVersions(
+  words: readonly string[],
+  typed: DeploymentValues & { baseline?: string },
+  given: CheckOptions,
+  terminal: Terminal,
+): Promise<FileGroup[][]> {
+  const { baseline } = typed
+  if (baseline !== undefined && isTreeBaseline(baseline, terminal)) {
+    const { before, after } = await readBothVersions({ baseline, words, values: typed, given }, terminal)
+    return [after.groups, before.groups]
+  }
+  const values = expandDeploymentOption(typed, terminal)
+  const current = await readFilesToCheck(pathsOrDefault(words, values), terminal, values, given)
+  if (baseline === undefined) return [current.groups]
+  return [current.groups, (await readFilesToCheck([baseline], terminal, {}, given)).groups]
+}
+
+/** check builds the files of each configuration alone, and diff builds all together. Each way can lack other sources. */
+function openAsCommandsDo(groups: readonly FileGroup[], given: CheckOptions): OpenGroup[] {
+  const separate = groups.map(group => openFileGroup(group, given))
+  return groups.length > 1 ? [...separate, openGroupsAsCluster(groups, given)] : separate
+}
+
+const NOTHING = 'whichrule: nothing to download.'
+
+async function printAddresses(options: DownloadOptions, terminal: Terminal): Promise<void> {
+  const sources = await listMissingSources(options)
+  await terminal.out(sources.map(lineOf).sort().join(''))
+  if (sources.length === 0) terminal.err(NOTHING)
+  else
+    terminal.err(`whichrule: ${countInWords(sources.length, 'source')} to download. Downloads can name further ones.`)
+}
+
+const lineOf = (source: RemoteSource): string => `${toPrintableLine(formatRemoteSource(source))}\n`
+
+async function download(options: DownloadOptions, terminal: Terminal): Promise<void> {
+  const { downloaded, failed } = await downloadWithProgress(options, terminal)
+  reportFailures(failed, terminal)
+  if (downloaded.length > 0)
+    terminal.err(`whichrule: downloaded ${countInWords(downloaded.length, 'source')} to ${options.folder}.`)
+  else if (failed.length === 0) terminal.err(NOTHING)
+}
+
+const PROGRESS_INTERVAL_MS = 200
+
+async function downloadWithProgress(options: DownloadOptions, terminal: Terminal) {
+  let status = ''
+  // The line only appears after a time of silence, and a slow server causes no event.
+  const timer = setInterval(() => terminal.progress(status), PROGRESS_INTERVAL_MS)
+  try {
+    return await downloadRemoteSources({
+      ...options,
+      onProgress({ source, state, finished, total }) {
+        status = `Downloading: ${finished} of ${total} done`
+        terminal.progress(status)
+        if (state === 'downloaded') void terminal.out(lineOf(source))
+      },
+    })
+  } finally {
+    clearInterval(timer)
+    terminal.progress('')
+  }
+}
+
+/** A reason that many sources share, such as a missing program, is printed once. */
+function reportFailures(failures: readonly DownloadFailure[], terminal: Terminal): void {
+  for (const [reason, group] of groupBy(failures, failure => failure.reason)) {
+    const addresses = group.map(({ source }) => toPrintableLine(formatRemoteSource(source))).sort()
+    if (addresses.length === 1) terminal.fail(`${addresses[0]} was not downloaded. ${reason}`)
+    else terminal.fail(`${addresses.length} sources were not downloaded. ${reason}`, `  ${addresses.join('\n  ')}`)
+  }
+}

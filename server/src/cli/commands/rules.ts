@@ -1,0 +1,75 @@
+import { wrapWords } from '../../base/wording.ts'
+import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { ruleById, ruleIds, rulePages } from '../../rules/index.ts'
+import { presetOfRule, type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
+import { parseCliArguments } from '../arguments.ts'
+import { createPaint, type Paint } from '../color.ts'
+import { type Command, CommandError, type ExitStatus } from '../command.ts'
+import type { Terminal } from '../terminal.ts'
+
+const HELP = `whichrule rules: list the rules, or show one in detail.
+
+Usage: whichrule rules            lists all rules with their preset and severity
+       whichrule rules GROUP…     lists the rules of a group or preset, such as audit or security
+       whichrule rules ID…        shows one rule, such as audit/unreachable-rule
+
+Exit status: 0 success, 2 unknown rule.
+`
+
+export const rulesCommand: Command = {
+  name: 'rules',
+  summary: 'list the rules, or show one in detail',
+  help: HELP,
+  run,
+}
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const { positionals } = parseCliArguments(args, {})
+  const paint = createPaint(terminal.color)
+  const parts = positionals.length === 0 ? [list(rulePages, paint)] : positionals.map(word => named(word, paint))
+  await terminal.out(parts.join('\n'))
+  return 0
+}
+
+function named(word: string, paint: Paint): string {
+  const page = ruleById(word)
+  if (page) return describe(page, paint)
+  const group = rulePages.filter(rule => rule.id.startsWith(`${word}/`) || presetOfRule(rule) === word)
+  if (group.length > 0) return list(group, paint)
+  const guess = findNearestWord(word, ruleIds)
+  const hint = guess === undefined ? 'To list all rules, run whichrule rules.' : `Did you mean ${guess}?`
+  throw new CommandError(`unknown rule ${word}. ${hint}`)
+}
+
+function list(pages: readonly RulePage[], paint: Paint): string {
+  const width = Math.max(...pages.map(({ id }) => id.length))
+  return pages
+    .map(rule => {
+      const { id, severity, docs } = rule
+      const word = paint.severity(severity, severity.padEnd(11))
+      return `${id.padEnd(width)}  ${presetOfRule(rule).padEnd(11)}  ${word}  ${docs.finds}\n`
+    })
+    .join('')
+}
+
+function describe(rule: RulePage, paint: Paint): string {
+  const { id, severity, docs } = rule
+  const { finds, why, ignores, fixes, bad, good } = docs
+  const parts = [
+    `${paint.bold(id)} (${paint.severity(severity, severity)}, preset ${presetOfRule(rule)})`,
+    wrapped(finds),
+    ...why.split('\n\n').map(wrapped),
+    ...(ignores === undefined ? [] : [wrapped(`Exceptions: ${ignores}`)]),
+    ...(fixes === undefined ? [] : [wrapped(`Fix: ${fixes}`)]),
+    ...(bad === undefined ? [] : [`${paint.bold('Reported:')}\n\n${indented(bad)}`]),
+    ...(good === undefined ? [] : [`${paint.bold('Correct:')}\n\n${indented(good)}`]),
+    paint.dim(ruleDocsPath(id)),
+  ]
+  return `${parts.join('\n\n')}\n`
+}
+
+const WIDTH = 96
+
+const wrapped = (text: string): string => wrapWords(text, WIDTH).join('\n')
+
+const indented = (text: string): string => text.trimEnd().replaceAll(/^(?=.)/gm, '    ')

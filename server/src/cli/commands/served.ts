@@ -1,0 +1,133 @@
+import type { CheckOptions } from '../../api/problem.ts'
+import { type Served, serveBuilt, serveText } from '../../features/query/as-served.ts'
+import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
+import { createSnapshot } from '../../workspace/snapshot.ts'
+import { wholeFile } from '../../workspace/source-file.ts'
+import { parseCliArguments } from '../arguments.ts'
+import type { Command, ExitStatus } from '../command.ts'
+import {
+  DEPLOYMENT_HELP,
+  DEPLOYMENT_OPTIONS,
+  definesDeployment,
+  expandDeploymentOption,
+  filterGroupsByDeployment,
+  pathsOrDefault,
+} from '../deployment.ts'
+import { PATHS_HELP } from '../files.ts'
+import { readFilesToCheck } from '../files-to-check.ts'
+import { formatServedYaml } from '../formats/served.ts'
+import { deploymentsOfGroup, reportGaps } from '../gaps.ts'
+import { describeSearchedInput, type FileGroup, openFileGroup, resolveCheckOptions } from '../group.ts'
+import {
+  CLUSTER_OPTIONS,
+  GATES_HELP,
+  NAMESPACE_HELP,
+  parseFeatureGatesOption,
+  parseNamespaceOption,
+  requireSingleVersion,
+  VERSION_HELP,
+} from '../options.ts'
+import { iterateWithProgress } from '../progress.ts'
+import type { Terminal } from '../terminal.ts'
+
+const HELP = `whichrule served: print objects as the API server stores them.
+
+Usage: whichrule served [OPTIONS] [PATH…]
+
+${PATHS_HELP}
+
+Prints the network policies, roles, bindings, ServiceAccounts and CSIDrivers in the files as YAML, with
+defaults and without unknown fields. A comment explains each difference. Fields that only the API server
+sets, such as uid, are left out. With the options of a deployment, all objects that it builds are printed.
+
+Options:
+${NAMESPACE_HELP}
+${DEPLOYMENT_HELP}
+${VERSION_HELP}
+${GATES_HELP}
+  --help                     Show this help.
+
+Exit status: 0 success, 1 an object is rejected or depends on a template, or there are no such objects,
+2 the command failed, or a file could not be read.
+
+Examples:
+  whichrule served network-policy.yaml
+  whichrule served --helm charts/shop --set web.replicas=2
+  kubectl create role reader --verb get --resource pods --dry-run=client -o yaml | whichrule served -
+`
+
+export const servedCommand: Command = {
+  name: 'served',
+  summary: 'print objects as the API server stores them',
+  help: HELP,
+  run,
+}
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const { values: typed, positionals } = parseCliArguments(args, { ...CLUSTER_OPTIONS, ...DEPLOYMENT_OPTIONS })
+  const values = expandDeploymentOption(typed, terminal)
+  const given = {
+    kubernetesVersion: requireSingleVersion(values['kubernetes-version'], 'served'),
+    featureGates: parseFeatureGatesOption(values['feature-gates']),
+    namespace: parseNamespaceOption(values.namespace),
+  }
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
+    onlyPolicies: true,
+  })
+  const results =
+    definesDeployment(values) || values.deployment !== undefined
+      ? serveDeployments(groups, given, values.deployment, terminal)
+      : groups.flatMap(group =>
+          Array.from(iterateWithProgress(group.files, 'Checking files', terminal), file =>
+            serveText(file, resolveCheckOptions(group, given)),
+          ),
+        )
+  let printed = 0
+  for (const { served, rejections } of results) {
+    for (const object of served) await terminal.out((printed++ > 0 ? '---\n' : '') + formatServedYaml(object))
+    for (const { uri, range, message } of rejections)
+      terminal.err(`${uri}:${range.start.line + 1}:${range.start.character + 1}: ${message}`)
+  }
+  const isRejected = results.some(({ rejections }) => rejections.length > 0)
+  if (printed === 0 && !isRejected)
+    terminal.err(
+      `whichrule: no NetworkPolicies, roles, bindings, ServiceAccounts or CSIDrivers in ${describeSearchedInput(groups, 'Role')}.`,
+    )
+  return printed > 0 && !isRejected ? 0 : 1
+}
+
+/** What no answer needs, and so only kustomize itself builds. */
+const NOT_BUILT = /^(?:images|replicas|configMapGenerator|secretGenerator):/m
+
+function serveDeployments(
+  groups: readonly FileGroup[],
+  given: CheckOptions,
+  name: string | undefined,
+  terminal: Terminal,
+): Served[] {
+  const whole = groups.map(group => {
+    const { snapshot, ...opened } = openFileGroup(group, given)
+    const files = [...snapshot.files.values()].map(file =>
+      group.around.includes(file) && file.objects().length === 0 ? { ...file, isWhole: true } : wholeFile(file),
+    )
+    return { ...opened, snapshot: createSnapshot(files, snapshot.settings) }
+  })
+  const chosen = filterGroupsByDeployment(whole, name)
+  reportGaps(chosen, terminal)
+  return chosen.flatMap(opened =>
+    deploymentsOfGroup(opened, terminal).map(({ source, path, files, resources }) => {
+      const { fileAt } = opened.snapshot.project()
+      if ([...files].some(filePath => isKustomization(filePath) && NOT_BUILT.test(fileAt(filePath)?.text() ?? '')))
+        terminal.err(
+          `whichrule: "images", "replicas" and generators are not applied in ${opened.snapshot.nameOf(path)}.${source === 'entry point' ? '' : ' --external applies them.'}`,
+        )
+      const applied = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
+      const { namespace } = opened.options
+      const objects = applied.map(({ object }) =>
+        namespace === undefined ? object : inDefaultNamespace(object, namespace),
+      )
+      return serveBuilt(objects, opened.options)
+    }),
+  )
+}

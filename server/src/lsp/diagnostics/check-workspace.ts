@@ -1,0 +1,112 @@
+import {
+  type CancellationToken,
+  type Diagnostic,
+  DiagnosticSeverity,
+  type WorkDoneProgressParams,
+} from 'vscode-languageserver'
+import { formatCount } from '../../base/wording.ts'
+import { listDeployments } from '../../features/query/deployments.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import type { CheckWorkspaceResult } from '../protocol.ts'
+import { diagnosticsOfGoFiles } from '../questions/markers.ts'
+import { requestCancelledError } from '../requests.ts'
+import type { Session } from '../session.ts'
+import { runCancellable } from '../turn.ts'
+
+/** Answers whichrule/checkWorkspace. After a cancellation, the problems that were already sent stay. */
+export async function checkWorkspaceRequest(
+  session: Session,
+  params: WorkDoneProgressParams | undefined,
+  token: CancellationToken,
+): Promise<CheckWorkspaceResult> {
+  const { workspace } = session
+  const progress = session.progress.attach(params?.workDoneToken)
+  progress.begin('Checking files')
+  try {
+    // A file watcher starts late, and a setting can exclude folders from it.
+    await workspace.listAgain()
+    const groups = await workspace.groupsWhenRead()
+    const files = await listFiles(session, groups, token)
+    const uris = files.filter(({ unreadReason }) => unreadReason === undefined).map(({ uri }) => uri)
+    const ofManifests = await checkFiles(session, uris, token, message => progress.report(message))
+    // The problems of Go files are always sent, so they are only counted here.
+    const ofGoFiles = [...(await diagnosticsOfGoFiles(session)).values()]
+    return {
+      files: uris.length + (await workspace.markerFilesWhenRead()).length,
+      ...countProblems([...ofManifests, ...ofGoFiles]),
+      unread: files.flatMap(({ uri, unreadReason: reason }) => (reason === undefined ? [] : { uri, reason })),
+      hasTooManyFiles: workspace.hasTooManyFiles(),
+      incomplete: await listIncomplete(session, groups, token),
+    }
+  } finally {
+    progress.done()
+  }
+}
+
+async function listFiles(
+  { workspace, scopes }: Session,
+  groups: readonly string[],
+  token: CancellationToken,
+): Promise<SourceFile[]> {
+  const files: SourceFile[] = []
+  for (const group of groups) {
+    if (!(await workspace.whenBuilt(group, () => token.isCancellationRequested))) throw requestCancelledError()
+    for (const file of workspace.current(group).snapshot.files.values()) {
+      if (token.isCancellationRequested) throw requestCancelledError()
+      // A values file also belongs to each group that names it.
+      const isWanted = workspace.isChecked(file.uri) && workspace.groupOf(file.uri) === group
+      if (isWanted && !(await scopes.of(file.uri)).silent) files.push(file)
+    }
+  }
+  return files
+}
+
+/** Returns the diagnostics of each file. */
+async function checkFiles(
+  { workspaceProblems }: Session,
+  uris: readonly string[],
+  token: CancellationToken,
+  report: (message: string) => void,
+): Promise<Diagnostic[][]> {
+  const ofFiles: Diagnostic[][] = []
+  const filesPerPercent = Math.ceil(uris.length / 100)
+  for (const [index, uri] of uris.entries()) {
+    if (index % filesPerPercent === 0) report(`${formatCount(index + 1)} of ${formatCount(uris.length)}`)
+    const diagnostics = await workspaceProblems.check(uri, () => token.isCancellationRequested)
+    if (!diagnostics) throw requestCancelledError()
+    ofFiles.push(diagnostics)
+  }
+  workspaceProblems.update()
+  return ofFiles
+}
+
+function countProblems(ofFiles: readonly Diagnostic[][]) {
+  const diagnostics = ofFiles.flat()
+  const count = (wanted: DiagnosticSeverity) => diagnostics.filter(({ severity }) => severity === wanted).length
+  return {
+    errors: count(DiagnosticSeverity.Error),
+    warnings: count(DiagnosticSeverity.Warning),
+    informational: count(DiagnosticSeverity.Information),
+  }
+}
+
+/** No rule has seen the objects that could not be built. */
+async function listIncomplete(
+  { workspace, scopes }: Session,
+  groups: readonly string[],
+  token: CancellationToken,
+): Promise<CheckWorkspaceResult['incomplete']> {
+  const incomplete: CheckWorkspaceResult['incomplete'] = []
+  for (const group of groups) {
+    const { options, settings } = await scopes.of(group)
+    if (settings.enable === false) continue
+    const listing = listDeployments(await workspace.whenRead(group), options)
+    const deployments = await runCancellable(listing, () => token.isCancellationRequested)
+    if (!deployments) throw requestCancelledError()
+    for (const { name, gaps, source } of deployments) {
+      // The gaps of plain files are the files that were not read.
+      if (gaps.length > 0 && source !== 'files') incomplete.push({ name, gaps })
+    }
+  }
+  return incomplete
+}

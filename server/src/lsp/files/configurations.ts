@@ -1,0 +1,45 @@
+import { CONFIG_FILE, type Config } from '../../config/config.ts'
+import { compileIgnoreList } from '../../config/ignore.ts'
+import { readConfig } from '../../config/read-config.ts'
+import { ruleIds } from '../../rules/index.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+
+export interface ConfigurationFile {
+  /** In the encoding of the client. */
+  uri: string
+  config: Config
+  /** Whether it excludes a file from all checks. */
+  ignores(uri: string): boolean
+  /** Why a path that it names must not be read; undefined if it stays in its repository. */
+  whyOutside?(uri: string): string | undefined
+}
+
+export type FindConfiguration = (uri: string) => ConfigurationFile | undefined
+
+/** Reads the configurations among listed files, for folders that only the client can read. The nearest one applies to a file. */
+export async function readConfigurations(
+  folders: readonly string[],
+  uris: readonly string[],
+  read: (uri: string) => Promise<unknown>,
+): Promise<FindConfiguration> {
+  const configurations: (ConfigurationFile & { folder: string })[] = []
+  for (const uri of uris.filter(listedUri => listedUri.endsWith(`/${CONFIG_FILE}`))) {
+    const text = await read(uri).catch(() => undefined)
+    if (typeof text !== 'string') continue
+    const { config } = readConfig({ uri, text }, ruleIds)
+    const folder = uri.slice(0, -CONFIG_FILE.length)
+    const isIgnored = compileIgnoreList(config.ignore ?? [])
+    // The client shows neither links nor .git, so the boundary is the folder that is open.
+    const top = folders.map(open => open.replace(/\/?$/, '/')).find(open => uri.startsWith(open)) ?? folder
+    const whyOutside = (file: string) => (file.startsWith(top) ? undefined : 'it is outside the folder')
+    configurations.push({
+      uri,
+      folder,
+      config,
+      whyOutside,
+      ignores: file => isIgnored(resolvePath(file.slice(folder.length))),
+    })
+  }
+  configurations.sort((a, b) => b.folder.length - a.folder.length)
+  return uri => configurations.find(({ folder }) => uri.startsWith(folder))
+}

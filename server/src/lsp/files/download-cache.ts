@@ -1,0 +1,63 @@
+/** Follows the cache of downloads, which this server, another one or a terminal can fill. */
+import type { FindDownload } from '../../api/download.ts'
+import type { Downloads } from '../environment.ts'
+import { DOWNLOAD_SCHEME } from '../protocol.ts'
+
+export interface DownloadCache {
+  /** The same function until the cache changes, because the engine shares parsed charts by it. undefined in a browser. */
+  findDownload(): FindDownload | undefined
+  /** Whether a file is in the cache, and therefore not a file of the user. */
+  contains(uri: string): boolean
+  onChanged(listener: () => void): void
+  /** Runs a download after the earlier ones. What it adds to the cache counts as one change, at its end. */
+  fill<T>(download: () => Promise<T>): Promise<T>
+}
+
+/** The folder may not exist yet and is outside of the workspace, so no watcher of an editor reports it. */
+const CACHE_POLL_MS = 1_000
+
+export function watchDownloadCache(downloads: Downloads | undefined): DownloadCache {
+  const listeners: (() => void)[] = []
+  let openedStamp = downloads?.readStamp()
+  let polledStamp = openedStamp
+  let findDownload = downloads?.open()
+  let isFilling = false
+  let lastFill: Promise<unknown> = Promise.resolve()
+
+  function reopenIfChanged(): void {
+    const stamp = downloads?.readStamp()
+    if (stamp === openedStamp) return
+    openedStamp = stamp
+    findDownload = downloads?.open()
+    for (const listener of listeners) listener()
+  }
+
+  /** Each change builds all deployments again, so it waits for a pause in the downloads of another process. */
+  function poll(): void {
+    const previousStamp = polledStamp
+    polledStamp = downloads?.readStamp()
+    if (polledStamp === previousStamp && !isFilling) reopenIfChanged()
+  }
+
+  async function fillNow<T>(download: () => Promise<T>): Promise<T> {
+    isFilling = true
+    try {
+      return await download()
+    } finally {
+      isFilling = false
+      reopenIfChanged()
+    }
+  }
+
+  if (downloads) setInterval(poll, CACHE_POLL_MS).unref()
+  return {
+    findDownload: () => findDownload,
+    contains: uri => uri.startsWith(`${DOWNLOAD_SCHEME}:`) || downloads?.contains(uri) === true,
+    onChanged: listener => void listeners.push(listener),
+    fill(download) {
+      const result = lastFill.then(() => fillNow(download))
+      lastFill = result.catch(() => undefined)
+      return result
+    },
+  }
+}

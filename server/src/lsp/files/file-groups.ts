@@ -1,0 +1,83 @@
+/** Files are related if they share a configuration file, or without one, a folder of the workspace. */
+
+import type { DeploymentDefinition } from '../../api/deployment.ts'
+import type { Deployment } from '../../config/deployments.ts'
+import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
+import { createSnapshot, type Snapshot, type SnapshotSettings } from '../../workspace/snapshot.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { unreadFile } from '../../workspace/source-file.ts'
+import type { ConfigurationFile } from './configurations.ts'
+import { uriNextTo } from './file-kinds.ts'
+
+/** Related files. Their changes are collected until someone asks, because each snapshot has its own list of files. */
+export interface FileGroup {
+  /** The URIs of the values files that definitions name. They belong to the group wherever they are. */
+  values: Set<string>
+  fileAt(uri: string): SourceFile | undefined
+  uris(): string[]
+  put(uri: string, file: SourceFile | undefined): void
+  /** `isIncluded` holds back the changes of other files. */
+  snapshot(
+    current: Pick<SnapshotSettings, 'kubernetesVersion' | 'findDownload'>,
+    isIncluded: (uri: string) => boolean,
+  ): Snapshot
+  /** The latest snapshot with all files whose deployments are built. */
+  lastBuilt?: Snapshot
+}
+
+/** `configurationUri` is where the configuration is, or would be. */
+export function createFileGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
+  const named = readDeploymentDefinitions(configuration).filter(({ context }) => context === undefined)
+  const settings = { root: resolvePath(configurationUri, '..'), deployments: named.length > 0 ? named : undefined }
+  const changed = new Map<string, SourceFile | undefined>()
+  let snapshot = createSnapshot([], settings)
+  const fileAt = (uri: string) => (changed.has(uri) ? changed : snapshot.files).get(uri)
+  const valuesFiles = named.flatMap(({ values = [] }) => values)
+  const outside = new Set<string>()
+  for (const uri of valuesFiles) {
+    const reason = configuration?.whyOutside?.(uri)
+    if (reason === undefined) continue
+    outside.add(uri)
+    changed.set(uri, unreadFile(uri, reason))
+  }
+  return {
+    values: new Set(valuesFiles.filter(uri => !outside.has(uri))),
+    fileAt,
+    uris: () => [...new Set([...snapshot.files.keys(), ...changed.keys()])].filter(fileAt),
+    put(uri, file) {
+      if (file !== fileAt(uri) && !outside.has(uri)) changed.set(uri, file)
+    },
+    snapshot({ kubernetesVersion, findDownload }, isIncluded) {
+      if (kubernetesVersion !== snapshot.settings.kubernetesVersion)
+        snapshot = createSnapshot([...snapshot.files.values()], { ...settings, kubernetesVersion, findDownload })
+      if (findDownload && findDownload !== snapshot.settings.findDownload)
+        snapshot = snapshot.withDownloads(findDownload)
+      const included = [...changed].filter(([uri]) => isIncluded(uri))
+      if (included.length > 0) snapshot = snapshot.withFiles(included)
+      for (const [uri] of included) changed.delete(uri)
+      return snapshot
+    },
+  }
+}
+
+/** The deployments of a configuration, with URIs in place of paths. */
+export function readDeploymentDefinitions(
+  configuration: ConfigurationFile | undefined,
+): (DeploymentDefinition & Deployment)[] {
+  if (!configuration) return []
+  const toUri = (path: string) => uriNextTo(configuration.uri, path)
+  return Object.entries(configuration.config.deployments ?? {}).map(([name, deployment]) => ({
+    name,
+    ...mapDeploymentPaths(deployment, toUri),
+  }))
+}
+
+export function mapDeploymentPaths<T extends DeploymentDefinition>(definition: T, change: (path: string) => string): T {
+  const { kustomize, helm, values } = definition
+  return {
+    ...definition,
+    ...(kustomize !== undefined && { kustomize: change(kustomize) }),
+    ...(helm !== undefined && { helm: change(helm) }),
+    ...(values && { values: values.map(change) }),
+  }
+}

@@ -1,0 +1,21 @@
+import type { InlayHint } from 'vscode-languageserver'
+import type { Task } from '../../base/task.ts'
+import { findInlayHints } from '../../features/editor/inlay-hints.ts'
+import { openChartDeployment } from '../asked.ts'
+import { readRangeParam } from '../params.ts'
+import type { OpenText } from '../session.ts'
+
+export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHint[]> {
+  const { session, document, uri, stream, scope, features } = text
+  const { converter } = session
+  const range = converter.range(stream, readRangeParam(params))
+  if (scope.settings.inlayHints === false) return []
+  const deployed = yield* openChartDeployment(text)
+  const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed }, document.writing)
+  return hints.map(({ position, label, tooltip }) => ({
+    position: converter.toClientPosition(stream, position),
+    label,
+    ...(tooltip !== undefined && { tooltip }),
+    paddingLeft: true,
+  }))
+}

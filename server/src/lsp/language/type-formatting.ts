@@ -1,0 +1,11 @@
+import type { TextEdit } from 'vscode-languageserver'
+import { alignKey } from '../../features/editor/align-key.ts'
+import { readPositionParam } from '../params.ts'
+import type { OpenText } from '../session.ts'
+
+/** After ":" was typed. */
+export function handleOnTypeFormatting({ session, uri, stream, features }: OpenText, params: unknown): TextEdit[] {
+  const { converter } = session
+  const edit = alignKey(uri, stream, converter.position(stream, readPositionParam(params)), features)
+  return edit ? [{ range: converter.toClient(stream, edit.range), newText: edit.newText }] : []
+}

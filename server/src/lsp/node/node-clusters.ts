@@ -1,0 +1,12 @@
+import { listKubectlContexts, readCluster } from '../../node/deployments/cluster.ts'
+import { RenderError } from '../../node/deployments/run-tool.ts'
+import type { Clusters } from '../environment.ts'
+
+/** The clusters that kubectl can read on this machine. */
+export const nodeClusters: Clusters = {
+  contexts: listKubectlContexts,
+  read: (context, namespace, signal) =>
+    readCluster(context, { namespaces: [namespace] }, signal).catch((error: unknown) => {
+      throw error instanceof RenderError ? new Error(`${error.message}\n${error.details}`.trim()) : error
+    }),
+}

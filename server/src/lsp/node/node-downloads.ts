@@ -1,0 +1,46 @@
+import { statSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
+import { cacheEntriesFolder, openDownloadCache } from '../../node/download/cache.ts'
+import { addressOf, downloadRemoteSources } from '../../node/download/download.ts'
+import { isPathWithin } from '../../node/files/boundary.ts'
+import type { Downloads } from '../environment.ts'
+import { pathOfFileUri } from './node-files.ts'
+
+const toUri = (path: string): string => pathToFileURL(path).href
+
+/** The cache in a folder of this machine. */
+export function createNodeDownloads(folder: string): Downloads {
+  const entries = cacheEntriesFolder(folder)
+  return {
+    uri: toUri(entries),
+    contains(uri) {
+      const path = pathOfFileUri(uri)
+      return path !== undefined && isPathWithin(entries, path)
+    },
+    readStamp: () => stampOf(entries),
+    open: () => openDownloadCache(folder, toUri),
+    async downloadAll({ findMissing, signal, onProgress }) {
+      const { downloaded, failed } = await downloadRemoteSources({
+        folder,
+        toUri,
+        findMissing,
+        signal,
+        onProgress: ({ finished, total }) => onProgress(`${finished} of ${total}`),
+      })
+      return {
+        downloaded: downloaded.map(addressOf),
+        failures: failed.map(({ source, reason }) => ({ address: addressOf(source), reason })),
+      }
+    },
+  }
+}
+
+/** Some file systems only count seconds, but a new entry also changes the number of links or the size. */
+function stampOf(folder: string): string {
+  try {
+    const { mtimeMs, nlink, size } = statSync(folder)
+    return `${mtimeMs} ${nlink} ${size}`
+  } catch {
+    return 'no folder'
+  }
+}

@@ -1,0 +1,71 @@
+/** The problems of saved Go files, and their fixes. Their text belongs to another language server, so clients do not send it. */
+import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
+import type { Problem } from '../../api/problem.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { goFileProblems } from '../../features/markers/go-problems.ts'
+import { limitDiagnostics } from '../diagnostics/most-diagnostics.ts'
+import { toDiagnostic } from '../diagnostics/to-diagnostic.ts'
+import { readRangeParam } from '../params.ts'
+import type { MarkerFix } from '../protocol.ts'
+import type { OpenText, Session } from '../session.ts'
+import { waitInWorkQueue } from '../turn.ts'
+
+/**
+ * Returns a function that checks the Go files again, and sends what has changed. This also applies to clients that request
+ * diagnostics, because they only ask about the files that they send.
+ */
+export function createMarkerPublisher(connection: Connection, session: Session): () => void {
+  let sent = new Map<string, Diagnostic[]>()
+  let lastCheck = Promise.resolve()
+  let isWaiting = false
+
+  async function publish(): Promise<void> {
+    isWaiting = false
+    const current = await diagnosticsOfGoFiles(session)
+    for (const uri of new Set([...sent.keys(), ...current.keys()])) {
+      const diagnostics = current.get(uri) ?? []
+      if (JSON.stringify(diagnostics) === JSON.stringify(sent.get(uri))) continue
+      await connection.sendNotification(PublishDiagnosticsNotification.type, { uri, diagnostics })
+    }
+    sent = current
+  }
+
+  return () => {
+    if (isWaiting) return
+    isWaiting = true
+    lastCheck = lastCheck.then(publish).catch(error => connection.console.error(String(error)))
+  }
+}
+
+export async function diagnosticsOfGoFiles(session: Session): Promise<Map<string, Diagnostic[]>> {
+  const { workspace, writer } = session
+  const groups = new Set((await workspace.markerFilesWhenRead()).map(workspace.groupOf))
+  const problems: Problem[] = []
+  for (const group of groups) {
+    // Requests about the file that is being edited come first.
+    await waitInWorkQueue()
+    problems.push(...(await problemsInGroup(session, group)))
+  }
+  // Markers are ASCII, so their ranges are the same in each encoding.
+  const convert = (problem: Problem) => toDiagnostic(problem, range => range, writer)
+  const byUri = groupBy(problems, ({ uri }) => uri)
+  return new Map(Array.from(byUri, ([uri, inFile]) => [uri, limitDiagnostics(inFile.map(convert))]))
+}
+
+async function problemsInGroup({ workspace, scopes }: Session, group: string): Promise<Problem[]> {
+  const { options, settings } = await scopes.of(group)
+  return settings.enable === false ? [] : goFileProblems(await workspace.whenRead(group), options)
+}
+
+/** Answers whichrule/markerFixes. */
+export function handleMarkerFixes({ uri, fileContext: { snapshot }, options }: OpenText, params: unknown): MarkerFix[] {
+  const { start, end } = readRangeParam(params)
+  const before = snapshot.files.get(uri)?.text()
+  if (before === undefined) return []
+  return goFileProblems(snapshot, options)
+    .filter(
+      problem => problem.uri === uri && problem.range.start.line <= end.line && start.line <= problem.range.end.line,
+    )
+    .flatMap(({ fixes }) => fixes)
+    .map(({ title, edits }) => ({ title, before, edits: edits.map(({ range, newText }) => ({ range, newText })) }))
+}

@@ -1,0 +1,106 @@
+import type { Holders, Permissions } from '../../api/permissions.ts'
+import type { ParsedRequest, Request, RequestProblem } from '../../api/request.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import type { Task } from '../../base/task.ts'
+import { listRequestNames } from '../../features/editor/questions/names.ts'
+import { listHolders, listPermissions } from '../../features/query/permissions.ts'
+import { parseServiceAccountUser } from '../../kubernetes/identities.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { formatRequestTitle } from '../../request/format-request.ts'
+import { ANY_NAMESPACE } from '../../request/normalize.ts'
+import { mainRequest, parseRequest } from '../../request/parse-request.ts'
+import { requestProblem } from '../../request/problem.ts'
+import { deploymentWithNames } from '../../workspace/choice/open-deployment.ts'
+import { getOpenRequestFiles } from '../../workspace/request-files.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { type Asked, awaitQueryContext } from '../asked.ts'
+import { relocateObject } from '../located-object.ts'
+import { isObject, readTextParam } from '../params.ts'
+import type { Limited, SubjectsResult } from '../protocol.ts'
+import type { OpenText } from '../session.ts'
+import { WHO_CAN } from '../who-can.ts'
+
+/** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
+export const handlePermissions = async (text: OpenText, params: unknown) =>
+  permissionsFrom(await awaitQueryContext(text), text, params)
+
+function* permissionsFrom(asked: Asked, text: OpenText, params: unknown): Task<Limited<Permissions>> {
+  const user = readTextParam(params, 'user')
+  const groups = groupsIn(params)
+  const userPermissions = yield* listPermissions(
+    { user, ...(groups && { groups }) },
+    asked.snapshot,
+    settingsFor(text, asked),
+  )
+  return {
+    ...userPermissions,
+    permissions: userPermissions.permissions.slice(0, DISPLAY_LIMITS.entries),
+    ...leftOut(userPermissions.permissions),
+  }
+}
+
+const leftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
+  length > DISPLAY_LIMITS.entries ? { leftOut: length - DISPLAY_LIMITS.entries } : {}
+
+type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem }
+
+/** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
+export const handleHolders = async (text: OpenText, params: unknown) =>
+  holdersFrom(await awaitQueryContext(text), text, params)
+
+function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<HoldersAnswer> {
+  const { namespace = ANY_NAMESPACE, kubernetesVersion } = asked.options
+  const files = getOpenRequestFiles(asked.snapshot, asked.options)
+  const parsed = parseAccessQuestion(readTextParam(params, 'request'), line =>
+    parseRequest(line, files, namespace, kubernetesVersion),
+  )
+  if ('problem' in parsed) return parsed
+  const request = mainRequest(parsed)
+  if (!request) return requestProblem(0, 'This is not a request to the API server.')
+  const holdersResult = yield* listHolders(request, asked.snapshot, settingsFor(text, asked))
+  const holders = holdersResult.holders.slice(0, DISPLAY_LIMITS.entries)
+  const { byOtherVerbs: others = [] } = holdersResult
+  const shown = { holders, byOtherVerbs: others.slice(0, DISPLAY_LIMITS.entries - holders.length) }
+  return {
+    request,
+    title: formatRequestTitle(request),
+    ...holdersResult,
+    ...shown,
+    ...leftOut([...holdersResult.holders, ...others]),
+  }
+}
+
+/** A request, also as "who can get secrets?". Without a verb, it is about "get", whose answer also lists who can list or watch. */
+function parseAccessQuestion(question: string, parse: (line: string) => ParsedRequest): ParsedRequest {
+  // Spaces replace the first words, so that a problem keeps its offset.
+  const line = question.replace(WHO_CAN, words => ' '.repeat(words.length)).replace(/\?\s*$/, '')
+  const asWritten = parse(line)
+  if ('requests' in asWritten) return asWritten
+  const withVerb = parse(`get ${line}`)
+  return 'requests' in withVerb ? withVerb : asWritten
+}
+
+/** Answers whichrule/subjects. */
+export const handleSubjects = async (text: OpenText) => subjectsFrom(await awaitQueryContext(text))
+
+function* subjectsFrom({ snapshot, options }: Asked): Task<SubjectsResult> {
+  const deployed = yield* deploymentWithNames(snapshot, options)
+  const named = (kind: 'User' | 'Group') =>
+    [...new Set(listRequestNames(snapshot, kind, { deployed }))].sort().map(name => {
+      const account = kind === 'User' && parseServiceAccountUser(name)
+      return account ? { kind: 'ServiceAccount', name: `${account.namespace}/${account.name}` } : { kind, name }
+    })
+  const users = named('User').sort((a, b) => a.kind.localeCompare(b.kind))
+  return [...users, ...named('Group')].filter(({ name }) => name !== '' && !hasPlaceholder(name))
+}
+
+const settingsFor = ({ session }: OpenText, { snapshot, options }: Asked) => ({
+  ...options,
+  locate: (object: KubernetesObject) => relocateObject(object, snapshot, session.converter),
+})
+
+/** Only strings; undefined if there are none. */
+function groupsIn(params: unknown): string[] | undefined {
+  const { groups } = isObject(params) ? params : {}
+  return Array.isArray(groups) ? groups.filter(group => typeof group === 'string') : undefined
+}

@@ -1,0 +1,38 @@
+import type { Task } from '../../base/task.ts'
+import { type Questions, questionsAt } from '../../features/editor/questions/at-position.ts'
+import { completeRequest } from '../../features/editor/questions/complete-request.ts'
+import { deploymentWithNames, openDeployment } from '../../workspace/choice/open-deployment.ts'
+import { type Asked, awaitQueryContext, currentQueryContext } from '../asked.ts'
+import { readOptionalTextParam, readPositionParam, readTextParam } from '../params.ts'
+import type { OpenText } from '../session.ts'
+
+/** Answers whichrule/questions. Only a template waits for other files, so that the input box usually opens at once. */
+export async function handleQuestions(text: OpenText, params: unknown): Promise<Task<Questions>> {
+  const { session, uri, stream } = text
+  if (stream.documents.some(({ document }) => document.template)) await session.workspace.whenRead(uri)
+  return questionsIn(currentQueryContext(text, session.workspace.current(uri).snapshot), text, params)
+}
+
+function* questionsIn(
+  { snapshot, options }: Asked,
+  { session, uri, stream }: OpenText,
+  params: unknown,
+): Task<Questions> {
+  const position = session.converter.position(stream, readPositionParam(params))
+  const deployed = yield* openDeployment(snapshot, options)
+  return questionsAt(uri, stream, position, { ...options, deployed, findKustomizeUse: snapshot.findKustomizeUse })
+}
+
+/** Answers whichrule/requestCompletions. */
+export const handleRequestCompletions = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
+  completionsIn(await awaitQueryContext(text), params)
+
+function* completionsIn({ snapshot, options }: Asked, params: unknown): Task<string[]> {
+  const deployed = yield* deploymentWithNames(snapshot, options)
+  return completeRequest(
+    readTextParam(params, 'request'),
+    snapshot,
+    { ...options, deployed },
+    readOptionalTextParam(params, 'kind'),
+  )
+}

@@ -1,0 +1,98 @@
+import type { Reach, ReachAddresses, ReachEnd } from '../../api/reach.ts'
+import { memoize } from '../../base/memoize.ts'
+import { flatMapTask, type Task } from '../../base/task.ts'
+import { parseIp } from '../../kubernetes/ip.ts'
+import {
+  abbreviatePorts,
+  type CellConnection,
+  type CellEnd,
+  describeConnections,
+  findConnections,
+} from '../../output/connections/matrix/cells.ts'
+import { ADDRESSES, chooseHeadings, type Heading } from '../../output/connections/matrix/headings.ts'
+import { formatReachTitle, reachListNotes } from '../../output/connections/picture/notes.ts'
+import { allowedPortsInWords, verdictReasonParts } from '../../output/connections/words.ts'
+import { parseConnectionEnd } from '../../request/connection.ts'
+import type { ReachCell, ReachHeading, ReachMatrix } from '../protocol.ts'
+
+/** Sources by destinations. Each cell has the request that explains it. */
+export function* toMatrix(reach: Reach): Task<ReachMatrix> {
+  const { sources, destinations, leftOut } = chooseHeadings(reach)
+  const nameEnd = memoize(nameInRequest)
+  const cells = yield* flatMapTask(sources, source => [
+    destinations.map(destination => toCell(reach, findConnections(reach, source, destination), nameEnd)),
+  ])
+  return {
+    title: formatReachTitle(reach),
+    sources: sources.map(source => toHeading(reach, source)),
+    destinations: destinations.map(destination => toHeading(reach, destination)),
+    cells,
+    notes: reachListNotes({ ...reach, leftOut }),
+  }
+}
+
+function toHeading({ ends }: Reach, heading: Heading): ReachHeading {
+  if (heading === ADDRESSES) return { members: [{ name: ADDRESSES }] }
+  const members = heading.ends.flatMap(number => ends[number] ?? []).map(toMember)
+  return heading.workload ? { namespace: heading.workload.namespace, members } : { members }
+}
+
+function toMember(end: ReachEnd): ReachHeading['members'][number] {
+  if (end.type === 'others') return { name: end.title }
+  const prefix = end.namespace === '' ? '' : `${end.namespace}/`
+  return { name: end.title.slice(prefix.length), workload: `${prefix}${end.kind}/${end.name}` }
+}
+
+function toCell(reach: Reach, connections: readonly CellConnection[], nameEnd: typeof nameInRequest): ReachCell | null {
+  const [mostOpen] = connections
+  if (!mostOpen) return null
+  const [from, to] = [nameEnd(mostOpen.from), nameEnd(mostOpen.to)]
+  const isPartial = new Set(connections.map(({ verdict }) => allowedPortsInWords(verdict))).size > 1
+  return {
+    allowed: mostOpen.verdict.allowed,
+    ports: abbreviatePorts(connections),
+    ...(isPartial && { isPartial }),
+    description: describeConnections(reach, connections),
+    ...(from && to ? { request: `${from} -> ${to}` } : findDecidingPlace(reach, mostOpen)),
+  }
+}
+
+/** The first rule or policy of the reason. If there is none, it is the workload that no policy selects. */
+function findDecidingPlace(reach: Reach, { from, to, verdict }: CellConnection): Pick<ReachCell, 'place'> {
+  const named = verdictReasonParts(reach, verdict).flatMap(
+    ({ rule = -1, policy = -1 }) => reach.rules[rule] ?? reach.policies[policy] ?? [],
+  )
+  const [deciding] = [...named, ...[from, to].filter(end => 'uri' in end)]
+  return deciding ? { place: { uri: deciding.uri, range: deciding.range } } : {}
+}
+
+/** What every cluster has, by its title in the list of connections. */
+const CLUSTER_ENDS: ReadonlyMap<string, string> = new Map([
+  ['cluster DNS', 'kube-system/kube-dns'],
+  ['kube-apiserver', 'kube-system/kube-apiserver'],
+])
+
+/** undefined for what a request cannot name, such as the pods of a selector or "*.example.com". */
+function nameInRequest(end: CellEnd): string | undefined {
+  if ('uri' in end) return isValidEnd(end.title) ? end.title : undefined
+  if ('ranges' in end && end.ranges.length > 0) return chooseAddress(end)
+  const isHostName = 'ranges' in end && end.title.includes('.') && isValidEnd(end.title)
+  return isHostName ? end.title : CLUSTER_ENDS.get(end.title)
+}
+
+const isValidEnd = (text: string): boolean => !('problem' in parseConnectionEnd({ text, offset: 0, quoted: false }))
+
+/** It is reserved for documentation, so it stands for the internet and is no pod's address. */
+const EXAMPLE_ADDRESS = '203.0.113.1'
+
+function chooseAddress({ ranges }: ReachAddresses): string | undefined {
+  const hasExample = ranges.some(range => containsAddress(range, EXAMPLE_ADDRESS))
+  return hasExample ? EXAMPLE_ADDRESS : ranges[0]?.split('-')[0]
+}
+
+function containsAddress(range: string, text: string): boolean {
+  const [first, last = first] = range.split('-').map(bound => parseIp(bound))
+  const address = parseIp(text)
+  if (!first || !last || first.family !== address?.family) return false
+  return first.value <= address.value && address.value <= last.value
+}
