@@ -53,6 +53,7 @@ test('a person clicks a suggested name, looks at two edits, and follows a lens t
     await code.page.getByRole('button', { name: 'Allow This' }).click()
     const preview = code.page.locator('.multiDiffEntry').first()
     await eventually(async () => assert.match((await preview.allInnerTexts()).join(), /\[get,\slist,\sdelete\]/))
+    await eventually(async () => assert.equal((await code.input.read()).rows.length, 3))
     await code.page.keyboard.press('ArrowDown')
     await eventually(async () => assert.match((await preview.allInnerTexts()).join(), /resourceNames/))
     await code.screenshot('answer-second-edit')
