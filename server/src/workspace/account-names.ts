@@ -16,7 +16,10 @@ import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 
-/** A user of this very name in a binding or an audit policy wins. `likely` is the namespace of the question. */
+/**
+ * A short name means a service account, unless a binding or an audit policy has a user of exactly this name. `likely` is the
+ * namespace of the question.
+ */
 export function findMeantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
   const parts = user.split('/')
   const [name = '', namespace] = [parts.at(-1), parts.at(-2)]
@@ -24,18 +27,21 @@ export function findMeantUser(user: string, snapshot: Snapshot, likely = 'defaul
   const hasUser = (file: SourceFile) =>
     file.text().includes(user) &&
     /\b(?:User|users)\b/.test(file.text()) &&
-    file.objects().some(object => object.memo(usersIn).includes(user))
+    file.objects().some(object => object.memo(listUserNames).includes(user))
   if (!isAccount || [...snapshot.files.values()].some(hasUser)) return { user }
   if (namespace !== undefined) return { user: userOfAccount(namespace, name) }
-  const named = runSync(accountsNamed(name, snapshot))
-  const homes = [...new Set(named.map(member => (member.namespace === '' ? likely : member.namespace)))]
-  const [home, ...others] = homes.includes(likely) ? [likely] : homes
-  if (home === undefined) return { user }
-  if (others.length === 0) return { user: userOfAccount(home, name) }
-  return { user, doubt: `${listAnd(homes)} have a service account ${name}. Add the namespace, as in ${home}/${name}.` }
+  const named = runSync(findAccountsNamed(name, snapshot))
+  const namespaces = [...new Set(named.map(member => (member.namespace === '' ? likely : member.namespace)))]
+  const [accountNamespace, ...others] = namespaces.includes(likely) ? [likely] : namespaces
+  if (accountNamespace === undefined) return { user }
+  if (others.length === 0) return { user: userOfAccount(accountNamespace, name) }
+  return {
+    user,
+    doubt: `${listAnd(namespaces)} have a service account ${name}. Add the namespace, as in ${accountNamespace}/${name}.`,
+  }
 }
 
-function usersIn({ kind, root, path }: KubernetesObject): string[] {
+function listUserNames({ kind, root, path }: KubernetesObject): string[] {
   const items = (key: string) =>
     createReader(root, path)
       .items(key)
@@ -45,8 +51,11 @@ function usersIn({ kind, root, path }: KubernetesObject): string[] {
   return items('subjects').flatMap(subject => (subject.text('kind') === 'User' ? subject.text('name') : []))
 }
 
-/** Of several charts, only those that the name spells out are rendered. Only these get a release from it, or any user would fit. */
-function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
+/**
+ * Charts are only rendered if no other deployment has the account. This is a heuristic: of several charts, only those whose
+ * name is a part of the account's name are tried, because with a free release name any chart would fit any account.
+ */
+function* findAccountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
   const { built: deployments, charts } = yield* snapshot.deployments()
   const target = { type: 'account', name } as const
   const accountsIn = (deployments: readonly Deployment[]) =>

@@ -11,17 +11,17 @@ import type { SourceFile } from './source-file.ts'
 export function findAssertionFiles(files: readonly SourceFile[]): Set<string> {
   const uses = files.flatMap(listFilesUsedByTest)
   if (uses.length === 0) return new Set()
-  const pathsOf = (operations: readonly string[]) =>
+  const listPaths = (operations: readonly string[]) =>
     uses.flatMap(({ operation, path }) => {
       if (!operations.includes(operation)) return []
       return path.includes('*') ? files.flatMap(file => (matchesGlob(path, file.path) ? file.path : [])) : path
     })
-  const applied = new Set(pathsOf(APPLYING))
-  return new Set(pathsOf(PARTIAL).filter(path => !applied.has(path)))
+  const applied = new Set(listPaths(APPLYING_OPERATIONS))
+  return new Set(listPaths(PARTIAL_OPERATIONS).filter(path => !applied.has(path)))
 }
 
-const APPLYING = ['apply', 'create', 'update']
-const PARTIAL = ['assert', 'error', 'patch']
+const APPLYING_OPERATIONS = ['apply', 'create', 'update']
+const PARTIAL_OPERATIONS = ['assert', 'error', 'patch']
 
 export const listFilesUsedByTest = memoizeByObject((file: SourceFile) => {
   if (!/\.ya?ml$/.test(file.path) || file.path.includes('/templates/')) return []
@@ -33,7 +33,7 @@ export const listFilesUsedByTest = memoizeByObject((file: SourceFile) => {
   // A Test has steps, and a StepTemplate is one.
   const actions = specs.flatMap(spec => [spec, ...spec.structs('steps')]).flatMap(step => step.structs('try'))
   return actions.flatMap(action =>
-    [...APPLYING, ...PARTIAL].flatMap(operation => {
+    [...APPLYING_OPERATIONS, ...PARTIAL_OPERATIONS].flatMap(operation => {
       const name = structAt(action, operation).text('file')
       return name === '' ? [] : { operation, path: resolvePath(file.uri, `../${name}`) }
     }),

@@ -27,30 +27,30 @@ export function createBaseline(texts: readonly SourceText[] = []): FindOld {
   for (const { uri, text } of texts) {
     for (const document of parseStream(text).documents) {
       for (const { object, analyzer } of supportedObjects(uri, document)) {
-        const identity = identityOf(object, analyzer)
+        const identity = identifyPolicy(object, analyzer)
         if (identity !== undefined) byIdentity.set(identity, object)
       }
     }
   }
   const find: FindOld = (object, analyzer) => {
-    const identity = identityOf(object, analyzer)
+    const identity = identifyPolicy(object, analyzer)
     return identity === undefined ? undefined : byIdentity.get(identity)
   }
-  return Object.assign(find, { other: openOthers(texts) })
+  return Object.assign(find, { ofOtherKind: createOtherKindFinder(texts) })
 }
 
 /** Read on demand, because most rules only need the old object. */
-function openOthers(texts: readonly SourceText[]): NonNullable<FindOld['ofOtherKind']> {
+function createOtherKindFinder(texts: readonly SourceText[]): NonNullable<FindOld['ofOtherKind']> {
   const known = once(() => {
     const objects = texts.flatMap(({ uri, text }) =>
       parseStream(text).documents.flatMap(document => objectsOfDocument(uri, document)),
     )
-    return new Map(objects.map(object => [otherIdentity(object), object]))
+    return new Map(objects.map(object => [identifyOtherObject(object), object]))
   })
-  return object => known().get(otherIdentity(object))
+  return object => known().get(identifyOtherObject(object))
 }
 
-const otherIdentity = ({ root, apiVersion, kind }: KubernetesObject): string =>
+const identifyOtherObject = ({ root, apiVersion, kind }: KubernetesObject): string =>
   JSON.stringify([
     apiVersion,
     kind,
@@ -59,8 +59,8 @@ const otherIdentity = ({ root, apiVersion, kind }: KubernetesObject): string =>
   ])
 
 /**
- * The same for files that may not be in a cluster: an object that the server rejects was never stored, so it does not
- * justify later changes.
+ * A baseline of files that may never have been applied. An object that kube-apiserver rejects was never stored, so it has no
+ * old version.
  */
 export function createAcceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
   const find = createBaseline(texts)
@@ -75,19 +75,19 @@ export function createAcceptedBaseline(texts: readonly SourceText[], options: Fe
     const old = find(object, analyzer)
     return old && isStored(old, analyzer) ? old : undefined
   }
-  return Object.assign(findStored, find.ofOtherKind && { other: find.ofOtherKind })
+  return Object.assign(findStored, find.ofOtherKind && { ofOtherKind: find.ofOtherKind })
 }
 
 /**
- * As the file names it: its namespace can be another one when it is deployed. undefined without a name, because such an
+ * Uses the names in the file, because a deployment can give an object another namespace. undefined without a name: such an
  * object is always new.
  */
-function identityOf({ document, path, kind: written }: KubernetesObject, analyzer: Analyzer): string | undefined {
+function identifyPolicy({ document, path, kind: written }: KubernetesObject, analyzer: Analyzer): string | undefined {
   const root = nodeAt(document.root, path)
   const name = stringValueAt(root, ['metadata', 'name'])
   if (name === undefined) return undefined
-  const stands = !analyzer.storage?.clusterScopedKinds.includes(written ?? '')
-  const namespace = stands ? (stringValueAt(root, ['metadata', 'namespace']) ?? 'default') : ''
+  const isNamespaced = !analyzer.storage?.clusterScopedKinds.includes(written ?? '')
+  const namespace = isNamespaced ? (stringValueAt(root, ['metadata', 'namespace']) ?? 'default') : ''
   return JSON.stringify([analyzer.group, written ?? analyzer.kinds[0], namespace, name])
 }
 

@@ -3,10 +3,12 @@
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
+import type { Reuse } from '../base/reuse.ts'
 import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
+import type { YamlDocument } from '../yaml/document.ts'
 import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-deployment.ts'
 import { type CheckedRelease, listCheckedReleases } from './charts/checked-release.ts'
 import { isAsWritten } from './choice/candidate.ts'
@@ -15,7 +17,7 @@ import type { Deployment } from './deployment.ts'
 import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import { findApplicationObjects } from './gitops/read-applications.ts'
 import { hasPatchDirective } from './kustomize/directives.ts'
-import { readObjectName } from './kustomize/resource.ts'
+import { type Resource, readObjectName } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
 import { listDocumentObjects } from './source-file.ts'
 
@@ -29,7 +31,7 @@ export interface BuiltObject {
   deploymentCluster(): Cluster
   /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
   shared(): Cluster
-  /** The same with charts, which are all rendered for this, and without the gaps that only concern their own deployment. */
+  /** The widest cluster: it also has all charts, which are rendered for this. Gaps that name no namespace are left out. */
   withCharts(): Task<Cluster>
 }
 
@@ -49,10 +51,11 @@ export function* findBuiltObjects(
   )
   const { deployment: name } = options
   return snapshot
-    .memo(createFinder)(source, releases, choice)
+    .memo(createBuiltObjectFinder)(source, releases, choice)
     .filter(({ overlay }) => typeof name !== 'string' || overlay === undefined || snapshot.nameOf(overlay) === name)
 }
 
+/** For each document, the resources of a deployment that have a value from it. */
 const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
   groupBy(
     resources.flatMap(resource => {
@@ -77,10 +80,88 @@ type SwitchedOn = boolean | string
 const hasPlace = ({ namespace, near, isClusterWide = false }: Gap): boolean =>
   isClusterWide || (namespace ?? near) !== undefined
 
-function createFinder(snapshot: Snapshot) {
+/** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
+type ReadCluster = (deployments: readonly Deployment[], switchedOn?: SwitchedOn, isWide?: boolean) => Cluster
+
+/** Equal requests get the same cluster, so that rules share what they have computed for it. */
+function createClusterCache(snapshot: Snapshot, built: readonly Deployment[], layout: Reuse): ReadCluster {
+  const numbers = new Map(built.map((deployment, i) => [deployment, i]))
+  const numberOf = (deployment: Deployment) => numbers.get(deployment) ?? numbers.set(deployment, numbers.size).size - 1
+  const clusters = new Map<string, Cluster>()
+  return (deployments, switchedOn = true, isWide = false) => {
+    const allGaps = deployments.flatMap(deployment => deployment.gaps)
+    const gaps = isWide ? allGaps.filter(hasPlace) : allGaps
+    const key = JSON.stringify([deployments.map(numberOf), switchedOn, gaps.length])
+    const read = () => {
+      const objects = listObjects(deployments, switchedOn)
+      return isAsWritten(snapshot, objects, gaps)
+        ? snapshot.written()
+        : snapshot.reader.read(objects, key, layout, gaps)
+    }
+    const cluster = clusters.get(key) ?? read()
+    clusters.set(key, cluster)
+    return cluster
+  }
+}
+
+function listObjects(deployments: readonly Deployment[], switchedOn: SwitchedOn): KubernetesObject[] {
+  const resources = deployments
+    .flatMap(deployment => deployment.resources)
+    .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
+  return [...resources.map(({ object }) => object), ...deployments.flatMap(({ embedded = [] }) => embedded)]
+}
+
+/** The three clusters of a `BuiltObject`, for all objects of one deployment. */
+interface DeploymentClusters {
+  deploymentCluster(switchedOn: SwitchedOn): Cluster
+  shared(): Cluster
+  withCharts(choice: ReleaseChoice): Task<Cluster>
+}
+
+function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => DeploymentClusters {
   const { built, charts, cover } = runSync(snapshot.deployments())
   const { groups, layout } = runSync(cover())
-  // A component is never applied alone, so if nothing takes it in, it is checked as it is written.
+  const readCluster = createClusterCache(snapshot, built, layout)
+  const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
+  const groupSets = groups.map(group => new Set(group))
+  // Thousands of folders can be in the same groups, so their companions are only collected once.
+  const findCompanions = memoize((groupIndexes: string) => {
+    const members = new Set((JSON.parse(groupIndexes) as number[]).flatMap(index => groups[index] ?? []))
+    const companions = built.filter(deployment => members.has(deployment))
+    const plain = companions.filter(({ source }) => source === 'files')
+    return { companions, shared: once(() => readCluster(companions)), plain: once(() => readCluster(plain)) }
+  })
+  function* listWidest(deployment: Deployment, companions: readonly Deployment[], choice: ReleaseChoice) {
+    // An entry point has its charts. What none reaches can still be applied to any of their clusters.
+    if (entryPoints.includes(deployment)) return companions
+    if (entryPoints.length > 0) return [...entryPoints, ...companions]
+    if (isChart(deployment)) return [...built, deployment]
+    const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, choice))).flat()
+    return [...releases.map(release => release.deployment), ...companions]
+  }
+  return memoize((deployment: Deployment): DeploymentClusters => {
+    const indexes = groupSets.flatMap((group, index) => (group.has(deployment) ? index : []))
+    const alone = once(() => readCluster([deployment]))
+    const { companions, shared, plain } =
+      indexes.length > 0
+        ? findCompanions(JSON.stringify(indexes))
+        : { companions: [deployment], shared: alone, plain: alone }
+    return {
+      deploymentCluster: memoize(switchedOn =>
+        deployment.source === 'files' ? plain() : readCluster([deployment], switchedOn),
+      ),
+      shared,
+      *withCharts(choice) {
+        return readCluster(yield* listWidest(deployment, companions, choice), true, true)
+      },
+    }
+  })
+}
+
+function createBuiltObjectFinder(snapshot: Snapshot) {
+  const { built } = runSync(snapshot.deployments())
+  const findClusters = createClusterFinder(snapshot)
+  // A component is never applied alone, so if nothing includes it, it is checked as it is written.
   const overlays = built.filter(
     ({ source, path }) => source !== 'files' && !snapshot.project().kustomizationAt(path)?.isComponent,
   )
@@ -89,96 +170,51 @@ function createFinder(snapshot: Snapshot) {
       deployment.source === 'files' ? Array.from(deployment.files, path => [path, deployment] as const) : [],
     ),
   )
-  const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
-  const numbers = new Map(built.map((deployment, i) => [deployment, i]))
-  const numberOf = (deployment: Deployment) => numbers.get(deployment) ?? numbers.set(deployment, numbers.size).size - 1
-  const known = new Map<string, Cluster>()
-
-  /** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
-  function clusterWith(deployments: readonly Deployment[], switchedOn: SwitchedOn = true, isWide = false): Cluster {
-    const allGaps = deployments.flatMap(deployment => deployment.gaps)
-    const gaps = isWide ? allGaps.filter(hasPlace) : allGaps
-    const key = JSON.stringify([deployments.map(numberOf), switchedOn, gaps.length])
-    const read = () => {
-      const resources = deployments
-        .flatMap(deployment => deployment.resources)
-        .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
-      const objects = [
-        ...resources.map(({ object }) => object),
-        ...deployments.flatMap(({ embedded = [] }) => embedded),
-      ]
-      return isAsWritten(snapshot, objects, gaps)
-        ? snapshot.written()
-        : snapshot.reader.read(objects, key, layout, gaps)
-    }
-    const cluster = known.get(key) ?? read()
-    known.set(key, cluster)
-    return cluster
-  }
-
-  const companionsIn = memoize((indexes: string) => {
-    const together = new Set((JSON.parse(indexes) as number[]).flatMap(index => groups[index] ?? []))
-    const companions = built.filter(deployment => together.has(deployment))
-    const plain = companions.filter(({ source }) => source === 'files')
-    return { companions, shared: once(() => clusterWith(companions)), plain: once(() => clusterWith(plain)) }
-  })
-  const groupSets = groups.map(group => new Set(group))
-
-  const clustersFor = memoize((deployment: Deployment) => {
-    const indexes = groupSets.flatMap((group, index) => (group.has(deployment) ? index : []))
-    const alone = once(() => clusterWith([deployment]))
-    const { companions, shared, plain } =
-      indexes.length > 0
-        ? companionsIn(JSON.stringify(indexes))
-        : { companions: [deployment], shared: alone, plain: alone }
-    const deploymentCluster = memoize((switchedOn: SwitchedOn) =>
-      deployment.source === 'files' ? plain() : clusterWith([deployment], switchedOn),
-    )
-    function* withCharts(choice: ReleaseChoice): Task<Cluster> {
-      // An entry point has its charts. What none reaches can still be applied to any of their clusters.
-      if (entryPoints.includes(deployment)) return clusterWith(companions, true, true)
-      if (entryPoints.length > 0) return clusterWith([...entryPoints, ...companions], true, true)
-      if (isChart(deployment)) return clusterWith([...built, deployment], true, true)
-      const releases = (yield* mapTask(charts, chart => listCheckedReleases(chart, choice))).flat()
-      return clusterWith([...releases.map(release => release.deployment), ...companions], true, true)
-    }
-    return { own: deploymentCluster, shared, withCharts }
-  })
-
   return (source: SourceDocument, releases: readonly CheckedRelease[][], choice: ReleaseChoice): BuiltObject[] => {
-    const builtIn = (deployment: Deployment, object: KubernetesObject, optional?: string): BuiltObject => {
-      // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
-      const switchedOn = optional !== undefined && (deployment.source !== 'entry point' || optional)
-      const { own: deploymentCluster, shared, withCharts } = clustersFor(deployment)
-      const overlay = deployment.source === 'files' ? undefined : deployment.path
-      return {
-        object,
-        overlay,
-        deploymentCluster: () => deploymentCluster(switchedOn),
-        shared,
-        withCharts: () => withCharts(choice),
-      }
-    }
-    const path = snapshot.files.get(source.uri)?.path ?? ''
-    const plain = plainByFile.get(path)
     const { document } = source.document
     const builtBy = (deployment: Deployment) =>
-      (resourcesByDocument(deployment).get(document) ?? []).flatMap(({ resource: { object, optional } }) =>
-        // A patch is not at fault for what it would do to an object that its kustomization does not take in.
-        optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional),
+      findResources(deployment, document).map(resource =>
+        toBuiltObject(resource, deployment, findClusters(deployment), choice),
       )
-    // An object is checked in the first release of its chart that has it.
-    const rendered = releases.flatMap(ofChart => {
-      const built = ofChart.flatMap(release => builtBy(release.deployment).map(build => ({ ...build, release })))
-      const same = groupBy(built, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
-      return [...same.values()].flatMap(builds => builds.filter(({ release }) => release === builds[0]?.release))
-    })
-    if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
-    const objects = listDocumentObjects(source).filter(
-      object => object.outerPath.length === 0 && !hasPatchDirective(object),
+    const rendered = releases.flatMap(ofChart =>
+      keepFirstRelease(ofChart.flatMap(release => builtBy(release.deployment).map(build => ({ ...build, release })))),
     )
+    const plain = plainByFile.get(snapshot.files.get(source.uri)?.path ?? '')
+    if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
+    const written = listDocumentObjects(source)
+      .filter(object => object.outerPath.length === 0 && !hasPatchDirective(object))
+      .map(object => toBuiltObject({ object }, plain, findClusters(plain), choice))
     const installed =
       findApplicationObjects(plain).length > 0 ? builtBy(plain).filter(({ object }) => object.rendered) : []
-    return [...objects.map(object => builtIn(plain, object)), ...installed, ...rendered]
+    return [...written, ...installed, ...rendered]
   }
+}
+
+/** A patch is not at fault for what it would do to an object that its kustomization does not include. */
+const findResources = (deployment: Deployment, document: YamlDocument): Resource[] =>
+  (resourcesByDocument(deployment).get(document) ?? [])
+    .map(({ resource }) => resource)
+    .filter(({ object, optional }) => optional === undefined || object.outer === document)
+
+function toBuiltObject(
+  { object, optional }: Pick<Resource, 'object' | 'optional'>,
+  { source, path }: Deployment,
+  clusters: DeploymentClusters,
+  choice: ReleaseChoice,
+): BuiltObject {
+  // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
+  const switchedOn = optional !== undefined && (source !== 'entry point' || optional)
+  return {
+    object,
+    overlay: source === 'files' ? undefined : path,
+    deploymentCluster: () => clusters.deploymentCluster(switchedOn),
+    shared: clusters.shared,
+    withCharts: () => clusters.withCharts(choice),
+  }
+}
+
+/** An object is only checked in the first release of its chart that has it. */
+function keepFirstRelease(builds: readonly BuiltObject[]): BuiltObject[] {
+  const byName = groupBy(builds, ({ object }) => JSON.stringify([object.kind, readObjectName(object)]))
+  return [...byName.values()].flatMap(same => same.filter(({ release }) => release === same[0]?.release))
 }

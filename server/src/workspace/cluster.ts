@@ -24,9 +24,9 @@ export interface Cluster {
   policies: readonly SupportedObject[]
   /** What policies are about: workloads, Namespaces, Services and others. */
   manifests: ManifestCluster
-  /** A policy of any kind that is applied, also in the view of another analyzer. */
+  /** An answer needs an object to point to, also in a cluster that has no policy of the kind that is asked. */
   anyPolicy: KubernetesObject | undefined
-  /** The view of one analyzer. */
+  /** The policies of one analyzer, with the manifests. */
   deployed(analyzer: Analyzer): DeployedObjects
   /** The cluster after its files are applied to a namespace. */
   appliedTo(namespace: string): Cluster
@@ -44,13 +44,13 @@ export function createCluster(
     policies,
     manifests,
     anyPolicy,
-    deployed: memoize(analyzer => viewOf(cluster, analyzer)),
+    deployed: memoize(analyzer => createAnalyzerView(cluster, analyzer)),
     // A file of requests can name any number of namespaces.
     appliedTo: memoizeLast(
       namespace =>
         createCluster(
-          policies.map(({ object, analyzer }) => ({ object: object.memo(objectIn)(namespace), analyzer })),
-          manifests.memo(manifestsIn)(namespace),
+          policies.map(({ object, analyzer }) => ({ object: object.memo(createObjectPlacer)(namespace), analyzer })),
+          manifests.memo(createManifestPlacer)(namespace),
           anyPolicy,
         ),
       Math.max(2, INPUT_LIMITS.builtObjects / size),
@@ -62,16 +62,16 @@ export function createCluster(
 }
 
 /** Scenarios have most of their objects in common, and so share what is read from them. */
-const objectIn = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
+const createObjectPlacer = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
   dependsOnTargetNamespace(object) ? memoizeLast(name => applyToNamespace(object, name)) : () => object
 
-const manifestsIn = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
+const createManifestPlacer = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
 
 /** The object as it is in `Cluster.appliedTo`. */
 export const placeInNamespace = (object: KubernetesObject, namespace: string | undefined): KubernetesObject =>
-  namespace === undefined ? object : object.memo(objectIn)(namespace)
+  namespace === undefined ? object : object.memo(createObjectPlacer)(namespace)
 
-function viewOf({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedObjects {
+function createAnalyzerView({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedObjects {
   const objects = policies.filter(policy => policy.analyzer === analyzer).map(({ object }) => object)
   const partitions = once(() => groupBy(objects, object => findPartitionName({ object, analyzer })))
   return createDeployedObjects({

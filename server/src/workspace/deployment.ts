@@ -27,11 +27,14 @@ export const isEntryPoint = ({ source }: Deployment): boolean => source === 'ent
 
 export const isSwitchedOn = ({ isSwitchedOff }: Deployment): boolean => !isSwitchedOff
 
-/** The values of a chart are not objects, and a template has none before it is rendered. */
+/**
+ * The objects that are embedded in others. Charts are left out, because their values are not objects, and templates have
+ * none yet.
+ */
 export const embeddedInFiles = (paths: Iterable<string>, { fileAt, charts }: Project): KubernetesObject[] =>
-  [...paths].flatMap(path => (charts.isOfChart(path) ? [] : (fileAt(path) ?? []))).flatMap(embeddedIn)
+  [...paths].flatMap(path => (charts.isOfChart(path) ? [] : (fileAt(path) ?? []))).flatMap(listEmbeddedObjects)
 
-const embeddedIn = memoizeByObject((file: SourceFile) => {
+const listEmbeddedObjects = memoizeByObject((file: SourceFile) => {
   const deployers = new Set(file.objects().flatMap(object => (deployerKindOf(object) ? object.outer : [])))
   return file.objects().filter(({ outer, outerPath }) => outerPath.length > 0 && !deployers.has(outer))
 })

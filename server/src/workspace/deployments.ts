@@ -21,8 +21,8 @@ import { type EntrySettings, findEntryPoints } from './gitops/entry-points.ts'
 import { withApplications } from './gitops/installed-charts.ts'
 import { isInsideFolder } from './gitops/repository.ts'
 import { createKustomizeBuilder } from './kustomize/build.ts'
-import { folderPath, resolvePath } from './kustomize/kustomization.ts'
-import { createGapForSource, gapsOfUnread } from './kustomize/resource.ts'
+import { folderPath, type Kustomization, resolvePath } from './kustomize/kustomization.ts'
+import { createGapForSource, gapsOfUnread, type Resource } from './kustomize/resource.ts'
 import { resolveVersionRange } from './options.ts'
 import { groupPlainFiles } from './plain-files.ts'
 import { listInputPaths, type Project } from './project.ts'
@@ -30,7 +30,7 @@ import { listInputPaths, type Project } from './project.ts'
 export interface Deployments {
   /** The entry points, and then the other deployments that nothing includes. Without charts. */
   built: readonly Deployment[]
-  /** Those that nothing else takes in. They are only rendered when they are needed. */
+  /** The charts that nothing else includes. They are only rendered when they are needed. */
   charts: readonly InstallableChart[]
   /** The built deployments in groups that can share a cluster, so that each is in at least one. For check and diff. */
   cover(): Task<Cover>
@@ -49,7 +49,7 @@ export interface DeploymentSettings {
   kubernetesVersion?: string | undefined
 }
 
-/** `structure` is the same as long as no object is added, removed or renamed. */
+/** `structure` is a token that stays the same as long as no object is added, removed or renamed. */
 export function* findDeployments(
   project: Project,
   settings: DeploymentSettings,
@@ -63,8 +63,8 @@ export function* findDeployments(
   const overlays = yield* buildOverlays(project, { definitions, kubernetesVersion }, isReached, reuse)
   const rest = [
     ...overlays,
-    ...outputsIn(project),
-    ...findUnknownDefinitions(project, definitions).map(unknownDeployment),
+    ...listOutputDeployments(project),
+    ...findUnknownDefinitions(project, definitions).map(createUnknownDeployment),
     ...(yield* readPlainFiles(project, isReached, structure, reuse)),
   ]
   const built = [...entryPoints, ...(yield* mapTask(rest, deployment => withApplications(deployment, tools, reuse)))]
@@ -123,7 +123,7 @@ export const findUnknownDefinitions = (project: Project, definitions: readonly D
   })
 
 /** What kubectl or Helm has printed. */
-const outputsIn = memoizeByObject(({ files, resourcesAt }: Project): Deployment[] =>
+const listOutputDeployments = memoizeByObject(({ files, resourcesAt }: Project): Deployment[] =>
   files.flatMap(({ path, outputOf, cluster }) => {
     if (!outputOf) return []
     const { name, assumptions, namespace } = outputOf
@@ -137,7 +137,7 @@ const outputsIn = memoizeByObject(({ files, resourcesAt }: Project): Deployment[
   }),
 )
 
-const unknownDeployment = (path: string): Deployment => ({
+const createUnknownDeployment = (path: string): Deployment => ({
   source: 'files',
   path,
   files: new Set(),
@@ -169,6 +169,7 @@ function* readPlainFiles(project: Project, isReached: (path: string) => boolean,
   })
 }
 
+/** The kustomizations that nothing includes, and that no entry point reaches. */
 function buildOverlays(
   project: Project,
   { definitions, kubernetesVersion }: Omit<EntrySettings, 'structure'>,
@@ -178,34 +179,38 @@ function buildOverlays(
   const build = createKustomizeBuilder(project, kubernetesVersion, reuse)
   const overlays = project.overlays.filter(({ object }) => !isReached(resolvePath(object.uri)))
   return mapTask(overlays, overlay => {
-    const { folder, isComponent } = overlay
-    const definition = definitions?.find(({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === folder)
-    const path = definition?.name ?? folder
+    const definition = definitions?.find(
+      ({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === overlay.folder,
+    )
+    const path = definition?.name ?? overlay.folder
     const inputs = project.filesFor(overlay)
-    return reuse(`overlay ${path}`, inputs, () =>
-      onceTask(function* (): Task<Deployment> {
-        const built = yield* build(overlay)
-        const resources = built.resources.map(resource => {
-          const { namespace } = definition ?? {}
-          const placed =
-            namespace === undefined ? resource : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
-          return isComponent ? { optional: folder, ...placed } : placed
-        })
-        const files = new Set(listInputPaths(inputs))
-        const embedded = embeddedInFiles(files, project)
-        return {
-          assumptions: [],
-          ...built,
-          source: 'kustomization',
-          path,
-          files,
-          resources,
-          embedded,
-          isSwitchedOff: isComponent,
-        }
-      }),
-    )()
+    function* deploy(): Task<Deployment> {
+      const built = yield* build(overlay)
+      const files = new Set(listInputPaths(inputs))
+      return {
+        assumptions: [],
+        ...built,
+        source: 'kustomization',
+        path,
+        files,
+        resources: built.resources.map(resource => placeResource(resource, overlay, definition?.namespace)),
+        embedded: embeddedInFiles(files, project),
+        isSwitchedOff: overlay.isComponent,
+      }
+    }
+    return reuse(`overlay ${path}`, inputs, () => onceTask(deploy))()
   })
+}
+
+/** The objects of a component that nothing uses are switched off. */
+function placeResource(
+  resource: Resource,
+  { folder, isComponent }: Kustomization,
+  namespace: string | undefined,
+): Resource {
+  const placed =
+    namespace === undefined ? resource : { ...resource, object: inDefaultNamespace(resource.object, namespace) }
+  return isComponent ? { optional: folder, ...placed } : placed
 }
 
 /** Names deployments and their parts for people. URIs and absolute paths are shortened by the folder that all share. */

@@ -12,7 +12,10 @@ import type { Path } from '../yaml/path.ts'
 import { isSameNode } from '../yaml/same-content.ts'
 import type { Node } from '../yaml/tree.ts'
 
-/** Its two texts are named if it changes. Of all other inputs only the keys are, because values can be secret. */
+/**
+ * The name of the only input whose old and new text a diff prints. Of the others it only prints the keys, because values can
+ * be secret.
+ */
 export const VERSION = 'version'
 
 export const versionInput = (text: string): GapInput => ({ name: VERSION, text })
@@ -37,9 +40,9 @@ export const identityOfGap = ({ reason, namespace, remote, inputs = [] }: Gap): 
   ...inputs.flatMap(input => Object.values(input).flat()),
 ]
 
-/** The paths with dots whose values differ. A list counts as one value. */
+/** The keys whose values differ, such as "image.tag". A list counts as one value. */
 export function findChangedInputKeys(before: readonly GapInput[], after: readonly GapInput[]): string[] {
-  const [old, current] = [flatten(before), flatten(after)]
+  const [old, current] = [collectValuesByPath(before), collectValuesByPath(after)]
   return [...new Set([...current.keys(), ...old.keys()])]
     .filter(key => !isSameValues(old.get(key), current.get(key)))
     .sort()
@@ -52,7 +55,7 @@ const isSameValue = (a: Node | string, b: Node | string | undefined): boolean =>
   typeof a === 'object' && typeof b === 'object' ? isSameNode(a, b) : a === b
 
 /** Several inputs can have the same key, so each key has a list. */
-function flatten(inputs: readonly GapInput[]): Map<string, (Node | string)[]> {
+function collectValuesByPath(inputs: readonly GapInput[]): Map<string, (Node | string)[]> {
   const leaves = inputs.flatMap(input =>
     leavesOfInput(input).filter(({ path }) => input.only?.some(step => path.split('.').includes(step)) ?? true),
   )
@@ -71,13 +74,13 @@ interface Leaf {
 
 function leavesOfInput(input: GapInput): Leaf[] {
   if ('text' in input) return [{ path: input.name, value: input.text }]
-  if ('node' in input) return leavesOf(input.name, input.node)
+  if ('node' in input) return listLeaves(input.name, input.node)
   const { root, problems } = parseDocument(input.yaml)
-  return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : leavesOf(input.name, root)
+  return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : listLeaves(input.name, root)
 }
 
 /** An alias is a leaf, because aliases of aliases can multiply. */
-function leavesOf(name: string, root: Node | undefined): Leaf[] {
+function listLeaves(name: string, root: Node | undefined): Leaf[] {
   const nodes = root ? [{ path: name, value: root }] : []
   for (const { path, value } of nodes) {
     if (value.type !== 'mapping') continue

@@ -2,8 +2,8 @@ import { formatMinor, type Minor, NEWEST, parseVersionRange, type VersionRange }
 import type { KubernetesObject } from '../objects/object.ts'
 
 /**
- * The versions to check: those of the text, or else the one that the object around an embedded one names, or the newest.
- * Callers reject texts that are not supported versions before.
+ * The versions to check: those that the user has set, or else the version that the files tell for the object, or else the
+ * newest. Callers have already rejected a text that is not a supported version.
  */
 export function resolveVersionRange(
   text: string | undefined,

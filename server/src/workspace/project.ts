@@ -60,14 +60,16 @@ export interface Project {
   isAssertion(path: string): boolean
 }
 
-const kustomizationsIn = memoizeByObject((file: SourceFile) =>
+const readKustomizationFile = memoizeByObject((file: SourceFile) =>
   isKustomization(file.uri) ? file.documents().flatMap(readKustomization).slice(0, 1) : [],
 )
 export const isEntryFile = memoizeByObject(
   (file: SourceFile) => !isKustomization(file.path) && mayHaveEntryPoint(file.text()),
 )
-const resourcesIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(object => object.memo(asResource)))
-const folderOf = memoizeByObject((file: SourceFile) => resolvePath(file.path, '..'))
+const listFileResources = memoizeByObject((file: SourceFile) =>
+  file.objects().flatMap(object => object.memo(asResource)),
+)
+const getFolder = memoizeByObject((file: SourceFile) => resolvePath(file.path, '..'))
 
 const asResource = (object: KubernetesObject): Resource[] =>
   object.outerPath.length === 0 && !hasPatchDirective(object)
@@ -78,13 +80,13 @@ const asResource = (object: KubernetesObject): Resource[] =>
 export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
   let count = 0
   for (const file of files) {
-    kustomizationsIn(file)
+    readKustomizationFile(file)
     listFilesUsedByTest(file)
     if (++count % 100 === 0) yield
   }
 }
 
-/** `chosen`: the folders of the overlays, instead of the kustomizations that no other one takes in. */
+/** `chosen` are the folders of the overlays. By default, these are the kustomizations that no other one includes. */
 export function readProject(
   sourceFiles: readonly SourceFile[],
   downloads: Downloads,
@@ -92,48 +94,20 @@ export function readProject(
   chosen?: readonly string[],
 ): Project {
   const files = new Map(sourceFiles.map(file => [file.path, file]))
-  const byFolder = new Map(
-    sourceFiles
-      .flatMap(kustomizationsIn)
-      .toReversed()
-      .map(kustomization => [kustomization.folder, kustomization]),
-  )
-  const kustomizations = [...byFolder.values()].reverse()
-  const taken = new Set(kustomizations.flatMap(listKustomizationInputs))
-  const patches = new Set(kustomizations.flatMap(kustomization => kustomization.patches))
-  const commented = new Set(kustomizations.flatMap(kustomization => kustomization.commented))
   const charts = findCharts(files, downloads, reuse)
+  const index = indexKustomizations(sourceFiles)
   const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
-  const assertions = findAssertionFiles(sourceFiles)
-  const others = sourceFiles
-    .filter(({ path }) => !assertions.has(path) && !isGoFile(path))
-    .filter(({ path, outputOf }) => !outputOf && !taken.has(path) && !charts.isOfChart(path))
-    .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
-  const othersIn = once(() => groupBy(others, folderOf))
-  const plain = new Set(
-    others.flatMap(file => (byFolder.has(folderOf(file)) || commented.has(file.path) ? [] : file.path)),
-  )
-  const optionalFor = memoize(({ folder, commented }: Kustomization) => {
-    if (!byFolder.has(folder)) return []
-    const next = (othersIn().get(folder) ?? []).map(({ path }) => path)
-    return [...new Set([...next, ...commented.filter(path => !taken.has(path))])]
-  })
-  const chosenAt = (folder: string) => byFolder.get(folderPath(folder))
+  const roles = assignFileRoles(sourceFiles, index, charts)
   return {
+    ...roles,
     charts,
-    overlays: chosen
-      ? chosen.flatMap(folder => chosenAt(folder) ?? [])
-      : withCycles(
-          kustomizations.filter(({ folder }) => !taken.has(folder) && !commented.has(folder)),
-          byFolder,
-        ),
-    plainFiles: [...plain],
+    overlays: chosen ? chosen.flatMap(folder => index.byFolder.get(folderPath(folder)) ?? []) : findOverlays(index),
     files: sourceFiles,
     entryFiles: once(() =>
       sourceFiles.flatMap(file => (isEntryFile(file) && !charts.isOfChart(file.path) ? file.path : [])),
     ),
     read: document => document,
-    kustomizationAt: folder => byFolder.get(folder),
+    kustomizationAt: folder => index.byFolder.get(folder),
     fileAt,
     downloadedFiles(source) {
       const folder = source && downloads.folderOf(source)
@@ -142,41 +116,92 @@ export function readProject(
     documentsAt: path => files.get(path)?.documents() ?? [],
     resourcesAt(path) {
       const file = fileAt(path)
-      return file ? resourcesIn(file) : []
+      return file ? listFileResources(file) : []
     },
-    optionalFor,
-    filesFor(overlay) {
-      const paths = new Set([overlay.folder])
-      const at = (path: string) => (path === overlay.folder ? overlay : byFolder.get(path))
-      for (const path of paths) {
-        const by = at(path)
-        for (const inner of by
-          ? [
-              ...listKustomizationInputs(by),
-              ...optionalFor(by),
-              ...listGeneratorFiles(by),
-              ...(byFolder.has(by.folder) ? listHelmChartFiles(by, charts) : []),
-            ]
-          : [])
-          paths.add(inner)
-      }
-      return Array.from(paths, path => at(path) ?? fileAt(path) ?? path)
-    },
+    filesFor: overlay => listBuildInputs(overlay, index, { charts, fileAt, optionalFor: roles.optionalFor }),
     has: path => files.has(path),
-    isPlain: path => plain.has(path),
-    isLeftOut: path =>
-      files.has(path) && !assertions.has(path) && !plain.has(path) && !taken.has(path) && !commented.has(path),
-    isTaken: path => taken.has(path),
-    isPatch: path => patches.has(path),
-    isAssertion: path => assertions.has(path),
+    isLeftOut: path => files.has(path) && roles.isLeftOut(path),
   }
+}
+
+/** The kustomizations, and the paths that they name. */
+interface KustomizationIndex {
+  kustomizations: readonly Kustomization[]
+  byFolder: ReadonlyMap<string, Kustomization>
+  /** Resources, components and patches. */
+  included: ReadonlySet<string>
+  patches: ReadonlySet<string>
+  commented: ReadonlySet<string>
+}
+
+/** If a folder has several kustomizations, the first one counts. */
+function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
+  const reversed = files.flatMap(readKustomizationFile).toReversed()
+  const byFolder = new Map(reversed.map(kustomization => [kustomization.folder, kustomization]))
+  const kustomizations = [...byFolder.values()].reverse()
+  return {
+    kustomizations,
+    byFolder,
+    included: new Set(kustomizations.flatMap(listKustomizationInputs)),
+    patches: new Set(kustomizations.flatMap(({ patches }) => patches)),
+    commented: new Set(kustomizations.flatMap(({ commented }) => commented)),
+  }
+}
+
+/** A file that nothing includes is a plain file. But next to a kustomization, or in one of its comments, it is switched off. */
+function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {
+  const { byFolder, included, patches, commented } = index
+  const assertions = findAssertionFiles(files)
+  const looseFiles = files
+    .filter(({ path }) => !assertions.has(path) && !isGoFile(path))
+    .filter(({ path, outputOf }) => !outputOf && !included.has(path) && !charts.isOfChart(path))
+    .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
+  const looseFilesByFolder = once(() => groupBy(looseFiles, getFolder))
+  const plain = new Set(
+    looseFiles.flatMap(file => (byFolder.has(getFolder(file)) || commented.has(file.path) ? [] : file.path)),
+  )
+  return {
+    plainFiles: [...plain],
+    optionalFor: memoize((kustomization: Kustomization) => {
+      if (!byFolder.has(kustomization.folder)) return []
+      const neighbors = (looseFilesByFolder().get(kustomization.folder) ?? []).map(({ path }) => path)
+      return [...new Set([...neighbors, ...kustomization.commented.filter(path => !included.has(path))])]
+    }),
+    isPlain: (path: string) => plain.has(path),
+    isLeftOut: (path: string) => ![assertions, plain, included, commented].some(paths => paths.has(path)),
+    isTaken: (path: string) => included.has(path),
+    isPatch: (path: string) => patches.has(path),
+    isAssertion: (path: string) => assertions.has(path),
+  }
+}
+
+/** The overlay can be one that Flux or Argo CD has edited or generated, so it replaces the one in its folder. */
+function listBuildInputs(
+  overlay: Kustomization,
+  { byFolder }: KustomizationIndex,
+  { charts, fileAt, optionalFor }: Pick<Project, 'charts' | 'fileAt' | 'optionalFor'>,
+): ReturnType<Project['filesFor']> {
+  const kustomizationAt = (path: string) => (path === overlay.folder ? overlay : byFolder.get(path))
+  const listNamedPaths = (kustomization: Kustomization) => [
+    ...listKustomizationInputs(kustomization),
+    ...optionalFor(kustomization),
+    ...listGeneratorFiles(kustomization),
+    ...(byFolder.has(kustomization.folder) ? listHelmChartFiles(kustomization, charts) : []),
+  ]
+  const paths = new Set([overlay.folder])
+  for (const path of paths) {
+    const kustomization = kustomizationAt(path)
+    if (kustomization) for (const namedPath of listNamedPaths(kustomization)) paths.add(namedPath)
+  }
+  return Array.from(paths, path => kustomizationAt(path) ?? fileAt(path) ?? path)
 }
 
 /** The paths of the files in a result of `filesFor`. */
 export const listInputPaths = (inputs: ReturnType<Project['filesFor']>): string[] =>
-  inputs.map(input =>
-    typeof input === 'string' ? input : 'path' in input ? input.path : resolvePath(input.object.uri),
-  )
+  inputs.map(input => {
+    if (typeof input === 'string') return input
+    return 'path' in input ? input.path : resolvePath(input.object.uri)
+  })
 
 const literalResources = memoizeByObject((resources: readonly Resource[]) => resources.map(literalResource))
 const literalResource = memoizeByObject((resource: Resource) => {
@@ -199,17 +224,18 @@ export const toLiteralProject = (project: Project): Project => ({
   },
 })
 
-/** Kustomizations that only take in each other have no root, so the first one is used as the root. */
-function withCycles(roots: readonly Kustomization[], byFolder: ReadonlyMap<string, Kustomization>): Kustomization[] {
+/** The kustomizations that no other one includes. Of those that only include each other, the first one is taken. */
+function findOverlays({ kustomizations, byFolder, included, commented }: KustomizationIndex): Kustomization[] {
+  const roots = kustomizations.filter(({ folder }) => !included.has(folder) && !commented.has(folder))
   const reached = new Set<Kustomization>()
   return [...roots, ...byFolder.values()].filter(root => {
     if (reached.has(root)) return false
-    const included = new Set([root])
-    for (const kustomization of included) {
+    const below = new Set([root])
+    for (const kustomization of below) {
       reached.add(kustomization)
       for (const path of [...listKustomizationInputs(kustomization), ...kustomization.commented]) {
         const inner = byFolder.get(path)
-        if (inner && !reached.has(inner)) included.add(inner)
+        if (inner && !reached.has(inner)) below.add(inner)
       }
     }
     return true

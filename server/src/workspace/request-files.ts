@@ -36,7 +36,7 @@ export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions)
   const files = getRequestFiles(snapshot)
   if (options.openFile === undefined || snapshot.project().charts.folders.size === 0) return files
   const open = once(() => runSync(openDeployment(snapshot, options)))
-  const resource = resourceFinder(
+  const resource = createResourceFinder(
     () => open().objects(),
     () => open().cluster().manifests.definitions,
   )
@@ -51,15 +51,15 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const clusterIn = memoize((namespace: string | undefined) =>
     runSync(deploymentWithNames(snapshot, { namespace })).cluster().appliedTo(FILES_NAMESPACE),
   )
-  const resource = resourceFinder(writtenObjects, () => written().manifests.definitions)
+  const resource = createResourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
     objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
     objectsOfKind: kind =>
       [...files.values()]
         .filter(file => file.text().includes(kind))
-        .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && fileObject(object)) || [])),
-    pods: memoize(namespace => podsIn(clusterIn(namespace))),
-    network: memoize(namespace => networkIn(clusterIn(namespace))),
+        .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && toFileObject(object)) || [])),
+    pods: memoize(namespace => listPods(clusterIn(namespace))),
+    network: memoize(namespace => describeNetwork(clusterIn(namespace))),
     resource: Object.assign(resource, { version: cluster && resolveVersionRange(cluster.version).to }),
     namespace: cluster?.namespace,
     user: (name, namespace) => findMeantUser(name, snapshot, namespace),
@@ -68,7 +68,7 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
 
 const writtenNamespace = (namespace: string) => (namespace === FILES_NAMESPACE ? undefined : namespace)
 
-const podsIn = ({ manifests }: Cluster): FilePod[] =>
+const listPods = ({ manifests }: Cluster): FilePod[] =>
   manifests.workloads.map(workload => ({
     namespace: writtenNamespace(workload.namespace),
     name: workload.name,
@@ -85,7 +85,7 @@ const selectsWorkload = ({ namespace, selector }: Service, workload: Workload): 
   selector.size > 0 &&
   [...selector].every(([key, value]) => workload.labels.get(key) === value)
 
-function networkIn(cluster: Cluster): FileNetwork {
+function describeNetwork(cluster: Cluster): FileNetwork {
   const { manifests } = cluster
   const analyzer = analyzerById('network-policy')
   const explain = once(() => {
@@ -113,18 +113,18 @@ function objectsAt<T extends { uri: string }>(
   files: readonly T[],
   read: (file: T) => readonly KubernetesObject[],
 ): FileObject[] | undefined {
-  const matchingFiles = files.filter(({ uri }) => isAt(uri, path))
+  const matchingFiles = files.filter(({ uri }) => endsWithPath(uri, path))
   return matchingFiles.length === 0
     ? undefined
-    : matchingFiles.flatMap(file => read(file).flatMap(object => fileObject(object) ?? []))
+    : matchingFiles.flatMap(file => read(file).flatMap(object => toFileObject(object) ?? []))
 }
 
 /** A custom resource that the files define, or else one that roles name in only one group. */
-function resourceFinder(
+function createResourceFinder(
   objects: () => readonly KubernetesObject[],
   definitions: () => readonly Definition[],
 ): FindResource {
-  const named = once(() => objects().flatMap(object => namedIn(object)))
+  const named = once(() => objects().flatMap(object => listNamedResources(object)))
   return (word, group) => {
     const lower = word.toLowerCase()
     const defined = definitions().find(
@@ -134,16 +134,16 @@ function resourceFinder(
     )
     if (defined) return { apiGroup: defined.group, resource: defined.resource, namespaced: defined.namespaced }
     if (group !== undefined) return undefined
-    const suggestion = named().filter(({ resource }) => resource === lower || resource === guessResourcePlural(lower))
-    const [first] = suggestion
-    if (!first || suggestion.some(candidate => candidate.group !== first.group)) return undefined
+    const candidates = named().filter(({ resource }) => resource === lower || resource === guessResourcePlural(lower))
+    const [first] = candidates
+    if (!first || candidates.some(candidate => candidate.group !== first.group)) return undefined
     const { namespaced = true } = findResourceInGroup(first.group, first.resource) ?? {}
     return { apiGroup: first.group, resource: first.resource, namespaced }
   }
 }
 
 /** The custom resources that a role names. */
-function namedIn(object: KubernetesObject): { group: string; resource: string }[] {
+function listNamedResources(object: KubernetesObject): { group: string; resource: string }[] {
   const access = readAccessObject(object)
   if (!access || !('rules' in access)) return []
   return access.rules.flatMap(({ apiGroups, resources }) =>
@@ -154,7 +154,7 @@ function namedIn(object: KubernetesObject): { group: string; resource: string }[
 }
 
 /** "rules/web.yaml" and "./rules/web.yaml" match the end of the file's URI, and "rules" and "rules/" that of its folder. */
-function isAt(uri: string, path: string): boolean {
+function endsWithPath(uri: string, path: string): boolean {
   const filePath = decoded(uri).replaceAll('\\', '/')
   const folder = filePath.slice(0, Math.max(filePath.lastIndexOf('/'), 0))
   const asked = path.replaceAll('\\', '/').replace(/^(?:\.\/)+|\/$/g, '')
@@ -171,7 +171,7 @@ function decoded(uri: string): string {
 }
 
 /** undefined for objects that the API server rejects, and for embedded texts. */
-function fileObject(object: KubernetesObject): FileObject | undefined {
+function toFileObject(object: KubernetesObject): FileObject | undefined {
   const { apiVersion, kind, root, path, outerPath } = object
   if (apiVersion === undefined || kind === undefined || outerPath.length > 0) return undefined
   const reader = createReader(root, path)

@@ -40,7 +40,7 @@ export interface FileChange {
   after: SourceFile | undefined
 }
 
-/** `project` is that before the change. */
+/** The revisions after one file has changed. `project` is that before the change. */
 export function updateRevisions(
   old: Revisions,
   change: FileChange,
@@ -54,38 +54,38 @@ export function updateRevisions(
   // The code of a template is not in its tree, and a chart can print any of its files.
   if (project().charts.isOfChart(after.path))
     return { ...old, latest, ofAll: latest, structure: isChartFile(after.path) ? {} : old.structure }
-  const { gone, come } = changedDocuments(before.documents(), after.documents())
+  const { removed, added } = findChangedDocuments(before.documents(), after.documents())
   const isPatch = project().isPatch(after.path)
-  const structureOf = (documents: readonly SourceDocument[]) =>
-    documents.map(document => (isPatch ? textOf(document) : outlineOf(document))).join()
-  const structure = structureOf(gone) === structureOf(come) ? old.structure : {}
-  const isSame = gone.length === come.length && gone.every((document, i) => haveSameValues(document, come[i]))
+  const serializeStructure = (documents: readonly SourceDocument[]) =>
+    documents.map(document => (isPatch ? getText(document) : describeStructure(document))).join()
+  const structure = serializeStructure(removed) === serializeStructure(added) ? old.structure : {}
+  const isSame = removed.length === added.length && removed.every((document, i) => haveSameValues(document, added[i]))
   if (isSame && structure === old.structure) return old
-  const changed = [...gone, ...come]
+  const changed = [...removed, ...added]
   const objects = changed.flatMap(listDocumentObjects)
   const concernsAll =
     !project().isPlain(after.path) ||
-    changed.some(document => mayHaveDeployer(textOf(document))) ||
+    changed.some(document => mayHaveDeployer(getText(document))) ||
     objects.some(object => getClusterPart(object) !== EMPTY_PART)
   const partitions = objects.flatMap(object => {
     const policy = reader.policyOf(object)
     return policy
-      ? [findPartitionName(policy), ANY].map(key => [partitionName(policy.analyzer, key), latest] as const)
+      ? [findPartitionName(policy), ANY_PARTITION].map(key => [partitionName(policy.analyzer, key), latest] as const)
       : []
   })
   const ofPartition = new Map([...old.ofPartition, ...partitions])
   return { latest, ofAll: concernsAll ? latest : old.ofAll, ofPartition, structure }
 }
 
-const textOf = ({ document }: SourceDocument): string => document.document.text
+const getText = ({ document }: SourceDocument): string => document.document.text
 
 const haveSameValues = (a: SourceDocument, b: SourceDocument | undefined): boolean =>
   b !== undefined && hasSameContent(a.document.document, b.document.document)
 
-/** What decides which deployments there are, and which can share a cluster. */
-const outlineOf = memoizeByObject((source: SourceDocument): string =>
-  isKustomization(source.uri) || mayHaveDeployer(textOf(source))
-    ? textOf(source)
+/** The part of a document that decides which deployments there are, and which of them can share a cluster. */
+const describeStructure = memoizeByObject((source: SourceDocument): string =>
+  isKustomization(source.uri) || mayHaveDeployer(getText(source))
+    ? getText(source)
     : JSON.stringify(
         listDocumentObjects(source).map(object => [
           object.apiVersion,
@@ -98,17 +98,17 @@ const outlineOf = memoizeByObject((source: SourceDocument): string =>
 )
 
 /** The changed documents between the unchanged ones at the start and the end. */
-function changedDocuments(before: readonly SourceDocument[], after: readonly SourceDocument[]) {
+function findChangedDocuments(before: readonly SourceDocument[], after: readonly SourceDocument[]) {
   const shorter = Math.min(before.length, after.length)
   let head = 0
   while (head < shorter && before[head] === after[head]) head++
   let tail = 0
   while (tail < shorter - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
-  return { gone: before.slice(head, before.length - tail), come: after.slice(head, after.length - tail) }
+  return { removed: before.slice(head, before.length - tail), added: after.slice(head, after.length - tail) }
 }
 
 /** Every change of a policy also counts for this key. */
-const ANY = '*'
+const ANY_PARTITION = '*'
 
 const partitionName = ({ id }: Analyzer, key: string): string => `${id} ${key}`
 
@@ -126,7 +126,7 @@ export function createRevisionFinder(reader: ClusterReader) {
       )
     // An object whose namespace is missing or a template value can be in any partition. Those with the key "" are about all.
     const names = [...keyedPolicies, ...ofWorkloads].flatMap(({ analyzer, key }) =>
-      (key === '' ? [ANY] : [key, '', 'default', PLACEHOLDER]).map(partitionKey =>
+      (key === '' ? [ANY_PARTITION] : [key, '', 'default', PLACEHOLDER]).map(partitionKey =>
         partitionName(analyzer, partitionKey),
       ),
     )
@@ -134,7 +134,7 @@ export function createRevisionFinder(reader: ClusterReader) {
   })
   return (source: SourceDocument, { latest, ofAll, ofPartition }: Revisions, written: () => Cluster): number => {
     const { partitions, ofWorkloads } = dependenciesOf(source)
-    // That a namespace has no policy is only reported if others have one.
+    // A namespace without a policy is only reported if others have one, so any change can matter to its workloads.
     if (ofWorkloads.some(({ analyzer, key }) => written().deployed(analyzer).partition(key).length === 0)) return latest
     return partitions.reduce((most, name) => Math.max(most, ofPartition.get(name) ?? 0), ofAll)
   }

@@ -68,7 +68,7 @@ interface Lineage {
   reader: ClusterReader
   reuse: Reuse
   findRevision: ReturnType<typeof createRevisionFinder>
-  /** For definitions as JSON. */
+  /** The results that are kept for other definitions of deployments, which are given as JSON. */
   reuseFor(definitions: string): Reuse
 }
 
@@ -81,19 +81,19 @@ export function createSnapshot(files: readonly SourceFile[], settings: SnapshotS
     findRevision: createRevisionFinder(reader),
     reuseFor: memoizeLast(() => createReuse()),
   }
-  return snapshotOf(new Map(files.map(file => [file.uri, file])), createFirstRevisions(), lineage)
+  return assembleSnapshot(new Map(files.map(file => [file.uri, file])), createFirstRevisions(), lineage)
 }
 
 const sourcesByDocument = memoizeByObject(
   (file: SourceFile) => new Map(file.documents().map(source => [source.document.document, source])),
 )
 
-function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
+function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse, findRevision } = lineage
   const overlays = settings.deployments?.flatMap(({ kustomize }) => kustomize ?? [])
   const project = once(() => readProject([...files.values()], getDownloads(settings.findDownload), reuse, overlays))
-  const defined = memoizeLast(json =>
-    snapshotOf(files, revisions, {
+  const withDefinitionsAsJson = memoizeLast(json =>
+    assembleSnapshot(files, revisions, {
       ...lineage,
       settings: { ...settings, deployments: JSON.parse(json) ?? undefined },
       reuse: lineage.reuseFor(json),
@@ -103,12 +103,6 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
     yield* searchFiles(files.values())
     return yield* findDeployments(project(), settings, revisions.structure, reuse)
   })
-  const uses = once(() =>
-    reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(deployments()))),
-  )
-  const writtenObjectsIn = (file: SourceFile) =>
-    !file.isForHelm || project().isTaken(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
-  const writtenObjects = once(() => [...files.values()].flatMap(writtenObjectsIn))
   const namer = once(() =>
     createDeploymentNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
   )
@@ -117,7 +111,7 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
     withFiles: changed => withFiles(snapshot, changed, lineage),
     withDefinitions(definitions) {
       const json = JSON.stringify(definitions ?? null)
-      return json === JSON.stringify(settings.deployments ?? null) ? snapshot : defined(json)
+      return json === JSON.stringify(settings.deployments ?? null) ? snapshot : withDefinitionsAsJson(json)
     },
     withDownloads: findDownload =>
       findDownload === settings.findDownload
@@ -125,10 +119,7 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
         : createSnapshot([...files.values()], { ...settings, findDownload }),
     settings,
     deployments,
-    written: once(() => reader.read(writtenObjects(), 'written', reuse)),
-    writtenObjects,
-    writtenObjectsIn,
-    findKustomizeUse: uri => uses()(uri),
+    ...createWrittenView({ files, project, deployments, revisions }, lineage),
     project,
     nameOf: path => namer()(path),
     sourceDocument(uri, document) {
@@ -147,6 +138,25 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
   return snapshot
 }
 
+/** The members of a snapshot that are about the objects as they are written. */
+function createWrittenView(
+  { files, project, deployments, revisions }: Pick<Snapshot, 'files' | 'project' | 'deployments' | 'revisions'>,
+  { reader, reuse }: Lineage,
+): Pick<Snapshot, 'written' | 'writtenObjects' | 'writtenObjectsIn' | 'findKustomizeUse'> {
+  const uses = once(() =>
+    reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(deployments()))),
+  )
+  const writtenObjectsIn = (file: SourceFile) =>
+    !file.isForHelm || project().isTaken(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
+  const writtenObjects = once(() => [...files.values()].flatMap(writtenObjectsIn))
+  return {
+    written: once(() => reader.read(writtenObjects(), 'written', reuse)),
+    writtenObjects,
+    writtenObjectsIn,
+    findKustomizeUse: uri => uses()(uri),
+  }
+}
+
 function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']>[0], lineage: Lineage): Snapshot {
   const files = new Map(snapshot.files)
   let { revisions } = snapshot
@@ -159,7 +169,11 @@ function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']
     else files.delete(uri)
   }
   // The order of the files decides between equal objects, and must not depend on the order of the changes.
-  return snapshotOf(isAdded ? new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))) : files, revisions, lineage)
+  return assembleSnapshot(
+    isAdded ? new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))) : files,
+    revisions,
+    lineage,
+  )
 }
 
 /** The snapshot with exactly these files. Where it has the same already, it keeps them with all that was read from them. */
@@ -185,7 +199,10 @@ export function* preloadWritten(snapshot: Snapshot): Task<void> {
   }
 }
 
-/** Each question of the user can need other releases, and a log has many. Questions in comments share the budget of their files. */
+/**
+ * Each question can need other releases of the charts, so it gets a new budget for rendering. Questions in comments share
+ * that of their files.
+ */
 export const renewBudget = (snapshot: Snapshot): void => snapshot.project().charts.budget.renew()
 
 /** The snapshot with the deployment that a question defines. */

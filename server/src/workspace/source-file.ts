@@ -72,7 +72,8 @@ export function fileOfText(
  * A file that is being edited. Its documents can move at any time, so the ranges of its objects count from the first line
  * of their document, and `stream` has the current places. An edit then only costs the documents that it touches.
  */
-export const editedFile = (uri: string, stream: YamlStream): SourceFile => fileOfStream(uri, stream, standalone)
+export const editedFile = (uri: string, stream: YamlStream): SourceFile =>
+  fileOfStream(uri, stream, toStandaloneDocument)
 
 /** The same for a file that can be opened later, and is parsed on demand. `objects` tells when its objects count. */
 export function savedFile(uri: string, content: string | Uint8Array, objects: 'all' | 'if named' | 'none'): SourceFile {
@@ -117,7 +118,7 @@ export const wholeFile = (file: SourceFile): SourceFile => ({
 
 const standalones = new WeakMap<YamlDocument, SourceDocument>()
 
-function standalone(uri: string, { document, index }: StreamDocument): SourceDocument {
+function toStandaloneDocument(uri: string, { document, index }: StreamDocument): SourceDocument {
   const known = standalones.get(document)
   if (known?.uri === uri) return known
   const source = { uri, document: { document, index, offset: 0, line: 0 } }
@@ -125,7 +126,7 @@ function standalone(uri: string, { document, index }: StreamDocument): SourceDoc
   return source
 }
 
-/** A setting can name any group for the label-permission webhook. */
+/** Any custom resource is read, because a setting can name any group for the label-permission webhook. */
 const CUSTOM_RESOURCE = /apiVersion["']?: *["']?[\w-]{1,63}\./
 
 export const listDocumentObjects = memoizeByObject(({ uri, document }: SourceDocument): readonly KubernetesObject[] =>

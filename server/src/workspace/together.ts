@@ -4,7 +4,10 @@ import { runSync } from '../base/task.ts'
 import { isFileOfChart } from './charts/chart-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** For `snapshot.memo`. Objects are built again for each deployment and namespace, so their files are compared. */
+/**
+ * For `snapshot.memo`. Returns whether two objects can be in one deployment. It compares their files, because each
+ * deployment builds objects of its own.
+ */
 export function createTogetherTest({ files, deployments }: Snapshot): AreTogether {
   const containing = memoize((uri: string) => {
     const { built, charts } = runSync(deployments())

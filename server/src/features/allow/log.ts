@@ -3,18 +3,42 @@
 import { planLevelEdits } from '../../analyzers/audit-policy/level-edits.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Allowance } from '../../api/allow.ts'
+import type { Diff } from '../../api/diff.ts'
 import type { AuditLevel, ExplainOptions, Explanation } from '../../api/explanation.ts'
-import type { Request } from '../../api/request.ts'
+import type { ApiRequest, Request } from '../../api/request.ts'
+import type { SourceText } from '../../api/text.ts'
 import type { Task } from '../../base/task.ts'
+import { mapTask } from '../../base/task.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { formatRequest, formatRequestTitle } from '../../request/format-request.ts'
 import { resolveVersionRange } from '../../workspace/options.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import type { FixPlan } from '../../yaml/change.ts'
 import { diffStandalone, joinDiffs } from '../diff/diff.ts'
 import { applyFixes } from '../fix/apply-fixes.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { explainRefusal } from './pasted-text.ts'
+
+/** The policy after some edits. */
+interface EditedPolicy {
+  text: string
+  object: KubernetesObject
+  titles: readonly string[]
+  alsoOpens: Diff
+}
+
+/** What stays the same while the requests are logged one after the other. */
+interface LogGoal {
+  snapshot: Snapshot
+  original: SupportedObject
+  level: AuditLevel
+  version: Minor
+  requests: readonly ApiRequest[]
+}
 
 /** `isAllowed` means that all requests already have this level. There is at most one edit. */
 export function* logRequest(
@@ -24,56 +48,80 @@ export function* logRequest(
   level: AuditLevel,
   options: ExplainOptions = {},
 ): Task<Allowance> {
-  const policyIn = (text: string) => ({
-    text,
-    policy: fileOfText({ uri, text }, snapshot.settings)
-      .objects()
-      .flatMap(object => (object.index === document && snapshot.reader.policyOf(object)) || [])
-      .find(({ analyzer }) => analyzer.id === 'audit-policy'),
-  })
-  const start = policyIn(snapshot.files.get(uri)?.text() ?? '')
-  const except = requests.flatMap(request =>
+  const text = snapshot.files.get(uri)?.text() ?? ''
+  const written = findPolicyInText({ uri, text }, document, snapshot)
+  const sent = requests.flatMap(request =>
     'verb' in request && !request.isOptional ? (request.sentAs ?? request) : [],
   )
+  if (!written || sent.length === 0) {
+    const reason = 'No audit policy in this document applies to it'
+    return {
+      edits: [],
+      isAllowed: false,
+      remaining: requests.map(request => ({ request: formatRequestTitle(request), reason })),
+    }
+  }
+  const original = withServerVersion(written, () => snapshot.written().policies)
+  const version = resolveVersionRange(options.kubernetesVersion, original.object).to
+  const goal = { snapshot, original, level, version, requests: sent }
   const remaining: Allowance['remaining'] = []
-  const leave = (request: Request, reason: string) => remaining.push({ request: formatRequestTitle(request), reason })
-  if (!start.policy || except.length === 0) {
-    for (const request of requests) leave(request, 'No audit policy in this document applies to it')
-    return { edits: [], isAllowed: false, remaining }
+  let policy: EditedPolicy = { text, object: original.object, titles: [], alsoOpens: joinDiffs([]) }
+  for (const request of sent) {
+    const editedOrReason = yield* editLevel(policy, request, goal)
+    if (typeof editedOrReason === 'string')
+      remaining.push({ request: formatRequestTitle(request), reason: editedOrReason })
+    else policy = editedOrReason
   }
-  const { object: before, analyzer } = withServerVersion(start.policy, () => snapshot.written().policies)
-  const version = resolveVersionRange(options.kubernetesVersion, before).to
-  let best = { text: start.text, object: before, titles: [] as string[], alsoOpens: joinDiffs([]) }
-  for (const request of except) {
-    const plans = planLevelEdits(best.object, request, level, version)
-    if (plans === undefined) continue
-    const refusal = explainRefusal(request, 'typed')
-    if (refusal !== undefined) {
-      leave(request, refusal)
-      continue
-    }
-    const proved: (typeof best)[] = []
-    for (const plan of typeof plans === 'string' ? [] : plans) {
-      const edits = planEdits(best.object, plan).map(edit => ({ ...edit, uri }))
-      const fix = { title: plan.title, edits, safe: false, preferred: false }
-      const { text, policy } = policyIn(applyFixes(new Map([[uri, best.text]]), [fix]).texts.get(uri) ?? best.text)
-      if (!policy || planLevelEdits(policy.object, request, level, version)) continue
-      const pair = { analyzer, deployment: '', before, after: policy.object }
-      const alsoOpens = joinDiffs([yield* diffStandalone(pair, { kubernetesVersion: `1.${version}` }, except)])
-      proved.push({ text, object: policy.object, titles: [...best.titles, plan.title], alsoOpens })
-    }
-    const sizeOf = ({ alsoOpens }: typeof best) => alsoOpens.audit.length + alsoOpens.notCompared.length
-    // Changing a rule can affect far more than its diff has entries, so it only comes before a new rule if it is exact.
-    const first = proved.find(candidate => sizeOf(candidate) === 0) ?? proved.at(-1)
-    if (first) best = first
-    else leave(request, typeof plans === 'string' ? plans : 'The rules cannot be edited safely')
-  }
-  const { text, titles, alsoOpens } = best
-  const others = alsoOpens.audit.map(({ request }) => formatRequest(request))
-  const also = others.length > 0 ? [`It also applies to others, such as ${formatShortList(others, unquoted)}`] : []
-  const edits =
-    titles.length > 0
-      ? [{ title: [...titles, ...also].join('. '), files: [{ uri, text }], alsoOpens, dangers: [], subjectCount: 0 }]
-      : []
+  const edits = policy.titles.length > 0 ? [describeLevelEdit(policy, uri)] : []
   return { edits, isAllowed: edits.length + remaining.length === 0, remaining }
+}
+
+const findPolicyInText = (
+  source: SourceText,
+  document: number,
+  { settings, reader }: Snapshot,
+): SupportedObject | undefined =>
+  fileOfText(source, settings)
+    .objects()
+    .flatMap(object => (object.index === document && reader.policyOf(object)) || [])
+    .find(({ analyzer }) => analyzer.id === 'audit-policy')
+
+/** The policy that logs one more request at the level, or why there is none. */
+function* editLevel(policy: EditedPolicy, request: ApiRequest, goal: LogGoal): Task<EditedPolicy | string> {
+  const plans = planLevelEdits(policy.object, request, goal.level, goal.version)
+  if (plans === undefined) return policy
+  const refusal = explainRefusal(request, 'typed')
+  if (refusal !== undefined) return refusal
+  if (typeof plans === 'string') return plans
+  const proved = (yield* mapTask(plans, plan => provePlan(plan, policy, request, goal))).flat()
+  // Changing a rule can affect far more than its diff has entries, so it only comes before a new rule if it is exact.
+  const exact = proved.find(({ alsoOpens }) => alsoOpens.audit.length + alsoOpens.notCompared.length === 0)
+  return exact ?? proved.at(-1) ?? 'The rules cannot be edited safely'
+}
+
+/** Applies a plan, and reads the policy again. [] if the request does not have the level afterwards. */
+function* provePlan(plan: FixPlan, policy: EditedPolicy, request: ApiRequest, goal: LogGoal): Task<EditedPolicy[]> {
+  const { snapshot, original, level, version, requests } = goal
+  const { uri, index } = original.object
+  const edits = planEdits(policy.object, plan).map(edit => ({ ...edit, uri }))
+  const fix = { title: plan.title, edits, safe: false, preferred: false }
+  const text = applyFixes(new Map([[uri, policy.text]]), [fix]).texts.get(uri) ?? policy.text
+  const object = findPolicyInText({ uri, text }, index, snapshot)?.object
+  if (!object || planLevelEdits(object, request, level, version)) return []
+  const pair = { analyzer: original.analyzer, deployment: '', before: original.object, after: object }
+  const alsoOpens = joinDiffs([yield* diffStandalone(pair, { kubernetesVersion: `1.${version}` }, requests)])
+  return [{ text, object, titles: [...policy.titles, plan.title], alsoOpens }]
+}
+
+function describeLevelEdit({ text, titles, alsoOpens }: EditedPolicy, uri: string): Allowance['edits'][number] {
+  const otherRequests = alsoOpens.audit.map(({ request }) => formatRequest(request))
+  const sideEffects =
+    otherRequests.length > 0 ? [`It also applies to others, such as ${formatShortList(otherRequests, unquoted)}`] : []
+  return {
+    title: [...titles, ...sideEffects].join('. '),
+    files: [{ uri, text }],
+    alsoOpens,
+    dangers: [],
+    subjectCount: 0,
+  }
 }

@@ -50,27 +50,27 @@ export function* checkBuiltObjects(
     const each = yield* mapTask(builds, function* (build) {
       const policy = build === builds[0] ? settings.snapshot.reader.policyOf(build.object) : undefined
       if (policy && settings.limit.isReached()) return []
-      const reports = yield* findingsOf(build, settings)
+      const reports = yield* checkBuild(build, settings)
       return (policy ? settings.limit.add(policy, reports) : reports)
         .filter(({ finding }) => !isAboutUnsetValue(finding, build))
         .map(report =>
           build.object.rendered ? { ...report, finding: withRenderingNote(report.finding, build) } : report,
         )
-        .map(report => toSource(report, placeInNamespace(build.object, settings.namespace)))
+        .map(report => toSourceFinding(report, placeInNamespace(build.object, settings.namespace)))
         .filter(({ object }) => object.outer === document)
         .map(report => ({ ...report, build }))
     })
     const reportsOfBuilds = each.flat()
     for (const report of builds[0]?.overlay === undefined
       ? reportsOfBuilds
-      : mergeOverlays(reportsOfBuilds, builds, settings.snapshot))
+      : mergeOverlayFindings(reportsOfBuilds, builds, settings.snapshot))
       findings.push(report)
   }
   return findings
 }
 
 /** Only the object's own deployment can contradict it, and only what all that can share its cluster lack is missing. */
-function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
+function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
   const { snapshot, lookUp, namespace } = settings
   const object = placeInNamespace(build.object, namespace)
   const ofWorkload = checkWorkload(object, settings, { cluster: lookUp && (() => lookUp(build.shared())) })
@@ -122,7 +122,7 @@ function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settin
   })
 }
 
-function toSource(report: AnalyzerFinding, built: KubernetesObject): SourceFinding {
+function toSourceFinding(report: AnalyzerFinding, built: KubernetesObject): SourceFinding {
   const { finding } = report
   const isMoved = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
   if (!isMoved(built) && !finding.related?.some(({ object }) => isMoved(object))) return { ...report, object: built }
@@ -147,7 +147,7 @@ function isInFile({ changes }: FixPlan, { patches = [], path: objectPath }: Kube
 
 type OverlayFinding = SourceFinding & { build: BuiltObject }
 
-function mergeOverlays(
+function mergeOverlayFindings(
   reports: readonly OverlayFinding[],
   builds: readonly BuiltObject[],
   snapshot: Snapshot,

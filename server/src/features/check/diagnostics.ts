@@ -1,22 +1,18 @@
 /** The problems of files: those of their text, of the objects that are built from them, and of their comments. */
 
 import type { Finding } from '../../analyzers/finding.ts'
-import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { Position } from '../../api/text.ts'
 import { isGoFile } from '../../base/file-names.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoize, once } from '../../base/memoize.ts'
+import { memoize } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
-import { mayHaveWorkloads } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import { applyConfiguredSeverity } from '../../rules/severity.ts'
-import { createBaseline, type FindOld } from '../../workspace/baseline.ts'
-import { findBuiltObjects } from '../../workspace/built-objects.ts'
-import type { Cluster } from '../../workspace/cluster.ts'
+import { createBaseline } from '../../workspace/baseline.ts'
 import { findUnknownDefinitions } from '../../workspace/deployments.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
@@ -33,14 +29,13 @@ import { DEAD_ENTRY_RULES, goFileProblems } from '../markers/go-problems.ts'
 import { markerLinksAt } from '../markers/links.ts'
 import { findingsFromMarkers } from '../markers/role-findings.ts'
 import { checkExpectations } from '../query/comments/expectations.ts'
-import { checkBuiltObjects } from './built-findings.ts'
+import type { CheckSettings } from './check-settings.ts'
+import { checkObjectsOfDocument } from './document-objects.ts'
 import { applyEditsToDocument, findFirstAcceptedFix } from './first-accepted.ts'
-import { createProblemLimit, removeDuplicateFindings } from './listed-problems.ts'
+import { removeDuplicateFindings } from './listed-problems.ts'
 import { namedPolicyFindings } from './named-policy-file.ts'
-import { checkPolicy, checkWorkload, identifyFindingPlace, type SourceFinding } from './object-findings.ts'
 import { findOptionProblems, keepValidOptions } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
-import { isForOtherVersions, mergeRenderedFindings } from './rendered-findings.ts'
 import { applyDisableComments } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
@@ -65,7 +60,7 @@ export function checkSnapshot(
           findUnknownDefinitions(snapshot.project(), snapshot.settings.deployments),
         ).flatMap(problem => applyConfiguredSeverity(problem, options)),
       ),
-    ...files.flatMap(file => documentsOf(file, options).flatMap(at => checkDocument(file.uri, at, settings))),
+    ...files.flatMap(file => listCheckedDocuments(file, options).flatMap(at => checkDocument(file.uri, at, settings))),
     ...problemsInGoFiles(files, snapshot, options),
   ]
 }
@@ -77,7 +72,7 @@ function problemsInGoFiles(files: readonly SourceFile[], snapshot: Snapshot, opt
 }
 
 /** With `as`, the first document is read literally, like kube-apiserver's file. The other documents are still checked. */
-function documentsOf(file: SourceFile, { as }: CheckOptions): readonly StreamDocument[] {
+function listCheckedDocuments(file: SourceFile, { as }: CheckOptions): readonly StreamDocument[] {
   const text = file.text()
   // A large file that cannot matter has not counted for the limit on what is parsed.
   if (!as && text.length > INPUT_LIMITS.smallFileBytes && !mayBeManifest({ uri: file.uri, text })) return []
@@ -87,17 +82,6 @@ function documentsOf(file: SourceFile, { as }: CheckOptions): readonly StreamDoc
     : documents
 }
 
-export interface CheckSettings extends CheckOptions {
-  /** Without it, the problems only depend on the document. */
-  snapshot?: Snapshot | undefined
-  /** Some files are missing from the snapshot, or it has another version of the document. Rules then get no other objects. */
-  isIncomplete?: boolean
-  /** Default: from `baseline`. */
-  findOld?: FindOld | undefined
-  /** Called if the problems depend on other documents. */
-  onLookUp?: () => void
-}
-
 /** The problems of one document. */
 export function* checkDocumentTask(uri: string, document: StreamDocument, settings: CheckSettings): Task<Problem[]> {
   const { snapshot, isIncomplete, onLookUp, ...options } = settings
@@ -105,15 +89,14 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
   const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
   const listPolicies = () => snapshot?.written().policies ?? []
   const supported = written.map(policy => withStrictMode(withServerVersion(policy, listPolicies), listPolicies))
-  const { kept, remarks } = applyDisableComments(document, yield* findIn(uri, document, supported, settings))
+  const { kept, remarks } = applyDisableComments(document, yield* collectFindings(uri, document, supported, settings))
   const known = isIncomplete ? undefined : snapshot
   const expectations = yield* checkExpectations(uri, document, supported, { ...options, snapshot: known })
-  // Severities are applied last: a comment for a disabled rule is still needed, and problems in comments also have a
-  // rule.
   const inComments = [
-    ...foundInText(uri, document, 'comment', remarks),
-    ...expectations.flatMap(({ host, findings }) => foundIn(host, 'comment', findings)),
+    ...locateTextFindings(uri, document, 'comment', remarks),
+    ...expectations.flatMap(({ host, findings }) => locateFindings(host, 'comment', findings)),
   ]
+  // Severities are applied last, so that a comment for a rule that is switched off does not count as unused.
   const reports = [...kept, ...inComments].flatMap(report =>
     applyConfiguredSeverity(report.finding, options).map(finding =>
       finding === report.finding ? report : { ...report, finding },
@@ -134,7 +117,7 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
 export const checkDocument = (...asked: Parameters<typeof checkDocumentTask>): Problem[] =>
   runSync(checkDocumentTask(...asked))
 
-function* findIn(
+function* collectFindings(
   uri: string,
   document: StreamDocument,
   supported: readonly SupportedObject[],
@@ -142,16 +125,16 @@ function* findIn(
 ): Task<LocatedFinding[]> {
   const host = supported.find(({ object }) => object.outerPath.length === 0)
   const unreadable = textFindings(document, settings, host?.analyzer)
-  const broken = host
-    ? foundIn(host.object, host.analyzer.id, unreadable)
-    : foundInText(uri, document, 'yaml', unreadable)
-  // The object is then a mixture of several, so its problems would only follow from this one.
-  if (unreadable.some(({ rule }) => rule === 'yaml/duplicate-key')) return broken
-  const held = supported.flatMap(({ object, analyzer }) =>
-    object.outerPath.length > 0 ? foundIn(object, analyzer.id, syntaxFindings(object.document)) : [],
+  const syntaxErrors = host
+    ? locateFindings(host.object, host.analyzer.id, unreadable)
+    : locateTextFindings(uri, document, 'yaml', unreadable)
+  // With a repeated key, the object is a mixture of several. Its problems would only follow from that.
+  if (unreadable.some(({ rule }) => rule === 'yaml/duplicate-key')) return syntaxErrors
+  const embeddedErrors = supported.flatMap(({ object, analyzer }) =>
+    object.outerPath.length > 0 ? locateFindings(object, analyzer.id, syntaxFindings(object.document)) : [],
   )
   const finderOf = memoize(createRangeFinder)
-  const reports = (yield* objectFindings(uri, document, supported, settings)).map(
+  const reports = (yield* checkObjectsOfDocument(uri, document, supported, settings)).map(
     ({ object, analyzer, finding, versions }) => {
       const toRange = finderOf(object)
       return { object, kind: analyzer.id, finding, range: toRange(finding.at), toRange, versions }
@@ -160,14 +143,19 @@ function* findIn(
   // Parts that contain or follow a syntax error may only seem wrong because of it.
   const isReadable = ({ object, range }: LocatedFinding) =>
     object.document.problems.length === 0 ||
-    [...broken, ...held.filter(report => report.object.document === object.document)].every(report =>
+    [...syntaxErrors, ...embeddedErrors.filter(report => report.object.document === object.document)].every(report =>
       isBefore(range.end, report.range.start),
     )
   const { snapshot, isIncomplete, as, onLookUp } = settings
   const isFirst = document.index === 0 && snapshot && !isIncomplete && !as
   const ofFile = isFirst ? namedPolicyFindings(uri, supported, snapshot, onLookUp) : []
   const ofObjects = yield* withMarkers(reports.filter(isReadable), uri, document, settings)
-  return [...broken, ...foundInText(uri, document, 'audit-policy', ofFile), ...held, ...ofObjects]
+  return [
+    ...syntaxErrors,
+    ...locateTextFindings(uri, document, 'audit-policy', ofFile),
+    ...embeddedErrors,
+    ...ofObjects,
+  ]
 }
 
 /** An entry of a generated role that grants nothing is reported at its marker, because a fix here would not last. */
@@ -186,88 +174,19 @@ function* withMarkers(
   const added = yield* findingsFromMarkers(uri, document, snapshot, options)
   return [
     ...findings.filter(located => !isOfMarker(located)),
-    ...added.flatMap(({ object, finding }) => foundIn(object, 'rbac', [finding])),
+    ...added.flatMap(({ object, finding }) => locateFindings(object, 'rbac', [finding])),
   ]
-}
-
-/** What no deployment builds is checked as it is written: audit policies, patches, and objects in strings. */
-function* objectFindings(
-  uri: string,
-  document: StreamDocument,
-  supported: readonly SupportedObject[],
-  settings: CheckSettings,
-): Task<SourceFinding[]> {
-  const { snapshot, isIncomplete, onLookUp, namespace, findOld = createBaseline(settings.baseline) } = settings
-  const source = snapshot?.sourceDocument(uri, document.document)
-  const built = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
-  // Other values can make a template print something.
-  const file = snapshot?.files.get(uri)
-  const isOfChart = file && snapshot?.project().charts.isOfChart(file.path)
-  if (isOfChart || built.some(({ overlay }) => overlay !== undefined)) onLookUp?.()
-  const lookUp = (cluster: Cluster) => {
-    onLookUp?.()
-    return namespace === undefined ? cluster : cluster.appliedTo(namespace)
-  }
-  const written = snapshot && !isIncomplete ? () => lookUp(snapshot.written()) : undefined
-  const limit = createProblemLimit(settings)
-  const byPath = once(
-    () => new Map(supported.map(policy => [`${policy.object.outerPath} ${policy.object.path}`, policy])),
-  )
-  const writtenOf = ({ outer, path }: KubernetesObject) =>
-    outer === document.document ? byPath().get(` ${path}`) : undefined
-  const given = { ...settings, findOld, limit, writtenOf, lookUp: written && lookUp }
-  const ofBuilt = snapshot ? yield* checkBuiltObjects(document.document, built, { ...given, snapshot }) : []
-  const builds = new Map(
-    built.flatMap(build =>
-      build.object.outer === document.document && !build.object.rendered ? [[build.object.path.join(), build]] : [],
-    ),
-  )
-  const obsolete = new Set<string>()
-  const asWritten = yield* flatMapTask(supported, policy => {
-    const { object, analyzer } = policy
-    const isStored = analyzer.storage !== undefined && object.outerPath.length === 0
-    const build = isStored ? builds.get(object.path.join()) : undefined
-    const find = (given: FindOld | undefined) =>
-      checkPolicy(policy, settings, { cluster: isStored && !build ? undefined : written, findOld: given })
-    if (!build) return limit.isReached() ? [] : limit.add(policy, find(findOld)).map(report => ({ ...report, object }))
-    if (build.overlay === undefined || !findOld(object, analyzer)) return []
-    // A baseline is not built, so what it adds and removes is found for the text.
-    const [withOld, withoutOld] = [find(findOld), find(undefined)]
-    const [now, before] = [new Set(withOld.map(identifyFindingPlace)), new Set(withoutOld.map(identifyFindingPlace))]
-    for (const key of before) if (!now.has(key)) obsolete.add(key)
-    return withOld.filter(report => !before.has(identifyFindingPlace(report))).map(report => ({ ...report, object }))
-  })
-  // A patch is also checked alone, and only then has fixes.
-  for (const report of asWritten) if (report.object.outerPath.length === 0) obsolete.add(identifyFindingPlace(report))
-  const workloads =
-    builds.size === 0 && mayHaveWorkloads(document.document.text) ? objectsOfDocument(uri, document) : []
-  const inText = [
-    ...asWritten.filter(report => !(isOfChart && isForOtherVersions(report, file))),
-    ...ofBuilt.filter(
-      report => !report.isRendered && (obsolete.size === 0 || !obsolete.has(identifyFindingPlace(report))),
-    ),
-    ...workloads.flatMap(object => checkWorkload(object, settings, {}).map(report => ({ ...report, object }))),
-  ]
-  const rendered = built.filter(({ object }) => object.rendered)
-  if (!snapshot || rendered.length === 0) return inText
-  const apart = { ...given, snapshot, lookUp: undefined, limit: createProblemLimit(settings) }
-  const alone = inText.length === 0 ? [] : yield* checkBuiltObjects(document.document, rendered, apart)
-  return mergeRenderedFindings(
-    inText,
-    ofBuilt.filter(({ isRendered }) => isRendered),
-    alone,
-  )
 }
 
 const isBefore = (a: Position, b: Position): boolean =>
   a.line < b.line || (a.line === b.line && a.character < b.character)
 
-function foundIn(object: KubernetesObject, kind: string, findings: readonly Finding[]): LocatedFinding[] {
+function locateFindings(object: KubernetesObject, kind: string, findings: readonly Finding[]): LocatedFinding[] {
   if (findings.length === 0) return []
   const toRange = createRangeFinder(object)
   return findings.map(finding => ({ object, kind, finding, range: toRange(finding.at), toRange, versions: undefined }))
 }
 
 /** For findings that are not about an object. */
-const foundInText = (uri: string, document: StreamDocument, kind: string, findings: readonly Finding[]) =>
-  findings.length === 0 ? [] : foundIn(createTextObject(uri, document), kind, findings)
+const locateTextFindings = (uri: string, document: StreamDocument, kind: string, findings: readonly Finding[]) =>
+  findings.length === 0 ? [] : locateFindings(createTextObject(uri, document), kind, findings)

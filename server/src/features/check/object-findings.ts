@@ -69,21 +69,24 @@ export function checkPolicy(
       analyzer.check(variant, { ...context, version, deployed: undefined }),
     )
   const minors = listMinors(resolveVersionRange(kubernetesVersion, object))
-  if (minors.length === 1) {
-    const findings = minors.flatMap(findingsIn)
-    return (context.isVersionAssumed ? withAssumedVersion(findings, check) : findings).map(finding => ({
-      analyzer,
-      finding,
-    }))
-  }
-  const versionedFindings = minors.flatMap(version => findingsIn(version).map(finding => ({ version, finding })))
-  const same = groupBy(versionedFindings, ({ finding: { rule, at, apiServer, message } }) =>
+  if (minors.length > 1) return checkEachVersion(minors, findingsIn).map(report => ({ ...report, analyzer }))
+  const findings = minors.flatMap(findingsIn)
+  return (context.isVersionAssumed ? withAssumedVersion(findings, check) : findings).map(finding => ({
+    analyzer,
+    finding,
+  }))
+}
+
+/** A finding that several versions have is listed once. It names its versions, unless all have it. */
+function checkEachVersion(minors: readonly Minor[], check: (version: Minor) => Finding[]) {
+  const versionedFindings = minors.flatMap(version => check(version).map(finding => ({ version, finding })))
+  const groups = groupBy(versionedFindings, ({ finding: { rule, at, apiServer, message } }) =>
     JSON.stringify([rule, at, apiServer?.path, message]),
   )
-  return [...same.values()].flatMap(sameFindings => {
+  return [...groups.values()].flatMap(sameFindings => {
     const affectedMinors = [...new Set(sameFindings.map(({ version }) => version))]
     const versions = affectedMinors.length < minors.length ? formatMinors(affectedMinors) : undefined
-    return sameFindings.slice(0, 1).map(({ finding }) => ({ analyzer, finding, versions }))
+    return sameFindings.slice(0, 1).map(({ finding }) => ({ finding, versions }))
   })
 }
 

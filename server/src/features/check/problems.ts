@@ -38,7 +38,7 @@ export function toProblem(
   const problem: Omit<Problem, 'fixes'> = {
     rule,
     severity,
-    message: worded(message),
+    message: toDisplayedMessage(message),
     uri: object.uri,
     document: object.index,
     kind,
@@ -56,8 +56,8 @@ export function toProblem(
   )
 }
 
-/** For people. What happens is at the start of a message, and what to do at its end. */
-function worded(text: string): string {
+/** A long message is cut in the middle, because its start says what happens, and its end says what to do. */
+function toDisplayedMessage(text: string): string {
   const fullText = displayText(text)
   const half = DISPLAY_LIMITS.messageLength / 2
   return fullText.length > 2 * half ? `${fullText.slice(0, half)} … ${fullText.slice(3 - half)}` : fullText
@@ -68,7 +68,7 @@ function toRelated(
   checkedObject: KubernetesObject,
   toRange: LocatedFinding['toRange'],
 ): Related {
-  const message = worded(whole)
+  const message = toDisplayedMessage(whole)
   if (!object) return { uri: checkedObject.uri, range: toRange(at), message }
   return relatedInDocument(object.outer, { uri: object.uri, range: rangeOfPlace(object, at), message })
 }
@@ -79,7 +79,7 @@ export function toFix(object: KubernetesObject, plan: FixPlan): ProposedFix[] {
   if (edits.length === 0) return []
   return [
     {
-      title: worded(plan.title),
+      title: toDisplayedMessage(plan.title),
       preferred: plan.preferred ?? false,
       edits: edits.map(({ range, newText }) => ({ uri: object.uri, range, newText })),
     },
@@ -89,10 +89,10 @@ export function toFix(object: KubernetesObject, plan: FixPlan): ProposedFix[] {
 /**
  * Stores the function that computes a problem's fixes. Not enumerable, so that it does not appear among the properties.
  */
-const WORK = Symbol('fixes')
+const COMPUTE_FIXES = Symbol('fixes')
 
 interface Unfixed {
-  [WORK](): Fix[]
+  [COMPUTE_FIXES](): Fix[]
 }
 
 /** One getter for all problems. With separate ones, each problem would be twice as large and slow to create. */
@@ -100,7 +100,7 @@ const LAZY_FIXES: PropertyDescriptor & ThisType<Unfixed> = {
   enumerable: true,
   configurable: true,
   get() {
-    const value = this[WORK]()
+    const value = this[COMPUTE_FIXES]()
     Object.defineProperty(this, 'fixes', { value, enumerable: true })
     return value
   },
@@ -108,6 +108,6 @@ const LAZY_FIXES: PropertyDescriptor & ThisType<Unfixed> = {
 
 /** Adds the fixes to a problem, computed on first use, because most problems are only shown. */
 function addLazyFixes(problem: Omit<Problem, 'fixes'>, work: () => Fix[]): Problem {
-  Object.defineProperty(problem, WORK, { value: work })
+  Object.defineProperty(problem, COMPUTE_FIXES, { value: work })
   return Object.defineProperty(problem, 'fixes', LAZY_FIXES) as Problem
 }

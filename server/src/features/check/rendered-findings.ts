@@ -27,8 +27,9 @@ export function withRenderingNote(finding: Finding, { object, release }: BuiltOb
   const isRepeated = finding.rule === 'yaml/duplicate-key'
   // The chart may expect further values together with the switches.
   const isUnsure = finding.severity === 'error' && (isRepeated || switches.length > 0)
-  const severity = isUnset ? 'information' : isUnsure ? 'warning' : finding.severity
-  return { ...finding, severity, message: [finding.message, ...notes].join(' ') }
+  const noted = { ...finding, message: [finding.message, ...notes].join(' ') }
+  if (isUnset) return { ...noted, severity: 'information' }
+  return isUnsure ? { ...noted, severity: 'warning' } : noted
 }
 
 /** Advice about a single value is premature while the chart leaves a part of it for its user to fill in. */
@@ -43,12 +44,12 @@ function hasEmptyOutput({ document, rendered }: KubernetesObject, { at }: Findin
   const { start, end } = at.span ?? spanOfPlace(document.root, atValue(at.path))
   return Array.from(document.text.slice(start, end).matchAll(/\S.*/g)).some(({ index }) => {
     const written = rendered?.sourceOf({ start: start + index, end: start + index + 1 })
-    const line = written ? lineOf(written.object.document, written.span.start) : ''
+    const line = written ? getLineText(written.object.document, written.span.start) : ''
     const literal = findTemplateParts(line).reduceRight(
       (rest, part) => rest.slice(0, part.start) + rest.slice(part.end),
       line,
     )
-    return literal !== line && withoutBlanks(literal) === withoutBlanks(lineOf(document, start + index))
+    return literal !== line && withoutBlanks(literal) === withoutBlanks(getLineText(document, start + index))
   })
 }
 
@@ -56,29 +57,35 @@ const withoutBlanks = (line: string): string => line.replaceAll(/[\s"']/g, '')
 
 const lineStarts = memoizeByObject(({ text }: YamlDocument) => lineStartsOf(text))
 
-function lineOf(document: YamlDocument, offset: number): string {
+function getLineText(document: YamlDocument, offset: number): string {
   const starts = lineStarts(document)
   const line = lineAt(starts, offset)
   return document.text.slice(starts[line], starts[line + 1])
 }
 
-const startOf = ({ object, finding: { at } }: SourceFinding): number =>
+const findStartOffset = ({ object, finding: { at } }: SourceFinding): number =>
   (at.span ?? spanOfPlace(object.document.root, at)).start
 
 const ABOUT_VERSIONS = ['apiserver/no-kind-match', 'rbac/resource-not-served']
 
-/** A block that asks for .Capabilities can be meant for other clusters. If this one gets it, the output has the finding. */
+/**
+ * A block that tests .Capabilities can be meant for other versions, so its text is not checked for removed APIs. Its output
+ * still is.
+ */
 export function isForOtherVersions(report: SourceFinding, file: SourceFile): boolean {
   const { document, outer } = report.object
   if (!ABOUT_VERSIONS.includes(report.finding.rule)) return false
   return /capabilities/i.test(
-    createBranchFinder(document.text, findDocumentBranches(file).get(outer) ?? [])(startOf(report)).join(),
+    createBranchFinder(document.text, findDocumentBranches(file).get(outer) ?? [])(findStartOffset(report)).join(),
   )
 }
 
-/** An action and what it prints start at different columns. */
-const lineKeyOf = (report: SourceFinding): string =>
-  `${report.finding.rule} ${report.object.outerPath} ${lineAt(lineStarts(report.object.document), startOf(report))}`
+/**
+ * Findings in the text and in the output are compared by their line, because an action and its output start at different
+ * columns.
+ */
+const identifyLine = (report: SourceFinding): string =>
+  `${report.finding.rule} ${report.object.outerPath} ${lineAt(lineStarts(report.object.document), findStartOffset(report))}`
 
 /**
  * One finding for what the text and the output have in common. `alone` are those of the output without other objects: if
@@ -89,22 +96,23 @@ export function mergeRenderedFindings(
   printed: readonly SourceFinding[],
   alone: readonly SourceFinding[],
 ): SourceFinding[] {
-  const [byLine, aloneByLine] = [groupBy(printed, lineKeyOf), groupBy(alone, lineKeyOf)]
+  const [byLine, aloneByLine] = [groupBy(printed, identifyLine), groupBy(alone, identifyLine)]
   const merged = written.flatMap(report => {
     const find = (reportsByLine: typeof byLine) => {
-      const same = reportsByLine.get(lineKeyOf(report)) ?? []
-      return same.find(otherReport => startOf(otherReport) === startOf(report)) ?? same[0]
+      const same = reportsByLine.get(identifyLine(report)) ?? []
+      return same.find(otherReport => findStartOffset(otherReport) === findStartOffset(report)) ?? same[0]
     }
-    const [known, unknown] = [find(byLine)?.finding, find(aloneByLine)?.finding]
-    if (!unknown || (known?.message === unknown.message && known.severity === unknown.severity)) return report
+    const [inCluster, inIsolation] = [find(byLine)?.finding, find(aloneByLine)?.finding]
+    if (!inIsolation || (inCluster?.message === inIsolation.message && inCluster.severity === inIsolation.severity))
+      return report
     // Only the text has fixes.
-    return known ? { ...report, finding: { ...known, at: report.finding.at, fixes: report.finding.fixes } } : []
+    return inCluster ? { ...report, finding: { ...inCluster, at: report.finding.at, fixes: report.finding.fixes } } : []
   })
-  const lines = new Set(written.map(lineKeyOf))
+  const lines = new Set(written.map(identifyLine))
   // Several objects can include the same definition.
   const others = groupBy(
-    printed.filter(report => !lines.has(lineKeyOf(report))),
-    report => `${startOf(report)} ${report.finding.message}`,
+    printed.filter(report => !lines.has(identifyLine(report))),
+    report => `${findStartOffset(report)} ${report.finding.message}`,
   )
   return [...merged, ...[...others.values()].flatMap(same => same.slice(0, 1))]
 }

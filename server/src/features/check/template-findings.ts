@@ -21,18 +21,19 @@ export function withoutTemplateArtifacts(findings: Finding[], object: Kubernetes
   return rest.filter(finding => !isOfForeignKind(finding, object) && canBeRendered(finding))
 }
 
-const relative = ({ at }: Finding, object: KubernetesObject): Path => at.path.slice(object.path.length)
+const pathInObject = ({ at }: Finding, object: KubernetesObject): Path => at.path.slice(object.path.length)
 
 /** A condition can make the object one of another project, and add the fields of that kind. */
 function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
   if (finding.apiServer?.type !== 'UnknownField' || !object.memo(canBeForeignObject)) return false
   const regionAt = (path: Path) => object.memo(findTemplateRegions).at(nodeAt(object.root, path)?.start ?? 0).id
-  return regionAt(relative(finding, object)) !== regionAt(['metadata'])
+  return regionAt(pathInObject(finding, object)) !== regionAt(['metadata'])
 }
 
 /**
- * The tree of a template has all of its branches. If some exclude each other, a finding has to remain when as many as
- * possible are rendered together with its own: those that come first, or those that come last.
+ * The tree of a template has all of its branches, also those that exclude each other. A finding is only real if it remains
+ * in a choice of branches that can be rendered together. Two choices are tried: the earliest compatible branches, and the
+ * latest.
  */
 function createRenderingTest(object: KubernetesObject, check: CheckAlone): (finding: Finding) => boolean {
   const excludes = createExclusionTest()
@@ -41,7 +42,7 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
     return () => true
   const branchAt = createBranchFinder(object.document.text, [])
   const findingKeys = (variant: KubernetesObject | undefined) =>
-    new Set(variant && check(variant).map(finding => keyOf(finding, variant)))
+    new Set(variant && check(variant).map(finding => identifyFinding(finding, variant)))
   const withAll = once(() => findingKeys(object))
   const withBranches = memoize((json: string) => {
     const chosen: Branch[] = JSON.parse(json)
@@ -49,16 +50,17 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
       keepTakenBranches(object, branch => !chosen.some(chosenBranch => excludes(chosenBranch, branch))),
     )
   })
-  function extend(firstBranch: Branch, others: readonly Branch[]): Branch[] {
+  function addCompatibleBranches(firstBranch: Branch, others: readonly Branch[]): Branch[] {
     const compatible = [firstBranch]
     for (const branch of others)
       if (!compatible.some(otherBranch => excludes(branch, otherBranch))) compatible.push(branch)
     return compatible
   }
   return finding => {
-    const key = keyOf(finding, object)
-    const findingBranch = branchAt(startOf(finding, object))
-    const isFound = (order: readonly Branch[]) => withBranches(JSON.stringify(extend(findingBranch, order))).has(key)
+    const key = identifyFinding(finding, object)
+    const findingBranch = branchAt(findStartOffset(finding, object))
+    const isFound = (order: readonly Branch[]) =>
+      withBranches(JSON.stringify(addCompatibleBranches(findingBranch, order))).has(key)
     return !withAll().has(key) || isFound(branches) || isFound(branches.toReversed())
   }
 }
@@ -69,9 +71,9 @@ function listBranches(object: KubernetesObject): Branch[] {
   return [...branches.values()]
 }
 
-const startOf = (finding: Finding, object: KubernetesObject): number =>
-  finding.at.span?.start ?? spanOfPlace(object.root, { ...finding.at, path: relative(finding, object) }).start
+const findStartOffset = (finding: Finding, object: KubernetesObject): number =>
+  finding.at.span?.start ?? spanOfPlace(object.root, { ...finding.at, path: pathInObject(finding, object) }).start
 
 /** Indexes change when items are left out, but the keys on the way to a place and its offset do not. */
-const keyOf = (finding: Finding, object: KubernetesObject): string =>
-  `${finding.rule} ${formatPlace([], finding.at).replaceAll(/\[\d+\]/g, '')} ${startOf(finding, object)}`
+const identifyFinding = (finding: Finding, object: KubernetesObject): string =>
+  `${finding.rule} ${formatPlace([], finding.at).replaceAll(/\[\d+\]/g, '')} ${findStartOffset(finding, object)}`

@@ -7,56 +7,73 @@ interface Lines {
   to: number
 }
 
+/** Finds the problems of a text alone, without other files. */
+type CheckText = (text: string) => Task<Problem[]>
+
+/** No text can follow at any column. */
+const CLOSED = Number.POSITIVE_INFINITY
+
 /**
- * The problems that do not depend on the line that is being written. Those in the same list item (a rule, a peer) also
- * have to exist without the line, and those elsewhere without the whole item. More text can follow at the end of the
- * document or item, so it is read like a template that can add to it. `problems` are the problems of the current text with
- * the other files, and `check` finds those of a text alone.
+ * While a line is typed, only the problems that do not depend on it are shown. One in the same list item, such as a rule,
+ * must also exist without the line. One elsewhere must also exist without the whole item. `problems` are those of the current
+ * text, with the other files.
  */
 export function* findFinishedProblems(
   text: string,
   line: number,
   problems: Problem[],
-  check: (text: string) => Task<Problem[]>,
+  check: CheckText,
 ): Task<Problem[]> {
   if (problems.length === 0) return problems
   const lines = text.split(/\r\n|\r|\n/)
-  const entry = blockAt(lines, line)
-  const item = itemAround(lines, line) ?? entry
-  const next = lineAfter(lines, entry)
-  const open = next === undefined ? 0 : Number.POSITIVE_INFINITY
-  const textWithout = (block: Lines, more: readonly string[]) =>
-    [
-      ...lines.map((line, i) => (isLineIn(i, block) ? '' : line)).slice(0, block.to),
-      ...more,
-      ...lines.slice(block.to),
-    ].join('\n')
-  /** Those that are also problems without some lines. This checks a whole text. */
-  function* without(block: Lines, from: number, problems: readonly Problem[]): Task<Problem[]> {
-    if (problems.length === 0) return []
-    const more = openLines(lines, block.from, from)
-    const left = yield* check(textWithout(block, more))
-    const keys = new Set(left.map(problem => problemKey(problem, block.to, more.length)))
-    return problems.filter(problem => keys.has(problemKey(problem)))
-  }
+  const entry = findBlock(lines, line)
+  const item = findEnclosingItem(lines, line) ?? entry
+  // At the end of the document, more text can follow at any column. Otherwise it can only follow inside of the item.
+  const nextLine = findNextLine(lines, entry)
+  const openColumn = nextLine === undefined ? 0 : CLOSED
+  const openColumnInItem = nextLine === undefined ? 0 : indentOf(nextLine) + 1
+
   // A line that cannot be parsed yet hides the problems elsewhere.
-  const isBroken = problems.some(isSyntax)
-  const currentProblems = isBroken ? yield* check(textWithout(entry, openLines(lines, entry.from, open))) : problems
+  const isBroken = problems.some(isSyntaxError)
+  const current = isBroken ? yield* check(removeBlock(lines, entry, openColumn).text) : problems
   const isIn = ({ range: { start } }: Problem, block: Lines) => isLineIn(start.line, block)
-  const inItem = currentProblems.filter(problem => isIn(problem, item) && !isIn(problem, entry))
-  const elsewhere = currentProblems.filter(problem => !isIn(problem, item))
+  const inItem = current.filter(problem => isIn(problem, item) && !isIn(problem, entry))
+  const elsewhere = current.filter(problem => !isIn(problem, item))
   const kept = new Set([
-    ...(yield* without(entry, next === undefined ? 0 : indentOf(next) + 1, inItem)),
-    ...(yield* without(item, open, elsewhere)),
+    ...(yield* keepLasting(inItem, () => removeBlock(lines, entry, openColumnInItem), check)),
+    ...(yield* keepLasting(elsewhere, () => removeBlock(lines, item, openColumn), check)),
   ])
-  // Problems that only exist because of other files are kept, except for a selector that is being written.
-  const around = new Set(linesAround(lines, line))
-  const others = isBroken
+
+  // `check` cannot find what other files cause. That is kept, except on the keys above the line, such as a selector.
+  const enclosing = new Set(listEnclosingLines(lines, line))
+  const rest = isBroken
     ? []
-    : elsewhere.filter(problem => !kept.has(problem) && !around.has(problem.range.start.line))
-  const alone = new Set(others.length > 0 ? (yield* check(text)).map(problem => problemKey(problem)) : [])
-  for (const problem of others) if (!alone.has(problemKey(problem))) kept.add(problem)
-  return currentProblems.filter(problem => kept.has(problem))
+    : elsewhere.filter(problem => !kept.has(problem) && !enclosing.has(problem.range.start.line))
+  const ofTextAlone = new Set(rest.length > 0 ? (yield* check(text)).map(problem => identifyProblem(problem)) : [])
+  for (const problem of rest) if (!ofTextAlone.has(identifyProblem(problem))) kept.add(problem)
+  return current.filter(problem => kept.has(problem))
+}
+
+/** A text in which the lines of a block are empty. `addedCount` lines follow the block. */
+interface ShortenedText {
+  text: string
+  block: Lines
+  addedCount: number
+}
+
+/** Template actions stand for the text that can still follow, so that rules do not report it as missing. */
+function removeBlock(lines: readonly string[], block: Lines, openColumn: number): ShortenedText {
+  const added = createContinuationLines(lines, block.from, openColumn)
+  const emptied = lines.slice(0, block.to).map((line, i) => (isLineIn(i, block) ? '' : line))
+  return { text: [...emptied, ...added, ...lines.slice(block.to)].join('\n'), block, addedCount: added.length }
+}
+
+/** The problems that the shortened text also has. */
+function* keepLasting(problems: readonly Problem[], shorten: () => ShortenedText, check: CheckText): Task<Problem[]> {
+  if (problems.length === 0) return []
+  const { text, block, addedCount } = shorten()
+  const lasting = new Set((yield* check(text)).map(problem => identifyProblem(problem, block.to, addedCount)))
+  return problems.filter(problem => lasting.has(identifyProblem(problem)))
 }
 
 /**
@@ -65,25 +82,25 @@ export function* findFinishedProblems(
  */
 export function createUnfinishedLineTest(text: string, writing: number): (line: number) => boolean {
   const lines = text.split(/\r\n|\r|\n/)
-  const isLast = lineAfter(lines, blockAt(lines, writing)) === undefined
+  const isLast = findNextLine(lines, findBlock(lines, writing)) === undefined
   return line => isLast || line === writing
 }
 
-const lineAfter = (lines: readonly string[], { to }: Lines): string | undefined =>
+const findNextLine = (lines: readonly string[], { to }: Lines): string | undefined =>
   lines.slice(to).find(line => !isLineWithoutContent(line))
 
 const isLineIn = (line: number, { from, to }: Lines): boolean => from <= line && line < to
-const isSyntax = ({ rule }: Problem): boolean => rule === 'yaml/syntax'
+const isSyntaxError = ({ rule }: Problem): boolean => rule === 'yaml/syntax'
 
 /** The same key for a problem in a text that has `more` additional lines before line `to`. */
-const problemKey = ({ rule, range: { start } }: Problem, to = 0, more = 0): string =>
+const identifyProblem = ({ rule, range: { start } }: Problem, to = 0, more = 0): string =>
   `${rule} ${start.line >= to + more ? start.line - more : start.line}:${start.character}`
 
 const isLineWithoutContent = (line: string): boolean => /^\s*(#|$)/.test(line)
 const indentOf = (line: string): number => line.length - line.trimStart().length
 
 /** A line and the deeper ones below it. */
-function blockAt(lines: readonly string[], from: number): Lines {
+function findBlock(lines: readonly string[], from: number): Lines {
   const indent = indentOf(lines[from] ?? '')
   let to = from + 1
   if (isLineWithoutContent(lines[from] ?? '')) return { from, to }
@@ -97,19 +114,19 @@ function blockAt(lines: readonly string[], from: number): Lines {
 }
 
 /** The outermost list item around a line, in the line's object: a rule, a subject. */
-function itemAround(lines: readonly string[], line: number): Lines | undefined {
+function findEnclosingItem(lines: readonly string[], line: number): Lines | undefined {
   let item: number | undefined
-  for (const at of linesAround(lines, line)) {
+  for (const at of listEnclosingLines(lines, line)) {
     const text = (lines[at] ?? '').trimStart()
     // An item of a List is an object itself.
     if (/^- +apiVersion:/.test(text)) break
     if (/^-(\s|$)/.test(text)) item = at
   }
-  return item === undefined ? undefined : { ...blockAt(lines, item), from: item }
+  return item === undefined ? undefined : { ...findBlock(lines, item), from: item }
 }
 
 /** The line and the lines above that contain it, starting with the innermost. */
-function linesAround(lines: readonly string[], line: number): number[] {
+function listEnclosingLines(lines: readonly string[], line: number): number[] {
   const around: number[] = []
   let indent = Number.POSITIVE_INFINITY
   for (let i = line; i >= 0 && indent > 0; i--) {
@@ -123,7 +140,7 @@ function linesAround(lines: readonly string[], line: number): number[] {
 }
 
 /** A template line for each column, from `open` on, at which the text around a line can continue. */
-function openLines(lines: readonly string[], line: number, open: number): string[] {
-  const columns = new Set([...linesAround(lines, line).map(at => indentOf(lines[at] ?? '')), 0])
+function createContinuationLines(lines: readonly string[], line: number, open: number): string[] {
+  const columns = new Set([...listEnclosingLines(lines, line).map(at => indentOf(lines[at] ?? '')), 0])
   return [...columns].filter(column => column >= open).map(column => `${' '.repeat(column)}{{ more }}`)
 }

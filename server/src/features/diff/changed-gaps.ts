@@ -27,11 +27,11 @@ export interface ChangedGap {
   cause: Cause | undefined
   /** The version that lacks objects because of it, while the other one may have them. */
   hidesIn?: Version | undefined
-  /** That of these objects, if it is known. */
+  /** The namespace of the objects that it hides, if it is known. */
   namespace?: string | undefined
   isError?: boolean
   needsDownload?: boolean
-  /** The other version also has what names its source. */
+  /** The other version also has the HelmRelease, Application or kustomization that it comes from. */
   isOfKeptSource?: boolean
 }
 
@@ -39,7 +39,7 @@ export interface ChangedGap {
 interface SameGaps {
   first: Gap
   inputs: GapInput[] | undefined
-  /** The texts of those that fail. */
+  /** The texts of the templates that cannot be rendered. */
   templates: (string | undefined)[]
   deployment: Deployment
 }
@@ -50,51 +50,69 @@ export function findChangedGaps(
   pair: Versions<readonly Deployment[]>,
   changes: ObjectChanges,
 ): ChangedGap[] {
+  const comparison = { snapshots, changes }
   const gaps = mapVersions(version => gapsByKey(pair[version], snapshots[version]))
-  const keys = new Set([...gaps.after.keys(), ...gaps.before.keys()])
-  const describe = (version: Version, { first: gap, deployment }: SameGaps, details = ''): ChangedGap => ({
+  return [...new Set([...gaps.after.keys(), ...gaps.before.keys()])].flatMap(key => {
+    const [before, after] = [gaps.before.get(key), gaps.after.get(key)]
+    if (before && after) return compareGaps(before, after, comparison)
+    if (after) return describeOneSidedGap('after', after, comparison)
+    return before ? describeOneSidedGap('before', before, comparison) : []
+  })
+}
+
+interface Comparison {
+  snapshots: Versions<Snapshot>
+  changes: ObjectChanges
+}
+
+function describeGap(
+  version: Version,
+  { first: gap, deployment }: SameGaps,
+  details: string,
+  { snapshots, changes }: Comparison,
+): ChangedGap {
+  const lacksRemoteDependency = deployment.gaps.some(({ dependency, remote }) => dependency && remote)
+  return {
     deployment: snapshots.after.nameOf(deployment.path),
     reason: gap.reason + details,
     cause: gap.object && changes.causes([{ version, object: gap.object, path: [...gap.object.path, 'spec'] }])[0],
-    needsDownload:
-      gap.remote !== undefined ||
-      (gap.template !== undefined && deployment.gaps.some(({ dependency, remote }) => dependency && remote)),
-  })
-
-  function inOneVersion(version: Version, same: SameGaps): ChangedGap {
-    const { isError, template, dependency, missing, remote, namespace, object } = same.first
-    // A template can fail only because a dependency is missing.
-    const lacksDependency = template !== undefined && same.deployment.gaps.some(gap => gap.dependency !== undefined)
-    const isFailure = isError || (template ?? missing) !== undefined
-    const hides = isFailure || (dependency ?? remote) !== undefined
-    return {
-      ...describe(version, same, remote?.type === 'chart' ? `: version ${versionsIn(same.inputs ?? [])}` : ''),
-      ...(hides && { hidesIn: version, namespace: isFailure ? undefined : namespace }),
-      isOfKeptSource: !object || isKustomization(object.uri) || changes.counterpart(version, object) !== undefined,
-      isError: isFailure && !lacksDependency && version === 'after',
-    }
+    needsDownload: gap.remote !== undefined || (gap.template !== undefined && lacksRemoteDependency),
   }
+}
 
-  function inBothVersions(before: SameGaps, after: SameGaps): ChangedGap[] {
-    if (!before.inputs || !after.inputs) {
-      const isChanged =
-        before.templates.join() !== after.templates.join() ||
-        hasChangedSource('after', after.first, snapshots, changes) ||
-        hasChangedSource('before', before.first, snapshots, changes)
-      return isChanged ? [describe('after', after)] : []
-    }
-    const details = describeInputs(before.inputs, after.inputs)
-    if (details === undefined) return []
-    // An object that is gone from the files can have moved into the values.
-    return [{ ...describe('after', after, `: ${details}`), hidesIn: 'after', namespace: after.first.namespace }]
+/** A gap that only one version has. It is an error if the change breaks a build. */
+function describeOneSidedGap(version: Version, same: SameGaps, comparison: Comparison): ChangedGap {
+  const { isError, template, dependency, missing, remote, namespace, object } = same.first
+  // A template can fail only because a dependency is missing, which is not the fault of the change.
+  const lacksDependency = template !== undefined && same.deployment.gaps.some(gap => gap.dependency !== undefined)
+  const isFailure = isError || (template ?? missing) !== undefined
+  const hidesObjects = isFailure || (dependency ?? remote) !== undefined
+  const details = remote?.type === 'chart' ? `: version ${formatVersions(same.inputs ?? [])}` : ''
+  return {
+    ...describeGap(version, same, details, comparison),
+    ...(hidesObjects && { hidesIn: version, namespace: isFailure ? undefined : namespace }),
+    isOfKeptSource:
+      !object || isKustomization(object.uri) || comparison.changes.counterpart(version, object) !== undefined,
+    isError: isFailure && !lacksDependency && version === 'after',
   }
+}
 
-  return [...keys].flatMap(key => {
-    const [before, after] = [gaps.before.get(key), gaps.after.get(key)]
-    if (before && after) return inBothVersions(before, after)
-    if (after) return inOneVersion('after', after)
-    return before ? inOneVersion('before', before) : []
-  })
+/** A gap that both versions have is compared by its inputs, or else by the text of its source. */
+function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison): ChangedGap[] {
+  const { snapshots, changes } = comparison
+  if (!before.inputs || !after.inputs) {
+    const isChanged =
+      before.templates.join() !== after.templates.join() ||
+      hasChangedSource('after', after.first, snapshots, changes) ||
+      hasChangedSource('before', before.first, snapshots, changes)
+    return isChanged ? [describeGap('after', after, '', comparison)] : []
+  }
+  const details = describeInputs(before.inputs, after.inputs)
+  if (details === undefined) return []
+  // An object that is gone from the files can have moved into the values.
+  return [
+    { ...describeGap('after', after, `: ${details}`, comparison), hidesIn: 'after', namespace: after.first.namespace },
+  ]
 }
 
 /** The same while the line in its reason moves, or the version of a missing dependency changes. */
@@ -132,7 +150,7 @@ function hasChangedSource(
 function describeInputs(before: readonly GapInput[], after: readonly GapInput[]): string | undefined {
   const keys = findChangedInputKeys(before, after)
   if (keys.length === 0) return undefined
-  const [old, current] = [versionsIn(before), versionsIn(after)]
+  const [old, current] = [formatVersions(before), formatVersions(after)]
   const hasNewVersion = old !== current
   const others = keys.filter(key => key !== VERSION || !hasNewVersion).map(key => key || 'values')
   return [
@@ -141,12 +159,12 @@ function describeInputs(before: readonly GapInput[], after: readonly GapInput[])
   ].join('; ')
 }
 
-function versionsIn(inputs: readonly GapInput[]): string {
+function formatVersions(inputs: readonly GapInput[]): string {
   const versions = inputs.flatMap(input => (input.name === VERSION && 'text' in input ? input.text : []))
   return [...new Set(versions)].map(version => version.replace(/^(sha256:.{12}).*/, '$1') || 'newest').join(' and ')
 }
 
-/** If there are entry points, changed policies that they do not reach. */
+/** A note on changed policies that no entry point of Flux or Argo CD reaches, if the repository has any. */
 export function* describeUndeployedChanges(snapshots: Versions<Snapshot>): Task<string[]> {
   const { after } = snapshots
   const deployed = (yield* after.deployments()).built.filter(isSwitchedOn).filter(isEntryPoint)

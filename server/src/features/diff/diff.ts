@@ -33,6 +33,7 @@ import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
 import { describeUnread, findUnaccountedFiles, type UnreadChange } from './account.ts'
 import {
+  type ChangedGap,
   describeUndeployedChanges,
   findChangedGaps,
   isOfHalfDownloadedChart,
@@ -69,7 +70,7 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
 export function* diffEverything(snapshots: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const isSelection = settings.deployment !== undefined
   const allPairs = yield* pairClusters(snapshots, settings)
-  const changed = allPairs.filter(pair => !isSame(pair))
+  const changed = allPairs.filter(pair => !isUnchangedPair(pair))
   const pairs = [...changed, ...(isSelection ? [] : yield* pairValuesFiles(snapshots, allPairs, settings))]
   const compared = mapVersions(version => [...new Set([...allPairs, ...pairs].flatMap(pair => pair[version]))])
   return joinDiffs([
@@ -93,13 +94,13 @@ export function* diffClusters(
   pairs: readonly ClusterPair[],
   settings: DiffSettings,
 ): Task<Diff> {
-  const changed = pairs.filter(pair => !isSame(pair))
+  const changed = pairs.filter(pair => !isUnchangedPair(pair))
   return joinDiffs(yield* mapTask(changed, pair => diffCluster(snapshots, pair, settings)))
 }
 
 export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   const joined = <List extends keyof Diff>(list: List) =>
-    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(diff => diff[list] ?? []))
+    removeDuplicates<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(diff => diff[list] ?? []))
   return {
     permissions: dangerFirst(joined('permissions')),
     connections: dangerFirst(joined('connections')),
@@ -111,11 +112,11 @@ export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   }
 }
 
-const isSame = ({ before, after }: Versions<readonly Deployment[]>): boolean =>
+const isUnchangedPair = ({ before, after }: Versions<readonly Deployment[]>): boolean =>
   before.length === after.length && before.every(deployment => after.includes(deployment))
 
 /** Clusters have deployments in common. */
-const distinct = <T>(entries: readonly T[]): T[] => [
+const removeDuplicates = <T>(entries: readonly T[]): T[] => [
   ...new Map(entries.map(entry => [JSON.stringify(entry), entry])).values(),
 ]
 
@@ -126,21 +127,24 @@ const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
 type ClusterDiff = Partial<Diff> & { rejectedCount: number }
 
 function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<ClusterDiff> {
-  const selections = mapVersions(version => createClusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
+  const candidates = mapVersions(version => createClusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
   const given =
     pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespace = given ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
   const objects = mapVersions(version =>
-    Array.from(selections[version].sources.keys(), object => placeInNamespace(object, namespace)),
+    Array.from(candidates[version].sources.keys(), object => placeInNamespace(object, namespace)),
   )
   const changes = createObjectChanges(objects)
-  const compared = yield* mapTask(affectedAnalyzers(selections, snapshots.after), analyzer =>
-    compare(analyzer, selections, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
+  const compared = yield* mapTask(affectedAnalyzers(candidates, snapshots.after), analyzer =>
+    compareWithAnalyzer(analyzer, candidates, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
   )
   const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
-  const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, selections, settings)
+  const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, candidates, settings)
   const gaps = findChangedGaps(snapshots, pair, changes)
+  const ofAnalyzers = drafts
+    .flatMap(draft => draft.notCompared ?? [])
+    .map(omission => ({ ...omission, deployment: deploymentOf(omission.cause.object) }))
   const place = <Entry>(entries: readonly EntryDraft<Entry>[]) =>
     entries
       .filter(({ causes }) => !isOfHalfDownloadedChart(causes[0], gaps, changes, snapshots[causes[0].version]))
@@ -149,18 +153,7 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
     permissions: place(drafts.flatMap(draft => draft.permissions ?? [])),
     connections: place(drafts.flatMap(draft => draft.connections ?? [])),
     drivers: place(drafts.flatMap(draft => draft.drivers ?? [])),
-    notCompared: [
-      ...drafts
-        .flatMap(draft => draft.notCompared ?? [])
-        .map(omission => ({ ...omission, deployment: deploymentOf(omission.cause.object) })),
-      ...gaps,
-    ].map(({ deployment, reason, cause, ...gap }) => ({
-      deployment,
-      reason,
-      ...(cause && { location: locationOf(cause) }),
-      ...('isError' in gap && gap.isError && { isError: true as const }),
-      ...('needsDownload' in gap && gap.needsDownload && { needsDownload: true as const }),
-    })),
+    notCompared: [...ofAnalyzers, ...gaps].map(gap => toNotCompared(gap, locationOf)),
     assumptions: assumptions(),
     rejectedCount: compared.flatMap(({ rejected }) => rejected).length,
     notes: compared
@@ -174,6 +167,17 @@ function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings
       .concat(drafts.flatMap(draft => draft.notes ?? [])),
   }
 }
+
+const toNotCompared = (
+  { deployment, reason, cause, isError, needsDownload }: ChangedGap,
+  locate: (cause: Cause) => DiffLocation,
+): NotCompared => ({
+  deployment,
+  reason,
+  ...(cause && { location: locate(cause) }),
+  ...(isError && { isError: true }),
+  ...(needsDownload && { needsDownload: true }),
+})
 
 /** A changed binding cannot change a connection, and comparing all connections of a large cluster takes seconds. */
 function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Snapshot): readonly Analyzer[] {
@@ -196,17 +200,17 @@ function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Sna
   return analyzers.filter(analyzer => changed.some(object => canAffect(analyzer, object)))
 }
 
-function* compare(
+function* compareWithAnalyzer(
   analyzer: Analyzer,
-  selections: Versions<ClusterCandidate>,
+  candidates: Versions<ClusterCandidate>,
   settings: DiffSettings & { namespace: string },
   common: Pick<Compared, 'changes' | 'except'>,
 ) {
   if (!analyzer.questions.diff || !analyzer.storage) return { draft: {}, rejected: [] }
   const { namespace } = settings
   const server = resolveServerSettings(settings)
-  for (const version of VERSIONS) yield* validatePolicies(selections[version].cluster(), analyzer, server)
-  const stored = mapVersions(version => admittedPolicies(selections[version].cluster(), analyzer, server))
+  for (const version of VERSIONS) yield* validatePolicies(candidates[version].cluster(), analyzer, server)
+  const stored = mapVersions(version => admittedPolicies(candidates[version].cluster(), analyzer, server))
   yield
   const versions = mapVersions(version => {
     const cluster = stored[version].accepted.appliedTo(namespace)
@@ -225,7 +229,7 @@ function* diffWithHidden(snapshots: Versions<Snapshot>, pair: ClusterPair, setti
     const diff = yield* diffCluster(snapshots, switchedPair, settings)
     const { place } = switchedPair
     if (place && isBrokenByValues(diff, plain)) broken.push(place)
-    else diffs.push(onlyNew(joinDiffs([diff]), joinDiffs(diffs), switchedPair))
+    else diffs.push(keepNewEntries(joinDiffs([diff]), joinDiffs(diffs), switchedPair))
   }
   const firstOfEachFile = distinctBy(broken, ({ path }) => path)
   return joinDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
@@ -243,7 +247,7 @@ const asNotCompared = ({ deployment, path, line }: ChangedLine): NotCompared => 
 })
 
 /** A new workload is listed once, and not again for each value that changes one of its ports. */
-function effectOf(entry: DiffEntry | ConnectionChange): string {
+function serializeEffect(entry: DiffEntry | ConnectionChange): string {
   if ('workload' in entry && entry.workload)
     return JSON.stringify([entry.from.name, entry.workload.change, entry.danger])
   const { location, relatedLocations, dependsOn, ...effect } = entry
@@ -251,13 +255,13 @@ function effectOf(entry: DiffEntry | ConnectionChange): string {
 }
 
 /** What a switch adds to a diff. */
-function onlyNew(diff: Diff, known: Diff, { condition }: SwitchedPair): Partial<Diff> {
+function keepNewEntries(diff: Diff, known: Diff, { condition }: SwitchedPair): Partial<Diff> {
   const knownReasons = new Set(known.notCompared.map(({ reason }) => reason))
   const notCompared = diff.notCompared.filter(({ reason }) => !knownReasons.has(reason))
-  const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(effectOf))
+  const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(serializeEffect))
   const added = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
     entries
-      .filter(entry => !knownEffects.has(effectOf(entry)))
+      .filter(entry => !knownEffects.has(serializeEffect(entry)))
       .map(entry => ({ ...entry, dependsOn: [condition, ...(entry.dependsOn ?? [])] }))
   return {
     permissions: added(diff.permissions),
@@ -293,17 +297,17 @@ export function* diffStandalone(
 }
 
 /** Gives drafts their deployments and ranges. */
-function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<ClusterCandidate>, settings: DiffSettings) {
+function createPlacer(snapshots: Versions<Snapshot>, candidates: Versions<ClusterCandidate>, settings: DiffSettings) {
   const paths = new Set<string>()
   const deploymentOf = memoize((object: KubernetesObject) => {
-    const [path = selections.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
-      findSourcePaths([object], selections[version]),
+    const [path = candidates.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
+      findSourcePaths([object], candidates[version]),
     )
     paths.add(path)
     return snapshots.after.nameOf(path)
   })
   const assumptions = () =>
-    selections.after.deployments.flatMap(deployment => (paths.has(deployment.path) ? deployment.assumptions : []))
+    candidates.after.deployments.flatMap(deployment => (paths.has(deployment.path) ? deployment.assumptions : []))
   return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
 }
 

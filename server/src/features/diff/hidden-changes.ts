@@ -36,7 +36,10 @@ export interface HiddenChanges {
 
 export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterPair): Task<HiddenChanges> {
   const ofCharts = yield* mapTask(pair.after.filter(isChart), after =>
-    behindValues(snapshots, { before: pair.before.filter(isChart).find(({ path }) => path === after.path), after }),
+    findChangesBehindValues(snapshots, {
+      before: pair.before.filter(isChart).find(({ path }) => path === after.path),
+      after,
+    }),
   )
   return {
     switched: [...ofCharts.flatMap(({ switched }) => switched), ...withOptionalParts(snapshots, pair)],
@@ -44,8 +47,11 @@ export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterP
   }
 }
 
-/** Removed lines are only in the old version, so both versions tell which values are needed. */
-function* behindValues(
+/**
+ * Finds the values that run the changed lines of a chart. Removed lines are only in the old version, so both versions are
+ * searched.
+ */
+function* findChangesBehindValues(
   snapshots: Versions<Snapshot>,
   charts: { before: ChartDeployment | undefined; after: ChartDeployment },
 ): Task<HiddenChanges> {
@@ -56,10 +62,10 @@ function* behindValues(
     return chart ? yield* chart.coverChanges(path => fileAt(path)?.text()) : { renderings: [], unreached: [] }
   })
   const deployment = nameOf(charts.after.path)
-  const placeOf = ({ file, statement }: PlacedStatement): ChangedLine => ({
+  const toChangedLine = ({ file, statement }: PlacedStatement): ChangedLine => ({
     deployment,
     path: nameOf(file.path),
-    line: firstLineOf(file.text(), statement),
+    line: findFirstLine(file.text(), statement),
   })
   const renderings = distinctBy(
     coverages.flatMap(coverage => coverage.renderings),
@@ -69,7 +75,7 @@ function* behindValues(
     const before = charts.before ? [yield* charts.before.withValues(set)] : []
     const after = [yield* charts.after.withValues(set)]
     const condition = `whether ${listAnd(set)} ${set.length > 1 ? 'are' : 'is'} set`
-    return { before, after, condition, place: targets[0] && placeOf(targets[0]) }
+    return { before, after, condition, place: targets[0] && toChangedLine(targets[0]) }
   })
   const unreached = distinctBy(
     coverages.flatMap(coverage => coverage.unreached),
@@ -78,25 +84,28 @@ function* behindValues(
   return {
     switched,
     notCompared: [
-      ...unreached.map(placeOf).map(({ path, line }) => ({
+      ...unreached.map(toChangedLine).map(({ path, line }) => ({
         deployment,
         reason: `${path}:${line}, for which no values were found that switch it on`,
         // A template that includes a helper of a missing dependency fails with any values.
         ...(charts.after.gaps.some(({ remote }) => remote) && { needsDownload: true as const }),
       })),
-      ...changedDependencies(charts).map(reason => ({ deployment, reason, needsDownload: true as const })),
+      ...describeChangedDependencies(charts).map(reason => ({ deployment, reason, needsDownload: true as const })),
     ],
   }
 }
 
-/** A text starts at the end of the line before it. */
-function firstLineOf(text: string, { start, end }: Span): number {
+/** Counted from 1. The span of a text starts with the line break before it, which is skipped. */
+function findFirstLine(text: string, { start, end }: Span): number {
   const offset = start + Math.max(text.slice(start, end).search(/\S/), 0)
   return lineAt(lineStartsOf(text), offset) + 1
 }
 
-/** One that the values switch off is not a gap, but its users get the new version too. */
-function changedDependencies({
+/**
+ * A dependency that the values switch off is not a gap. But whoever switches it on gets the new version, so it is not
+ * compared.
+ */
+function describeChangedDependencies({
   before,
   after,
 }: {

@@ -1,11 +1,13 @@
 /** An audit policy is not applied to a cluster, so each is compared on its own, wherever it is. */
+
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { DiffOptions } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { mapVersions, type Versions } from '../../objects/changes.ts'
+import { mapVersions, type Version, type Versions } from '../../objects/changes.ts'
 import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import type { Resource } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { isFileUnchanged } from './cluster-pairs.ts'
@@ -19,7 +21,7 @@ interface Standalone {
 export type StandalonePair = Omit<Standalone, 'object'> & Partial<Versions<KubernetesObject>>
 
 /** Policies with the same key are paired in their order. What is left tries the next key, as after a file is renamed. */
-const KEYS: readonly ((policy: Standalone) => string)[] = [
+const PAIRING_KEYS: readonly ((policy: Standalone) => string)[] = [
   ({ object, deployment }) => `${deployment} ${object.uri}`,
   ({ object }) => object.document.text,
   () => '',
@@ -30,40 +32,52 @@ export function pairStandalonePolicies(
   clusters: readonly Versions<readonly Deployment[]>[],
   options: DiffOptions,
 ): StandalonePair[] {
-  const left = mapVersions(version => {
-    const { files, reader } = snapshots[version]
+  const unpaired = mapVersions(version => {
     const deployments = [...new Set(clusters.flatMap(pair => pair[version]))]
-    const policies = (objects: readonly KubernetesObject[], path: string): Standalone[] =>
-      objects.flatMap(object => {
-        const policy = reader.policyOf(object)
-        return policy && !policy.analyzer.storage ? { ...policy, deployment: snapshots.after.nameOf(path) } : []
-      })
-    // Values and patches can change a policy whose own file is unchanged.
-    const built = deployments.flatMap(({ resources, path }) =>
-      policies(
-        resources.flatMap(({ object }) => (object.rendered ? withEmbedded(object) : object.patches ? object : [])),
-        path,
-      ),
-    )
-    const written = [...files.values()]
-      .filter(({ path, uri }) => !isFileUnchanged(path, snapshots) && !built.some(({ object }) => object.uri === uri))
-      .filter(
-        ({ path }) => options.deployment === undefined || deployments.some(deployment => deployment.files.has(path)),
-      )
-      .flatMap(file => policies(file.objects(), file.path.replace(/\/?[^/]*$/, '')))
-    return new Set([...built, ...written])
+    return new Set(listChangeablePolicies(version, deployments, snapshots, options))
   })
-  const pairs = KEYS.flatMap(keyOf => {
-    const candidates = groupBy([...left.before], keyOf)
-    return [...left.after].flatMap(policy => {
+  const pairs: StandalonePair[] = []
+  for (const keyOf of PAIRING_KEYS) {
+    const candidates = groupBy([...unpaired.before], keyOf)
+    for (const policy of [...unpaired.after]) {
       const old = candidates.get(keyOf(policy))?.shift()
-      return old && left.before.delete(old) && left.after.delete(policy)
-        ? { ...policy, before: old.object, after: policy.object }
-        : []
+      if (!old) continue
+      unpaired.before.delete(old)
+      unpaired.after.delete(policy)
+      pairs.push({ ...policy, before: old.object, after: policy.object })
+    }
+  }
+  const added = Array.from(unpaired.after, policy => ({ ...policy, after: policy.object }))
+  const removed = Array.from(unpaired.before, policy => ({ ...policy, before: policy.object }))
+  return [...pairs, ...added, ...removed]
+}
+
+/** The policies in changed files, and those that values or patches can change although their own file is the same. */
+function listChangeablePolicies(
+  version: Version,
+  deployments: readonly Deployment[],
+  snapshots: Versions<Snapshot>,
+  options: DiffOptions,
+): Standalone[] {
+  const { files, reader } = snapshots[version]
+  const toPolicies = (objects: readonly KubernetesObject[], deploymentPath: string): Standalone[] =>
+    objects.flatMap(object => {
+      const policy = reader.policyOf(object)
+      return policy && !policy.analyzer.storage ? { ...policy, deployment: snapshots.after.nameOf(deploymentPath) } : []
     })
-  })
-  const added = Array.from(left.after, policy => ({ ...policy, after: policy.object }))
-  return [...pairs, ...added, ...Array.from(left.before, policy => ({ ...policy, before: policy.object }))]
+  const built = deployments.flatMap(({ resources, path }) => toPolicies(resources.flatMap(listGeneratedObjects), path))
+  const written = [...files.values()]
+    .filter(({ path, uri }) => !isFileUnchanged(path, snapshots) && !built.some(({ object }) => object.uri === uri))
+    .filter(
+      ({ path }) => options.deployment === undefined || deployments.some(deployment => deployment.files.has(path)),
+    )
+    .flatMap(file => toPolicies(file.objects(), file.path.replace(/\/?[^/]*$/, '')))
+  return [...built, ...written]
+}
+
+function listGeneratedObjects({ object }: Resource): KubernetesObject[] {
+  if (object.rendered) return withEmbedded(object)
+  return object.patches ? [object] : []
 }
 
 /** What a rendered object has in a string is placed at the start of that string. */

@@ -2,12 +2,15 @@ import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { ProposedFix } from '../../api/problem.ts'
 import { isDns1123Subdomain } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
 import { isKustomization, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Node } from '../../yaml/tree.ts'
+import { childrenOf, isCollection } from '../../yaml/tree.ts'
 import { toFix } from '../check/problems.ts'
 import type { Navigation } from './navigation.ts'
 
@@ -18,7 +21,7 @@ export interface Renaming {
   places: ObjectPlace[]
 }
 
-const KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
+const RENAMABLE_KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
 
 /** A binding that is left behind silently grants nothing, so there is only a renaming if all places are certain. */
 export function prepareRenaming(
@@ -26,7 +29,7 @@ export function prepareRenaming(
   snapshot: Snapshot,
 ): Renaming | { problem: string } {
   const object = definitions[0]?.object
-  if (!word || !object || !KINDS.includes(object.kind ?? ''))
+  if (!word || !object || !RENAMABLE_KINDS.includes(object.kind ?? ''))
     return { problem: 'Only roles and service accounts that are in these files can be renamed.' }
   if (object.rendered) return { problem: 'A template prints this name, so it cannot be renamed safely.' }
   const { name } = readObjectName(object)
@@ -35,44 +38,53 @@ export function prepareRenaming(
   const usages = references()
   const twins = objects.filter(
     otherObject =>
-      otherObject !== object && KINDS.includes(otherObject.kind ?? '') && readObjectName(otherObject).name === name,
+      otherObject !== object &&
+      RENAMABLE_KINDS.includes(otherObject.kind ?? '') &&
+      readObjectName(otherObject).name === name,
   )
   const twin = twins.find(namesake => usages.some(({ leadsTo }) => leadsTo(namesake)))
   if (twin) return { problem: `${fileName(twin.uri)} has another ${twin.kind} "${name}" that may be meant.` }
   const places = [...definitions, ...usages]
-  const unclear =
-    places.find(isShared)?.object ??
-    [...snapshot.files.values()]
-      .flatMap(file =>
-        file.text().includes(name) && /\.(?:ya?ml|json|tpl)\b|Kustomization$/i.test(file.path) ? file.documents() : [],
-      )
-      .find(({ uri, document: { document } }) => {
-        const isUnread =
-          document.template ||
-          snapshot.project().charts.isOfChart(resolvePath(uri)) ||
-          document.problems.length > 0 ||
-          isKustomization(uri) ||
-          snapshot.findKustomizeUse(uri)?.isPatch
-        const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
-        const count = isUnread ? words.filter(word => word === name).length : 0
-        if (count > 0 && count > namesOfOtherKinds(document.root, object)) return true
-        return object.kind === 'ServiceAccount' && words.some(word => isUserOf(word, name))
-      })
+  const unclear = places.find(isShared)?.object ?? findUnclearDocument(object, snapshot)
   if (unclear || hasPlaceholder(name))
     return { problem: `${fileName((unclear ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
   return { object, name, places }
 }
 
+/** A document that may name the object in a way that is not understood. This is a search for the name in its text. */
+function findUnclearDocument(object: KubernetesObject, snapshot: Snapshot): SourceDocument | undefined {
+  const { name } = readObjectName(object)
+  const files = [...snapshot.files.values()].filter(
+    file => file.text().includes(name) && /\.(?:ya?ml|json|tpl)\b|Kustomization$/i.test(file.path),
+  )
+  return files
+    .flatMap(file => file.documents())
+    .find(({ uri, document: { document } }) => {
+      const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
+      const count = hasUnreadReferences(uri, document, snapshot) ? words.filter(word => word === name).length : 0
+      if (count > 0 && count > countNamesOfOtherKinds(document.root, object)) return true
+      return object.kind === 'ServiceAccount' && words.some(word => isUserOf(word, name))
+    })
+}
+
+/** References are not followed in templates, kustomizations, patches, and documents with a syntax error. */
+const hasUnreadReferences = (uri: string, document: YamlDocument, snapshot: Snapshot): boolean =>
+  Boolean(document.template) ||
+  snapshot.project().charts.isOfChart(resolvePath(uri)) ||
+  document.problems.length > 0 ||
+  isKustomization(uri) ||
+  snapshot.findKustomizeUse(uri)?.isPatch === true
+
 /** How often the object's name is that of an object or a reference with another kind. */
-function namesOfOtherKinds(node: Node | undefined, object: KubernetesObject): number {
-  const children = node?.type === 'mapping' ? node.entries : node?.type === 'sequence' ? node.items : []
+function countNamesOfOtherKinds(node: Node | undefined, object: KubernetesObject): number {
+  const children = node && isCollection(node) ? childrenOf(node) : []
   const textAt = (...path: string[]) => {
     const child = nodeAt(node, path)
     return child?.type === 'scalar' && child.anchor === undefined ? child.text : ''
   }
   const isOther = /^\w+$/.test(textAt('kind')) && textAt('kind') !== object.kind
   const namesObject = isOther && [textAt('name'), textAt('metadata', 'name')].includes(readObjectName(object).name)
-  return children.reduce((sum, { value }) => sum + namesOfOtherKinds(value, object), Number(namesObject))
+  return children.reduce((sum, { value }) => sum + countNamesOfOtherKinds(value, object), Number(namesObject))
 }
 
 const isUserOf = (word: string, account: string): boolean =>

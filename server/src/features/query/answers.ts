@@ -46,15 +46,17 @@ export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isB
 export type DeployedAnswer = ExplanationDraft & { about(): Task<AboutDeployments> }
 
 /** The analyzers that answer a request, in the order of their answers. */
-export const findAnsweringAnalyzers = (request: Request): AnalyzerId[] =>
-  'volume' in request ? ['csi-driver'] : 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
+export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
+  if ('volume' in request) return ['csi-driver']
+  return 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
+}
 
 export function* answerRequest(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(
     ({ id }) => findAnsweringAnalyzers(request).includes(id) && !snapshot.memo(findStoredCluster)?.lacks.includes(id),
   )
   const answersByAnalyzer = yield* mapTask(asked, analyzer =>
-    (analyzer.relations ? askDeployments : askAlone)(request, analyzer, snapshot, options),
+    (analyzer.relations ? askDeployments : askAuditPolicies)(request, analyzer, snapshot, options),
   )
   // Next to an audit policy, "denied" is only of interest if the files have anything about RBAC.
   const isAudited = answersByAnalyzer.some(([first]) => first?.kind === 'audit-policy')
@@ -125,22 +127,24 @@ function createQuestion(
     }
   }
   // Without roles nothing is allowed, and without policies everything is.
-  const byDefault = analyzer.id === 'network-policy'
-  const resultOf = ([first]: ExplanationDraft[]) => readAllowedOutcome(first) ?? byDefault
+  const isAllowedByDefault = analyzer.id === 'network-policy'
+  const defaultWord = isAllowedByDefault ? 'allowed' : 'denied'
+  const resultOf = ([first]: ExplanationDraft[]) => readAllowedOutcome(first) ?? isAllowedByDefault
   return {
     ...common,
-    wordFor: ([first]) => (first ? answerInWords(first) : byDefault ? 'allowed' : 'denied'),
+    wordFor: ([first]) => (first ? answerInWords(first) : defaultWord),
     isSame: (a, b) => resultOf(a) === resultOf(b) && serializeAllowedPorts(a[0]) === serializeAllowedPorts(b[0]),
-    weightOf: answers => (answers.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(answers))),
+    weightOf: answers =>
+      answers.length === 0 ? 0 : 1 + [isAllowedByDefault, 'depends', !isAllowedByDefault].indexOf(resultOf(answers)),
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Further roles and bindings take no permission away, and no policy blocks loopback.
     isFinal: drafts =>
-      resultOf(drafts) === true && (!byDefault || ('from' in request && isLoopbackConnection(request))),
+      resultOf(drafts) === true && (!isAllowedByDefault || ('from' in request && isLoopbackConnection(request))),
     isObserved: 'wasDenied' in request && request.wasDenied ? answers => resultOf(answers) !== true : undefined,
   }
 }
 
-/** No policy selects the pods, so the object of the answer is just any. */
+/** No policy selects the pods, so the object of the answer is an arbitrary one, and does not decide. */
 const isByDefault = (answer: ExplanationDraft): boolean =>
   answer.kind === 'network-policy' && answer.outcome.allowed === true && answer.outcome.byPolicies.length === 0
 
@@ -150,7 +154,7 @@ const matchingObjects = (steps: readonly StepDraft[]): KubernetesObject[] =>
   )
 
 /** An audit policy is not applied to a cluster, so each answers on its own. The flags of kube-apiserver add to its answer. */
-function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
+function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const { auditPolicies } = options
   if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []
   yield
@@ -175,7 +179,7 @@ function completeAnswer(analyzer: Analyzer, answer: ExplanationDraft, snapshot: 
 /** An audit policy in another object can omit its apiVersion. */
 const AUDIT_RULE = /\blevel[\\"']*: *[\\"']*(?:None|Metadata|Request|[{$])/i
 
-/** It spares building all deployments, and reading the files that those of the question do not have. */
+/** A search of the texts. It spares building all deployments for a repository without audit policies. */
 const hasPolicies = ({ files, reader }: Snapshot) =>
   memoize((analyzer: Analyzer) =>
     [...files.values()]

@@ -48,24 +48,17 @@ export function* explainRequest(
 }
 
 /** A text, or an object from a caller who may have no types. */
-export const readRequestInput = (
-  input: Request | string,
-  snapshot: Snapshot,
-  options: ExplainOptions,
-): ParsedRequest =>
-  typeof input === 'string'
-    ? parseRequest(
-        input,
-        getRequestFiles(snapshotForDeployment(snapshot, options)),
-        options.namespace,
-        options.kubernetesVersion,
-      )
-    : isRequest(input)
-      ? { requests: [input] }
-      : requestProblem(
-          0,
-          'This is not a request. Pass a text, or an object with "verb", with "from" and "to", or with "volume".',
-        )
+export function readRequestInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest {
+  if (typeof input === 'string') {
+    const files = getRequestFiles(snapshotForDeployment(snapshot, options))
+    return parseRequest(input, files, options.namespace, options.kubernetesVersion)
+  }
+  if (isRequest(input)) return { requests: [input] }
+  return requestProblem(
+    0,
+    'This is not a request. Pass a text, or an object with "verb", with "from" and "to", or with "volume".',
+  )
+}
 
 /** The answers to a request of the library, which can be a text with several requests, or any value of a caller without types. */
 export function explainInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): Explanations {

@@ -19,7 +19,7 @@ type CommandAnswers = readonly { request: Request; explanations: readonly (Expla
 
 /** `main` is the index of the request that the command is for. */
 export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
-  const verdicts = answers.map(verdictsOf)
+  const verdicts = answers.map(listRbacVerdicts)
   if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
   const { deciding, failure, condition } = decideCommand(answers, main)
   if (failure) return { deciding, text: failureInWords(failure, condition), ...(condition && { condition }) }
@@ -55,27 +55,27 @@ interface Decision {
 
 /** A command fails with any request that is not optional. A certain failure comes before a possible one. */
 export function decideCommand(answers: CommandAnswers, main = 0): Decision {
-  const denied = failuresOf(answers, 'Denied')
-  const certain = denied.find(failure => !failure.request.onlyIf || inOtherState(failure, denied))
-  const failures = [...denied, ...failuresOf(answers, 'Depends')]
+  const denied = listFailures(answers, 'Denied')
+  const certain = denied.find(failure => !failure.request.onlyIf || findFailureInOtherState(failure, denied))
+  const failures = [...denied, ...listFailures(answers, 'Depends')]
   const first = certain ?? failures[0]
   if (!first) return { deciding: main }
-  const otherFailure = inOtherState(first, failures)
+  const otherFailure = findFailureInOtherState(first, failures)
   const isAlways = otherFailure?.verdict === first.verdict
   // Granting the verb that is missing in one state would only lead to the check that fails in the other.
   const failure = isAlways && otherFailure.check && !first.check ? otherFailure : first
   return { deciding: failure.index, failure, ...(!isAlways && { condition: first.request.onlyIf }) }
 }
 
-const failuresOf = (answers: CommandAnswers, verdict: VerdictWord): Failure[] =>
+const listFailures = (answers: CommandAnswers, verdict: VerdictWord): Failure[] =>
   answers.flatMap((answer, index) => {
     const { request, explanations } = answer
-    if (!('verb' in request) || request.isOptional || !verdictsOf(answer).includes(verdict)) return []
+    if (!('verb' in request) || request.isOptional || !listRbacVerdicts(answer).includes(verdict)) return []
     const [check] = explanations.flatMap(({ kind, outcome }) => (kind === 'rbac' && outcome.check) || [])
     return [{ index, request, verdict, check }]
   })
 
-const inOtherState = ({ request }: Failure, failures: readonly Failure[]): Failure | undefined =>
+const findFailureInOtherState = ({ request }: Failure, failures: readonly Failure[]): Failure | undefined =>
   failures.find(failure => isOtherState(request, failure.request))
 
 /** Whether the second request creates the object that the first one changes. */
@@ -84,5 +84,5 @@ const isOtherState = (change: ApiRequest, create: ApiRequest): boolean =>
   create.onlyIf === IS_NEW &&
   (['apiGroup', 'resource', 'namespace'] as const).every(key => change[key] === create[key])
 
-const verdictsOf = ({ explanations }: CommandAnswers[number]): VerdictWord[] =>
+const listRbacVerdicts = ({ explanations }: CommandAnswers[number]): VerdictWord[] =>
   explanations.flatMap(explanation => (explanation.kind === 'rbac' ? chooseVerdictWord(explanation).word : []))

@@ -15,11 +15,11 @@ import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
 import { findMeantUser } from '../../workspace/account-names.ts'
+import { resolveServerSettings } from '../../workspace/choice/admitted.ts'
 import { listQueryTargets, type QueryTarget } from '../../workspace/choice/targets.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
-import { resolveVersionRange } from '../../workspace/options.ts'
 import type { NamedValue } from '../../workspace/scenarios/alternatives.ts'
-import { askSnapshot } from '../../workspace/scenarios/ask.ts'
+import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
@@ -43,7 +43,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
       ...withoutDeployments(),
       notes: [doubt],
     }
-  const { rows, ...rest } = yield* widestList(
+  const { rows, ...rest } = yield* findWidestList(
     snapshot,
     settings,
     listQueryTargets({ verb: '', user }),
@@ -58,7 +58,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 /** Who can send a request, whatever its user is. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
   const targets = [{ type: 'namespace' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
-  const { rows, ...rest } = yield* widestList(snapshot, settings, targets, (rbac, ...given) => {
+  const { rows, ...rest } = yield* findWidestList(snapshot, settings, targets, (rbac, ...given) => {
     const draft = rbac.questions.holders?.(...given, request)
     return draft && { ...draft, rows: draft.holders }
   })
@@ -101,32 +101,14 @@ type AskList<R extends Row, Default> = (
 ) => List<R, Default> | undefined
 
 /** The list of the deployment that allows the most, and what only its alternatives allow. */
-function* widestList<R extends Row, Default>(
+function* findWidestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
   targets: readonly QueryTarget[],
   ask: AskList<R, Default>,
 ) {
-  const analyzer = analyzerById('rbac')
-  const { kubernetesVersion, featureGates: gates = {}, bucketPermission, locate = object => object } = settings
-  const context = { version: resolveVersionRange(kubernetesVersion).to, gates, bucketPermission }
-  const answer = yield* askSnapshot<Compared<R, Default>>(
-    snapshot,
-    {
-      analyzer,
-      targets,
-      namespaces: targets.flatMap(({ namespace }) => namespace || []),
-      *ask(cluster) {
-        yield
-        const list = ask(analyzer, cluster.memo(policyObjects), { ...context, cluster: cluster.manifests })
-        return toCompared(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
-      },
-      isSame: (a, b) => a.grants() === b.grants() || (a.namespace !== b.namespace && a.places() === b.places()),
-      weightOf: ({ rows }) => rows.length,
-      decidingObjects: ({ rows }) => rows.map(({ object }) => object),
-    },
-    settings,
-  )
+  const { locate = object => object } = settings
+  const answer = yield* askSnapshot(snapshot, createListQuestion(targets, ask, settings), settings)
   const { byDefault, dependsOn, notes = [] } = answer.value
   const rows = mergeRows(
     answer.value.rows,
@@ -145,23 +127,47 @@ function* widestList<R extends Row, Default>(
   }
 }
 
-const meaningOf = ({ object, at, ...row }: Row): string => JSON.stringify(row)
+function createListQuestion<R extends Row, Default>(
+  targets: readonly QueryTarget[],
+  askList: AskList<R, Default>,
+  settings: Settings,
+): SnapshotQuestion<Compared<R, Default>> {
+  const analyzer = analyzerById('rbac')
+  const server = resolveServerSettings(settings)
+  return {
+    analyzer,
+    targets,
+    namespaces: targets.flatMap(({ namespace }) => namespace || []),
+    *ask(cluster) {
+      yield
+      const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests })
+      return toCompared(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
+    },
+    // The same files give other texts in another namespace, but they are not an alternative.
+    isSame: (a, b) => a.grants() === b.grants() || (a.namespace !== b.namespace && a.places() === b.places()),
+    weightOf: ({ rows }) => rows.length,
+    decidingObjects: ({ rows }) => rows.map(({ object }) => object),
+  }
+}
+
+/** What a row grants, without its place. */
+const serializeRow = ({ object, at, ...row }: Row): string => JSON.stringify(row)
 
 /** A row that some of the alternatives lack gets the names of the others. */
 function withDeployments<R extends Row>(rows: readonly R[], values: readonly NamedValue<{ rows: readonly R[] }>[]) {
-  const lists = values.map(({ names, value }) => ({ names, meanings: new Set(value.rows.map(meaningOf)) }))
+  const lists = values.map(({ names, value }) => ({ names, meanings: new Set(value.rows.map(serializeRow)) }))
   return rows.map((row): R & { onlyIn?: string[] } => {
-    const listsWithRow = lists.filter(({ meanings }) => meanings.has(meaningOf(row)))
+    const listsWithRow = lists.filter(({ meanings }) => meanings.has(serializeRow(row)))
     const onlyIn = listsWithRow.length < lists.length ? listsWithRow.flatMap(({ names }) => names) : []
     return onlyIn.length > 0 ? { ...row, onlyIn } : row
   })
 }
 
 function mergeRows<R extends Row>(rows: readonly R[], others: readonly R[]): R[] {
-  const known = new Set(others.length > 0 ? rows.map(meaningOf) : [])
+  const known = new Set(others.length > 0 ? rows.map(serializeRow) : [])
   return [
     ...rows,
-    ...new Map(others.flatMap(row => (known.has(meaningOf(row)) ? [] : [[meaningOf(row), row]]))).values(),
+    ...new Map(others.flatMap(row => (known.has(serializeRow(row)) ? [] : [[serializeRow(row), row]]))).values(),
   ]
 }
 
@@ -180,7 +186,7 @@ function toCompared<R extends Row, Default>(list: List<R, Default>, namespace: s
   return {
     ...list,
     namespace,
-    grants: once(() => [...rows.map(meaningOf), ...unknown].sort().join()),
+    grants: once(() => [...rows.map(serializeRow), ...unknown].sort().join()),
     places: once(() => JSON.stringify([rows.map(({ object, at }) => [object.uri, object.index, at]), unknown.length])),
   }
 }

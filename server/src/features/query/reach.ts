@@ -1,22 +1,23 @@
+import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { analyzerById } from '../../analyzers/index.ts'
 import type { ReachDraft } from '../../analyzers/reach.ts'
 import { withoutDeployments } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
-import { runSync, type Task } from '../../base/task.ts'
+import { completedTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
+import { resolveServerSettings } from '../../workspace/choice/admitted.ts'
 import { mergeCandidates } from '../../workspace/choice/candidate.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
 import type { QueryTarget } from '../../workspace/choice/targets.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
-import { resolveVersionRange } from '../../workspace/options.ts'
-import { askSnapshot } from '../../workspace/scenarios/ask.ts'
+import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
@@ -47,39 +48,15 @@ interface ReachSettings extends ReachOptions {
  * the others are compared by their objects.
  */
 export function* listConnections(snapshot: Snapshot, settings: ReachSettings): Task<Reach> {
-  const {
-    kubernetesVersion,
-    featureGates: gates = {},
-    locate = object => object,
-    mostConnections = Infinity,
-  } = settings
+  const { locate = object => object, mostConnections = Infinity } = settings
   const analyzer = analyzerById('network-policy')
-  const targets = targetsIn(settings)
-  const objectsIn = (cluster: Cluster) => cluster.memo(networkObjects)
-  const answer = yield* askSnapshot<Cluster>(
-    snapshot,
-    {
-      analyzer,
-      targets,
-      isOverview: targets.length === 0,
-      namespaces: [],
-      *ask(cluster) {
-        yield
-        return cluster
-      },
-      isSame: (a, b) =>
-        objectsIn(a).size === objectsIn(b).size && [...objectsIn(a)].every(object => objectsIn(b).has(object)),
-      weightOf: cluster => objectsIn(cluster).size,
-      decidingObjects: cluster => [...objectsIn(cluster)],
-    },
-    settings,
-  )
-  const context = { version: resolveVersionRange(kubernetesVersion).to, gates, cluster: answer.value.manifests }
+  const answer = yield* askSnapshot(snapshot, createClusterQuestion(analyzer, listScopeTargets(settings)), settings)
+  const context = { ...resolveServerSettings(settings), cluster: answer.value.manifests }
   const connections = analyzer.questions.reach?.(policyObjects(answer.value), context, {
     ...resolveReachScope(settings.workload, context.cluster),
     mostConnections,
   })
-  if (!connections) return NOTHING
+  if (!connections) return EMPTY_REACH
   const about = yield* answer.about()
   const names = answer.byName().find(({ value }) => value === answer.value)?.names ?? []
   const note = `This list is for ${names.length > 0 ? `${listAnd(names)} only` : 'the deployments together'}. To see one of them, select it.`
@@ -91,11 +68,27 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
   }
 }
 
+/** The answer is the cluster itself. Two clusters count as the same if they have the same policies, workloads and Services. */
+function createClusterQuestion(analyzer: Analyzer, targets: readonly QueryTarget[]): SnapshotQuestion<Cluster> {
+  const objectsIn = (cluster: Cluster) => cluster.memo(collectNetworkObjects)
+  return {
+    analyzer,
+    targets,
+    isOverview: targets.length === 0,
+    namespaces: [],
+    ask: cluster => completedTask(cluster),
+    isSame: (a, b) =>
+      objectsIn(a).size === objectsIn(b).size && [...objectsIn(a)].every(object => objectsIn(b).has(object)),
+    weightOf: cluster => objectsIn(cluster).size,
+    decidingObjects: cluster => [...objectsIn(cluster)],
+  }
+}
+
 /** Many deployments can declare a Namespace in the same way, so these do not count. */
-const networkObjects = ({ policies, manifests }: Cluster): ReadonlySet<KubernetesObject> =>
+const collectNetworkObjects = ({ policies, manifests }: Cluster): ReadonlySet<KubernetesObject> =>
   new Set([...policies, ...manifests.workloads, ...manifests.services].map(({ object }) => object))
 
-const NOTHING: Reach = {
+const EMPTY_REACH: Reach = {
   scope: '',
   ends: [],
   inScope: 0,
@@ -140,7 +133,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   }
 }
 
-function targetsIn({ workload }: Pick<ReachOptions, 'workload'>): QueryTarget[] {
+function listScopeTargets({ workload }: Pick<ReachOptions, 'workload'>): QueryTarget[] {
   if (workload === undefined) return []
   const { namespace, name } = parseScope(workload)
   return [{ type: 'pods', namespace, name }]

@@ -15,8 +15,10 @@ export function chooseVerdictWord({
     const isLogged = outcome.level !== 'None' && outcome.events?.length !== 0
     return isLogged ? { word: 'Logged', extent: `at level ${outcome.level}` } : { word: 'Not logged' }
   }
-  if (kind === 'csi-driver')
-    return { word: outcome.published === 'depends' ? 'Depends' : outcome.published ? 'Mounted' : 'Not mounted' }
+  if (kind === 'csi-driver') {
+    if (outcome.published === 'depends') return { word: 'Depends' }
+    return { word: outcome.published ? 'Mounted' : 'Not mounted' }
+  }
   if (outcome.allowed !== true) return { word: outcome.allowed === false ? 'Denied' : 'Depends' }
   return {
     word: 'Allowed',

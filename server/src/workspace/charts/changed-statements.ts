@@ -22,7 +22,10 @@ import { isAtReadField } from './workload-fields.ts'
 /** The text of a file in the other version; undefined if it has none. */
 export type CounterpartOf = (path: string) => string | undefined
 
-/** Only those that can change an object which an answer reads. Downloaded charts have the values that they get. */
+/**
+ * The statements that a diff has to run: those that a change concerns, and that can print something which an answer reads.
+ * Changes of downloaded charts do not count.
+ */
 export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf): CoverageGoal[] {
   const changedFiles = chart.files.filter(
     file => !file.download && !file.path.endsWith('.tgz') && file.text() !== counterpartOf(file.path),
@@ -34,8 +37,8 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
   const reading = changedFiles.flatMap(file => statementsReadingFile(file, counterpartText(file), graph))
   const targets = [...new Set([...edited, ...reading])].filter(target => canChangeAnswer(target, graph))
 
-  const isInPolicy = (target: PlacedStatement) => contentsOf(target, graph).has('policy')
-  const decides = (target: PlacedStatement) =>
+  const isInPolicy = (target: PlacedStatement) => listContents(target, graph).has('policy')
+  const canDecide = (target: PlacedStatement) =>
     edited.has(target) && (isControlStatement(target.statement) ? guardsOldText(target, edited) : isInPolicy(target))
   // A new rule can be without effect in a Role, and dangerous in the ClusterRole that a value makes of it.
   const templates = new Set(targets.filter(isInPolicy).flatMap(target => [...graph.pathTo(target).templates]))
@@ -43,19 +46,23 @@ export function findChangedStatements(chart: Chart, counterpartOf: CounterpartOf
   return [
     ...targets.map(target => ({
       target,
-      needsBothBranches: decides(target),
-      isBeyondValues: decides(target) && isInPolicy(target) && dependsOnInstallation(target),
+      needsBothBranches: canDecide(target),
+      isBeyondValues: canDecide(target) && isInPolicy(target) && dependsOnInstallation(target),
     })),
     ...choosingKind.map(target => ({ target, needsBothBranches: true, isOptional: true })),
   ]
 }
 
-const textOf = ({ file, statement }: PlacedStatement): string => file.text().slice(statement.start, statement.end)
+const getStatementText = ({ file, statement }: PlacedStatement): string =>
+  file.text().slice(statement.start, statement.end)
 
-/** No value sets these, so only one of their cases is rendered. Printing the name or the namespace of a release decides nothing. */
+/**
+ * Whether code asks how or under which name the chart is installed. No value can set that, so only one of its cases is
+ * rendered.
+ */
 function dependsOnInstallation(target: PlacedStatement): boolean {
   if (target.statement.type === 'text') return false
-  const code = textOf(target)
+  const code = getStatementText(target)
   const comparesRelease =
     /\.Release\.Name/.test(code) && /\b(?:eq|ne|has\w*|contains|get|index|regexMatch)\b/.test(code)
   return comparesRelease || /\.Release\.(?:IsUpgrade|IsInstall|Revision)|\blookup\b/.test(code)
@@ -130,13 +137,13 @@ function changedLines(text: string, counterpart: string): Span[] {
 /** A condition around new text alone has no effect while it is false. */
 function guardsOldText({ statement }: PlacedStatement, edited: ReadonlySet<PlacedStatement>): boolean {
   if (!isControlStatement(statement)) return false
-  const editedStatements = statementsOf(edited)
+  const editedStatements = unwrapStatements(edited)
   return [...statement.body, ...statement.otherwise].some(
     inner => !editedStatements.has(inner) && !(inner.type === 'text' && inner.text.trim() === ''),
   )
 }
 
-const statementsOf = memoizeByObject(
+const unwrapStatements = memoizeByObject(
   (placed: ReadonlySet<PlacedStatement>) => new Set(Array.from(placed, ({ statement }) => statement)),
 )
 
@@ -146,7 +153,7 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
   const changed = new Set(keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')]))
   const restsByPrefix = groupBy(
     [...changed].flatMap(key =>
-      prefixesOf(key.split('.')).map(prefix => ({ prefix, rest: key.slice(prefix.length + 1) })),
+      listKeyPrefixes(key.split('.')).map(prefix => ({ prefix, rest: key.slice(prefix.length + 1) })),
     ),
     ({ prefix }) => prefix,
   )
@@ -154,13 +161,13 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
   const valuesIn = (placed: PlacedStatement) =>
     fieldsIn(placed).flatMap(fields => (fields.includes('Values') ? [fields.slice(fields.indexOf('Values') + 1)] : []))
   const isChanged = (path: readonly string[]) =>
-    restsByPrefix.has(path.join('.')) || prefixesOf(path).some(prefix => changed.has(prefix))
+    restsByPrefix.has(path.join('.')) || listKeyPrefixes(path).some(prefix => changed.has(prefix))
 
   const direct = graph.statements.filter(placed => valuesIn(placed).some(isChanged))
   const indirect = [...groupBy(direct, ({ file }) => file)].flatMap(([file, readers]) => {
     const paths = new Set(readers.flatMap(valuesIn).map(path => path.join('.')))
     const rests = [...paths].flatMap(path => restsByPrefix.get(path) ?? [])
-    const relative = new Set(rests.flatMap(({ rest }) => prefixesOf(rest.split('.'))))
+    const relative = new Set(rests.flatMap(({ rest }) => listKeyPrefixes(rest.split('.'))))
     return graph
       .statementsIn(file)
       .filter(placed => fieldsIn(placed).some(fields => fields.length > 0 && relative.has(fields.join('.'))))
@@ -169,31 +176,32 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
 }
 
 /** ["a", "b"] to "a" and "a.b". */
-const prefixesOf = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
+const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
 
+/** A heuristic on the text of the templates that reach a statement. It errs on the side of "yes". */
 function canChangeAnswer(target: PlacedStatement, graph: CallGraph): boolean {
   if (
     target.statement.type === 'text' &&
-    /^kind:.*(?:Role|NetworkPolicy)/m.test(textOf(target)) &&
+    /^kind:.*(?:Role|NetworkPolicy)/m.test(getStatementText(target)) &&
     !isTestHook(target.file)
   )
     return true
-  const contents = contentsOf(target, graph)
+  const contents = listContents(target, graph)
   // Nothing includes its definition by name, so only its own text tells what it is for.
-  if (contents.size === 0) return POLICY_FIELD.test(textOf(target))
+  if (contents.size === 0) return POLICY_FIELD.test(getStatementText(target))
   if (contents.has('policy') || canStartDocument(target)) return true
   return contents.has('workload') && isAtReadField(target.file, target.statement)
 }
 
-const contentsOf = (target: PlacedStatement, graph: CallGraph) =>
-  new Set(Array.from(graph.pathTo(target).templates, contentOf))
+const listContents = (target: PlacedStatement, graph: CallGraph) =>
+  new Set(Array.from(graph.pathTo(target).templates, classifyContent))
 
 /** What is printed at the start of a line, and is not indented, can be any further object. */
 function canStartDocument(target: PlacedStatement): boolean {
   const { file, statement, definition } = target
   const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)
   const isAtLineStart = statement.start === 0 || file.text()[statement.start - 1] === '\n'
-  const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(textOf(target))
+  const isHarmless = /indent +[1-9]|\b(?:fail|required)\b/.test(getStatementText(target))
   return (
     prints &&
     definition === undefined &&
@@ -214,7 +222,7 @@ const isTestHook = memoizeByObject(
 const WORKLOAD_KINDS = /^(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|Job|CronJob|Service|Namespace)$/
 
 /** The most important thing that a template can print. */
-const contentOf = memoizeByObject((template: ChartFile): 'policy' | 'workload' | 'nothing' => {
+const classifyContent = memoizeByObject((template: ChartFile): 'policy' | 'workload' | 'nothing' => {
   const text = template.text()
   if (template.path.endsWith('NOTES.txt') || isTestHook(template)) return 'nothing'
   const written = Array.from(text.matchAll(/^kind: *(.*)/gm), ([, kind = '']) => kind.replace(/["'\s]/g, ''))

@@ -5,6 +5,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoize, memoizeLast } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, findArgumentsToSwitchOn } from '../../helm/chart.ts'
 import { type Coverage, coverStatements } from '../../helm/cover.ts'
 import { coverTemplates, findSwitchArguments } from '../../helm/offered-values.ts'
@@ -22,7 +23,7 @@ import { searchInTemplates } from './policy-templates.ts'
 export type { PlacedStatement } from '../../helm/call-graph.ts'
 export { compareChartVersions } from '../../helm/chart.ts'
 
-/** What the definition of a chart may leave open. What it has comes first. */
+/** What a question can tell about a release. The definition of the deployment wins over it. */
 export interface ReleaseChoice {
   kubernetesVersion: string
   /** Default: the name of the chart. */
@@ -69,7 +70,7 @@ export interface InstallableChart {
   definition: DeploymentDefinition
   /** An option or .whichrule.yaml defines it. */
   isNamed: boolean
-  /** That of its deployments. */
+  /** The path of its deployments: its name if the user gave it one, or else its folder. */
   path: string
   /** The paths of its own files, of those of its dependencies, and of its values. */
   files: ReadonlySet<string>
@@ -94,67 +95,93 @@ export function findInstallableChart(
   return reuse(`installable ${JSON.stringify([definition, isNamed])}`, [chart, ...valuesFiles], () => {
     const paths = [...chart.files, ...valuesFiles].map(file => (typeof file === 'string' ? file : file.path))
     const files = new Map(paths.map(path => [path, fileAt(path)]))
-    return createInstallable({ chart, definition, isNamed, path }, valuesFiles, files)
+    return createInstallable({ chart, definition, isNamed, path, valuesFiles, files })
   })
 }
 
-function createInstallable(
-  { chart, definition, isNamed, path }: Omit<InstallableChart, 'deploy' | 'files'>,
-  valuesFiles: readonly (ChartFile | string)[],
-  files: ReadonlyMap<string, ReturnType<Project['fileAt']>>,
-): InstallableChart {
-  const layers = valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file }))
-  const gaps = valuesFiles.flatMap(file =>
-    typeof file === 'string'
-      ? { reason: `the values in ${file.includes('://') ? shortPath(file, chart) : file}, which is not in these files` }
-      : [],
+/** What all releases of a chart have in common. A file of values that is missing is its path. */
+interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'files'> {
+  valuesFiles: readonly (ChartFile | string)[]
+  files: ReadonlyMap<string, ReturnType<Project['fileAt']>>
+}
+
+function createInstallable(inputs: ChartInputs): InstallableChart {
+  const { chart, definition, isNamed, path, files } = inputs
+  const releases = memoizeLast(
+    choiceAsJson => onceTask(() => deployRelease(inputs, JSON.parse(choiceAsJson))),
+    RELEASES_KEPT,
   )
-  const paths = layers.map(({ file }) => file.path)
-
-  function* deployOnce(choice: ReleaseChoice, base?: Installation): Task<ChartDeployment> {
-    const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
-    const set = [...(definition.set ?? []), ...added]
-    const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
-    const built = yield* installRelease(chart, release, path => files.get(path), { base })
-    const switched = memoize((more: string) =>
-      onceTask(() => deployOnce({ ...choice, set: [...added, ...JSON.parse(more)] }, built)),
-    )
-    const withValues = (more: readonly string[]) => switched(JSON.stringify(more))()
-    const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
-    return {
-      ...built,
-      source: 'chart',
-      path,
-      files: new Set(files.keys()),
-      chart,
-      release: name,
-      namespace,
-      hasOwnNamespace: definition.namespace !== undefined,
-      gaps: [...gaps, ...built.gaps],
-      assumptions: [describeRelease(chart, paths, set, release), ...built.assumptions],
-      withValues,
-      coverChanges: counterpartOf =>
-        coverStatements(chart.loaded, release, findChangedStatements(chart, counterpartOf), chart.budget),
-      coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
-      accountSwitches: onceTask(() =>
-        findSwitchArguments(searchInTemplates({ chart, release }, ['ServiceAccount']), text =>
-          /^kind: ServiceAccount/m.test(text),
-        ),
-      ),
-      *withTemplate(template) {
-        const set = yield* switches(template)()
-        return set && { set, deployment: yield* withValues(set) }
-      },
-    }
-  }
-
-  const deployments = memoizeLast(key => onceTask(() => deployOnce(JSON.parse(key))), RELEASES_KEPT)
-  function deploy({ kubernetesVersion, set = [], ...open }: ReleaseChoice): Task<ChartDeployment> {
-    const release = definition.release ?? open.release ?? chart.name
-    const namespace = definition.namespace ?? open.namespace ?? 'default'
-    return deployments(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
+  function deploy({ kubernetesVersion, set = [], ...choice }: ReleaseChoice): Task<ChartDeployment> {
+    const release = definition.release ?? choice.release ?? chart.name
+    const namespace = definition.namespace ?? choice.namespace ?? 'default'
+    return releases(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
   }
   return { chart, definition, isNamed, path, files: new Set(files.keys()), deploy }
+}
+
+/** `base` is the same release before further values were set. Its CRDs and dashboards are not rendered again. */
+function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Installation): Task<ChartDeployment> {
+  const { chart, definition, path, valuesFiles, files } = inputs
+  const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
+  const set = [...(definition.set ?? []), ...added]
+  const knownFiles = valuesFiles.filter(file => typeof file !== 'string')
+  const values = [...knownFiles.map(file => ({ file })), ...set.map(argument => ({ set: argument }))]
+  const release: Release = { name, namespace, kubernetesVersion, values }
+  const built = yield* installRelease(chart, release, filePath => files.get(filePath), { base })
+  const variants = memoize((setAsJson: string) =>
+    onceTask(() => deployRelease(inputs, { ...choice, set: [...added, ...JSON.parse(setAsJson)] }, built)),
+  )
+  return {
+    ...built,
+    ...createValueSearches(chart, release, further => variants(JSON.stringify(further))()),
+    source: 'chart',
+    path,
+    files: new Set(files.keys()),
+    chart,
+    release: name,
+    namespace,
+    hasOwnNamespace: definition.namespace !== undefined,
+    gaps: [
+      ...valuesFiles.flatMap(file => (typeof file === 'string' ? createValuesGap(file, chart) : [])),
+      ...built.gaps,
+    ],
+    assumptions: [
+      describeRelease(
+        chart,
+        knownFiles.map(file => file.path),
+        set,
+        release,
+      ),
+      ...built.assumptions,
+    ],
+  }
+}
+
+const createValuesGap = (path: string, chart: Chart): Gap => ({
+  reason: `the values in ${path.includes('://') ? shortPath(path, chart) : path}, which is not in these files`,
+})
+
+/** The members of a release that try further values. */
+function createValueSearches(
+  chart: Chart,
+  release: Release,
+  withValues: ChartDeployment['withValues'],
+): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'coverChanges' | 'coverKinds' | 'accountSwitches'> {
+  const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
+  const printsAccount = (output: string) => /^kind: ServiceAccount/m.test(output)
+  return {
+    withValues,
+    *withTemplate(template) {
+      const set = yield* switches(template)()
+      return set && { set, deployment: yield* withValues(set) }
+    },
+    coverChanges: counterpartOf =>
+      coverStatements(chart.loaded, release, findChangedStatements(chart, counterpartOf), chart.budget),
+    coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
+    accountSwitches: onceTask(() =>
+      findSwitchArguments(searchInTemplates({ chart, release }, ['ServiceAccount']), printsAccount),
+    ),
+  }
 }
 
 const shortPath = (path: string, { folder }: Chart): string =>

@@ -19,8 +19,8 @@ export interface CheckedRelease {
 }
 
 /**
- * The release, and one for each template with a policy that the values switch off and that can print lines of the file at
- * `path`: the template itself, or any if the file has values or definitions.
+ * The releases in which the file at `path` is checked: the default one, and one for each template with a policy that the
+ * values switch off. For a template that is only the template itself. Values and helpers can reach any template.
  */
 export function* listCheckedReleases(
   chart: InstallableChart,

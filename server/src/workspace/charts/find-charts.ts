@@ -13,7 +13,7 @@ import { listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
 import type { SourceFile } from '../source-file.ts'
 
 export interface Charts {
-  /** Those with a Chart.yaml. */
+  /** The folders with a Chart.yaml. */
   folders: ReadonlySet<string>
   /** The same object as long as its files are the same. */
   at(folder: string): Chart | undefined
@@ -53,9 +53,9 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
   const paths = chartFiles.length > 0 ? [...files.keys()] : []
   const { folders, isOfChart, pathsBelow, loaded } = reuse('paths of charts', [...paths, ...chartFiles], () =>
-    indexOf(paths),
+    indexChartPaths(paths),
   )
-  const budget = budgetFor(files, downloads, reuse)
+  const budget = renewSharedBudget(files, downloads, reuse)
   const source: ChartFiles = {
     budget,
     at: path => files.get(path) ?? downloads.fileAt(path),
@@ -84,22 +84,26 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
 }
 
 /** Charts outlive an edit together with their budget. If it was exceeded, the edit may have removed the cause, so all are loaded again. */
-function budgetFor(files: ReadonlyMap<string, SourceFile>, downloads: Downloads, reuse: Reuse): RepositoryBudget {
+function renewSharedBudget(
+  files: ReadonlyMap<string, SourceFile>,
+  downloads: Downloads,
+  reuse: Reuse,
+): RepositoryBudget {
   const kept = reuse('budget of charts', [], () => ({ budget: createRepositoryBudget() }))
   if (kept.budget.isExceeded()) kept.budget = createRepositoryBudget()
-  const bytesOfFiles = once(() => [...files.values()].reduce((sum, file) => sum + countedBytes(file), 0))
+  const bytesOfFiles = once(() => [...files.values()].reduce((sum, file) => sum + countBytes(file), 0))
   kept.budget.renew(() => bytesOfFiles() + downloads.bytesRead())
   return kept.budget
 }
 
 /** Pictures and other files that no template needs are never read. */
-function countedBytes(file: SourceFile): number {
+function countBytes(file: SourceFile): number {
   if (file.path.endsWith('.tgz')) return file.bytes?.length ?? 0
   return isManifestFileName(file.path) ? file.text().length : 0
 }
 
-/** What stays as long as the paths and each Chart.yaml do. Without it, a keystroke loads every chart of a repository. */
-function indexOf(paths: readonly string[]) {
+/** This index is kept until a path or a Chart.yaml changes. Without it, a keystroke would load every chart of a repository. */
+function indexChartPaths(paths: readonly string[]) {
   const folders = new Set(paths.filter(isChartFile).map(path => resolvePath(path, '..')))
   const around = (path: string) => ['', ...listPathPrefixes(path)].filter(folder => folders.has(folder))
   return {

@@ -7,7 +7,7 @@ import { listAnd } from '../../base/wording.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import { OVER_BUDGET } from '../../helm/repository-budget.ts'
-import type { ChartFile, Origin, Output, Release, RenderingGap } from '../../helm/types.ts'
+import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from '../../helm/types.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
@@ -24,7 +24,7 @@ export interface Installation extends Build {
   assumptions: readonly string[]
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
-  /** By the template. */
+  /** What each template has printed. */
   printed: ReadonlyMap<ChartFile, readonly PrintedObjects[]>
 }
 
@@ -66,59 +66,84 @@ export function* installRelease(
   fileAt: FileAt,
   settings: InstallSettings = {},
 ): Task<Installation> {
-  const { keepsNamespaces = false, base, inlineValues } = settings
-  const { outputs, borrowed, ranges, silent, asked, ...rendering } = yield* renderChart(chart, {
+  const { base, inlineValues } = settings
+  const rendering = yield* renderChart(chart, {
     ...release,
-    skips: file => (base !== undefined || file.download !== undefined) && isBallast(file),
+    skips: file => (base !== undefined || file.download !== undefined) && printsOnlyIrrelevantKinds(file),
   })
   const installed = { chart, release, inlineValues }
-  const read = (output: Output): PrintedObjects => {
-    const known = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
-    if (known) return known
-    const objects = readRenderedObjects(output, fileAt, chart.budget)
-    for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installed)
-    const valid = (objects ?? []).filter(({ document }) => document.problems.length === 0)
-    const resources = valid.map(object =>
-      toResource(keepsNamespaces ? object : inDefaultNamespace(object, release.namespace)),
-    )
-    return { origin: output.origin, text: output.text, objects, resources }
-  }
-  const skipped = [...(base?.printed ?? [])].flatMap(([file, printed]) => (isBallast(file) ? printed : []))
-  const printed = [...skipped, ...(yield* flatMapTask(outputs, output => [read(output)]))]
-  const objects = printed.flatMap(output => output.objects ?? [])
+  const reused = [...(base?.printed ?? [])].flatMap(([file, outputs]) =>
+    printsOnlyIrrelevantKinds(file) ? outputs : [],
+  )
+  const printed = [
+    ...reused,
+    ...(yield* flatMapTask(rendering.outputs, output => [readOutput(output, installed, fileAt, settings)])),
+  ]
   const unparsed = printed.find(output => !output.objects)
-  const gaps = [...rendering.gaps]
-  if (unparsed) gaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
-  // kubectl cannot read such an object, and what error recovery makes of it is a guess.
-  const broken = objects.flatMap(({ uri, document, rendered, kind }): Gap[] => {
-    const [problem] = document.problems
-    const written = problem && rendered?.sourceOf(problem)
-    if (!written) return []
-    const line = written.object.toRange(written.span).start.line + 1
-    const place = `${inChart(fileAt(written.object.uri)?.path ?? written.object.uri, chart)}:${line}`
-    return [
-      {
-        reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
-        kinds: [kind ?? ''],
-        isError: true,
-        template: fileAt(resolvePath(uri))?.text(),
-      },
-    ]
-  })
-  const lacking = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
-  const addOns = asked.flatMap(({ file, apis }) => (POLICY_KIND.test(file.text()) ? apis.filter(isOfAddOn) : []))
+  const renderingGaps = [...rendering.gaps]
+  if (unparsed) renderingGaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
+  const objects = printed.flatMap(output => output.objects ?? [])
   return {
     resources: printed.flatMap(({ resources }) => resources),
     printed: groupBy(printed, ({ origin }) => origin.file),
-    gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken, ...unreadIn(chart, release)],
-    assumptions: [
-      ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
-      ...ranges.map(({ name, range, version }) => `version ${version} of chart ${name} for ${range || 'the newest'}`),
-      ...new Set(addOns.map(api => `no API ${api}`)),
-      ...(lacking.length > 0 ? [`no effect of the missing ${listAnd(lacking)} on other workloads`] : []),
+    gaps: [
+      ...renderingGaps.map(gap => toGap(gap, chart, release)),
+      ...objects.flatMap(object => findSyntaxGap(object, chart, fileAt) ?? []),
+      ...listUnreadGaps(chart, release),
     ],
-    silent,
+    assumptions: listRenderingAssumptions(rendering),
+    silent: rendering.silent,
   }
+}
+
+function readOutput(
+  output: Output,
+  installed: InstalledChart,
+  fileAt: FileAt,
+  { base, keepsNamespaces }: InstallSettings,
+): PrintedObjects {
+  const unchanged = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
+  if (unchanged) return unchanged
+  const objects = readRenderedObjects(output, fileAt, installed.chart.budget)
+  for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installed)
+  const valid = (objects ?? []).filter(({ document }) => document.problems.length === 0)
+  const resources = valid.map(object =>
+    toResource(keepsNamespaces ? object : inDefaultNamespace(object, installed.release.namespace)),
+  )
+  return { origin: output.origin, text: output.text, objects, resources }
+}
+
+/** kubectl cannot read an object with a syntax error, and what error recovery makes of it is a guess. */
+function findSyntaxGap(
+  { uri, document, rendered, kind }: KubernetesObject,
+  chart: Chart,
+  fileAt: FileAt,
+): Gap | undefined {
+  const [problem] = document.problems
+  const written = problem && rendered?.sourceOf(problem)
+  if (!written) return undefined
+  const line = written.object.toRange(written.span).start.line + 1
+  const place = `${toPathInChart(fileAt(written.object.uri)?.path ?? written.object.uri, chart)}:${line}`
+  return {
+    reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
+    kinds: [kind ?? ''],
+    isError: true,
+    template: fileAt(resolvePath(uri))?.text(),
+  }
+}
+
+function listRenderingAssumptions({ borrowed, ranges, asked, gaps }: Rendering): string[] {
+  const missingDependencies = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
+  // A template can ask whether an add-on such as Cilium is installed. That is only worth a note if it prints a policy.
+  const addOnApis = asked.flatMap(({ file, apis }) => (POLICY_KIND.test(file.text()) ? apis.filter(isOfAddOn) : []))
+  return [
+    ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
+    ...ranges.map(({ name, range, version }) => `version ${version} of chart ${name} for ${range || 'the newest'}`),
+    ...new Set(addOnApis.map(api => `no API ${api}`)),
+    ...(missingDependencies.length > 0
+      ? [`no effect of the missing ${listAnd(missingDependencies)} on other workloads`]
+      : []),
+  ]
 }
 
 /** What the same chart prints for a release of another name. */
@@ -127,8 +152,11 @@ export const renderForReleaseName = ({ chart, release }: InstalledChart, name: s
     .outputs.map(({ text }) => text)
     .join('\n')
 
-/** A template, CRD or file of values that was skipped. Other files are rarely read, such as a link to a license. */
-function unreadIn(chart: Chart, { values, defaults = [] }: Release): Gap[] {
+/**
+ * The gaps for templates, CRDs and files of values that were not read. Other files, such as a link to a license, rarely
+ * matter.
+ */
+function listUnreadGaps(chart: Chart, { values, defaults = [] }: Release): Gap[] {
   const ownFiles = chart.files.filter(
     ({ path, unreadReason }) => unreadReason && [path, `${path}/`].flatMap(chartFoldersAround).length > 0,
   )
@@ -141,13 +169,13 @@ function unreadIn(chart: Chart, { values, defaults = [] }: Release): Gap[] {
  * Whether a file only prints CRDs, dashboards and the like. They are most of a large chart, and a policy that is switched on
  * does not change what they mean for an answer. The outputs of an archive cannot be told apart, so it has no such files.
  */
-const isBallast = memoizeByObject((file: ChartFile): boolean => {
+const printsOnlyIrrelevantKinds = memoizeByObject((file: ChartFile): boolean => {
   if (file.path.includes('.tgz/')) return false
   if (/(?:^|\/)crds\//.test(file.path) && !file.path.includes('templates/')) return true
   const kinds = file.path.includes('templates/') ? findTemplateKinds(file.text()) : undefined
   // A template can also change the values for later ones.
   return (
-    kinds?.every(kind => BALLAST_KINDS.includes(kind)) === true &&
+    kinds?.every(kind => IRRELEVANT_KINDS.includes(kind)) === true &&
     !file.text().includes('audit.k8s.io') &&
     !UNINDENTED_OUTPUT.test(file.text()) &&
     !/\b(?:set|unset|merge\w*) +\(?\$?\.Values\b/.test(file.text())
@@ -158,24 +186,24 @@ const isBallast = memoizeByObject((file: ChartFile): boolean => {
 const UNINDENTED_OUTPUT =
   /^\{\{-?\s*(?![-\s]|(?:if|else|end|with|range|define|fail)\b|\$\w* *:?=|\/\*)(?!.*indent +[1-9])/m
 
-const BALLAST_KINDS = ['CustomResourceDefinition', 'ConfigMap', 'Secret', 'PrometheusRule']
+const IRRELEVANT_KINDS = ['CustomResourceDefinition', 'ConfigMap', 'Secret', 'PrometheusRule']
 
 const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
 
 const isOfAddOn = (api: string): boolean => /^[^/]*\./.test(api) && !isBuiltInGroup(api.replace(/\/.*/, ''))
 
-const inChart = (path: string, { folder }: Chart): string =>
+const toPathInChart = (path: string, { folder }: Chart): string =>
   path.startsWith(toFolderPrefix(folder)) ? path.slice(toFolderPrefix(folder).length) : path
 
-const placeOf = ({ file, start }: Origin, chart: Chart): string =>
-  `${inChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
+const formatOrigin = ({ file, start }: Origin, chart: Chart): string =>
+  `${toPathInChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
 
 function toGap(
   { origin, reason, template, dependency, remote, printsNothing }: RenderingGap,
   chart: Chart,
   release: Release,
 ): Gap {
-  const place = placeOf(origin, chart)
+  const place = formatOrigin(origin, chart)
   if (dependency !== undefined)
     return {
       reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,

@@ -37,7 +37,7 @@ export function readRenderedObjects(
   return documents.flatMap(({ start, text }) => {
     const toWritten = (span: Span) =>
       findWrittenSpan(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return objectsIn(parsed.get(text) as YamlDocument, toWritten, output.origin, fileAt)
+    return readDocumentObjects(parsed.get(text) as YamlDocument, toWritten, output.origin, fileAt)
   })
 }
 
@@ -54,17 +54,23 @@ const lastDocuments = new WeakMap<ChartFile, ReadonlyMap<string, YamlDocument>>(
 
 type ToWritten = (span: Span) => WrittenSpan | undefined
 
-function objectsIn(document: YamlDocument, toWritten: ToWritten, template: Origin, fileAt: FileAt): KubernetesObject[] {
+/** The objects of one printed document. They belong to the file in which its first line is written. */
+function readDocumentObjects(
+  document: YamlDocument,
+  toWritten: ToWritten,
+  template: Origin,
+  fileAt: FileAt,
+): KubernetesObject[] {
   const { text } = document
   const whole = { start: 0, end: text.length }
-  const writtenLines = once(() => linesIn(text, whole).flatMap(line => toWritten(line) ?? []))
-  const [first] = linesIn(text, document.root ?? whole)
+  const writtenLines = once(() => splitIntoLines(text, whole).flatMap(line => toWritten(line) ?? []))
+  const [first] = splitIntoLines(text, document.root ?? whole)
   const head = (first && toWritten(first)) ?? findWrittenSpan(template, fileAt)
   if (!head) return []
   const { uri, index, outer } = head.object
   const rendered = {
     documents: once(() => new Set([outer, ...writtenLines().map(({ object }) => object.outer)])),
-    sourceOf: (span: Span) => joinSpans(linesIn(text, span).flatMap(line => toWritten(line) ?? [])) ?? head,
+    sourceOf: (span: Span) => joinSpans(splitIntoLines(text, span).flatMap(line => toWritten(line) ?? [])) ?? head,
   }
   const toRange = (span: Span) => {
     const written = rendered.sourceOf(span)
@@ -86,7 +92,7 @@ function isInstalled({ root }: KubernetesObject): boolean {
 }
 
 /** The parts of a span on each line, without blanks. */
-function linesIn(text: string, { start, end }: Span): Span[] {
+function splitIntoLines(text: string, { start, end }: Span): Span[] {
   const lines = Array.from(text.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ index, 0: { length } }) => ({
     start: start + index,
     end: start + index + length,
@@ -102,14 +108,14 @@ function joinSpans([first, ...others]: readonly WrittenSpan[]): WrittenSpan | un
   return { object: first.object, span: { start: first.span.start, end } }
 }
 
-const textObjectsIn = memoizeByObject((file: SourceFile) =>
+const listTextObjects = memoizeByObject((file: SourceFile) =>
   file.documents().map(({ uri, document }) => createTextObject(uri, document)),
 )
 
 export function findWrittenSpan({ file: { path }, start, end }: Origin, fileAt: FileAt): WrittenSpan | undefined {
   const file = fileAt(path)
   const at = file?.stream().documents.findLast(({ offset }) => offset <= start)
-  const object = file && at && textObjectsIn(file)[at.index]
+  const object = file && at && listTextObjects(file)[at.index]
   if (!object) return undefined
   return { object, span: { start: start - at.offset, end: Math.min(end - at.offset, at.document.text.length) } }
 }

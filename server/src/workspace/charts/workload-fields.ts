@@ -8,7 +8,7 @@ import type { ChartFile } from '../../helm/types.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import type { Span } from '../../yaml/tree.ts'
 
-const ON_THE_WAY = /^(?:spec|template|metadata|jobTemplate|containers|initContainers|volumes)$/
+const KEYS_ABOVE_POD_FIELDS = /^(?:spec|template|metadata|jobTemplate|containers|initContainers|volumes)$/
 
 /** Any other key counts as read, because a helper can print the labels or the ports without the key above them. */
 const NEVER_READ = new Set([
@@ -37,18 +37,18 @@ const NEVER_READ = new Set([
   ...['configMap', 'secret', 'emptyDir'],
 ])
 
-/** It prints nothing itself. */
+/** A line that only has a condition, a loop or an assignment, and so prints nothing. */
 const CODE_LINE = /^\s*(?:\{\{-?\s*(?:if|else|with|range|end|\$\w+ :?=).*\}\}\s*)?$/
 
 /** Whether a part of the template of a workload can be in a field that an answer reads. */
 export function isAtReadField(template: ChartFile, { start, end }: Span): boolean {
-  const { lineStarts, isRead } = linesOf(template)
+  const { lineStarts, isRead } = analyzeLines(template)
   const text = template.text().slice(start, end)
   const [first, last] = [start + text.length - text.trimStart().length, start + text.trimEnd().length - 1]
   return isRead.slice(lineAt(lineStarts, first), lineAt(lineStarts, last) + 1).includes(true)
 }
 
-const linesOf = memoizeByObject((template: ChartFile) => {
+const analyzeLines = memoizeByObject((template: ChartFile) => {
   const text = template.text()
   const lineStarts = lineStartsOf(text)
   const lines = lineStarts.map((start, i) => text.slice(start, lineStarts[i + 1]))
@@ -66,7 +66,7 @@ function markReadLines(lines: readonly string[]): boolean[] {
     // The items of a list can be as far left as its key.
     const depth = key === undefined ? Number(/indent (\d+)/.exec(line)?.[1] ?? indent.length) + 1 : indent.length
     const around = key === undefined ? open.findLast(outer => outer.depth < depth) : closeUpTo(open, depth)
-    const field = around?.field ?? (key === undefined || ON_THE_WAY.test(key) ? undefined : key)
+    const field = around?.field ?? (key === undefined || KEYS_ABOVE_POD_FIELDS.test(key) ? undefined : key)
     if (key !== undefined) open.push({ depth, field })
     while (isRead.length <= number) isRead.push(field === undefined || !NEVER_READ.has(field))
   }

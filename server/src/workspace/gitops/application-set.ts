@@ -20,36 +20,39 @@ import { readSpec, structAt } from './kinds.ts'
 import { replaceScalars } from './replace-scalars.ts'
 import { joinPath, literalPathPart } from './repository.ts'
 
-interface Generating extends Reading {
+interface ApplicationSetContext extends Reading {
   object: KubernetesObject
   isGo: boolean
   /** Generators add what they take for granted. */
   assumptions: Set<string>
 }
 
+/** The Applications of each generator. A generator that cannot be computed from the files is a gap. */
 export function readApplicationSet(object: KubernetesObject, reading: Reading): Application[] {
   const spec = readSpec(object)
   const set = { object, isGo: spec.bool('goTemplate') === true, assumptions: new Set<string>(), ...reading }
-  const title = formatDeployerTitle(object)
-  const { budget } = reading
-  return spec.items('generators').flatMap(({ node }, i): Application | Application[] => {
-    const applicationsOrError = attemptWithBudget(budget, () => {
+  return spec.items('generators').flatMap(({ node }, index): Application | Application[] => {
+    const applicationsOrError = attemptWithBudget(reading.budget, () => {
       if (spec.given('templatePatch')) failRendering('templatePatch is not supported')
-      return generate(node, set).flatMap(parameters => readArgoApplication(filledIn(parameters, set), reading))
+      return generateParameters(node, set).flatMap(parameters =>
+        readArgoApplication(fillInTemplate(parameters, set), reading),
+      )
     })
-    if (!(applicationsOrError instanceof RenderError))
-      return applicationsOrError.map(application => ({ ...application, assumptions: [...set.assumptions] }))
-    const namespace = knownNamespace(structAt(spec, 'template', 'spec', 'destination').text('namespace'))
-    const gap = {
-      reason: `the objects of ${title} (${budget.steps < 0 ? 'too many to follow' : applicationsOrError.message})`,
-      namespace,
-      isClusterWide: true,
-    }
-    return toGapApplication({ object, title: `${title} ${i}`, cluster: '' }, gap)
+    if (applicationsOrError instanceof RenderError) return toGeneratorGap(set, index, applicationsOrError)
+    return applicationsOrError.map(application => ({ ...application, assumptions: [...set.assumptions] }))
   })
 }
 
-function filledIn(parameters: Dict, set: Generating) {
+function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number, error: RenderError): Application {
+  const title = formatDeployerTitle(object)
+  const cause = budget.steps < 0 ? 'too many to follow' : error.message
+  const namespace = knownNamespace(structAt(readSpec(object), 'template', 'spec', 'destination').text('namespace'))
+  const gap = { reason: `the objects of ${title} (${cause})`, namespace, isClusterWide: true }
+  return toGapApplication({ object, title: `${title} ${index}`, cluster: '' }, gap)
+}
+
+/** The Application that the template of the set gives for one set of parameters. */
+function fillInTemplate(parameters: Dict, set: ApplicationSetContext) {
   const { object } = set
   const texts: string[] = []
   spendSteps(INPUT_LIMITS.chart.steps / INPUT_LIMITS.applications / 2)
@@ -69,10 +72,13 @@ function filledIn(parameters: Dict, set: Generating) {
   return { object: filled, name, spec: structAt(specTemplate, 'spec'), inputs: [object, JSON.stringify(texts)] }
 }
 
-/** Each string is a template of its own. `texts` gets the results. */
-function fillIn(node: Node, parameters: Dict, set: Generating, texts: string[] = []): Node {
+/**
+ * Argo CD treats each string as a template of its own. The results are appended to `texts`, which tells later whether they
+ * have changed.
+ */
+function fillIn(node: Node, parameters: Dict, set: ApplicationSetContext, texts: string[] = []): Node {
   const { isGo } = set
-  const flat = new Map(isGo ? [] : flatten(parameters, ''))
+  const flat = new Map(isGo ? [] : flattenParameters(parameters, ''))
   return replaceScalars(node, old => {
     spendSteps(10)
     if (!old.text.includes('{{')) return old
@@ -97,18 +103,19 @@ function runGoTemplate(text: string, parameters: Dict): string {
 }
 
 /** Without "goTemplate", the parameters are named "cluster.name" and "path[0]". */
-function flatten(value: Value, name: string): [string, string][] {
+function flattenParameters(value: Value, name: string): [string, string][] {
   spendSteps(1)
   if (!isDict(value) && !isList(value)) return [[name, String(value ?? '')]]
-  return [...value.entries()].flatMap(([key, item]) => flatten(item.value, name === '' ? `${key}` : `${name}.${key}`))
+  return [...value.entries()].flatMap(([key, item]) =>
+    flattenParameters(item.value, name === '' ? `${key}` : `${name}.${key}`),
+  )
 }
 
 /** The parameters of each Application. */
-function generate(node: Node, set: Generating): Dict[] {
+function generateParameters(node: Node, set: ApplicationSetContext): Dict[] {
   const generator = createReader(node, [])
-  const [kind = 'empty'] = [...((nodeToHelmValue(node, () => NOWHERE) as Dict | null)?.keys?.() ?? [])].filter(
-    key => key !== 'selector',
-  )
+  const keys = (nodeToHelmValue(node, () => NOWHERE) as Dict | null)?.keys?.() ?? []
+  const [kind = 'empty'] = [...keys].filter(key => key !== 'selector')
   const settings = structAt(generator, kind)
   if (!['list', 'git', 'matrix', 'merge', 'clusters'].includes(kind))
     failRendering(`the generator "${kind}" cannot be computed from these files`)
@@ -118,20 +125,25 @@ function generate(node: Node, set: Generating): Dict[] {
   if (kind === 'clusters') return [assumeCluster(settings, set)]
   if (kind === 'merge') return mergeGenerators(settings, set)
   if (kind === 'list')
-    return settings.items('elements').flatMap(element => dictsIn(nodeToHelmValue(element.node, () => NOWHERE)))
-  const [first, second] = settings.items('generators')
+    return settings.items('elements').flatMap(element => filterDicts(nodeToHelmValue(element.node, () => NOWHERE)))
+  return generateMatrix(settings, set)
+}
+
+/** Each combination of the parameters of two generators. */
+function generateMatrix(matrix: StructReader, set: ApplicationSetContext): Dict[] {
+  const [first, second] = matrix.items('generators')
   if (!first || !second) failRendering('a matrix needs two generators')
   // The second generator can use the parameters of the first.
-  return generate(first.node, set).flatMap(outer => {
+  return generateParameters(first.node, set).flatMap(outer => {
     const isPlain = createReader(second.node, []).given('list') && !set.isGo
-    const inner = generate(isPlain ? second.node : fillIn(second.node, outer, set), set)
+    const inner = generateParameters(isPlain ? second.node : fillIn(second.node, outer, set), set)
     spendSteps(100 * inner.length)
     return inner.map(parameters => mergeValueLayers(parameters, outer))
   })
 }
 
 /** The clusters are registered in Argo CD, and are in no file. Each gets the same applications, so one that matches is assumed. */
-function assumeCluster(clusters: StructReader, set: Generating): Dict {
+function assumeCluster(clusters: StructReader, set: ApplicationSetContext): Dict {
   set.assumptions.add('one cluster for each ApplicationSet with the generator "clusters"')
   const labels = createDict(Object.fromEntries(structAt(clusters, 'selector').textMap('matchLabels')))
   const cluster = {
@@ -140,7 +152,7 @@ function assumeCluster(clusters: StructReader, set: Generating): Dict {
     server: 'https://kubernetes.default.svc',
     project: '',
   }
-  return withValues(
+  return withGeneratorValues(
     createDict({ ...cluster, metadata: createDict({ labels, annotations: createDict({}) }) }),
     clusters,
     set,
@@ -148,10 +160,10 @@ function assumeCluster(clusters: StructReader, set: Generating): Dict {
 }
 
 /** The later generators override those parameters of the first one that have the same values for the keys. */
-function mergeGenerators(merge: StructReader, set: Generating): Dict[] {
-  const [base = [], ...overrides] = merge.items('generators').map(({ node }) => generate(node, set))
+function mergeGenerators(merge: StructReader, set: ApplicationSetContext): Dict[] {
+  const [base = [], ...overrides] = merge.items('generators').map(({ node }) => generateParameters(node, set))
   const keyOf = (parameters: Dict) => {
-    const flat = new Map(flatten(parameters, ''))
+    const flat = new Map(flattenParameters(parameters, ''))
     return JSON.stringify(merge.texts('mergeKeys').map(key => flat.get(key)))
   }
   const byKey = groupBy(overrides.flat(), keyOf)
@@ -160,41 +172,50 @@ function mergeGenerators(merge: StructReader, set: Generating): Dict[] {
   )
 }
 
-const dictsIn = (value: Value): Dict[] => (isList(value) ? value.map(item => item.value) : [value]).filter(isDict)
+const filterDicts = (value: Value): Dict[] => (isList(value) ? value.map(item => item.value) : [value]).filter(isDict)
 
-function generateFromGit(git: StructReader, set: Generating): Dict[] {
-  const { object, repository, project } = set
+/** The generator "git" gives parameters for each folder that matches, or for each object in the files that match. */
+function generateFromGit(git: StructReader, set: ApplicationSetContext): Dict[] {
   const isFiles = git.items('files').length > 0
-  const items = git.structs(isFiles ? 'files' : 'directories')
-  const [included = [], excluded = []] = [false, true].map(isExcluded =>
-    items.filter(item => (item.bool('exclude') ?? false) === isExcluded).map(item => joinPath('', item.text('path'))),
-  )
-  const root =
-    repository.rootOf(object, git.text('repoURL'), included[0] ?? '') ??
-    failRendering('its repository is not in these files')
-  const paths = [...new Set(included.map(glob => joinPath(root, literalPathPart(glob))))]
-  for (const path of paths) for (const child of repository.list(path) ?? []) paths.push(child)
-  spendSteps(paths.length)
-  // For files, "*" also matches "/", as in "git ls-files".
-  const matches = (path: string) => (glob: string) =>
-    matchesGlob(isFiles ? glob.replace(/\*\*\/|\*+/g, '**') : glob.replace(/\*+/g, '*'), path)
-  const matchingPaths = [...new Set(paths)]
-    .filter(path => (isFiles ? project.has(path) : repository.list(path)))
-    .map(path => path.slice(toFolderPrefix(root).length))
-    .filter(path => (isFiles || !/(?:^|\/)\./.test(path)) && included.some(matches(path)))
-    .filter(path => !excluded.some(matches(path)))
-  if (matchingPaths.length === 0) failRendering(`${included[0] ?? 'its path'} is not in these files`)
-  return matchingPaths.sort().flatMap(path => {
-    const text = isFiles ? project.fileAt(joinPath(root, path))?.text() : undefined
+  const { root, paths } = findGitPaths(git, isFiles, set)
+  return paths.flatMap(path => {
+    const text = isFiles ? set.project.fileAt(joinPath(root, path))?.text() : undefined
     if (text === '') failRendering(`${path} is not read`)
-    const contents = text === undefined ? [new Map()] : [...readYamlValues(text, NOWHERE)].flatMap(dictsIn)
+    const contents = text === undefined ? [new Map()] : [...readYamlValues(text, NOWHERE)].flatMap(filterDicts)
     return contents.map(content =>
-      withValues(mergeValueLayers(content, describePath(path, isFiles, git, set)), git, set),
+      withGeneratorValues(mergeValueLayers(content, describePath(path, isFiles, git, set)), git, set),
     )
   })
 }
 
-function describePath(path: string, isFile: boolean, git: StructReader, { isGo }: Generating): Dict {
+/** The paths are sorted, and relative to the root of the repository. */
+function findGitPaths(git: StructReader, isFiles: boolean, { object, repository, project }: ApplicationSetContext) {
+  const items = git.structs(isFiles ? 'files' : 'directories')
+  const toGlob = (item: StructReader) => joinPath('', item.text('path'))
+  const included = items.filter(item => !item.bool('exclude')).map(toGlob)
+  const excluded = items.filter(item => item.bool('exclude')).map(toGlob)
+  const root =
+    repository.rootOf(object, git.text('repoURL'), included[0] ?? '') ??
+    failRendering('its repository is not in these files')
+
+  const candidates = [...new Set(included.map(glob => joinPath(root, literalPathPart(glob))))]
+  for (const path of candidates) for (const child of repository.list(path) ?? []) candidates.push(child)
+  spendSteps(candidates.length)
+
+  // For files, "*" also matches "/", as in "git ls-files". Hidden folders never match.
+  const matchesAny = (globs: readonly string[], path: string) =>
+    globs.some(glob => matchesGlob(isFiles ? glob.replace(/\*\*\/|\*+/g, '**') : glob.replace(/\*+/g, '*'), path))
+  const paths = [...new Set(candidates)]
+    .filter(path => (isFiles ? project.has(path) : repository.list(path)))
+    .map(path => path.slice(toFolderPrefix(root).length))
+    .filter(path => isFiles || !/(?:^|\/)\./.test(path))
+    .filter(path => matchesAny(included, path) && !matchesAny(excluded, path))
+  if (paths.length === 0) failRendering(`${included[0] ?? 'its path'} is not in these files`)
+  return { root, paths: paths.sort() }
+}
+
+/** The parameters that Argo CD derives from a path, such as "path.basename". */
+function describePath(path: string, isFile: boolean, git: StructReader, { isGo }: ApplicationSetContext): Dict {
   const segments = path.split('/')
   const filename = isFile ? segments.pop() : undefined
   const normalize = (name: string) => name.toLowerCase().replace(/[^a-z\d.-]/g, '-')
@@ -216,7 +237,8 @@ function describePath(path: string, isFile: boolean, git: StructReader, { isGo }
   return prefix === '' ? pathParameters : createDict({ [prefix]: pathParameters })
 }
 
-function withValues(parameters: Dict, generator: StructReader, set: Generating): Dict {
+/** Adds the "values" of a generator, which are templates over its other parameters. */
+function withGeneratorValues(parameters: Dict, generator: StructReader, set: ApplicationSetContext): Dict {
   const values = Array.from(generator.textMap('values'), ([key, text]) => {
     const filled = fillIn(createScalarNode(text), parameters, set)
     return [key, filled.type === 'scalar' ? filled.text : ''] as const

@@ -23,7 +23,7 @@ export interface Application {
   object: KubernetesObject
   /** "HelmRelease shop/db". A cluster has one application with each title. */
   title: string
-  /** "" for the one that contains the object. */
+  /** The cluster that it applies to; "" for the cluster that contains its own object. */
   cluster: string
   /** Absent for a gap, and for a chart from a server. */
   folder?: string
@@ -35,7 +35,7 @@ export interface Application {
   prepare?(context: Context): Task<Applied>
   apply(context: Context): Task<Applied>
   gap?: Gap
-  /** What it is, once the objects that it needs are known. Before that, it is a gap. */
+  /** Reads it again once the objects that it needs are known, such as the source of its chart. Before that, it is a gap. */
   resolve?(context: Context): Application
   /** All of its objects come from charts that were downloaded. */
   isDownloaded?: boolean
@@ -46,7 +46,7 @@ export interface Application {
 export interface Applied extends Build {
   /** The paths of the files that it reads. */
   files: readonly string[]
-  /** Those of its folder that it excludes. */
+  /** The paths in its folder that it excludes. */
   excluded?: readonly string[]
 }
 
@@ -54,15 +54,16 @@ export interface Applied extends Build {
 export interface Reading {
   project: Project
   repository: Repository
-  /** The steps that all ApplicationSets have left. */
+  /** All ApplicationSets share one budget for running their templates. */
   budget: Budget
 }
 
 export interface Context extends Reading {
   kubernetesVersion: string
   build(kustomization: Kustomization): Task<Build>
-  /** It is the application's own. */
+  /** Keeps the results of this application between edits. */
   reuse: Reuse
+  /** Looks up an object of the cluster by its title, such as "Secret shop/values". */
   find(title: string): KubernetesObject | undefined
 }
 
@@ -74,10 +75,10 @@ export const formatApplicationTitle = (
 export const formatDeployerTitle = (object: KubernetesObject): string =>
   formatApplicationTitle(object.kind ?? '', readObjectName(object))
 
-/** A namespace with a variable can be any. */
+/** undefined if the text has a variable, because the namespace can then be any. */
 export const knownNamespace = (text: string): string | undefined => (isDns1123Label(text) ? text : undefined)
 
-/** An application that cannot be followed. */
+/** An application whose objects are not known. Variables in the reason are shown as an ellipsis. */
 export function toGapApplication(
   application: Pick<Application, 'object' | 'title' | 'cluster'>,
   { reason, ...rest }: Gap,
@@ -96,11 +97,14 @@ export interface Edit extends Pick<Kustomization, 'namespace' | 'prefix' | 'suff
   /** The struct with "patches". */
   patches: StructReader
   object: KubernetesObject
-  /** The patches are the same as long as these are. */
+  /** The kustomization is only built again if its files or one of these have changed. */
   inputs: readonly unknown[]
 }
 
-/** Both tools edit the kustomization of the folder, and do not wrap it. */
+/**
+ * Flux and Argo CD both write their settings into the kustomization of the folder, instead of wrapping it in another one. So
+ * their namespace replaces its own, and their patches run after its own.
+ */
 export function buildEditedKustomization(
   folder: string,
   edit: Edit,
@@ -135,13 +139,16 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   title: string
   /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
   unknown: readonly string[]
-  /** What is known about these. */
+  /** What a diff can still compare of the unknown values. */
   unknownInputs?: readonly GapInput[]
   assumed?: readonly string[]
-  /** The values that are not files are the same as long as these are. */
+  /** The release is only rendered again if its files or one of these have changed. */
   inputs: readonly unknown[]
 }
 
+/**
+ * Renders the chart of a HelmRelease or an Application. Values that are missing become gaps, and make each object uncertain.
+ */
 export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
   const { project, kubernetesVersion, reuse } = context
   const { object, valuesPath, title, unknown, unknownInputs = [], assumed = [], inputs, ...release } = settings

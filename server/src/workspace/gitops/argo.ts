@@ -43,7 +43,7 @@ interface ArgoApplication {
   object: KubernetesObject
   name: string
   spec: StructReader
-  /** `spec` is the same as long as these are. */
+  /** `spec` only changes if one of these does, so results can be reused. */
   inputs: readonly unknown[]
 }
 
@@ -56,74 +56,98 @@ export const readWrittenApplication = (object: KubernetesObject): ArgoApplicatio
 
 const OWN_CLUSTER = /^(?:in-cluster|kubernetes\.default\.svc(?:\.cluster\.local)?(?::443)?)$/
 
-/** One for the sources that are in the files or were downloaded, and a gap for each of the others. */
+/** One application for all sources that are in the files or were downloaded, and a gap for each of the other sources. */
 export function readArgoApplication(
   application: ArgoApplication,
   { repository, project }: Pick<Reading, 'repository' | 'project'>,
 ): Application[] {
   const { object, name, spec } = application
-  const destination = structAt(spec, 'destination')
-  const cluster = (destination.text('name') || destination.text('server')).replace(/^https?:\/\/|\/$/g, '')
   const title = formatApplicationTitle('Application', { namespace: readObjectName(object).namespace, name })
-  // A cluster with a variable in its name is unknown, so it may be this one.
-  const common = { object, title, cluster: OWN_CLUSTER.test(cluster) || /[{\ue000]/.test(cluster) ? '' : cluster }
-  const namespace = destination.text('namespace')
-  const sources = sourcesOf(spec)
+  const common = { object, title, cluster: readDestinationCluster(spec) }
+  // A source with only "ref" provides files of values, and no objects.
+  const sources = listSources(spec)
     .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
-    .map(source => ({ source, content: contentOf(source, application, repository, project.charts) }))
-  const known = sources.flatMap(({ source, content }) => ('reason' in content ? [] : { source, ...content }))
-  const gaps = sources.flatMap(({ source, content }, i): Application[] => {
-    if (!('reason' in content)) return []
-    const withInputs = (inputs?: GapInput[]) =>
-      toGapApplication(
-        { ...common, title: `${title} ${i}` },
-        { ...content, namespace: knownNamespace(namespace), inputs },
-      )
-    return [{ ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }]
-  })
-  function* apply(context: Context): Task<Applied> {
-    const parts = yield* mapTask(known.entries(), ([i, { source, folder, downloaded }]) => {
-      const ofSource = { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }
-      return downloaded
-        ? installChart(downloaded, releaseOf(source, folder, application, ofSource), ofSource)
-        : buildSource(source, folder, application, ofSource)
-    })
-    const change = context.reuse('namespace', [namespace], () =>
-      memoizeByObject((resource: Resource) => {
-        const literal = substituteVariables(resource, undefined)
-        return namespace === '' ? literal : withRoot(literal, inDefaultNamespace(literal.object, namespace).root)
-      }),
-    )
-    return context.reuse('sources', [change, ...parts], () => mergeSources(parts, change, namespace))
-  }
-  if (known.length === 0) return gaps
-  const local = known.find(({ downloaded }) => !downloaded)
+    .map(source => ({ source, content: findSourceContent(source, application, repository, project.charts) }))
+  const gaps = sources.flatMap(({ source, content }, i) =>
+    'reason' in content ? toSourceGap({ ...common, title: `${title} ${i}` }, content, source, application) : [],
+  )
+  const knownSources = sources.flatMap(({ source, content }) => ('reason' in content ? [] : { source, ...content }))
+  if (knownSources.length === 0) return gaps
+
+  const apply = (context: Context) => applySources(knownSources, application, context)
+  const local = knownSources.find(({ downloaded }) => !downloaded)
   if (!local) return [{ ...common, isDownloaded: true, apply }, ...gaps]
   const root = repository.rootOf(object, local.source.text('repoURL'), local.source.text('path'))
   return [{ ...common, folder: local.folder, root, apply }, ...gaps]
 }
 
-const sourcesOf = (spec: StructReader): StructReader[] =>
+/** "" for the cluster in which Argo CD runs. A name with a variable is unknown, so it is assumed to be that cluster. */
+function readDestinationCluster(spec: StructReader): string {
+  const destination = structAt(spec, 'destination')
+  const cluster = (destination.text('name') || destination.text('server')).replace(/^https?:\/\/|\/$/g, '')
+  return OWN_CLUSTER.test(cluster) || /[{\ue000]/.test(cluster) ? '' : cluster
+}
+
+const readDestinationNamespace = ({ spec }: ArgoApplication): string => structAt(spec, 'destination').text('namespace')
+
+/** The inputs of the gap, which a diff compares, are only known once its files of values can be looked up. */
+function toSourceGap(
+  common: Pick<Application, 'object' | 'title' | 'cluster'>,
+  gap: Gap,
+  source: StructReader,
+  application: ArgoApplication,
+): Application {
+  const namespace = knownNamespace(readDestinationNamespace(application))
+  const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...gap, namespace, inputs })
+  return { ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }
+}
+
+interface KnownSource {
+  source: StructReader
+  folder: string
+  downloaded?: Chart
+}
+
+function* applySources(sources: readonly KnownSource[], application: ArgoApplication, context: Context): Task<Applied> {
+  const parts = yield* mapTask(sources.entries(), ([i, { source, folder, downloaded }]) => {
+    const ofSource = { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }
+    return downloaded
+      ? installChart(downloaded, readRelease(source, folder, application, ofSource), ofSource)
+      : buildSource(source, folder, application, ofSource)
+  })
+  const namespace = readDestinationNamespace(application)
+  const placeInDestination = context.reuse('namespace', [namespace], () =>
+    memoizeByObject((resource: Resource) => {
+      const literal = substituteVariables(resource, undefined)
+      return namespace === '' ? literal : withRoot(literal, inDefaultNamespace(literal.object, namespace).root)
+    }),
+  )
+  return context.reuse('sources', [placeInDestination, ...parts], () =>
+    mergeSources(parts, placeInDestination, namespace),
+  )
+}
+
+const listSources = (spec: StructReader): StructReader[] =>
   spec.items('sources').length > 0 ? spec.structs('sources') : [structAt(spec, 'source')]
 
-function contentOf(
+function findSourceContent(
   source: StructReader,
   application: ArgoApplication,
   repository: Repository,
   charts: Charts,
 ): { folder: string; downloaded?: Chart } | Gap {
   if (!source.given('chart') && !source.text('repoURL').startsWith('oci://')) {
-    const folder = folderOf(source, application, repository)
+    const folder = findSourceFolder(source, application, repository)
     return typeof folder === 'string' ? { folder } : folder
   }
-  const remote = remoteChartOf(source)
+  const remote = readRemoteChart(source)
   const downloaded = charts.downloaded(remote)
   if (downloaded) return { folder: downloaded.folder, downloaded }
   return { reason: `the chart of Application ${application.name} (not in these files)`, remote }
 }
 
 /** A repository of charts without a scheme is an OCI registry. With "oci://", the URL is that of the artifact itself. */
-function remoteChartOf(source: StructReader): RemoteChart | undefined {
+function readRemoteChart(source: StructReader): RemoteChart | undefined {
   const [url, name, version] = [source.text('repoURL'), source.text('chart'), source.text('targetRevision')]
   if (source.given('plugin')) return undefined
   const isArtifact = url.startsWith('oci://') && (name === '' || url.endsWith(`/${name}`))
@@ -131,7 +155,11 @@ function remoteChartOf(source: StructReader): RemoteChart | undefined {
   return parseRemoteChart(url.includes('://') ? url : `oci://${url}`, name, version)
 }
 
-function folderOf(source: StructReader, { object, name }: ArgoApplication, repository: Repository): string | Gap {
+function findSourceFolder(
+  source: StructReader,
+  { object, name }: ArgoApplication,
+  repository: Repository,
+): string | Gap {
   const path = source.text('path')
   const root = repository.rootOf(object, source.text('repoURL'), path)
   const folder = root === undefined ? undefined : joinPath(root, path)
@@ -165,12 +193,14 @@ function mergeSources(parts: readonly Applied[], change: (resource: Resource) =>
   }
 }
 
-/** These files replace fields of the source: mergeSourceParameters. */
-const overridesIn = (folder: string, name: string, { project }: Context): SourceFile[] =>
+/** Argo CD lets ".argocd-source.yaml" in the folder replace fields of the source (mergeSourceParameters). */
+const findOverrideFiles = (folder: string, name: string, { project }: Context): SourceFile[] =>
   ['', `-${name}`].flatMap(end => project.fileAt(`${toFolderPrefix(folder)}.argocd-source${end}.yaml`) ?? [])
 
-/** Only what tools write there is followed: parameters, and images, which change no answer. */
-const overrideOf = memoizeByObject(({ text }: SourceFile) => {
+/**
+ * Only the fields that Argo CD's image updater writes are understood: Helm's parameters, and images, which change no answer.
+ */
+const readOverride = memoizeByObject(({ text }: SourceFile) => {
   const { root, problems } = parseDocument(text())
   const keysOf = (node: Node | undefined) =>
     node?.type === 'mapping' ? node.entries.map(({ key }) => keyName(key) ?? '') : []
@@ -180,10 +210,11 @@ const overrideOf = memoizeByObject(({ text }: SourceFile) => {
   return { isKnown, helm: fields.includes('helm.parameters') ? structAt(createReader(root, []), 'helm') : undefined }
 })
 
+/** Argo CD chooses the tool by the content of the folder: Helm, kustomize, or none. */
 function* buildSource(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
   const { object, name, inputs } = application
   const { project, reuse } = context
-  const unknown = overridesIn(folder, name, context).find(file => !overrideOf(file).isKnown)
+  const unknown = findOverrideFiles(folder, name, context).find(file => !readOverride(file).isKnown)
   if (unknown) {
     const reason = `the objects of Application ${name} (${unknown.path.slice(toFolderPrefix(folder).length)} changes them)`
     return reuse(
@@ -193,15 +224,11 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
     )
   }
   const chart = source.given('kustomize') ? undefined : project.charts.at(folder)
-  if (chart) return yield* installChart(chart, releaseOf(source, folder, application, context), context)
+  if (chart) return yield* installChart(chart, readRelease(source, folder, application, context), context)
   if (!project.kustomizationAt(folder)) return readDirectory(structAt(source, 'directory'), folder, context)
   const settings = structAt(source, 'kustomize')
   const added = [...settings.textMap('commonLabels')]
-  const to = !settings.bool('labelWithoutSelector')
-    ? 'selectors'
-    : settings.bool('labelIncludeTemplates')
-      ? 'templates'
-      : 'objects'
+  const to = readLabelScope(settings)
   const edit = {
     namespace: settings.text('namespace'),
     prefix: settings.text('namePrefix'),
@@ -212,6 +239,12 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
   return yield* buildEditedKustomization(folder, { ...edit, patches: settings, object, inputs }, context)
 }
 
+function readLabelScope(kustomize: StructReader): 'selectors' | 'templates' | 'objects' {
+  if (!kustomize.bool('labelWithoutSelector')) return 'selectors'
+  return kustomize.bool('labelIncludeTemplates') ? 'templates' : 'objects'
+}
+
+/** A source without a tool applies the manifests of its folder as they are. */
 function readDirectory(settings: StructReader, folder: string, { project, repository, reuse }: Context): Applied {
   const paths = [...(repository.list(folder) ?? [])]
   for (const path of settings.bool('recurse') ? paths : [])
@@ -232,48 +265,61 @@ function readDirectory(settings: StructReader, folder: string, { project, reposi
   }))
 }
 
-function releaseOf(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
-  const { object, name, spec, inputs } = application
-  const { project, repository } = context
+/** The release of a Helm source. Its values are layered as Argo CD does it: files, inline values, and then parameters. */
+function readRelease(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
+  const { object, name, inputs } = application
   const helm = structAt(source, 'helm')
-  const files = helm.texts('valueFiles').flatMap(written => {
-    const [, ref, path = written] = /^(?:\$([^/]*))?\/(.*)/.exec(written) ?? []
-    const referredSource =
-      ref === undefined ? source : sourcesOf(spec).find(candidateSource => candidateSource.text('ref') === ref)
-    const inRepository =
-      referredSource &&
-      repository.rootOf(object, referredSource.text('repoURL'), referredSource.text('path') || resolvePath(path, '..'))
-    const start = path === written || referredSource?.given('chart') ? folder : inRepository
-    const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
-    const isSkipped = start !== undefined && !written.includes('://') && helm.bool('ignoreMissingValueFiles')
-    return file ?? (isSkipped ? [] : written)
-  })
+  const files = helm
+    .texts('valueFiles')
+    .flatMap(written => findValuesFile(written, { source, folder }, application, context))
   const key = helm.given('valuesObject') ? 'valuesObject' : 'values'
   const path = [...helm.path, key]
   const inlineValues =
     key === 'values' ? parseDocument(helm.text(key)).root : nodeAt(object.root, path.slice(object.path.length))
-  const overrides = overridesIn(folder, name, context)
+  const overrides = findOverrideFiles(folder, name, context)
+  const withParameters = overrides.flatMap(file => readOverride(file).helm ?? []).at(-1) ?? helm
   const values: ValuesLayer[] = [
     ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
-    ...(inlineValues ? [readInlineValues(object, path, inlineValues, project)] : []),
-    ...(overrides.flatMap(file => overrideOf(file).helm ?? []).at(-1) ?? helm).structs('parameters').map(toSetArgument),
+    ...(inlineValues ? [readInlineValues(object, path, inlineValues, context.project)] : []),
+    ...withParameters.structs('parameters').map(toSetArgument),
   ]
-  const others = helm.items('fileParameters').map(({ node }) => createReader(node, []).text('path'))
+  const fileParameters = helm.items('fileParameters').map(({ node }) => createReader(node, []).text('path'))
   return {
     object,
     valuesPath: [...source.path, 'helm', inlineValues ? key : 'valuesObject'],
     title: `Application ${name}`,
     name: helm.text('releaseName') || name,
-    namespace: helm.text('namespace') || structAt(spec, 'destination').text('namespace') || 'default',
+    namespace: helm.text('namespace') || readDestinationNamespace(application) || 'default',
     values,
-    unknown: [...files.filter(file => typeof file === 'string'), ...others],
+    unknown: [...files.filter(file => typeof file === 'string'), ...fileParameters],
     inputs: [...inputs, ...overrides],
   }
 }
 
-/** With the files of values, which can change while the Application stays the same. */
+/**
+ * An item of "valueFiles" is relative to the chart, to the root of the repository ("/values.yaml"), or to another source
+ * ("$values/shop.yaml"). A file that is missing is returned as it is written, unless Argo CD ignores that.
+ */
+function findValuesFile(
+  written: string,
+  { source, folder }: KnownSource,
+  { object, spec }: ArgoApplication,
+  { project, repository }: Context,
+): (SourceFile | string)[] {
+  const [, ref, path = written] = /^(?:\$([^/]*))?\/(.*)/.exec(written) ?? []
+  const referred = ref === undefined ? source : listSources(spec).find(candidate => candidate.text('ref') === ref)
+  const repositoryRoot =
+    referred && repository.rootOf(object, referred.text('repoURL'), referred.text('path') || resolvePath(path, '..'))
+  const start = path === written || referred?.given('chart') ? folder : repositoryRoot
+  const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
+  if (file) return [file]
+  const canBeIgnored = start !== undefined && !written.includes('://')
+  return canBeIgnored && structAt(source, 'helm').bool('ignoreMissingValueFiles') ? [] : [written]
+}
+
+/** What a diff compares of a source that is a gap. Its files of values can change while the Application stays the same. */
 function inputsOfSource(source: StructReader, application: ArgoApplication, context: Context): GapInput[] {
-  const { name, namespace, values, unknown } = releaseOf(source, NO_FOLDER, application, context)
+  const { name, namespace, values, unknown } = readRelease(source, NO_FOLDER, application, context)
   const path = source.path.slice(application.object.path.length)
   return [
     versionInput(source.text('targetRevision')),
@@ -284,7 +330,7 @@ function inputsOfSource(source: StructReader, application: ArgoApplication, cont
   ]
 }
 
-/** No path has this character. */
+/** A folder in which no file is found, because no path has this character. */
 const NO_FOLDER = '\0'
 
 /** Argo CD escapes the commas of a value, unless it is a list. */

@@ -31,7 +31,7 @@ export interface ChartSource {
 export function findChartSource(release: KubernetesObject, find: FindSource): ChartSource {
   const source = find(titleOfChartSource(release))
   const template = source?.kind === 'HelmChart' ? readSpec(source) : structAt(readSpec(release), 'chart', 'spec')
-  if (source?.kind === 'OCIRepository') return { template, remote: artifactOf(source) }
+  if (source?.kind === 'OCIRepository') return { template, remote: readOciArtifact(source) }
   const repository =
     source?.kind === 'HelmChart' ? find(titleOfReference(structAt(template, 'sourceRef'), source)) : source
   if (repository?.kind !== 'HelmRepository') return { template, remote: undefined }
@@ -42,7 +42,7 @@ export function findChartSource(release: KubernetesObject, find: FindSource): Ch
 }
 
 /** A digest wins over a range, and a range over a tag. Renovate appends the digest to the tag. */
-function artifactOf(repository: KubernetesObject): RemoteChart | undefined {
+function readOciArtifact(repository: KubernetesObject): RemoteChart | undefined {
   const spec = readSpec(repository)
   const reference = structAt(spec, 'ref')
   const [tag = '', appendedDigest = ''] = reference.text('tag').split('@')

@@ -1,4 +1,4 @@
-/** Decides which entry points share a cluster. */
+/** Decides which entry points share a cluster. No file states that, so it is inferred from folders and from objects that conflict. */
 
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -7,16 +7,16 @@ import { listPartResources, type Part } from './follow.ts'
 import { foldersAround, isInsideFolder } from './repository.ts'
 import type { Start } from './starts.ts'
 
-/** A start with all that it reaches. */
+/** An entry point with all applications that it reaches. */
 export interface Entry {
   start: Start
   path: string
   parts: readonly Part[]
   /** The files that its applications read. */
   reached: ReadonlySet<string>
-  /** That of its repository. undefined if all its paths are elsewhere: it is then only a gap of the others. */
+  /** The root folder of its repository. undefined if all its paths are in other repositories: it is then only a gap of the others. */
   root: string | undefined
-  /** It reaches itself and other applications, or the user has named it. */
+  /** It is certainly a whole cluster: it applies itself and other applications, or the user has named it. */
   isCluster: boolean
   /** Its applications apply no further ones. */
   isLeaf: boolean
@@ -27,55 +27,74 @@ export interface Group {
   entries: readonly Entry[]
 }
 
-const alone = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
+const toGroup = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
 
-const isClusterWide = ({ entries }: Group): boolean =>
+const hasClusterWideGap = ({ entries }: Group): boolean =>
   entries.some(({ parts }) => parts.some(({ application }) => application?.gap?.isClusterWide))
 
 /** `unused`: the single files of applications that a cluster which applies itself does not reach, or that a kustomization or an Application leaves out. */
-export function* groupEntries(started: readonly Entry[]): Task<{ groups: Group[]; unused: Group[] }> {
-  const excluded = new Set(started.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
-  // The file of the first Application is often excluded from the folder that it applies.
+interface Grouping {
+  groups: Group[]
+  /** Applications that are probably not applied anywhere. They count as switched off. */
+  unused: Group[]
+}
+
+export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
+  const excluded = new Set(entries.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
+  // The first Application often excludes its own file from the folder that it applies, so only a leaf counts as retired.
   const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excluded.has(path))
-  const activeEntries = started.filter(entry => !isRetired(entry))
-  const gaps = activeEntries.filter(({ root }) => root === undefined).map(alone)
-  const byRoot = groupBy(
+  const activeEntries = entries.filter(entry => !isRetired(entry))
+  const foreignGroups = activeEntries.filter(({ root }) => root === undefined).map(toGroup)
+  const byRepository = groupBy(
     activeEntries.filter(({ root }) => root !== undefined),
     ({ root }) => root,
   )
-  const ofRoots = yield* mapTask(byRoot.values(), function* (entries) {
-    const clusters = entries.filter(({ isCluster }) => isCluster)
-    const isUnused = (entry: Entry) =>
-      !entry.isCluster &&
-      entry.isLeaf &&
-      entry.start.files.length === 1 &&
-      ((clusters.length > 0 && !clusters.some(cluster => isNextTo(entry, cluster))) ||
-        (entry.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
-    const others = yield* mergeByFolder(entries.filter(entry => !entry.isCluster && !isUnused(entry)).map(alone))
-    const groups = yield* mapTask(clusters, cluster => withCompatible(alone(cluster), others))
-    const left = others.filter(
-      ({ entries: [firstEntry] }) => !groups.some(({ entries }) => firstEntry && entries.includes(firstEntry)),
-    )
-    // If an application applies others, one that it does not reach is likely a leftover, unless its files can be anywhere.
-    const gapsFor = ({ entries }: Group) =>
-      gaps.filter(gap => clusters.length === 0 && (entries.every(({ isLeaf }) => isLeaf) || isClusterWide(gap)))
-    const rest = yield* mapTask(left, group => withCompatible(group, gapsFor(group)))
-    return { groups: [...groups, ...rest], unused: entries.filter(isUnused).map(alone) }
-  })
+  const groupings = yield* mapTask(byRepository.values(), inRepository => groupRepository(inRepository, foreignGroups))
   return {
-    groups: ofRoots.flatMap(({ groups }) => groups),
-    unused: [...ofRoots.flatMap(({ unused }) => unused), ...started.filter(isRetired).map(alone)],
+    groups: groupings.flatMap(({ groups }) => groups),
+    unused: [...groupings.flatMap(({ unused }) => unused), ...entries.filter(isRetired).map(toGroup)],
   }
 }
 
-/** Of "clusters/dev" and "clusters/prod", only one may have the files that apply it. */
-function isNextTo(entry: Entry, { path, root = '' }: Entry): boolean {
+/** `foreignGroups` only have applications of other repositories, and so only gaps. */
+function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Group[]): Task<Grouping> {
+  const clusters = entries.filter(({ isCluster }) => isCluster)
+  const unused = entries.filter(entry => isUnused(entry, entries, clusters))
+  const looseEntries = entries.filter(entry => !entry.isCluster && !unused.includes(entry))
+  const looseGroups = yield* mergeByFolder(looseEntries.map(toGroup))
+  const clusterGroups = yield* mapTask(clusters, cluster => withCompatibleGroups(toGroup(cluster), looseGroups))
+  const isInCluster = ({ entries: [firstEntry] }: Group) =>
+    clusterGroups.some(group => firstEntry && group.entries.includes(firstEntry))
+  // If an application applies others, one that it does not reach is likely a leftover, unless its objects can be anywhere.
+  const findForeignGroups = (group: Group) =>
+    foreignGroups.filter(
+      foreign => clusters.length === 0 && (group.entries.every(({ isLeaf }) => isLeaf) || hasClusterWideGap(foreign)),
+    )
+  const furtherGroups = yield* mapTask(
+    looseGroups.filter(group => !isInCluster(group)),
+    group => withCompatibleGroups(group, findForeignGroups(group)),
+  )
+  return { groups: [...clusterGroups, ...furtherGroups], unused: unused.map(toGroup) }
+}
+
+/** A single file with applications is unused if no cluster of its repository reaches it, or if a kustomization leaves it out. */
+function isUnused(entry: Entry, entries: readonly Entry[], clusters: readonly Entry[]): boolean {
+  if (entry.isCluster || !entry.isLeaf || entry.start.files.length !== 1) return false
+  if (clusters.length > 0 && !clusters.some(cluster => isInSiblingFolder(entry, cluster))) return true
+  return entry.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)
+}
+
+/**
+ * An entry next to a cluster can be another cluster: of "clusters/dev" and "clusters/prod", only one may have the files that
+ * apply it.
+ */
+function isInSiblingFolder(entry: Entry, { path, root = '' }: Entry): boolean {
   const [parent = ''] = foldersAround(path)
   return parent.length > root.length && isInsideFolder(entry.path, parent)
 }
 
 /** The sets of groups that define no common object. The first one has the first group. */
-function* setsOf(groups: readonly Group[], most: number): Task<Group[][]> {
+function* findCompatibleSets(groups: readonly Group[], most: number): Task<Group[][]> {
   const units = groups.map(group => ({
     group,
     path: group.path,
@@ -84,35 +103,37 @@ function* setsOf(groups: readonly Group[], most: number): Task<Group[][]> {
   return (yield* combineAlternatives(units, { mostSets: most })).sets.map(set => set.map(({ group }) => group))
 }
 
-const sizeOf = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)
+const countParts = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)
 
-const largestOf = (groups: readonly Group[]) => groups.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0]
+const findLargest = (groups: readonly Group[]) => groups.toSorted((a, b) => countParts(b) - countParts(a))[0]
 
-const entriesOf = (groups: readonly Group[]): Entry[] => [...new Set(groups.flatMap(({ entries }) => entries))]
+const listEntries = (groups: readonly Group[]): Entry[] => [...new Set(groups.flatMap(({ entries }) => entries))]
 
-function* withCompatible(group: Group, others: readonly Group[]): Task<Group> {
-  const [set = []] = others.length > 0 ? yield* setsOf([group, ...others], 1) : [[group]]
+/** Adds the groups that define no object of this one. The result is named after its largest part. */
+function* withCompatibleGroups(group: Group, others: readonly Group[]): Task<Group> {
+  const [set = []] = others.length > 0 ? yield* findCompatibleSets([group, ...others], 1) : [[group]]
   return {
-    path: largestOf(set.filter(({ entries }) => entries[0]?.root !== undefined))?.path ?? group.path,
-    entries: entriesOf(set),
+    path: findLargest(set.filter(({ entries }) => entries[0]?.root !== undefined))?.path ?? group.path,
+    entries: listEntries(set),
   }
 }
 
-/** From the deepest folders up, so that "prod/apps" joins "prod/infra", and not "dev/infra". */
+/** Merges compatible groups from the deepest folders up, so that "prod/apps" joins "prod/infra", and not "dev/infra". */
 function* mergeByFolder(groups: readonly Group[], depth = 0): Task<Group[]> {
   const [first] = groups
   if (!first || groups.length === 1) return [...groups]
   const below = groupBy(groups, group => group.path.split('/')[depth] ?? group)
   const parts = (yield* mapTask(below.values(), subgroups => mergeByFolder(subgroups, depth + 1))).flat()
   if (below.size === 1) return parts
-  const sets = yield* setsOf(parts, parts.length)
-  const left = new Set(parts)
+  const sets = yield* findCompatibleSets(parts, parts.length)
+  const unnamed = new Set(parts)
   return sets.flatMap(set => {
-    const added = set.filter(group => left.delete(group))
+    // A set is named after the largest group that tells it from the other sets, or after the folder if it is the only set.
+    const added = set.filter(group => unnamed.delete(group))
     const distinguishing = added.filter(group => !sets.every(otherSet => otherSet.includes(group)))
-    const largest = largestOf(distinguishing.length > 0 ? distinguishing : added)
+    const largest = findLargest(distinguishing.length > 0 ? distinguishing : added)
     const folder = first.path.split('/').slice(0, depth).join('/')
     const isWhole = sets.length === 1 && folder !== largest?.entries[0]?.root
-    return largest ? { path: isWhole ? folder : largest.path, entries: entriesOf(set) } : []
+    return largest ? { path: isWhole ? folder : largest.path, entries: listEntries(set) } : []
   })
 }

@@ -30,7 +30,7 @@ export interface EntrySettings {
   definitions: readonly DeploymentDefinition[] | undefined
   /** "1.34" */
   kubernetesVersion: string
-  /** The same as long as no object is added, removed or renamed. */
+  /** A token that stays the same object as long as no object is added, removed or renamed. */
   structure: object
 }
 
@@ -38,9 +38,9 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const { definitions, kubernetesVersion, structure } = settings
   yield
   const chartStarts = definitions ? [] : yield* findChartStarts(written, kubernetesVersion, structure, reuse)
-  const printed = chartStarts.flatMap(({ printed }) => printed)
+  const printed = chartStarts.flatMap(start => start.printed)
   const project = toLiteralProject(written)
-  const createTools = once(
+  const getTools = once(
     (): Tools => ({
       project,
       repository: findRepository(written, printed, reuse),
@@ -50,26 +50,35 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
       room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
     }),
   )
-  if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], tools: createTools }
+  if (written.entryFiles().length + chartStarts.length === 0) return { entryPoints: [], tools: getTools }
+
+  // Parsing the files first gives the language server a pause after each.
   yield* flatMapTask(written.entryFiles(), path => [written.resourcesAt(path)])
-  const tools = createTools()
+  const tools = getTools()
   yield
-  let entries: Entry[] = []
-  const isReachedBy = (start: Start) => (otherEntry: Entry) =>
-    !start.definition && otherEntry.start !== start && start.files.every(path => otherEntry.reached.has(path))
-  for (const start of [...findStarts(tools, definitions), ...chartStarts]) {
-    if (entries.some(isReachedBy(start))) continue
-    const startReuse = reuse(`start ${start.definition?.name ?? start.path}`, [], createReuse)
-    const entry = toEntry(start, yield* followApplications(yield* start.build(startReuse), tools, startReuse))
-    if (entry) entries = [...entries.filter(earlierEntry => !isReachedBy(earlierEntry.start)(entry)), entry]
-  }
-  const names = new Set<string>()
+  const entries = yield* followOutermostStarts([...findStarts(tools, definitions), ...chartStarts], tools, reuse)
   const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
+  const names = new Set<string>()
   const deploy = (group: Group) =>
     toDeployments(group, { names, project, isSwitchedOff: unused.includes(group) }, reuse)
-  return { entryPoints: yield* flatMapTask([...groups, ...unused], deploy), tools: createTools }
+  return { entryPoints: yield* flatMapTask([...groups, ...unused], deploy), tools: getTools }
 }
 
+/** A start whose files another one reaches is part of that one, unless the user has named it. */
+function* followOutermostStarts(starts: readonly Start[], tools: Tools, reuse: Reuse): Task<Entry[]> {
+  const reaches = (entry: Entry, start: Start) =>
+    !start.definition && entry.start !== start && start.files.every(path => entry.reached.has(path))
+  let entries: Entry[] = []
+  for (const start of starts) {
+    if (entries.some(entry => reaches(entry, start))) continue
+    const startReuse = reuse(`start ${start.definition?.name ?? start.path}`, [], createReuse)
+    const entry = toEntry(start, yield* followApplications(yield* start.build(startReuse), tools, startReuse))
+    if (entry) entries = [...entries.filter(earlierEntry => !reaches(entry, earlierEntry.start)), entry]
+  }
+  return entries
+}
+
+/** undefined if the start has no Kustomization or Application that is switched on. The first part is the start itself. */
 function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {
   const active = others.filter(
     ({ application, optional }) =>
@@ -98,7 +107,10 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
 
 const ENTRY_KINDS = /^(?:Kustomization|FluxInstance|Application)/
 
-/** Applications can name other clusters. If all name the same one, it is the one of the entry point. */
+/**
+ * One deployment for each cluster that the applications name. If all name the same one, that is the cluster of the entry
+ * point. `names` are those that earlier deployments have taken.
+ */
 function toDeployments(
   { path, entries }: Group,
   { names, project, isSwitchedOff }: { names: Set<string>; project: Project; isSwitchedOff: boolean },
@@ -126,6 +138,7 @@ function toDeployments(
   })
 }
 
+/** An application can apply the objects of the start again, and patch them. Its version then replaces the one of the start. */
 function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Deployment {
   const applied = parts.flatMap(part => (part.application ? listPartResources(part) : []))
   const documents = new Set(applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])))
@@ -133,7 +146,7 @@ function joinParts(path: string, parts: readonly Part[], namespace: string | und
   const seen = new Set<string>()
   // Several applications can apply the same text.
   const resources = [...first.filter(({ object }) => !documents.has(object.outer)), ...applied].filter(resource => {
-    const key = resource.object.memo(identifyInCluster) && `${resource.optional} ${keyOf(resource)}`
+    const key = resource.object.memo(identifyInCluster) && `${resource.optional} ${identifyWrittenObject(resource)}`
     return !key || (!seen.has(key) && seen.add(key))
   })
   const active = parts.filter(({ optional }) => optional === undefined)
@@ -154,6 +167,6 @@ function joinParts(path: string, parts: readonly Part[], namespace: string | und
   }
 }
 
-const keyOf = memoizeByObject(
+const identifyWrittenObject = memoizeByObject(
   ({ object }: Resource) => `${resolvePath(object.uri)} ${object.index} ${identifyInCluster(object)}`,
 )

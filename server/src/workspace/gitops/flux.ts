@@ -3,6 +3,7 @@
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { flatMapTask, onceTask } from '../../base/task.ts'
+import type { GapInput } from '../../cluster/gap.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
@@ -50,7 +51,7 @@ function readKustomizationSpec(
   source: Source,
   repository: Repository,
 ): Application {
-  const [path, namespace] = [spec.text('path'), spec.text('targetNamespace')]
+  const path = spec.text('path')
   const common = { object, title: formatDeployerTitle(object), cluster: findTargetCluster(spec) }
   const root = repository.rootOf(object, source, path)
   const folder = root === undefined ? undefined : joinPath(root, path)
@@ -58,48 +59,69 @@ function readKustomizationSpec(
     return toGapApplication(common, {
       reason: `the objects of ${common.title} (${repository.lackOf(object, path)})`,
       isError: root !== undefined,
-      namespace: knownNamespace(namespace),
-      inputs: [
-        ...fieldInputs(
-          object,
-          ['spec'],
-          spec.keys().filter(key => !SCHEDULING.includes(key)),
-        ),
-        ...(typeof source === 'string'
-          ? [{ name: 'sync', node: nodeAt(object.root, ['spec', 'sync']) }]
-          : repository.inputsOfSource(`${source.text('kind')} ${source.text('name')}`)),
-      ],
+      namespace: knownNamespace(spec.text('targetNamespace')),
+      inputs: listGapInputs(object, spec, source, repository),
     })
   const needs = structAt(spec, 'postBuild')
     .structs('substituteFrom')
-    .map(source => formatValuesSourceTitle(source, object))
-  const prepare = (context: Context) => {
-    const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
-    const components = spec.texts('components').map(component => joinPath(folder, component))
-    const edit = {
-      namespace,
-      prefix: spec.text('namePrefix'),
-      suffix: spec.text('nameSuffix'),
-      labels: labels.length > 0 ? [{ to: 'objects', added: labels, folder } as const] : [],
-      components: components.filter(component => !spec.bool('ignoreMissingComponents') || repository.list(component)),
-      resources: context.project.kustomizationAt(folder) ? [] : listManifestsBelow(folder, context.project, repository),
-    }
-    return buildEditedKustomization(
-      folder,
-      { ...edit, patches: spec, object, inputs: [object, ...edit.components] },
-      context,
-    )
-  }
+    .map(item => formatValuesSourceTitle(item, object))
+  const prepare = (context: Context) => buildFolder(folder, object, spec, context)
   function* apply(context: Context): Task<Applied> {
-    const variables = variablesOf(spec, needs.map(context.find))
+    const variables = readVariables(spec, needs.map(context.find))
     return yield* withVariables(yield* prepare(context), variables, context)
   }
   return { ...common, folder, root, needs, prepare, apply }
 }
 
-/** These only decide when the objects are applied. */
-const SCHEDULING = ['interval', 'retryInterval', 'timeout', 'wait', 'dependsOn', 'healthChecks', 'healthCheckExprs']
+/** What a diff compares of a Kustomization whose folder is not in the files. */
+function listGapInputs(
+  object: KubernetesObject,
+  spec: StructReader,
+  source: Source,
+  repository: Repository,
+): GapInput[] {
+  const fields = spec.keys().filter(key => !SCHEDULING_FIELDS.includes(key))
+  const sourceInputs =
+    typeof source === 'string'
+      ? [{ name: 'sync', node: nodeAt(object.root, ['spec', 'sync']) }]
+      : repository.inputsOfSource(`${source.text('kind')} ${source.text('name')}`)
+  return [...fieldInputs(object, ['spec'], fields), ...sourceInputs]
+}
 
+/** If the folder has no kustomization, Flux generates one with all manifests below it. */
+function buildFolder(folder: string, object: KubernetesObject, spec: StructReader, context: Context): Task<Applied> {
+  const { project, repository } = context
+  const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
+  const components = spec
+    .texts('components')
+    .map(component => joinPath(folder, component))
+    .filter(component => !spec.bool('ignoreMissingComponents') || repository.list(component))
+  const edit = {
+    namespace: spec.text('targetNamespace'),
+    prefix: spec.text('namePrefix'),
+    suffix: spec.text('nameSuffix'),
+    labels: labels.length > 0 ? [{ to: 'objects', added: labels, folder } as const] : [],
+    components,
+    resources: project.kustomizationAt(folder) ? [] : listManifestsBelow(folder, project, repository),
+  }
+  return buildEditedKustomization(folder, { ...edit, patches: spec, object, inputs: [object, ...components] }, context)
+}
+
+/** These only decide when the objects are applied. */
+const SCHEDULING_FIELDS = [
+  'interval',
+  'retryInterval',
+  'timeout',
+  'wait',
+  'dependsOn',
+  'healthChecks',
+  'healthCheckExprs',
+]
+
+/**
+ * Substitutes the variables of "postBuild" in all objects. An object is only substituted again if it or a variable has
+ * changed.
+ */
 export function withVariables(
   built: Applied,
   variables: Variables | undefined,
@@ -129,7 +151,8 @@ export function readConfigData({ root, kind }: KubernetesObject): Map<string, st
   return new Map(entries.map(([key, text]) => [key, kind === 'Secret' || text.includes('ENC[') ? PLACEHOLDER : text]))
 }
 
-function variablesOf(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {
+/** undefined if there are none. A source that is missing or secret makes the set incomplete. */
+function readVariables(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {
   const read = sources.flatMap(source => (source ? [...source.memo(readConfigData)] : []))
   const variables = [...read, ...structAt(spec, 'postBuild').textMap('substitute')]
   const values = new Map(variables.map(([name, text]) => [name, text.replaceAll('\n', '')]))
@@ -139,30 +162,33 @@ function variablesOf(spec: StructReader, sources: readonly (KubernetesObject | u
 
 /** What Flux takes in without a kustomization: all YAML files, and a subfolder with a kustomization as a whole. */
 export function listManifestsBelow(top: string, project: Project, { list }: Repository): string[] {
-  const isIgnored = (path: string) =>
-    foldersAround(path)
-      .reverse()
-      .flatMap(folder => {
-        const file = project.fileAt(`${toFolderPrefix(folder)}.sourceignore`)
-        const relative = path.slice(toFolderPrefix(folder).length)
-        return file ? patternsIn(file).filter(({ matches }) => matches(relative)) : []
-      })
-      .at(-1)?.isIgnored === true
   const manifests: string[] = []
-  const waiting = [top]
-  for (const folder of waiting) {
+  const folders = [top]
+  for (const folder of folders) {
     for (const path of list(folder) ?? []) {
-      const by = project.kustomizationAt(path)
-      if (list(path) && !by) waiting.push(path)
-      else if (by ? !isIgnored(`${path}/kustomization.yaml`) : /\.ya?ml$/.test(path) && !isIgnored(path))
-        manifests.push(path)
+      if (project.kustomizationAt(path)) {
+        if (!isIgnoredByFlux(`${path}/kustomization.yaml`, project)) manifests.push(path)
+      } else if (list(path)) folders.push(path)
+      else if (/\.ya?ml$/.test(path) && !isIgnoredByFlux(path, project)) manifests.push(path)
     }
   }
   return manifests.filter(path => !project.charts.isOfChart(path))
 }
 
+/** The last matching line of the nearest .sourceignore decides. */
+function isIgnoredByFlux(path: string, { fileAt }: Project): boolean {
+  const matchingPatterns = foldersAround(path)
+    .reverse()
+    .flatMap(folder => {
+      const file = fileAt(`${toFolderPrefix(folder)}.sourceignore`)
+      const relative = path.slice(toFolderPrefix(folder).length)
+      return file ? readIgnorePatterns(file).filter(({ matches }) => matches(relative)) : []
+    })
+  return matchingPatterns.at(-1)?.isIgnored === true
+}
+
 /** The lines of a .sourceignore are those of a .gitignore. A name without a slash matches at any depth. */
-const patternsIn = memoizeByObject(({ text }: { text(): string }) =>
+const readIgnorePatterns = memoizeByObject(({ text }: { text(): string }) =>
   Array.from(text().matchAll(/^(!?)([^#\s]\S*)/gm), ([, negation, line = '']) => {
     const glob = line.replace(/^\/|\/$/g, '')
     const globs = [...new Set([glob, glob.replace(/(^|\/)\*\*\//, '$1')])]

@@ -1,5 +1,6 @@
 /** Follows the applications among some objects, and those that they apply in turn. */
 
+import { distinctBy } from '../../base/distinct-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
@@ -19,7 +20,7 @@ import { isInsideFolder } from './repository.ts'
 /** What one application applies, or the objects at which the search starts. */
 export interface Part {
   applied: Applied
-  /** "" for the one of the start. */
+  /** The cluster that gets the objects; "" for that of the start. */
   cluster: string
   /** The file or folder that has to be switched on first. */
   optional?: string | undefined
@@ -33,67 +34,106 @@ export interface Tools extends Omit<Context, 'find' | 'reuse'> {
   room: { applications: number; objects: number }
 }
 
-type Waiting = Omit<Part, 'applied'> & { application: Application; parent: Applied }
+type PendingApplication = Omit<Part, 'applied'> & { application: Application; parent: Applied }
 
-/** The first part is the start. `reuse` is that of this start. */
+/** The state of the search from one start. */
+interface Search {
+  tools: Tools
+  reuse: Reuse
+  parts: Part[]
+  pending: PendingApplication[]
+  /** The ConfigMaps, Secrets and sources that have been applied, by cluster and title. Later applications can read them. */
+  objectsByTitle: Map<string, KubernetesObject>
+}
+
+/** Controllers retry until their inputs exist. The same result needs one pass, if applications are applied in this order. */
+const ORDER = {
+  /** It applies the files of the start, and can patch the other applications in them. */
+  appliesStart: 0,
+  isReady: 1,
+  /** It lacks a ConfigMap or Secret, which can be among its own objects. */
+  mayProvideItself: 2,
+  lacksInput: 3,
+  isSwitchedOff: 4,
+}
+
+/** The first part is the start itself. `reuse` keeps the results of this start between edits. */
 export function* followApplications(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
-  const parts: Part[] = []
-  const known = new Map<string, KubernetesObject>()
+  const search: Search = { tools, reuse, parts: [], pending: [], objectsByTitle: new Map() }
   const done = new Set<string>()
-  let waiting: Waiting[] = []
-  const keyOf = ({ cluster, optional = '', application }: Waiting) => `${cluster} ${optional} ${application.title}`
-  const contextOf = (pending: Waiting): Context => ({
-    ...tools,
-    reuse: reuse(keyOf(pending), [], createReuse),
-    find: title => findGeneratedObject(pending.parent, title) ?? known.get(`${pending.cluster} ${title}`),
-  })
-
-  function* add(part: Part): Task<void> {
-    parts.push(part)
-    const { applied, cluster, depth } = part
-    for (const { object, optional = part.optional } of withNamedData(applied)) {
-      if ((isData(object) || isChartSource(object)) && optional === undefined)
-        known.set(`${cluster} ${formatDeployerTitle(object)}`, object)
-      const applications = readApplications(object, tools)
-      // An application that applies the start can change it.
-      if (applications.length > 0 && depth === 1 && optional === undefined)
-        waiting = waiting.filter(pending => pending.depth > 1 || pending.application.object.outer !== object.outer)
-      for (const application of applications)
-        waiting.push({ application, cluster, optional, depth: depth + 1, parent: applied })
-      if (applications.length > 0) yield
-    }
-  }
-
-  /** Those that can apply the start come first, and those that lack a ConfigMap or Secret last. */
-  function rankOf({ application: { object, folder, needs = [], prepare }, cluster, optional, depth }: Waiting): number {
-    if (optional !== undefined) return 4
-    if (depth === 1 && folder !== undefined && isBuiltFrom(resolvePath(object.uri), folder, tools.project)) return 0
-    return needs.every(title => known.has(`${cluster} ${title}`)) ? 1 : prepare ? 2 : 3
-  }
-
-  yield* add({ applied: start, cluster: '', depth: 0 })
-  while (waiting.length > 0) {
-    const best = waiting.reduce((least, pending) => Math.min(least, rankOf(pending)), 4)
-    const next = waiting.filter(pending => rankOf(pending) === best)
-    waiting = waiting.filter(pending => rankOf(pending) !== best)
-    const fresh = next.filter(pending => !done.has(keyOf(pending)) && done.add(keyOf(pending)))
-    for (const pending of best === 0 || best === 2 ? fresh : []) {
-      const built = hasRoom(pending, tools) ? yield* pending.application.prepare?.(contextOf(pending)) ?? [] : undefined
-      for (const { object, optional } of built ? withNamedData(built) : [])
-        if (
-          isData(object) &&
-          optional === undefined &&
-          ![...object.memo(readConfigData).values()].join().includes('${')
-        )
-          known.set(`${pending.cluster} ${formatDeployerTitle(object)}`, object)
-    }
+  yield* addPart(search, { applied: start, cluster: '', depth: 0 })
+  while (search.pending.length > 0) {
+    const { rank, applications } = takeNextApplications(search)
+    const fresh = distinctBy(applications, identifyApplication).filter(
+      pending => !done.has(identifyApplication(pending)),
+    )
+    for (const pending of fresh) done.add(identifyApplication(pending))
+    if (rank === ORDER.appliesStart || rank === ORDER.mayProvideItself)
+      for (const pending of fresh) yield* registerOwnData(search, pending)
     for (const pending of fresh) {
-      const applied = yield* applyOne(pending, contextOf(pending), tools)
-      yield* add({ ...pending, applied, cluster: pending.application.cluster || pending.cluster })
+      const applied = yield* applyApplication(pending, createContext(search, pending), tools)
+      yield* addPart(search, { ...pending, applied, cluster: pending.application.cluster || pending.cluster })
       yield
     }
   }
-  return parts
+  return search.parts
+}
+
+const identifyApplication = ({ cluster, optional = '', application }: PendingApplication): string =>
+  `${cluster} ${optional} ${application.title}`
+
+const createContext = ({ tools, reuse, objectsByTitle }: Search, pending: PendingApplication): Context => ({
+  ...tools,
+  reuse: reuse(identifyApplication(pending), [], createReuse),
+  find: title => findGeneratedObject(pending.parent, title) ?? objectsByTitle.get(`${pending.cluster} ${title}`),
+})
+
+/** Records what was applied, and queues the applications among its objects. */
+function* addPart(search: Search, part: Part): Task<void> {
+  search.parts.push(part)
+  const { applied, cluster, depth } = part
+  for (const { object, optional = part.optional } of withGeneratedObjects(applied)) {
+    if ((isConfigMapOrSecret(object) || isChartSource(object)) && optional === undefined)
+      search.objectsByTitle.set(`${cluster} ${formatDeployerTitle(object)}`, object)
+    const applications = readApplications(object, search.tools)
+    if (applications.length === 0) continue
+    // An application that applies the start can patch it, so its version replaces the one that is still pending.
+    if (depth === 1 && optional === undefined)
+      search.pending = search.pending.filter(
+        pending => pending.depth > 1 || pending.application.object.outer !== object.outer,
+      )
+    for (const application of applications)
+      search.pending.push({ application, cluster, optional, depth: depth + 1, parent: applied })
+    yield
+  }
+}
+
+/** Removes the applications that come first in `ORDER` from the queue. */
+function takeNextApplications(search: Search): { rank: number; applications: PendingApplication[] } {
+  const ranks = search.pending.map(pending => rankApplication(pending, search))
+  const rank = ranks.reduce((least, next) => Math.min(least, next))
+  const applications = search.pending.filter((_, i) => ranks[i] === rank)
+  search.pending = search.pending.filter((_, i) => ranks[i] !== rank)
+  return { rank, applications }
+}
+
+function rankApplication({ application, cluster, optional, depth }: PendingApplication, search: Search): number {
+  const { object, folder, needs = [], prepare } = application
+  if (optional !== undefined) return ORDER.isSwitchedOff
+  if (depth === 1 && folder !== undefined && isBuiltFrom(resolvePath(object.uri), folder, search.tools.project))
+    return ORDER.appliesStart
+  if (needs.every(title => search.objectsByTitle.has(`${cluster} ${title}`))) return ORDER.isReady
+  return prepare ? ORDER.mayProvideItself : ORDER.lacksInput
+}
+
+/** A Kustomization often contains the ConfigMap with its own variables. One that has variables itself is not known yet. */
+function* registerOwnData(search: Search, pending: PendingApplication): Task<void> {
+  const { prepare } = pending.application
+  if (!prepare || !hasRoom(pending, search.tools)) return
+  const hasVariables = (object: KubernetesObject) => [...object.memo(readConfigData).values()].join().includes('${')
+  for (const { object, optional } of withGeneratedObjects(yield* prepare(createContext(search, pending))))
+    if (isConfigMapOrSecret(object) && optional === undefined && !hasVariables(object))
+      search.objectsByTitle.set(`${pending.cluster} ${formatDeployerTitle(object)}`, object)
 }
 
 /** Whether a file is in a folder, or in a base of its kustomization. */
@@ -105,9 +145,10 @@ function isBuiltFrom(path: string, folder: string, { kustomizationAt, filesFor }
   )
 }
 
-const isData = ({ kind }: KubernetesObject): boolean => kind === 'ConfigMap' || kind === 'Secret'
+const isConfigMapOrSecret = ({ kind }: KubernetesObject): boolean => kind === 'ConfigMap' || kind === 'Secret'
 
-const withNamedData = ({ resources, generated = [] }: Applied): Resource[] => [
+/** Adds the generated ConfigMaps and Secrets whose names have no hash, because only these can be named from outside. */
+const withGeneratedObjects = ({ resources, generated = [] }: Applied): Resource[] => [
   ...resources,
   ...generated.filter(({ hash }) => hash === ''),
 ]
@@ -122,20 +163,20 @@ export function findGeneratedObject({ generated = [] }: Build, title: string): K
   return others.length === 0 ? first?.object : undefined
 }
 
-const hasRoom = ({ depth }: Waiting, { room }: Tools): boolean =>
+const hasRoom = ({ depth }: PendingApplication, { room }: Tools): boolean =>
   room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
 
-function* applyOne(pending: Waiting, context: Context, tools: Tools): Task<Applied> {
+function* applyApplication(pending: PendingApplication, context: Context, tools: Tools): Task<Applied> {
   const { object, title, gap, apply } = pending.application.resolve?.(context) ?? pending.application
-  const only = (gap: Gap, near: string[]) =>
+  const onlyGap = (gap: Gap, near: string[]) =>
     context.reuse('gap', [...identityOfGap(gap), ...near, object.outer], () => ({
       resources: [],
       files: [],
       gaps: [{ ...gap, near }],
     }))
-  if (gap) return only(gap, gap.namespace === undefined ? namespacesIn(pending.parent) : [])
+  if (gap) return onlyGap(gap, gap.namespace === undefined ? listNamespaces(pending.parent) : [])
   if (!hasRoom(pending, tools))
-    return only({ reason: `the objects of ${title} (too many to follow)`, isClusterWide: true, object }, [])
+    return onlyGap({ reason: `the objects of ${title} (too many to follow)`, isClusterWide: true, object }, [])
   const applied = yield* apply(context)
   tools.room.applications--
   tools.room.objects -= applied.resources.length
@@ -149,22 +190,22 @@ function* applyOne(pending: Waiting, context: Context, tools: Tools): Task<Appli
   })
 }
 
-const namespacesIn = memoizeByObject(({ resources }: Applied): string[] => [
+const listNamespaces = memoizeByObject(({ resources }: Applied): string[] => [
   ...new Set(resources.map(({ object }) => readObjectName(object)[object.kind === 'Namespace' ? 'name' : 'namespace'])),
 ])
 
-/** Without entry points, a gap is of one deployment. Here it is of one application, and not of the whole cluster. */
+/** A gap of one application only concerns the namespaces of that application, and not the whole cluster of the entry point. */
 export const withPlacedGaps = memoizeByObject((applied: Applied): Applied => {
   const gaps = applied.gaps.map(gap =>
-    gap.namespace === undefined ? { ...gap, near: [...(gap.near ?? []), ...namespacesIn(applied)] } : gap,
+    gap.namespace === undefined ? { ...gap, near: [...(gap.near ?? []), ...listNamespaces(applied)] } : gap,
   )
   return gaps.length === 0 ? applied : { ...applied, gaps }
 })
 
 /** The resources of a part, which are all switched off if its application is. */
 export const listPartResources = ({ applied, optional }: Part): readonly Resource[] =>
-  optional === undefined ? applied.resources : asOptional(applied)(optional)
+  optional === undefined ? applied.resources : markAsOptional(applied)(optional)
 
-const asOptional = memoizeByObject(({ resources }: Applied) =>
+const markAsOptional = memoizeByObject(({ resources }: Applied) =>
   memoize((optional: string) => resources.map(resource => ({ ...resource, optional: resource.optional ?? optional }))),
 )

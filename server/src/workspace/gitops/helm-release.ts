@@ -36,6 +36,7 @@ import { joinPath } from './repository.ts'
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
   const template = structAt(readSpec(object), 'chart', 'spec')
   const [path, source] = [template.text('chart'), structAt(template, 'sourceRef')]
+  // Only in these sources is the chart a path, which can be in this repository.
   const isPath = ['GitRepository', 'Bucket'].includes(source.text('kind'))
   if (!isPath) return readRemoteRelease(object, project)
   const root = repository.rootOf(object, source, path)
@@ -52,23 +53,24 @@ function readRemoteRelease(object: KubernetesObject, project: Project): Applicat
     if (!chart) return withoutChart(object, { remote, inputs: inputsOfRelease(object, remote, { find, repository }) })
     return { ...withChart(object, { chart, root: chart.folder, template }, project), isDownloaded: true }
   }
-  return { ...withoutChart(object), needs: [titleOfChartSource(object), ...valuesSourcesOf(object)], resolve }
+  return { ...withoutChart(object), needs: [titleOfChartSource(object), ...listValuesSources(object)], resolve }
 }
 
-const commonOf = (object: KubernetesObject) => ({
+const describeReleaseObject = (object: KubernetesObject) => ({
   object,
   title: formatDeployerTitle(object),
   cluster: findTargetCluster(readSpec(object)),
 })
 
-const namespaceOf = (object: KubernetesObject): string =>
+const readTargetNamespace = (object: KubernetesObject): string =>
   readSpec(object).text('targetNamespace') || readObjectName(object).namespace
 
-const valuesSourcesOf = (object: KubernetesObject): string[] =>
+const listValuesSources = (object: KubernetesObject): string[] =>
   readSpec(object)
     .structs('valuesFrom')
     .map(item => formatValuesSourceTitle(item, object))
 
+/** What a diff compares of a release whose chart is not at hand: its version, its values, and its names. */
 function inputsOfRelease(
   release: KubernetesObject,
   remote: RemoteChart | undefined,
@@ -108,7 +110,11 @@ function inputOfValuesSource(item: StructReader, source: KubernetesObject | unde
 
 function withoutChart(object: KubernetesObject, details: Pick<Gap, 'remote' | 'inputs'> = {}): Application {
   const reason = `the chart of ${formatDeployerTitle(object)} (not in these files)`
-  return toGapApplication(commonOf(object), { reason, namespace: knownNamespace(namespaceOf(object)), ...details })
+  return toGapApplication(describeReleaseObject(object), {
+    reason,
+    namespace: knownNamespace(readTargetNamespace(object)),
+    ...details,
+  })
 }
 
 /** The paths of "valuesFiles" in `template` start at `root`. */
@@ -118,46 +124,71 @@ interface ReleaseChart {
   template: StructReader
 }
 
-function withChart(object: KubernetesObject, { chart, root, template }: ReleaseChart, project: Project): Application {
+function withChart(object: KubernetesObject, releaseChart: ReleaseChart, project: Project): Application {
   const spec = readSpec(object)
-  const common = commonOf(object)
-  const [target, namespace] = [spec.text('targetNamespace'), namespaceOf(object)]
-  const items = spec.structs('valuesFrom')
-  const needs = valuesSourcesOf(object)
-
-  const apply = function* (context: Context): Task<Applied> {
+  const common = describeReleaseObject(object)
+  const defaultName = [spec.text('targetNamespace'), readObjectName(object).name].filter(Boolean).join('-')
+  const needs = listValuesSources(object)
+  function* apply(context: Context): Task<Applied> {
     const sources = needs.map(context.find)
-    // An optional Secret is more likely to be created by hand.
-    const isAbsent = items.map((item, i) => !sources[i] && item.bool('optional') && item.text('kind') === 'ConfigMap')
-    const layers = items.map((item, i) => layerFrom(item, sources[i], project))
-    const files = template
-      .texts('valuesFiles')
-      .map(valuesFile => project.fileAt(joinPath(root, valuesFile)) ?? valuesFile)
-    const missing = template.bool('ignoreMissingValuesFiles') ? [] : files.filter(file => typeof file === 'string')
-    const inlineValues = nodeAt(object.root, ['spec', 'values'])
+    const { defaults, missingFiles } = findValuesFiles(releaseChart, project)
+    const values = readReleaseValues(object, sources, project)
     const settings = {
       ...common,
-      valuesPath: [...spec.path, 'values'],
-      name: spec.text('releaseName') || [target, readObjectName(object).name].filter(Boolean).join('-'),
-      namespace: namespace || 'default',
-      defaults: files.length > 0 ? files.filter(file => typeof file !== 'string') : undefined,
-      values: [
-        ...layers.flatMap(layer => (layer && 'root' in layer ? layer : [])),
-        ...(inlineValues ? [readInlineValues(object, [...spec.path, 'values'], inlineValues, project)] : []),
-        ...layers.flatMap(layer => (layer && 'set' in layer ? layer : [])),
-      ],
-      unknown: [...missing, ...needs.filter((_, i) => !layers[i] && !isAbsent[i])],
-      unknownInputs: items.flatMap((item, i) => (layers[i] ? [] : inputOfValuesSource(item, sources[i]))),
-      assumed: needs.flatMap((need, i) => (isAbsent[i] ? `no optional ${need}` : [])),
+      ...values,
+      name: spec.text('releaseName') || defaultName,
+      namespace: readTargetNamespace(object) || 'default',
+      defaults,
+      unknown: [...missingFiles, ...values.unknown],
       inputs: [object, ...sources],
     }
-    return postRendered(yield* installChart(chart, settings, context))(object)
+    return applyPostRenderers(yield* installChart(releaseChart.chart, settings, context))(object)
   }
   return { ...common, needs, apply }
 }
 
+/** The files in "valuesFiles" replace the chart's values.yaml. */
+function findValuesFiles({ root, template }: ReleaseChart, project: Project) {
+  const files = template.texts('valuesFiles').map(path => project.fileAt(joinPath(root, path)) ?? path)
+  return {
+    defaults: files.length > 0 ? files.filter(file => typeof file !== 'string') : undefined,
+    missingFiles: template.bool('ignoreMissingValuesFiles') ? [] : files.filter(file => typeof file === 'string'),
+  }
+}
+
+/** `sources` has the object for each item of "valuesFrom". An item with "targetPath" wins over the inline values. */
+function readReleaseValues(
+  object: KubernetesObject,
+  sources: readonly (KubernetesObject | undefined)[],
+  project: Project,
+) {
+  const spec = readSpec(object)
+  const valuesPath = [...spec.path, 'values']
+  const items = spec.structs('valuesFrom').map((item, i) => ({
+    title: formatValuesSourceTitle(item, object),
+    layer: readValuesLayer(item, sources[i], project),
+    readInput: () => inputOfValuesSource(item, sources[i]),
+    // An optional ConfigMap that no file has is assumed not to exist. A Secret is more likely to be created by hand.
+    isAbsent: !sources[i] && item.bool('optional') === true && item.text('kind') === 'ConfigMap',
+  }))
+  const layers = items.flatMap(({ layer }) => layer ?? [])
+  const unknownItems = items.filter(({ layer }) => !layer)
+  const inlineValues = nodeAt(object.root, ['spec', 'values'])
+  return {
+    valuesPath,
+    values: [
+      ...layers.filter(layer => 'root' in layer),
+      ...(inlineValues ? [readInlineValues(object, valuesPath, inlineValues, project)] : []),
+      ...layers.filter(layer => 'set' in layer),
+    ],
+    unknown: unknownItems.flatMap(({ title, isAbsent }) => (isAbsent ? [] : title)),
+    unknownInputs: unknownItems.map(({ readInput }) => readInput()),
+    assumed: items.flatMap(({ title, isAbsent }) => (isAbsent ? `no optional ${title}` : [])),
+  }
+}
+
 /** undefined if the values are missing, encrypted or in a Secret. */
-function layerFrom(
+function readValuesLayer(
   item: StructReader,
   source: KubernetesObject | undefined,
   project: Project,
@@ -173,7 +204,7 @@ function layerFrom(
 }
 
 /** "postRenderers" are patches of kustomize. */
-const postRendered = memoizeByObject((built: Applied) =>
+const applyPostRenderers = memoizeByObject((built: Applied) =>
   memoizeByObject((object: KubernetesObject): Applied => {
     const renderers = readSpec(object).structs('postRenderers')
     const patches = renderers.flatMap(renderer => [

@@ -11,28 +11,31 @@ import { type Application, type Context, formatDeployerTitle } from './applicati
 import { findGeneratedObject, type Tools } from './follow.ts'
 import { findApplicationObjects, readApplications } from './read-applications.ts'
 
-/** With the objects of the downloaded charts that it installs. Whatever else its objects ask for is a gap. */
+/** Adds the objects of the downloaded charts that a deployment installs. All its other applications become gaps. */
 export function* withApplications(deployment: Deployment, tools: () => Tools, reuse: Reuse): Task<Deployment> {
   if (findApplicationObjects(deployment).length === 0) return deployment
   const key = `${deployment.source} ${deployment.path}`
-  const contextOf = ({ title }: Application): Context => ({
+  const createContext = ({ title }: Application): Context => ({
     ...tools(),
     reuse: reuse(`application ${key} ${title}`, [], createReuse),
     find: wanted => findGeneratedObject(deployment, wanted) ?? objectsByTitle(deployment).get(wanted),
   })
-  const applicationsOf = (build: Build) =>
+  const readLocalApplications = (build: Build) =>
     findApplicationObjects(build)
       .flatMap(object => readApplications(object, tools()))
       .filter(({ cluster }) => cluster === '')
 
-  const applications = applicationsOf(deployment).map(
-    application => application.resolve?.(contextOf(application)) ?? application,
+  const applications = readLocalApplications(deployment).map(
+    application => application.resolve?.(createContext(application)) ?? application,
   )
   const installed = yield* mapTask(
     applications.filter(({ isDownloaded }) => isDownloaded),
-    application => application.apply(contextOf(application)),
+    application => application.apply(createContext(application)),
   )
-  const gaps = [...applications.flatMap(({ gap }) => gap ?? []), ...installed.flatMap(applicationsOf).map(asUnfollowed)]
+  const gaps = [
+    ...applications.flatMap(({ gap }) => gap ?? []),
+    ...installed.flatMap(readLocalApplications).map(toUnfollowedGap),
+  ]
   if (gaps.length + installed.length === 0) return deployment
 
   const inputs = [deployment, ...installed, ...gaps.flatMap(identityOfGap)]
@@ -46,7 +49,7 @@ export function* withApplications(deployment: Deployment, tools: () => Tools, re
 }
 
 /** Only an entry point follows the applications that a chart prints. */
-const asUnfollowed = ({ gap, title, object }: Application): Gap =>
+const toUnfollowedGap = ({ gap, title, object }: Application): Gap =>
   gap ?? { reason: `the objects of ${title} (no entry point reaches it)`, object }
 
 const objectsByTitle = memoizeByObject(

@@ -20,7 +20,7 @@ export const withoutPlaceholders = memoizeByObject((document: YamlDocument): Yam
   return problems.length > 0 || !root || isDeepTree(root) || hasMappingAsKey(root) ? document : literal
 })
 
-/** That is how YAML reads {{ name }} without quotes. */
+/** YAML reads {{ name }} without quotes as a mapping whose key is a mapping. No manifest means that. */
 const hasMappingAsKey = (node: Node): boolean =>
   isCollection(node) &&
   childrenOf(node).some(child => ('key' in child && child.key.type === 'mapping') || hasMappingAsKey(child.value))

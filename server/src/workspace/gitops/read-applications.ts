@@ -1,7 +1,9 @@
 import { isUnreadList } from '../../analyzers/objects.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
 import { RBAC_KINDS } from '../choice/alternatives.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
@@ -51,11 +53,14 @@ function readByKind(object: KubernetesObject, reading: Reading): Application[] {
   }
 }
 
-const applicationsIn = memoizeByObject((_: Repository) => new WeakMap<KubernetesObject, Application[]>())
+const getApplicationCache = memoizeByObject((_: Repository) => new WeakMap<KubernetesObject, Application[]>())
 
-/** These depend on no other file, and a repository stays the same during most edits. */
+/**
+ * These applications only depend on their object and on the repository, which stays the same during most edits. So they are
+ * kept.
+ */
 function readWithRepository(object: KubernetesObject, reading: Reading): Application[] {
-  const known = applicationsIn(reading.repository)
+  const known = getApplicationCache(reading.repository)
   const read = () =>
     object.kind === 'Application'
       ? readArgoApplication(readWrittenApplication(object), reading)
@@ -88,7 +93,7 @@ function readOperatorBundle(object: KubernetesObject): Application[] {
   return accounts.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
-const GENERATED = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
+const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
 
 const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
   kind === 'ResourceSet' && apiVersion?.startsWith('fluxcd.controlplane.io/') === true
@@ -99,7 +104,7 @@ const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
  */
 function readResourceSet(object: KubernetesObject): Application[] {
   const hasKind = (kind: string) => new RegExp(`kind["']?: *["']?${kind}\\b`).test(object.document.text)
-  const kinds = hasKind('Kustomization') ? GENERATED : GENERATED.filter(hasKind)
+  const kinds = hasKind('Kustomization') ? POLICY_KINDS : POLICY_KINDS.filter(hasKind)
   const title = formatDeployerTitle(object)
   const gap = { reason: `the objects of ${title} (not evaluated)`, kinds, isClusterWide: true }
   return kinds.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
@@ -108,33 +113,34 @@ function readResourceSet(object: KubernetesObject): Application[] {
 /** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
 function readKyvernoRules(object: KubernetesObject): Application[] {
   const owner = object.kind === 'Policy' ? formatDeployerTitle(object) : `${object.kind} ${readObjectName(object).name}`
-  const rules = readSpec(object).structs('rules')
-  return rules.flatMap(rule => {
-    const generate = structAt(rule, 'generate')
-    return [generate, ...generate.structs('foreach')].flatMap((generation, i) => {
-      const cloned = structAt(generation, 'cloneList').texts('kinds')
-      const kinds = [generation.text('kind'), ...cloned.map(kind => kind.replace(/.*\//, ''))].filter(kind =>
-        GENERATED.includes(kind),
-      )
+  return readSpec(object)
+    .structs('rules')
+    .flatMap(rule => {
       const title = `rule ${rule.text('name')} of ${owner}`
-      const namespace = knownNamespace(
-        object.kind === 'Policy' ? readObjectName(object).namespace : generation.text('namespace'),
-      )
-      const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
-      const types = structAt(generation, 'data', 'spec').texts('policyTypes')
-      const gap = {
-        reason: `the objects that ${title} generates`,
-        kinds,
-        policyTypes: types.length > 0 ? types : undefined,
-        isClusterWide: true,
-        isForAll: true,
-      }
-      return kinds.length === 0
-        ? []
-        : toGapApplication(
-            { object, title: `${title} ${i}`, cluster: '' },
-            { ...gap, ...(isNamespaced && { namespace }) },
-          )
+      const generate = structAt(rule, 'generate')
+      return [generate, ...generate.structs('foreach')].flatMap((generation, i) => {
+        const gap = readGenerationGap(generation, object, title)
+        return gap ? toGapApplication({ object, title: `${title} ${i}`, cluster: '' }, gap) : []
+      })
     })
-  })
+}
+
+/** undefined if it generates no kind that an answer reads. */
+function readGenerationGap(generation: StructReader, policy: KubernetesObject, title: string): Gap | undefined {
+  const clonedKinds = structAt(generation, 'cloneList')
+    .texts('kinds')
+    .map(kind => kind.replace(/.*\//, ''))
+  const kinds = [generation.text('kind'), ...clonedKinds].filter(kind => POLICY_KINDS.includes(kind))
+  if (kinds.length === 0) return undefined
+  const namespace = policy.kind === 'Policy' ? readObjectName(policy).namespace : generation.text('namespace')
+  const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
+  const types = structAt(generation, 'data', 'spec').texts('policyTypes')
+  return {
+    reason: `the objects that ${title} generates`,
+    kinds,
+    policyTypes: types.length > 0 ? types : undefined,
+    isClusterWide: true,
+    isForAll: true,
+    ...(isNamespaced && { namespace: knownNamespace(namespace) }),
+  }
 }

@@ -1,4 +1,7 @@
-/** Decides which sources of Flux and Argo CD are this repository. Its URL is often unknown, so their paths decide. */
+/**
+ * Decides which sources of Flux and Argo CD are this repository, and where its root is. Its URL is often unknown, so this is
+ * a heuristic: a source is this repository if the paths that applications name in it exist here.
+ */
 
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -23,7 +26,7 @@ export interface Repository {
   list(folder: string): readonly string[] | undefined
   /** The folder at which the paths of a source start; undefined if it is another repository. `path` is one of them. */
   rootOf(object: KubernetesObject, source: Source, path: string): string | undefined
-  /** Why a path of an object is not followed. */
+  /** Why a path of an object is not followed, as the cause of a gap. */
   lackOf(object: KubernetesObject, path: string): string
   /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
   isTarget(folder: string): boolean
@@ -51,7 +54,7 @@ function normalizeUrl(url: string): string | undefined {
 }
 
 /** The sources of an object, each with a path as far as it has no pattern or variable. */
-function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
+function listSourcePaths(object: KubernetesObject): { source: Source; path: string }[] {
   const kind = deployerKindOf(object)
   const spec = kind === 'ApplicationSet' ? structAt(readSpec(object), 'template', 'spec') : readSpec(object)
   if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
@@ -69,11 +72,11 @@ function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
       ? { source: sourceReference.text('repoURL'), path: sourceReference.text('path') }
       : [],
   )
-  return [...written, ...generated, ...valuesFoldersOf(kind ? spec.structs('sources') : [])]
+  return [...written, ...generated, ...listValuesFolders(kind ? spec.structs('sources') : [])]
 }
 
 /** Argo CD takes "$values/apps/shop.yaml" from the source with `ref: values`, which has no path of its own. */
-function valuesFoldersOf(sources: readonly StructReader[]): { source: Source; path: string }[] {
+function listValuesFolders(sources: readonly StructReader[]): { source: Source; path: string }[] {
   return sources
     .flatMap(source => structAt(source, 'helm').texts('valueFiles'))
     .flatMap(file => {
@@ -88,12 +91,14 @@ const withNestedGenerators = (generator: StructReader): StructReader[] => [
   ...['matrix', 'merge'].flatMap(kind => structAt(generator, kind).structs('generators')).flatMap(withNestedGenerators),
 ]
 
+/** The start of a path, up to the first step with a pattern or a variable. */
 export function literalPathPart(path: string): string {
   const steps = joinPath('', path).split('/')
   const end = steps.findIndex(step => /[*?[{$\ue000]/.test(step))
   return (end < 0 ? steps : steps.slice(0, end)).join('/')
 }
 
+/** The direct children of each folder. */
 function listFolders(files: Iterable<string>): Map<string, string[]> {
   const folders = new Map<string, string[]>()
   for (let path of files) {
@@ -115,8 +120,8 @@ const hasSource = memoizeByObject(
 )
 
 /**
- * `printed` are the applications in the output of charts. It is the same object as long as the paths of the files, the entry
- * points and their sources are.
+ * `printed` are the applications in the output of charts. The result is reused until a path, an entry point or a source
+ * changes.
  */
 export function findRepository(project: Project, printed: readonly KubernetesObject[], reuse: Reuse): Repository {
   const paths = project.files.map(({ path }) => path)
@@ -131,99 +136,160 @@ export function findRepository(project: Project, printed: readonly KubernetesObj
   return reuse('repository', [...paths, ...objects], () => readRepository(paths, objects))
 }
 
-const locationOf = (source: KubernetesObject): string => {
+const serializeLocation = (source: KubernetesObject): string => {
   const spec = readSpec(source)
   return JSON.stringify([...['url', 'chart', 'version'].map(key => spec.text(key)), [...spec.textMap('ref')]])
 }
 
+/** A path that an application names in a source, and the folders from which that path exists here. */
+interface PathUse {
+  /** The same for all spellings of one source. */
+  sourceId: string
+  /** The file of the application. */
+  file: string
+  path: string
+  roots: readonly string[]
+}
+
+type FindRoots = (file: string, path: string) => string[]
+
 function readRepository(paths: readonly string[], objects: readonly KubernetesObject[]): Repository {
   const folders = listFolders(paths)
-  const defined = groupBy(
-    objects.filter(({ kind }) => kind === 'GitRepository'),
-    object => readObjectName(object).name,
+  const findRoots: FindRoots = (file, path) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
+  const identifySource = createSourceIdentifier(objects)
+  const uses = objects.flatMap(object => listPathUses(object, identifySource, findRoots))
+  const { votesFor, canHaveRoot } = weighEvidence(uses)
+  const usersByFolder = groupBy(
+    uses.flatMap(({ sourceId, file, path, roots }) =>
+      votesFor(sourceId) ? roots.map(root => ({ folder: joinPath(root, path), file })) : [],
+    ),
+    ({ folder }) => folder,
   )
-  const urlOf = memoize((name: string) => {
-    const [url, ...others] = new Set(
-      defined.get(name)?.flatMap(object => normalizeUrl(readSpec(object).text('url')) ?? []),
-    )
-    return others.length === 0 ? url : undefined
-  })
-  const idOf = (source: Source): string =>
-    typeof source === 'string'
-      ? (normalizeUrl(source) ?? source)
-      : (source.text('kind') === 'GitRepository' && urlOf(source.text('name'))) ||
-        `${source.text('kind')}/${source.text('name')}`
-  const rootsFor = (file: string, path: string) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
-  const uses = objects.flatMap(object =>
-    object.memo(pathsOf).flatMap(({ source, path: written }) => {
-      const [file, path] = [resolvePath(object.uri), literalPathPart(written)]
-      // "flux bootstrap" writes this file into the folder that it applies. Otherwise the top of any repository exists here.
-      const top = `/${file}`.endsWith('/flux-system/gotk-sync.yaml') ? foldersAround(file).slice(1, 2) : undefined
-      const roots = path === '' ? top : rootsFor(file, path)
-      return roots ? { id: idOf(source), file, path, roots, targets: roots.map(root => joinPath(root, path)) } : []
-    }),
-  )
-  const isUrl = (id: string) => id.startsWith('git ')
-  // The best proof is a path that contains the object itself. The files can be of several repositories, each with its root.
-  const proofs = uses.flatMap(({ id, file, roots, targets }) =>
-    roots.flatMap((root, i) => (isInsideFolder(file, targets[i] ?? '') ? { id, root } : [])),
-  )
-  const proofsAt = groupBy(proofs, ({ root }) => root)
-  const usesById = groupBy(uses, ({ id }) => id)
-  const urlsAt = memoize((root: string): string[] | undefined => {
-    const proved = proofsAt.get(root)?.flatMap(({ id }) => (isUrl(id) ? id : [])) ?? []
-    const countOf = memoize(
-      (id: string) => new Set(usesById.get(id)?.flatMap(({ path, roots }) => (roots.includes(root) ? path : []))).size,
-    )
-    const urls = [...usesById.keys()].filter(isUrl)
-    const most = Math.max(...urls.map(countOf))
-    if (most <= 0) return undefined
-    // The repository of another team can have the same layout, and so a path that seems to contain its object.
-    const likely = proved.filter(id => countOf(id) * 3 >= most)
-    const best = urls.filter(id => countOf(id) === most)
-    // Without a proof, it is the URL with the most paths here. In a tie, none is followed.
-    return likely.length > 0 ? likely : proved.length > 0 || best.length === 1 ? best : []
-  })
-  const canBe = (id: string, root: string) => !isUrl(id) || (urlsAt(root)?.includes(id) ?? true)
-  const votesFor = memoize((id: string) => {
-    const distinctUses = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use])).values()]
-    const resolvedUses = distinctUses.filter(({ roots }) => roots.length > 0)
-    // Many repositories have a folder such as "deploy".
-    const isLikely =
-      resolvedUses.length * 2 >= distinctUses.length || resolvedUses.some(({ path }) => path.includes('/'))
-    const roots = resolvedUses.flatMap(use => use.roots)
-    return isLikely || proofs.some(proof => proof.id === id) ? groupBy(roots, root => root) : undefined
-  })
-  const users = groupBy(
-    uses.flatMap(({ id, file, targets }) => (votesFor(id) ? targets.map(target => ({ target, file })) : [])),
-    ({ target }) => target,
-  )
-  const sources = groupBy(
-    objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),
-    source => `${source.kind} ${readObjectName(source).name}`,
-  )
-  const sourcesFor = (title: string) => sources.get(title.replace(/ .*\//, ' ')) ?? []
   return {
-    inputsOfSource: title =>
-      sourcesFor(title).flatMap(source => fieldInputs(source, ['spec'], ['url', 'ref', 'chart', 'version'])),
-    chartSourceFor(title) {
-      const candidates = sourcesFor(title).filter(isChartSource)
-      return distinctBy(candidates, locationOf).length === 1 ? candidates[0] : undefined
-    },
+    ...indexFluxSources(objects),
     list: folder => folders.get(folder),
-    rootOf({ uri }, source, written) {
-      const [votes, path] = [votesFor(idOf(source)), literalPathPart(written)]
-      const countOf = (root: string) => votes?.get(root)?.length ?? 0
-      const candidateRoots = votes && path !== '' ? rootsFor(resolvePath(uri), path) : []
-      const roots =
-        candidateRoots.length > 0 ? candidateRoots : foldersAround(resolvePath(uri)).filter(root => countOf(root) > 0)
-      return roots.filter(root => canBe(idOf(source), root)).sort((a, b) => countOf(b) - countOf(a))[0]
+    rootOf({ uri }, source, writtenPath) {
+      const [sourceId, file, path] = [identifySource(source), resolvePath(uri), literalPathPart(writtenPath)]
+      const votes = votesFor(sourceId)
+      const countVotes = (root: string) => votes?.get(root)?.length ?? 0
+      const rootsOfPath = votes && path !== '' ? findRoots(file, path) : []
+      const roots = rootsOfPath.length > 0 ? rootsOfPath : foldersAround(file).filter(root => countVotes(root) > 0)
+      return roots.filter(root => canHaveRoot(sourceId, root)).sort((a, b) => countVotes(b) - countVotes(a))[0]
     },
     lackOf: ({ uri }, path) =>
-      path !== '' && rootsFor(resolvePath(uri), path).length > 0
+      path !== '' && findRoots(resolvePath(uri), path).length > 0
         ? 'its source seems to be another repository'
         : `${path || 'its source'} is not in these files`,
     isTarget: folder =>
-      foldersAround(`${folder}/.`).some(parent => users.get(parent)?.some(({ file }) => !isInsideFolder(file, folder))),
+      foldersAround(`${folder}/.`).some(parent =>
+        usersByFolder.get(parent)?.some(({ file }) => !isInsideFolder(file, folder)),
+      ),
+  }
+}
+
+/** A source is identified by its URL if the files tell it, and otherwise by its kind and name. */
+function createSourceIdentifier(objects: readonly KubernetesObject[]): (source: Source) => string {
+  const repositoriesByName = groupBy(
+    objects.filter(({ kind }) => kind === 'GitRepository'),
+    object => readObjectName(object).name,
+  )
+  const findUrl = memoize((name: string) => {
+    const urls = repositoriesByName.get(name)?.flatMap(object => normalizeUrl(readSpec(object).text('url')) ?? [])
+    const [url, ...otherUrls] = new Set(urls)
+    return otherUrls.length === 0 ? url : undefined
+  })
+  return source => {
+    if (typeof source === 'string') return normalizeUrl(source) ?? source
+    const url = source.text('kind') === 'GitRepository' ? findUrl(source.text('name')) : undefined
+    return url ?? `${source.text('kind')}/${source.text('name')}`
+  }
+}
+
+function listPathUses(
+  object: KubernetesObject,
+  identifySource: (source: Source) => string,
+  findRoots: FindRoots,
+): PathUse[] {
+  return object.memo(listSourcePaths).flatMap(({ source, path: writtenPath }) => {
+    const [file, path] = [resolvePath(object.uri), literalPathPart(writtenPath)]
+    const use = { sourceId: identifySource(source), file, path }
+    if (path !== '') return { ...use, roots: findRoots(file, path) }
+    // The empty path exists in any repository, so it proves nothing. But "flux bootstrap" writes this file below the root.
+    const isBootstrap = `/${file}`.endsWith('/flux-system/gotk-sync.yaml')
+    return isBootstrap ? { ...use, roots: foldersAround(file).slice(1, 2) } : []
+  })
+}
+
+const isUrl = (sourceId: string): boolean => sourceId.startsWith('git ')
+
+/** The files can be those of several repositories, each with its own root. */
+function weighEvidence(uses: readonly PathUse[]) {
+  const usesBySource = groupBy(uses, ({ sourceId }) => sourceId)
+  // The best proof is an application whose path contains its own file.
+  const proofs = uses.flatMap(({ sourceId, file, path, roots }) =>
+    roots.flatMap(root => (isInsideFolder(file, joinPath(root, path)) ? { sourceId, root } : [])),
+  )
+  const proofsByRoot = groupBy(proofs, ({ root }) => root)
+  const urlsAt = memoize((root: string) => {
+    const provedUrls =
+      proofsByRoot
+        .get(root)
+        ?.map(({ sourceId }) => sourceId)
+        .filter(isUrl) ?? []
+    return findUrlsOfRoot(root, provedUrls, usesBySource)
+  })
+  return {
+    canHaveRoot: (sourceId: string, root: string) => !isUrl(sourceId) || (urlsAt(root)?.includes(sourceId) ?? true),
+    /** For each root, one item for each path of the source that exists there. undefined if it is another repository. */
+    votesFor: memoize((sourceId: string) =>
+      collectVotes(usesBySource.get(sourceId) ?? [], () => proofs.some(proof => proof.sourceId === sourceId)),
+    ),
+  }
+}
+
+/** The URLs that a root can have; undefined if no path of any URL exists there. */
+function findUrlsOfRoot(
+  root: string,
+  provedUrls: readonly string[],
+  usesBySource: ReadonlyMap<string, readonly PathUse[]>,
+): string[] | undefined {
+  const countPaths = memoize(
+    (url: string) =>
+      new Set(usesBySource.get(url)?.flatMap(({ path, roots }) => (roots.includes(root) ? path : []))).size,
+  )
+  const urls = [...usesBySource.keys()].filter(isUrl)
+  const mostPaths = Math.max(...urls.map(countPaths))
+  if (mostPaths <= 0) return undefined
+  // The repository of another team can have the same layout. So even a proof needs a third of the paths of the best URL.
+  const likelyUrls = provedUrls.filter(url => countPaths(url) * 3 >= mostPaths)
+  if (likelyUrls.length > 0) return likelyUrls
+  // Otherwise it is the URL with the most paths here. In a tie without any proof, none is followed.
+  const bestUrls = urls.filter(url => countPaths(url) === mostPaths)
+  return provedUrls.length > 0 || bestUrls.length === 1 ? bestUrls : []
+}
+
+/** Many repositories have a folder such as "deploy". So half of the paths must exist here, or one with several steps. */
+function collectVotes(uses: readonly PathUse[], isProved: () => boolean): Map<string, string[]> | undefined {
+  const distinctUses = distinctBy(uses, ({ path, roots }) => `${path} ${roots}`)
+  const existing = distinctUses.filter(({ roots }) => roots.length > 0)
+  const isLikely = existing.length * 2 >= distinctUses.length || existing.some(({ path }) => path.includes('/'))
+  const roots = existing.flatMap(use => use.roots)
+  return isLikely || isProved() ? groupBy(roots, root => root) : undefined
+}
+
+/** Sources are looked up without their namespace, which a kustomization may only set later. */
+function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository, 'inputsOfSource' | 'chartSourceFor'> {
+  const sourcesByName = groupBy(
+    objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),
+    source => `${source.kind} ${readObjectName(source).name}`,
+  )
+  const findSources = (title: string) => sourcesByName.get(title.replace(/ .*\//, ' ')) ?? []
+  return {
+    inputsOfSource: title =>
+      findSources(title).flatMap(source => fieldInputs(source, ['spec'], ['url', 'ref', 'chart', 'version'])),
+    chartSourceFor(title) {
+      const candidates = findSources(title).filter(isChartSource)
+      return distinctBy(candidates, serializeLocation).length === 1 ? candidates[0] : undefined
+    },
   }
 }

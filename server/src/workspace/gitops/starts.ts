@@ -21,23 +21,23 @@ import { isInsideFolder } from './repository.ts'
 
 export interface Start {
   path: string
-  /** Those that can contain an entry point. */
+  /** Its files that can contain a Kustomization or an Application. */
   files: readonly string[]
   /** It is a file next to a kustomization that does not take it in. */
   isLeftOut: boolean
   definition?: DeploymentDefinition
-  /** Set if it is an entry point even when all of its applications are in other repositories. */
+  /** Only a chart has this. It makes the chart an entry point even if all of its applications are in other repositories. */
   root?: string
   build(reuse: Reuse): Task<Applied>
 }
 
-/** Those that another one is likely to reach come last, because they then need no build of their own. */
+/** The starts that another one is likely to reach come last, because they then need no build of their own. */
 export function findStarts(tools: Tools, definitions: readonly DeploymentDefinition[] | undefined): Start[] {
   const { project, repository } = tools
   const candidates = new Set(project.entryFiles())
   const startAt = (path: string, taken: readonly string[]): Start => ({
     path,
-    files: taken.flatMap(takenPath => filesAt(takenPath, project)).filter(file => candidates.has(file)),
+    files: taken.flatMap(takenPath => listIncludedPaths(takenPath, project)).filter(file => candidates.has(file)),
     isLeftOut: project.isLeftOut(path),
     build: reuse => buildAll(taken, tools, reuse),
   })
@@ -93,8 +93,8 @@ export function* findChartStarts(project: Project, kubernetesVersion: string, st
   return starts
 }
 
-/** Without what is switched off. */
-function filesAt(path: string, project: Project): string[] {
+/** A path, and all that its kustomization includes at any depth. What is switched off is not among them. */
+function listIncludedPaths(path: string, project: Project): string[] {
   const paths = new Set([path])
   for (const path of paths) {
     const { resources = [], components = [] } = project.kustomizationAt(path) ?? {}
@@ -105,15 +105,15 @@ function filesAt(path: string, project: Project): string[] {
 
 function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: Reuse): Task<Applied> {
   const inputs = paths.flatMap(path => {
-    const by = project.kustomizationAt(path)
-    return by ? project.filesFor(by) : (project.fileAt(path) ?? path)
+    const kustomization = project.kustomizationAt(path)
+    return kustomization ? project.filesFor(kustomization) : (project.fileAt(path) ?? path)
   })
   const started = yield* reuse('start', inputs, () =>
     onceTask(function* (): Task<Applied> {
       const builds = yield* mapTask(paths, function* (path): Task<Build> {
-        const by = project.kustomizationAt(path)
-        return by
-          ? yield* build(by)
+        const kustomization = project.kustomizationAt(path)
+        return kustomization
+          ? yield* build(kustomization)
           : { resources: project.resourcesAt(path), gaps: gapsOfUnread(project.fileAt(path)) }
       })
       const [resources, gaps] = [builds.flatMap(built => built.resources), builds.flatMap(built => built.gaps)]

@@ -52,7 +52,7 @@ function toNode(text: string, old: ScalarNode): Node {
   return { ...root, start: old.start, end: old.end }
 }
 
-const SWITCH = 'kustomize.toolkit.fluxcd.io/substitute'
+const SUBSTITUTE_ANNOTATION = 'kustomize.toolkit.fluxcd.io/substitute'
 
 /**
  * Without variables, Flux substitutes nothing. The files may lack the parent that adds them, or a script may run before, so
@@ -61,12 +61,8 @@ const SWITCH = 'kustomize.toolkit.fluxcd.io/substitute'
 export function substituteVariables(resource: Resource, variables: Variables | undefined): Resource {
   const { object } = resource
   const mark = variables ? '$' : '${'
-  const hasMark =
-    object.document.text.includes(mark) || JSON.stringify([resource.names, resource.labels]).includes(mark)
-  if (!(hasMark || object.patches) || object.kind === 'CustomResourceDefinition') return resource
-  const metadata = structAt(createReader(object.root, []), 'metadata')
-  if (['labels', 'annotations'].some(key => structAt(metadata, key).text(SWITCH) === 'disabled')) return resource
-  // What a deployer passes on is substituted later.
+  if (!canHaveVariables(resource, mark)) return resource
+  // The variables in an application are for the objects that it applies, and are substituted there.
   if (!variables && (object.rendered || deployerKindOf(object))) return resource
   const written: PatchedValue[] = []
   const room = { length: INPUT_LIMITS.substitutedLength }
@@ -76,11 +72,20 @@ export function substituteVariables(resource: Resource, variables: Variables | u
     const text = substituteText(old.text, variables ?? { values: new Map(), isComplete: false }, room)
     if (text === old.text) return old
     isKnown &&= !hasPlaceholder(text)
-    // No fix must replace the variable.
+    // The value counts as patched, so that no fix overwrites the variable.
     if (!hasPlaceholder(text)) written.push({ path: pathOf(), object, at: [...object.path, ...pathOf()] })
     return toNode(text, old)
   })
   const changed = withRoot(resource, root, written.length > 0 ? [...(object.patches ?? []), ...written] : undefined)
   if (isKnown || object.rendered || deployerKindOf(object)) return changed
+  // The document with placeholders tells the rules that the object is incomplete.
   return { ...changed, object: createKubernetesObject({ ...changed.object, document: object.outer }) }
+}
+
+/** A quick test that errs on the side of "yes". Flux skips CRDs, and objects that opt out. */
+function canHaveVariables({ object, names, labels }: Resource, mark: string): boolean {
+  const hasMark = object.document.text.includes(mark) || JSON.stringify([names, labels]).includes(mark)
+  if (!(hasMark || object.patches) || object.kind === 'CustomResourceDefinition') return false
+  const metadata = structAt(createReader(object.root, []), 'metadata')
+  return !['labels', 'annotations'].some(key => structAt(metadata, key).text(SUBSTITUTE_ANNOTATION) === 'disabled')
 }

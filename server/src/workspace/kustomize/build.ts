@@ -62,36 +62,38 @@ interface Changes {
   first: Stage
   replacements: readonly Patch[]
   last: Stage
-  /** Those that must find their object by its name. */
+  /** The patches that may have no target. kustomize fails if such a patch names an object that the build lacks. */
   mergePatches: readonly Patch[]
   hasUnreadPatch: boolean
 }
 
-function* patchesOf(by: Kustomization, key: string, project: Project) {
-  if (project.kustomizationAt(by.folder)) yield* readPatches(by, key, project)
-  if (by.edit && key === 'patches') yield* readPatches(by.edit, key, project, by.edit.patches)
+/** The items of one field of a kustomization. Flux and Argo CD append their own patches to those in the file. */
+function* listPatches(kustomization: Kustomization, key: string, project: Project) {
+  if (project.kustomizationAt(kustomization.folder)) yield* readPatches(kustomization, key, project)
+  if (kustomization.edit && key === 'patches')
+    yield* readPatches(kustomization.edit, key, project, kustomization.edit.patches)
 }
 
-function readChanges(by: Kustomization, project: Project): Changes {
+function readChanges(kustomization: Kustomization, project: Project): Changes {
   let hasUnreadPatch = false
   const stepsOf = (changes: Record<string, typeof applyPatch>) =>
     Object.entries(changes).flatMap(([key, apply]) =>
-      Array.from(patchesOf(by, key, project), patch => {
+      Array.from(listPatches(kustomization, key, project), patch => {
         hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
-        return (resource: Resource) => apply(resource, patch, by.folder)
+        return (resource: Resource) => apply(resource, patch, kustomization.folder)
       }),
     )
   const first = [
     ...stepsOf(BEFORE_NAMES),
-    (resource: Resource) => renameResource(resource, by),
+    (resource: Resource) => renameResource(resource, kustomization),
     ...stepsOf(AFTER_NAMES),
   ]
   const last = stepsOf(AFTER_REPLACEMENTS)
   return {
     first: { steps: first, results: new WeakMap() },
-    replacements: [...patchesOf(by, 'replacements', project)],
+    replacements: [...listPatches(kustomization, 'replacements', project)],
     last: { steps: last, results: new WeakMap() },
-    mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...patchesOf(by, key, project)]),
+    mergePatches: ['patchesStrategicMerge', 'patches'].flatMap(key => [...listPatches(kustomization, key, project)]),
     hasUnreadPatch,
   }
 }
@@ -124,13 +126,13 @@ function findMissingTarget(
 }
 
 /** The mistakes for which kustomize builds nothing. With a gap among the resources, the object of a patch can be in it. */
-function failuresOf(
-  by: Kustomization,
+function findFailures(
+  kustomization: Kustomization,
   { resources, gaps }: Build,
   after: readonly Resource[],
   mergePatches: readonly Patch[],
 ): Gap[] {
-  const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, by.folder)
+  const missing = gaps.length > 0 ? undefined : findMissingTarget(mergePatches, resources, kustomization.folder)
   const applied = after.filter(({ optional }) => optional === undefined)
   const repeated = [...groupBy(applied, ({ object }) => object.memo(identifyInCluster))].flatMap(
     ([identity, [first, second]]) =>
@@ -141,29 +143,31 @@ function failuresOf(
     ...repeated.map(title => `it has ${title} twice`),
   ]
   return causes.slice(0, 1).map(cause => ({
-    ...createGapForSource(`${formatFolderTitle(by.folder)}, which kustomize rejects (${cause})`),
+    ...createGapForSource(`${formatFolderTitle(kustomization.folder)}, which kustomize rejects (${cause})`),
     isError: true,
   }))
 }
 
+/** The search of the text spares a walk through most objects, which have no word such as "yes" or "off". */
 const asKustomizeReads = memoizeByObject((resource: Resource): Resource => {
   const { root, document } = resource.object
   if (!/[\s[{,](?:y|n|yes|no|on|off)[ \t]*(?:$|[,:#\]}])/im.test(document.text)) return resource
   return withRoot(resource, withWordsAsStrings(root))
 })
 
-const optionalIn = memoizeByObject((resource: Resource) => ({ last: resource }))
+const getLastOptionalCopy = memoizeByObject((resource: Resource) => ({ last: resource }))
 
-function asOptional(resource: Resource, optional: string): Resource {
-  const known = optionalIn(resource)
+/** The last copy is kept, because later steps reuse their results only for the same object. */
+function markAsOptional(resource: Resource, optional: string): Resource {
+  const known = getLastOptionalCopy(resource)
   if (known.last.optional !== (resource.optional ?? optional)) known.last = { optional, ...resource }
   return known.last
 }
 
-const missingAt = (path: string): Gap => ({ ...createGapForSource(formatFolderTitle(path)), missing: path })
+const createMissingGap = (path: string): Gap => ({ ...createGapForSource(formatFolderTitle(path)), missing: path })
 
 /** kustomize rejects such a file, and what error recovery makes of it is a guess. */
-function syntaxErrorOf({ folder, object }: Kustomization, project: Project): Gap | undefined {
+function findSyntaxError({ folder, object }: Kustomization, project: Project): Gap | undefined {
   const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
   if (!problem) return undefined
   const place = `${formatFolderTitle(resolvePath(object.uri))}:${object.toRange(problem).start.line + 1}`
@@ -175,130 +179,171 @@ function syntaxErrorOf({ folder, object }: Kustomization, project: Project): Gap
 }
 
 /** What a kustomization does to objects that are not known. */
-function inputsOfChanges(by: Kustomization, { fileAt }: Project): GapInput[] {
+function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): GapInput[] {
   const fields = ['namespace', 'namePrefix', 'nameSuffix', 'labels', 'commonLabels', 'components', ...PATCHES]
   return [
-    ...fieldInputs(by.object, [], fields),
-    ...(by.edit ? fieldInputs(by.edit.object, by.edit.patches.path, ['patches']) : []),
-    ...by.patches.map(path => ({ name: formatFolderTitle(path), text: fileAt(path)?.text() ?? '' })),
+    ...fieldInputs(kustomization.object, [], fields),
+    ...(kustomization.edit ? fieldInputs(kustomization.edit.object, kustomization.edit.patches.path, ['patches']) : []),
+    ...kustomization.patches.map(path => ({ name: formatFolderTitle(path), text: fileAt(path)?.text() ?? '' })),
   ]
 }
 
-const lacking = (build: Build, source: string): Build => ({
-  ...build,
-  gaps: [...build.gaps, createGapForSource(source)],
-})
+const withGap = (build: Build, gap: Gap): Build => ({ ...build, gaps: [...build.gaps, gap] })
 
-const distinct = (gaps: readonly Gap[]): Gap[] => [
+const removeDuplicateGaps = (gaps: readonly Gap[]): Gap[] => [
   ...new Map(
     gaps.map(gap => [`${gap.namespace} ${gap.reason} ${gap.remote && keyOfSource(gap.remote)}`, gap]),
   ).values(),
 ]
 
-/** Builds each kustomization only once. */
+/** What all builds of one snapshot share. */
+interface Builder {
+  project: Project
+  kubernetesVersion: string
+  reuse: Reuse
+  builds: Map<Kustomization, Build>
+  /** How many more objects may be built. Overlays that include each other can multiply them without end. */
+  room: number
+}
+
+/** Returns a function that builds an overlay. A base that several overlays include is only built once. */
 export function createKustomizeBuilder(
   project: Project,
   kubernetesVersion: string,
   reuse: Reuse,
 ): (overlay: Kustomization) => Task<Build> {
-  const known = new Map<Kustomization, Build>()
-  let room: number = INPUT_LIMITS.builtObjects
-
-  function* build(by: Kustomization, parents: readonly string[]): Task<Build> {
-    const built = known.get(by) ?? (yield* addTo({ resources: [], gaps: [] }, by, parents, { isAlone: by.isComponent }))
-    known.set(by, built)
-    return built
-  }
-
-  function* take(path: string, parents: readonly string[]): Task<Build> {
-    const inner = project.kustomizationAt(path)
-    if (inner) return yield* build(inner, parents)
-    const gaps = project.has(path) ? gapsOfUnread(project.fileAt(path)) : [missingAt(path)]
-    return { resources: project.resourcesAt(path).map(asKustomizeReads), gaps }
-  }
-
-  function takeRemote(gap: Gap): Build {
-    const files = project.downloadedFiles(gap.remote)
-    if (!files) return { resources: [], gaps: [gap] }
-    return { resources: files.flatMap(({ path }) => project.resourcesAt(path)).map(asKustomizeReads), gaps: [] }
-  }
-
-  /** A component gets the resources that were taken in before it. */
-  function* addTo(before: Build, by: Kustomization, parents: readonly string[], { isAlone = false } = {}): Task<Build> {
-    // kustomize fails for a kustomization that takes in itself.
-    if (parents.includes(by.folder)) return lacking(before, `${formatFolderTitle(by.folder)} (which takes in itself)`)
-    const error = syntaxErrorOf(by, project)
-    if (error) return { ...before, gaps: [...before.gaps, error] }
-    const limitGap = {
-      ...createGapForSource(`${formatFolderTitle(by.folder)} (too large to build)`),
-      isClusterWide: true,
-      isForAll: true,
-    }
-    const tooLarge = { ...before, gaps: [...before.gaps, limitGap] }
-    if (parents.length > INPUT_LIMITS.kustomizationDepth || --room < 0) return tooLarge
-    const way = [...parents, by.folder]
-    const inflated = project.kustomizationAt(by.folder)
-      ? yield* inflateCharts(by, project, kubernetesVersion, by.edit?.reuse ?? reuse)
-      : []
-    const taken = [
-      before,
-      ...(yield* mapTask(by.resources, path => take(path, way))),
-      ...by.remote.map(takeRemote),
-      ...inflated,
-    ]
-    const optional = yield* mapTask(project.optionalFor(by), function* (path) {
-      return (yield* take(path, way)).resources.map(resource => asOptional(resource, path))
-    })
-    room -= [...taken.map(base => base.resources), ...optional].reduce((sum, { length }) => sum + length, 0)
-    if (room < 0) return tooLarge
-    let accumulated: Build = {
-      resources: withGeneratedResources(
-        [...taken.flatMap(base => base.resources), ...optional.flat()],
-        by,
-        project.fileAt,
-      ),
-      hasVars: by.hasVars || taken.some(base => base.hasVars),
-      gaps: distinct(taken.flatMap(({ gaps }) => gaps)),
-      assumptions: taken.flatMap(({ assumptions = [] }) => assumptions),
-      unreadPatchIn: taken.find(base => base.unreadPatchIn !== undefined)?.unreadPatchIn,
-    }
-    for (const path of by.components) {
-      const component = project.kustomizationAt(path)
-      accumulated = component
-        ? yield* addTo(accumulated, component, way)
-        : { ...accumulated, gaps: [...accumulated.gaps, missingAt(path)] }
-    }
-    return yield* change(accumulated, by, isAlone)
-  }
-
-  /** `isAlone` is for a component without the resources that its patches are for. */
-  function* change(before: Build, by: Kustomization, isAlone: boolean): Task<Build> {
-    const inputs = [by, ...by.patches.flatMap(project.documentsAt)]
-    const changes = (by.edit?.reuse ?? reuse)(`changes ${by.folder}`, inputs, () => readChanges(by, project))
-    const patched = yield* runStage(changes.first, before.resources)
-    const replaced = changes.replacements.reduce(
-      (current, patch) => applyReplacements(current, patch, by.folder),
-      patched,
-    )
-    const resources = yield* runStage(changes.last, replaced)
-    const namespace = isDns1123Label(by.namespace) ? by.namespace : undefined
-    const allGaps = [...before.gaps, ...failuresOf(by, before, resources, isAlone ? [] : changes.mergePatches)]
-    const changedBy = once(() => inputsOfChanges(by, project))
-    const gaps = allGaps.map(gap => ({
-      ...gap,
-      ...(by.namespace !== '' && { namespace }),
-      ...(gap.inputs && { inputs: [...gap.inputs, ...changedBy()] }),
-    }))
-    return { ...before, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: by.folder }) }
-  }
-
+  const builder: Builder = { project, kubernetesVersion, reuse, builds: new Map(), room: INPUT_LIMITS.builtObjects }
   return function* (overlay) {
-    const { unreadPatchIn, ...built } = finishBuild(
-      yield* build(overlay, []),
-      overlay.folder,
-      overlay.edit?.reuse ?? reuse,
-    )
+    const unfinished = yield* buildOnce(overlay, [], builder)
+    const { unreadPatchIn, ...built } = finishBuild(unfinished, overlay.folder, overlay.edit?.reuse ?? reuse)
     if (unreadPatchIn === undefined) return built
     return { ...built, resources: built.resources.map(resource => withUnknownChange(resource, unreadPatchIn)) }
   }
+}
+
+/** `parents` are the folders of the kustomizations that lead to this one. */
+function* buildOnce(kustomization: Kustomization, parents: readonly string[], builder: Builder): Task<Build> {
+  const empty = { resources: [], gaps: [] }
+  const built =
+    builder.builds.get(kustomization) ??
+    (yield* buildOnTop(empty, kustomization, { parents, isAlone: kustomization.isComponent }, builder))
+  builder.builds.set(kustomization, built)
+  return built
+}
+
+interface Inclusion {
+  parents: readonly string[]
+  /** A component is built without the resources that its patches are for, so these are not missing. */
+  isAlone: boolean
+}
+
+/** Adds the resources of a kustomization to `before`, and changes all of them. Only a component has resources before it. */
+function* buildOnTop(
+  before: Build,
+  kustomization: Kustomization,
+  { parents, isAlone }: Inclusion,
+  builder: Builder,
+): Task<Build> {
+  const { project } = builder
+  const title = formatFolderTitle(kustomization.folder)
+  if (parents.includes(kustomization.folder))
+    return withGap(before, createGapForSource(`${title} (which takes in itself)`))
+  const syntaxError = findSyntaxError(kustomization, project)
+  if (syntaxError) return withGap(before, syntaxError)
+
+  const chain = [...parents, kustomization.folder]
+  const isWithinLimits = parents.length <= INPUT_LIMITS.kustomizationDepth && --builder.room >= 0
+  let accumulated = isWithinLimits ? yield* accumulateResources(before, kustomization, chain, builder) : undefined
+  if (!accumulated)
+    return withGap(before, {
+      ...createGapForSource(`${title} (too large to build)`),
+      isClusterWide: true,
+      isForAll: true,
+    })
+  for (const path of kustomization.components) {
+    const component = project.kustomizationAt(path)
+    accumulated = component
+      ? yield* buildOnTop(accumulated, component, { parents: chain, isAlone: false }, builder)
+      : withGap(accumulated, createMissingGap(path))
+  }
+  return yield* applyChanges(accumulated, kustomization, isAlone, builder)
+}
+
+/** All that a kustomization includes and generates, before its components and patches. undefined if there is no room for it. */
+function* accumulateResources(
+  before: Build,
+  kustomization: Kustomization,
+  chain: readonly string[],
+  builder: Builder,
+): Task<Build | undefined> {
+  const { project, kubernetesVersion, reuse } = builder
+  const charts = project.kustomizationAt(kustomization.folder)
+    ? yield* inflateCharts(kustomization, project, kubernetesVersion, kustomization.edit?.reuse ?? reuse)
+    : []
+  const bases = [
+    before,
+    ...(yield* mapTask(kustomization.resources, path => includePath(path, chain, builder))),
+    ...kustomization.remote.map(gap => includeRemote(gap, project)),
+    ...charts,
+  ]
+  const optional = yield* mapTask(project.optionalFor(kustomization), function* (path) {
+    return (yield* includePath(path, chain, builder)).resources.map(resource => markAsOptional(resource, path))
+  })
+  const resourceLists = [...bases.map(base => base.resources), ...optional]
+  builder.room -= resourceLists.reduce((sum, { length }) => sum + length, 0)
+  if (builder.room < 0) return undefined
+  return {
+    resources: withGeneratedResources(resourceLists.flat(), kustomization, project.fileAt),
+    hasVars: kustomization.hasVars || bases.some(base => base.hasVars),
+    gaps: removeDuplicateGaps(bases.flatMap(({ gaps }) => gaps)),
+    assumptions: bases.flatMap(({ assumptions = [] }) => assumptions),
+    unreadPatchIn: bases.find(base => base.unreadPatchIn !== undefined)?.unreadPatchIn,
+  }
+}
+
+function* includePath(path: string, parents: readonly string[], builder: Builder): Task<Build> {
+  const { project } = builder
+  const base = project.kustomizationAt(path)
+  if (base) return yield* buildOnce(base, parents, builder)
+  const gaps = project.has(path) ? gapsOfUnread(project.fileAt(path)) : [createMissingGap(path)]
+  return { resources: project.resourcesAt(path).map(asKustomizeReads), gaps }
+}
+
+/** A remote resource stays a gap until it is downloaded. */
+function includeRemote(gap: Gap, project: Project): Build {
+  const files = project.downloadedFiles(gap.remote)
+  if (!files) return { resources: [], gaps: [gap] }
+  return { resources: files.flatMap(({ path }) => project.resourcesAt(path)).map(asKustomizeReads), gaps: [] }
+}
+
+function* applyChanges(
+  before: Build,
+  kustomization: Kustomization,
+  isAlone: boolean,
+  { project, reuse }: Builder,
+): Task<Build> {
+  const inputs = [kustomization, ...kustomization.patches.flatMap(project.documentsAt)]
+  const changes = (kustomization.edit?.reuse ?? reuse)(`changes ${kustomization.folder}`, inputs, () =>
+    readChanges(kustomization, project),
+  )
+  const patched = yield* runStage(changes.first, before.resources)
+  const replaced = changes.replacements.reduce(
+    (current, patch) => applyReplacements(current, patch, kustomization.folder),
+    patched,
+  )
+  const resources = yield* runStage(changes.last, replaced)
+  const failures = findFailures(kustomization, before, resources, isAlone ? [] : changes.mergePatches)
+  const gaps = changeGaps([...before.gaps, ...failures], kustomization, project)
+  return { ...before, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: kustomization.folder }) }
+}
+
+/** The unknown objects of a gap also get the namespace and the patches, so a diff has to compare these. */
+function changeGaps(gaps: readonly Gap[], kustomization: Kustomization, project: Project): Gap[] {
+  const namespace = isDns1123Label(kustomization.namespace) ? kustomization.namespace : undefined
+  const getInputs = once(() => inputsOfChanges(kustomization, project))
+  return gaps.map(gap => ({
+    ...gap,
+    ...(kustomization.namespace !== '' && { namespace }),
+    ...(gap.inputs && { inputs: [...gap.inputs, ...getInputs()] }),
+  }))
 }

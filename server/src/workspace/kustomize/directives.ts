@@ -13,7 +13,10 @@ const holdsDirective = (node: Node): boolean =>
     ? node.entries.some(entry => isDirective(entry) || holdsDirective(entry.value))
     : node.type === 'sequence' && node.items.some(({ value }) => holdsDirective(value))
 
-/** Only mappings are merged. kustomize replaces the lists of policies, roles and bindings, so their items are whole. */
+/**
+ * A patch as an object that other files can add fields to. kustomize only merges mappings here. It replaces the lists of
+ * policies, roles and bindings, so their items are complete.
+ */
 export function toPartialMapping(root: MappingNode): MappingNode {
   const entries = root.entries.filter(entry => !isDirective(entry))
   return {

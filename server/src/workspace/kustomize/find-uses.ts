@@ -11,38 +11,39 @@ import { resolvePath } from './kustomization.ts'
 import { applyKustomizeUse, type FindKustomizeUse, type KustomizeUse } from './kustomize-use.ts'
 import { withAddedLabels } from './labels.ts'
 
+/** Returns a function that tells for a file what all overlays that include it agree on, such as its namespace. */
 export function findKustomizeUses(project: Project, { built }: Deployments): FindKustomizeUse {
-  const ways = built.flatMap(({ source, resources }) => {
+  const inclusions = built.flatMap(({ source, resources }) => {
     if (source === 'files') return []
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
     )
     const accounts = new Set(written.map(({ namespace, name }) => `${namespace || 'default'}/${name}`))
     return resources.flatMap(({ object, namespace: written, labels }) => {
-      // An entry point also has plain files and charts, and reads variables as text.
+      // An entry point also has plain files and charts, which no kustomization has labeled.
       if (source === 'entry point' && object.addedLabels === undefined) return []
       const namespace = written.replace(/\$\{[^{}]*\}/g, PLACEHOLDER)
       const uris = new Set([object.uri, ...(object.patches ?? []).map(patch => patch.object.uri)])
       return Array.from(uris, uri => ({ uri, namespace, labels, accounts }))
     })
   })
-  const waysTo = groupBy(ways, ({ uri }) => uri)
+  const inclusionsByFile = groupBy(inclusions, ({ uri }) => uri)
   return memoize(uri => {
-    const ways = waysTo.get(uri) ?? []
-    if (ways.length === 0 && !project.isTaken(resolvePath(uri))) return undefined
-    const [first = '', ...others] = new Set(ways.map(way => way.namespace))
+    const inclusions = inclusionsByFile.get(uri) ?? []
+    if (inclusions.length === 0 && !project.isTaken(resolvePath(uri))) return undefined
+    const [first = '', ...others] = new Set(inclusions.map(inclusion => inclusion.namespace))
     return {
       isPatch: project.isPatch(resolvePath(uri)),
       namespace: others.length === 0 ? first : '',
-      labels: ways[0]?.labels.filter(added => ways.every(({ labels }) => labels.includes(added))) ?? [],
-      accounts: [...new Set(ways.map(way => way.accounts))],
+      labels: inclusions[0]?.labels.filter(added => inclusions.every(({ labels }) => labels.includes(added))) ?? [],
+      accounts: [...new Set(inclusions.map(inclusion => inclusion.accounts))],
     }
   })
 }
 
 /** The objects of a file for the cluster of editor features. Policies keep their selectors, because edits are made to them. */
 export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined, reuse: Reuse) {
-  if (!use) return file.objects().map(object => object.memo(withoutUse))
+  if (!use) return file.objects().map(object => object.memo(applyNoUse))
   const change = reuse(`use ${file.uri}`, [use], () =>
     memoizeByObject((written: KubernetesObject) => {
       const object = applyKustomizeUse(written, use)
@@ -55,4 +56,4 @@ export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined
   return file.objects().map(change)
 }
 
-const withoutUse = (object: KubernetesObject): KubernetesObject => applyKustomizeUse(object, undefined)
+const applyNoUse = (object: KubernetesObject): KubernetesObject => applyKustomizeUse(object, undefined)

@@ -11,18 +11,18 @@ import { type ObjectName, type Resource, toResource, withRoot } from './resource
 
 const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
 
-function pairOf(text: string): [string, string] {
+function splitAssignment(text: string): [string, string] {
   const [key = '', ...rest] = text.split('=')
   return [key, rest.join('=')]
 }
 
-const generatorsOf = memoizeByObject(({ object }: Kustomization) => {
+const readGenerators = memoizeByObject(({ object }: Kustomization) => {
   const written = createReader(object.root, [])
   const at = (path: string) => resolvePath(object.uri, `../${path}`)
   return Object.entries(GENERATORS).flatMap(([key, kind]) =>
     written.items(key).map(({ node }) => {
       const item = createReader(node, [])
-      const files = item.texts('files').map(pairOf)
+      const files = item.texts('files').map(splitAssignment)
       const options = [written.struct('generatorOptions'), item.struct('options')]
       return {
         item,
@@ -35,42 +35,60 @@ const generatorsOf = memoizeByObject(({ object }: Kustomization) => {
   )
 })
 
-export const listGeneratorFiles = (by: Kustomization): string[] =>
-  generatorsOf(by).flatMap(({ envs, files }) => [...envs, ...files.map(({ path }) => path)])
+export const listGeneratorFiles = (kustomization: Kustomization): string[] =>
+  readGenerators(kustomization).flatMap(({ envs, files }) => [...envs, ...files.map(({ path }) => path)])
 
 /** The content of a file that was not read is a placeholder. An editor keeps such files as empty texts. */
-export function withGeneratedResources(resources: Resource[], by: Kustomization, fileAt: FileAt): Resource[] {
-  for (const { item, kind, hash, envs, files } of generatorsOf(by)) {
-    const field = kind === 'Secret' ? 'stringData' : 'data'
-    const lines = envs.flatMap(path => (fileAt(path)?.text() || `=${PLACEHOLDER}`).match(/^[ \t]*[^#\s].*/gm) ?? [])
-    const data = [
-      ...lines.map(line => pairOf(line.trimStart())),
-      ...item.texts('literals').map(literal => pairOf(literal.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'))),
-      ...files.map(({ key, path }) => [key, fileAt(path)?.text() || PLACEHOLDER] as const),
-    ]
-    const patches = files.flatMap(({ key, path }) => {
-      const [first] = fileAt(path)?.documents() ?? []
-      return first ? { path: [field, key], object: createTextObject(first.uri, first.document), at: [] } : []
-    })
-    const filled = (resource: Resource) => {
-      const kept = item.text('behavior') === 'merge' ? createReader(resource.object.root, []).textMap(field) : []
-      const root = changeFieldAt(resource.object.root, [field], () =>
-        withTextFields(undefined, [...new Map([...kept, ...data])]),
-      )
-      return withRoot(resource, root, [...(resource.object.patches ?? []), ...patches])
+type DataGenerator = ReturnType<typeof readGenerators>[number]
+
+/** Adds the ConfigMaps and Secrets of the generators to `resources`, or merges them into those of a base. */
+export function withGeneratedResources(
+  resources: Resource[],
+  kustomization: Kustomization,
+  fileAt: FileAt,
+): Resource[] {
+  for (const generator of readGenerators(kustomization)) {
+    const { item, kind } = generator
+    if (!['merge', 'replace'].includes(item.text('behavior'))) {
+      resources.push(withData(createEmptyResource(generator, kustomization), generator, fileAt))
+      continue
     }
-    if (['merge', 'replace'].includes(item.text('behavior'))) {
-      const isMeant = ({ name, namespace }: ObjectName) =>
-        name === item.text('name') && (namespace || 'default') === (item.text('namespace') || 'default')
-      for (const [i, resource] of resources.entries())
-        if (resource.object.kind === kind && resource.names.some(isMeant)) resources[i] = filled(resource)
-    } else {
-      const names = ['name', 'namespace'].map(key => [key, item.text(key)] as const)
-      const root = changeFieldAt(withTextFields(undefined, []), ['metadata'], () => withTextFields(undefined, names))
-      resources.push(
-        filled({ ...toResource(createKubernetesObject({ ...by.object, apiVersion: 'v1', kind, root })), hash }),
-      )
-    }
+    const isMeant = ({ name, namespace }: ObjectName) =>
+      name === item.text('name') && (namespace || 'default') === (item.text('namespace') || 'default')
+    for (const [i, resource] of resources.entries())
+      if (resource.object.kind === kind && resource.names.some(isMeant))
+        resources[i] = withData(resource, generator, fileAt)
   }
   return resources
+}
+
+function createEmptyResource({ item, kind, hash }: DataGenerator, { object }: Kustomization): Resource {
+  const names = ['name', 'namespace'].map(key => [key, item.text(key)] as const)
+  const root = changeFieldAt(withTextFields(undefined, []), ['metadata'], () => withTextFields(undefined, names))
+  return { ...toResource(createKubernetesObject({ ...object, apiVersion: 'v1', kind, root })), hash }
+}
+
+/** A value that comes from a file leads back to that file. */
+function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt): Resource {
+  const { object } = resource
+  const field = generator.kind === 'Secret' ? 'stringData' : 'data'
+  const kept = generator.item.text('behavior') === 'merge' ? createReader(object.root, []).textMap(field) : []
+  const data = new Map([...kept, ...readData(generator, fileAt)])
+  const origins = generator.files.flatMap(({ key, path }) => {
+    const [first] = fileAt(path)?.documents() ?? []
+    return first ? { path: [field, key], object: createTextObject(first.uri, first.document), at: [] } : []
+  })
+  const root = changeFieldAt(object.root, [field], () => withTextFields(undefined, [...data]))
+  return withRoot(resource, root, [...(object.patches ?? []), ...origins])
+}
+
+/** The content of a file that was not read is a placeholder. An editor keeps such files as empty texts. */
+function readData({ item, envs, files }: DataGenerator, fileAt: FileAt): (readonly [string, string])[] {
+  const lines = envs.flatMap(path => (fileAt(path)?.text() || `=${PLACEHOLDER}`).match(/^[ \t]*[^#\s].*/gm) ?? [])
+  const withoutQuotes = (literal: string) => literal.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3')
+  return [
+    ...lines.map(line => splitAssignment(line.trimStart())),
+    ...item.texts('literals').map(literal => splitAssignment(withoutQuotes(literal))),
+    ...files.map(({ key, path }) => [key, fileAt(path)?.text() || PLACEHOLDER] as const),
+  ]
 }

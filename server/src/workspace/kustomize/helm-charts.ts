@@ -4,8 +4,10 @@ import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Charts } from '../charts/find-charts.ts'
@@ -40,66 +42,69 @@ export const listHelmChartItems = memoizeByObject(({ object }: Kustomization): H
 })
 
 /** The files of the charts that are at hand, and their values. */
-export const listHelmChartFiles = (by: Kustomization, charts: Charts): string[] =>
-  listHelmChartItems(by).flatMap(({ folder, remote, valuesFiles }) => {
+export const listHelmChartFiles = (kustomization: Kustomization, charts: Charts): string[] =>
+  listHelmChartItems(kustomization).flatMap(({ folder, remote, valuesFiles }) => {
     const chart = charts.at(folder) ?? charts.downloaded(remote)
     return [...(chart?.files ?? []).map(({ path }) => path), ...valuesFiles]
   })
 
 type Files = { charts: Charts; fileAt: FileAt }
 
-export function inflateCharts(by: Kustomization, files: Files, kubernetesVersion: string, reuse: Reuse): Task<Build[]> {
-  return mapTask(listHelmChartItems(by).entries(), ([index, { item, folder, remote, valuesFiles }]) => {
-    const name = item.text('name')
-    const namespace = item.text('namespace') || undefined
-    const chart = files.charts.at(folder) ?? files.charts.downloaded(remote)
-    const layers = valuesFiles.flatMap(path => files.fileAt(path) ?? [])
-    const inputs = [
-      versionInput(item.text('version')),
-      ...fieldInputs(
-        by.object,
-        item.path,
-        item.keys().filter(key => key !== 'version' && key !== 'valuesInline'),
-      ),
-      ...inputsOfValues(valuesOf(item, layers, by, files.fileAt)),
-    ]
-    const asGap = (cause = '') =>
-      completedTask<Build>({
-        resources: [],
-        gaps: [
-          {
-            ...createGapForSource(`the chart ${name}${cause}`),
-            namespace,
-            object: by.object,
-            inputs,
-            ...(!chart && { remote }),
-          },
-        ],
-      })
-    if (!chart) return asGap()
-    if (layers.length < valuesFiles.length) return asGap(' (its values are not in these files)')
-    if (!['', 'override'].includes(item.text('valuesMerge'))) return asGap(' (valuesMerge is not supported)')
-    const release = {
-      name: item.text('releaseName') || 'release-name',
-      namespace: namespace ?? (by.namespace || 'default'),
-      kubernetesVersion,
-      values: valuesOf(item, layers, by, files.fileAt),
-    }
+/** Renders each item of "helmCharts". One whose chart or values are not at hand is a gap. */
+export function inflateCharts(
+  kustomization: Kustomization,
+  files: Files,
+  kubernetesVersion: string,
+  reuse: Reuse,
+): Task<Build[]> {
+  const { object, folder } = kustomization
+  return mapTask(listHelmChartItems(kustomization).entries(), ([index, chartItem]) => {
+    const { item, remote } = chartItem
+    const chart = files.charts.at(chartItem.folder) ?? files.charts.downloaded(remote)
+    const valuesFiles = chartItem.valuesFiles.flatMap(path => files.fileAt(path) ?? [])
+    const values = listValuesLayers(item, valuesFiles, kustomization, files.fileAt)
+    const onlyGap = (cause: string, details: Partial<Gap> = {}) =>
+      completedTask<Build>({ resources: [], gaps: [{ ...createChartGap(item, cause, values, object), ...details }] })
+    if (!chart) return onlyGap('', { remote })
+    if (valuesFiles.length < chartItem.valuesFiles.length) return onlyGap(' (its values are not in these files)')
+    if (!['', 'override'].includes(item.text('valuesMerge'))) return onlyGap(' (valuesMerge is not supported)')
+
+    const name = item.text('releaseName') || 'release-name'
+    const namespace = item.text('namespace') || kustomization.namespace || 'default'
     const inflate = function* (): Task<Build> {
+      const release = { name, namespace, kubernetesVersion, values }
       const { resources, gaps, assumptions } = yield* installRelease(chart, release, files.fileAt, {
         keepsNamespaces: true,
-        inlineValues: { object: by.object, path: [...item.path, 'valuesInline'] },
+        inlineValues: { object, path: [...item.path, 'valuesInline'] },
       })
       return { resources: resources.map(resource => ({ ...resource, isInflated: true })), gaps, assumptions }
     }
-    return reuse(`helm ${by.folder} ${index} ${release.namespace}`, [chart, by.object, ...layers], () =>
-      onceTask(inflate),
-    )()
+    return reuse(`helm ${folder} ${index} ${namespace}`, [chart, object, ...valuesFiles], () => onceTask(inflate))()
   })
 }
 
+/** A diff compares the version, the other fields and the values of a chart that cannot be rendered. */
+function createChartGap(
+  item: StructReader,
+  cause: string,
+  values: readonly ValuesLayer[],
+  object: KubernetesObject,
+): Gap {
+  const otherKeys = item.keys().filter(key => key !== 'version' && key !== 'valuesInline')
+  return {
+    ...createGapForSource(`the chart ${item.text('name')}${cause}`),
+    namespace: item.text('namespace') || undefined,
+    object,
+    inputs: [
+      versionInput(item.text('version')),
+      ...fieldInputs(object, item.path, otherKeys),
+      ...inputsOfValues(values),
+    ],
+  }
+}
+
 /** "valuesInline" overrides "valuesFile", and "additionalValuesFiles" override both. */
-function valuesOf(
+function listValuesLayers(
   item: StructReader,
   files: readonly SourceFile[],
   { object }: Kustomization,

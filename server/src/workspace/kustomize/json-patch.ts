@@ -1,9 +1,9 @@
 import { createScalarNode, textOfField } from '../../objects/changed-tree.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
-import type { MappingNode, Node } from '../../yaml/tree.ts'
+import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
 
-/** No field of an object is further down. */
+/** No field of a Kubernetes object is nested more deeply, so a longer path is hostile. */
 export const MAX_PATH_LENGTH = 50
 
 export interface PatchResult {
@@ -14,40 +14,64 @@ export interface PatchResult {
   moved: { from: Path; to: Path }[]
 }
 
-/**
- * One operation of a JSON patch (RFC 6902). undefined if the path does not exist, and for "copy" and "move".
- */
-export function applyJsonPatch(root: MappingNode, operation: MappingNode): PatchResult | undefined {
-  const op = textOfField(operation, 'op')
-  const value = op === 'remove' ? undefined : fieldOf(operation, 'value')?.value
-  const steps = textOfField(operation, 'path').split('/').slice(1)
-  if (!['add', 'replace', 'remove'].includes(op) || steps.length > MAX_PATH_LENGTH) return undefined
-  const written: (string | number)[] = []
-  const moved: PatchResult['moved'] = []
+/** An operation, and what it has done on its way down the tree. */
+interface Operation extends Omit<PatchResult, 'root' | 'written'> {
+  op: string
+  /** undefined for "remove". */
+  value: Node | undefined
+  written: (string | number)[]
+}
 
-  function change(node: Node | undefined, [step = '', ...rest]: readonly string[]): Node | undefined {
-    const isLast = rest.length === 0
-    if (node?.type === 'mapping') {
-      const key = step.replaceAll('~1', '/').replaceAll('~0', '~')
-      written.push(key)
-      const inner = isLast ? value : change(deref(fieldOf(node, key)?.value), rest)
-      const entries = fieldsOf(node).all.flatMap(field => (field.key === key ? [] : [field.entry]))
-      if (inner) entries.push({ start: 0, end: 0, key: createScalarNode(key), value: inner })
-      return inner || isLast ? { ...node, entries } : undefined
-    }
-    if (node?.type !== 'sequence') return undefined
-    const index = step === '-' ? node.items.length : Number(step)
-    if (!(index >= 0 && index <= node.items.length)) return undefined
-    const shift = !isLast || op === 'replace' ? 0 : op === 'add' ? 1 : -1
-    for (let i = shift < 0 ? index + 1 : index; shift !== 0 && i < node.items.length; i++)
-      moved.push({ from: [...written, i], to: [...written, i + shift] })
-    written.push(index)
-    const inner = isLast ? value : change(deref(node.items[index]?.value), rest)
-    const added = inner ? [{ start: 0, end: 0, value: inner }] : []
-    const items = node.items.toSpliced(index, isLast && op === 'add' ? 0 : 1, ...added)
-    return inner || isLast ? { ...node, items } : undefined
-  }
+/** How far the later items of a list move, by the operation on an item before them. */
+const SHIFTS: Readonly<Record<string, number>> = { add: 1, replace: 0, remove: -1 }
 
-  const changed = change(root, steps)
-  return changed?.type === 'mapping' ? { root: changed, written, moved } : undefined
+/** One operation of a JSON patch (RFC 6902). undefined if the path does not exist, and for "copy" and "move". */
+export function applyJsonPatch(root: MappingNode, fields: MappingNode): PatchResult | undefined {
+  const op = textOfField(fields, 'op')
+  const steps = textOfField(fields, 'path').split('/').slice(1)
+  if (!Object.hasOwn(SHIFTS, op) || steps.length > MAX_PATH_LENGTH) return undefined
+  const value = op === 'remove' ? undefined : fieldOf(fields, 'value')?.value
+  const operation: Operation = { op, value, written: [], moved: [] }
+  const changed = changeNode(root, steps, operation)
+  return changed?.type === 'mapping' ? { root: changed, written: operation.written, moved: operation.moved } : undefined
+}
+
+function changeNode(node: Node | undefined, steps: readonly string[], operation: Operation): Node | undefined {
+  if (node?.type === 'mapping') return changeMapping(node, steps, operation)
+  return node?.type === 'sequence' ? changeList(node, steps, operation) : undefined
+}
+
+function changeMapping(
+  mapping: MappingNode,
+  [step = '', ...rest]: readonly string[],
+  operation: Operation,
+): Node | undefined {
+  const isLast = rest.length === 0
+  const key = step.replaceAll('~1', '/').replaceAll('~0', '~')
+  operation.written.push(key)
+  const child = isLast ? operation.value : changeNode(deref(fieldOf(mapping, key)?.value), rest, operation)
+  if (!child && !isLast) return undefined
+  const entries = fieldsOf(mapping).all.flatMap(field => (field.key === key ? [] : [field.entry]))
+  if (child) entries.push({ start: 0, end: 0, key: createScalarNode(key), value: child })
+  return { ...mapping, entries }
+}
+
+function changeList(
+  list: SequenceNode,
+  [step = '', ...rest]: readonly string[],
+  operation: Operation,
+): Node | undefined {
+  const { op, written, moved } = operation
+  const isLast = rest.length === 0
+  const index = step === '-' ? list.items.length : Number(step)
+  if (!(index >= 0 && index <= list.items.length)) return undefined
+  const shift = isLast ? (SHIFTS[op] ?? 0) : 0
+  const firstMoved = shift < 0 ? index + 1 : index
+  for (let i = firstMoved; shift !== 0 && i < list.items.length; i++)
+    moved.push({ from: [...written, i], to: [...written, i + shift] })
+  written.push(index)
+  const child = isLast ? operation.value : changeNode(deref(list.items[index]?.value), rest, operation)
+  if (!child && !isLast) return undefined
+  const added = child ? [{ start: 0, end: 0, value: child }] : []
+  return { ...list, items: list.items.toSpliced(index, shift > 0 ? 0 : 1, ...added) }
 }

@@ -39,8 +39,20 @@ export interface Kustomization {
 }
 
 export const emptyKustomization = (folder: string, object: KubernetesObject): Kustomization => ({
-  ...{ folder, object, namespace: '', prefix: '', suffix: '', hasVars: false, isComponent: false },
-  ...{ labels: [], annotations: [], resources: [], components: [], commented: [], patches: [], remote: [] },
+  folder,
+  object,
+  namespace: '',
+  prefix: '',
+  suffix: '',
+  hasVars: false,
+  isComponent: false,
+  labels: [],
+  annotations: [],
+  resources: [],
+  components: [],
+  commented: [],
+  patches: [],
+  remote: [],
 })
 
 export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
@@ -57,46 +69,51 @@ export function readKustomization({ uri, document }: SourceDocument): Kustomizat
 
 export function toKustomization(object: KubernetesObject): Kustomization {
   const { uri, document } = object
-  const written = fieldsOf(nodeToValue(object.root))
+  const written = asRecord(nodeToValue(object.root))
   // kustomize ignores the case of keys.
   const field = (key: string) =>
     Object.entries(written).find(([writtenKey]) => writtenKey.toLowerCase() === key.toLowerCase())?.[1]
-  const folder = resolvePath(uri, '..')
-  const pathsIn = (key: string): string[] =>
-    listOf(field(key)).flatMap(item => {
-      const path = typeof item === 'string' ? item : textOf(fieldsOf(item).path)
-      // Patches can also be written into the list.
-      return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
-    })
-  const urlsIn = (key: string) =>
-    listOf(field(key))
-      .map(textOf)
-      .filter(path => REMOTE.test(path))
-  const generators = listOf(written.generators).map(() =>
-    createGapForSource(`the generators of ${formatFolderTitle(folder)}`),
-  )
+  const listPaths = (keys: readonly string[]) => [...new Set(keys.flatMap(key => readLocalPaths(field(key), uri)))]
   const commented = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return {
-    folder,
-    namespace: textOf(field('namespace')),
-    prefix: textOf(field('namePrefix')),
-    suffix: textOf(field('nameSuffix')),
-    labels: labelsIn(field('labels'), field('commonLabels')),
-    annotations: pairsOf(field('commonAnnotations')),
-    hasVars: listOf(field('vars')).length > 0,
-    resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
-    components: [...new Set(pathsIn('components'))],
+    folder: resolvePath(uri, '..'),
+    namespace: asText(field('namespace')),
+    prefix: asText(field('namePrefix')),
+    suffix: asText(field('nameSuffix')),
+    labels: readLabels(field('labels'), field('commonLabels')),
+    annotations: toPairs(field('commonAnnotations')),
+    hasVars: asList(field('vars')).length > 0,
+    resources: listPaths(['resources', 'bases']),
+    components: listPaths(['components']),
     commented: commented.map(path => resolvePath(uri, `../${path}`)),
-    patches: [...new Set(PATCHES.flatMap(pathsIn))],
-    remote: [
-      ...['resources', 'bases'].flatMap(urlsIn).map(url => ({ ...objectsAt(url), remote: remoteResources(url) })),
-      // A component changes the resources around it, so it cannot be built alone.
-      ...urlsIn('components').map(objectsAt),
-      ...generators,
-    ].map(gap => ({ ...gap, object })),
+    patches: listPaths(PATCHES),
+    remote: listRemoteGaps(field, written.generators, object),
     isComponent: written.kind === 'Component',
     object,
   }
+}
+
+/** An item is a path, or a mapping with "path". URLs, and patches that are written into the list, are left out. */
+const readLocalPaths = (list: unknown, uri: string): string[] =>
+  asList(list).flatMap(item => {
+    const path = typeof item === 'string' ? item : asText(asRecord(item).path)
+    return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
+  })
+
+function listRemoteGaps(field: (key: string) => unknown, generators: unknown, object: KubernetesObject): Gap[] {
+  const listUrls = (key: string) =>
+    asList(field(key))
+      .map(asText)
+      .filter(path => REMOTE.test(path))
+  const title = formatFolderTitle(resolvePath(object.uri, '..'))
+  return [
+    ...['resources', 'bases']
+      .flatMap(listUrls)
+      .map(url => ({ ...createRemoteGap(url), remote: toRemoteResources(url) })),
+    // A component changes the resources around it, so it cannot be downloaded and built alone.
+    ...listUrls('components').map(createRemoteGap),
+    ...asList(generators).map(() => createGapForSource(`the generators of ${title}`)),
+  ].map(gap => ({ ...gap, object }))
 }
 
 /** All files and folders that a kustomization needs. */
@@ -109,12 +126,12 @@ export const listKustomizationInputs = ({ resources, components, patches }: Kust
 /** The name of a folder or file in texts: "overlays/prod". */
 export const formatFolderTitle = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
-const objectsAt = (url: string): Gap => ({
+const createRemoteGap = (url: string): Gap => ({
   ...createGapForSource(hideCredentials(url.replace(/\?.*/, ''))),
   inputs: [versionInput(/[?&](?:ref|version)=([^&]*)/.exec(url)?.[1] ?? '')],
 })
 
-const remoteResources = (url: string): RemoteResources | undefined =>
+const toRemoteResources = (url: string): RemoteResources | undefined =>
   hasPlaceholder(url) || url.includes('${') ? undefined : { type: 'resources', url }
 
 /** URLs and Git repositories. */
@@ -130,24 +147,25 @@ export const PATCHES = [
   'configurations',
 ]
 
-function labelsIn(labels: unknown, commonLabels: unknown): AddedLabels[] {
-  return [...listOf(labels), { pairs: commonLabels, includeSelectors: true }]
-    .map(fieldsOf)
-    .flatMap(({ pairs, includeSelectors, includeTemplates }) => {
-      const added = pairsOf(pairs)
-      const to = includeSelectors === true ? 'selectors' : includeTemplates === true ? 'templates' : 'objects'
-      return added.length === 0 ? [] : [{ to, added }]
+function readLabels(labels: unknown, commonLabels: unknown): AddedLabels[] {
+  return [...asList(labels), { pairs: commonLabels, includeSelectors: true }]
+    .map(asRecord)
+    .flatMap(({ pairs, includeSelectors, includeTemplates }): AddedLabels | [] => {
+      const added = toPairs(pairs)
+      if (added.length === 0) return []
+      if (includeSelectors === true) return { to: 'selectors', added }
+      return { to: includeTemplates === true ? 'templates' : 'objects', added }
     })
 }
 
-const pairsOf = (pairs: unknown) => Object.entries(fieldsOf(pairs)).map(([key, value]) => [key, textOf(value)] as const)
+const toPairs = (pairs: unknown) => Object.entries(asRecord(pairs)).map(([key, value]) => [key, asText(value)] as const)
 
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
+const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
 
-const fieldsOf = (value: unknown): Record<string, unknown> =>
+const asRecord = (value: unknown): Record<string, unknown> =>
   typeof value === 'object' && value !== null ? { ...value } : {}
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
+const asText = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 /** The path of a URI, without encoding, or of a file relative to it: "overlays/prod" and "../../base" to "base". */
 export function resolvePath(uri: string, relative = ''): string {
@@ -157,7 +175,7 @@ export function resolvePath(uri: string, relative = ''): string {
     if (relative === '..' && uri !== '') return uri.slice(0, Math.max(uri.lastIndexOf('/'), 0))
   }
   const path: string[] = []
-  for (const step of [...decoded(uri).split(/[/\\]/), ...relative.split('/').filter(segment => segment !== '')]) {
+  for (const step of [...decodeUri(uri).split(/[/\\]/), ...relative.split('/').filter(segment => segment !== '')]) {
     if (step === '..' && path.length > 0 && path.at(-1) !== '..') path.pop()
     else if (step !== '.') path.push(step)
   }
@@ -165,12 +183,13 @@ export function resolvePath(uri: string, relative = ''): string {
   return path.join('/').normalize()
 }
 
+/** Matches a percent sign, a backslash, a character outside of ASCII, or a step "." or "..". */
 const NEEDS_RESOLVING = /[^ -$&-[\]-~]|(?:^|\/)\.\.?(?:\/|$)/
 
 /** The same for a folder, which can end with a slash. The top of a file system is "file://". */
 export const folderPath = (uri: string): string => resolvePath(uri.replace(/(?<!:\/)\/$/, ''))
 
-function decoded(uri: string): string {
+function decodeUri(uri: string): string {
   try {
     return decodeURIComponent(uri)
   } catch {

@@ -39,8 +39,8 @@ export function applyKustomizeUse(object: KubernetesObject, use: KustomizeUse | 
 const withoutPlaceholder = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? PLACEHOLDER : name))
 
 /**
- * Service accounts that are built together keep their bindings. Without a namespace, a subject of a ClusterRoleBinding gets
- * one that the files may not show.
+ * Moves an object into the namespace of its overlays, together with the subjects that name an account of the same build. If
+ * a subject of a ClusterRoleBinding gets a namespace that the files do not show, it is a placeholder.
  */
 function inNamespace(object: KubernetesObject, { namespace, accounts }: KustomizeUse): MappingNode {
   const { root, kind } = namespace === '' ? object : inTargetNamespace(object, namespace)

@@ -9,12 +9,12 @@ const LABELS = [
   { of: 'templates', at: 'spec.jobTemplate.spec.template.metadata.labels' },
   { of: 'selectors', at: 'spec.selector', kind: 'Service' },
   // Selectors without matchLabels stay as they are.
-  { of: 'selectors', at: 'spec.podSelector.matchLabels', isOld: true },
-  { of: 'selectors', at: 'spec.ingress.from.podSelector.matchLabels', isOld: true },
-  { of: 'selectors', at: 'spec.egress.to.podSelector.matchLabels', isOld: true },
+  { of: 'selectors', at: 'spec.podSelector.matchLabels', onlyIfPresent: true },
+  { of: 'selectors', at: 'spec.ingress.from.podSelector.matchLabels', onlyIfPresent: true },
+  { of: 'selectors', at: 'spec.egress.to.podSelector.matchLabels', onlyIfPresent: true },
 ] as const
 
-/** Labels for selectors are also added to pod templates, and these to objects. */
+/** Each level includes those before it: labels for selectors are also added to pod templates and to objects. */
 const LEVELS = ['objects', 'templates', 'selectors']
 
 export function withAddedLabels(
@@ -32,9 +32,10 @@ export function withAddedLabels(
       )
     changed = changeFieldAt(changed, place.at.split('.'), old => {
       const isEmpty = old === undefined || (old.type === 'scalar' && old.value === null)
-      if (isEmpty && 'isOld' in place) return old
+      if (isEmpty && 'onlyIfPresent' in place) return old
       const added = applicable.flatMap(labelSet => labelSet.added)
-      return isEmpty ? withTextFields(undefined, added) : old.type === 'mapping' ? withTextFields(old, added) : old
+      if (isEmpty) return withTextFields(undefined, added)
+      return old.type === 'mapping' ? withTextFields(old, added) : old
     })
   }
   return changed

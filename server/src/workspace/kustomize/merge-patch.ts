@@ -15,72 +15,83 @@ const MERGE_KEYS: readonly (readonly [list: RegExp, key: string])[] = [
 export const readPatchDirective = (node: Node | undefined): string =>
   node?.type === 'mapping' ? textOfField(node, '$patch') : ''
 
-/**
- * A strategic merge patch: kustomize 5.7, kyaml/yaml/merge2. `written`: the paths of the values that come from the patch.
- * undefined where kustomize does not do what the patch says.
- */
+/** What a merge has done so far. */
+interface Merge {
+  /** The paths of the values that come from the patch. */
+  written: Path[]
+  /** false where kustomize does not do what the patch says. */
+  isPredictable: boolean
+}
+
+/** A strategic merge patch: kustomize 5.7, kyaml/yaml/merge2. undefined if only kustomize itself can tell the result. */
 export function applyMergePatch(
   root: MappingNode,
   patch: MappingNode,
 ): { root: MappingNode; written: Path[] } | undefined {
-  let isKnown = true
-  const written: Path[] = []
-
-  function mergeMappings(old: Node | undefined, patch: MappingNode, path: Path): MappingNode {
-    const isMerged = old?.type === 'mapping' && (path.length === 0 || readPatchDirective(patch) !== 'replace')
-    if (!isMerged) written.push(path)
-    const entries = new Map(isMerged ? fieldsOf(old).all.map(({ key, entry }) => [key, entry]) : [])
-    for (const { key, entry } of fieldsOf(patch).all) {
-      const value = deref(entry.value)
-      if (!value || key.startsWith('$') || IDENTITY.includes([...path, key].join('.'))) continue
-      if (readPatchDirective(value) === 'delete' || (value.type === 'scalar' && value.value === null))
-        entries.delete(key)
-      else entries.set(key, { ...entry, value: merge(deref(entries.get(key)?.value), value, [...path, key]) })
-    }
-    return { ...(isMerged ? old : patch), entries: [...entries.values()] }
-  }
-
-  function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path): SequenceNode {
-    const added = patch.items.filter(({ value }) => readPatchDirective(value) !== 'replace')
-    if (
-      patch.items.some(
-        ({ value }) => readPatchDirective(value) !== '' && (readPatchDirective(value) === 'replace') !== isAlone(value),
-      )
-    )
-      isKnown = false
-    const key = MERGE_KEYS.find(([list]) => list.test(path.join('.')))?.[1]
-    if (key === undefined || old?.type !== 'sequence' || added.length < patch.items.length) {
-      written.push(path)
-      return { ...patch, items: added }
-    }
-    const keyOf = (node: Node | undefined) => (node?.type === 'mapping' && textOfField(node, key)) || node
-    const items = new Map(old.items.map(item => [keyOf(deref(item.value)), item]))
-    // The protocol is a second key of ports. If only some have one, kustomize drops changes or ports.
-    const protocols = new Set([...old.items, ...added].map(({ value }) => createReader(value, []).text('protocol')))
-    if (protocols.size > 1 || items.size < old.items.length) isKnown = false
-    const first = added.flatMap((item, i) => {
-      const value = deref(item.value)
-      const before = deref(items.get(keyOf(value))?.value)
-      items.delete(keyOf(value))
-      return value && readPatchDirective(value) !== 'delete'
-        ? [{ ...item, value: merge(before, value, [...path, i]) }]
-        : []
-    })
-    return { ...old, items: [...first, ...items.values()] }
-  }
-
-  function merge(old: Node | undefined, patch: Node, path: Path): Node {
-    if (patch.type === 'mapping') return mergeMappings(old, patch, path)
-    if (patch.type === 'sequence') return mergeLists(old, patch, path)
-    written.push(path)
-    return patch
-  }
-
-  const merged = mergeMappings(root, patch, [])
-  return isKnown ? { root: merged, written } : undefined
+  const merge: Merge = { written: [], isPredictable: true }
+  const merged = mergeMappings(root, patch, [], merge)
+  return merge.isPredictable ? { root: merged, written: merge.written } : undefined
 }
 
-const isAlone = (directive: Node): boolean => directive.type === 'mapping' && directive.entries.length === 1
+function mergeNodes(old: Node | undefined, patch: Node, path: Path, merge: Merge): Node {
+  if (patch.type === 'mapping') return mergeMappings(old, patch, path, merge)
+  if (patch.type === 'sequence') return mergeLists(old, patch, path, merge)
+  merge.written.push(path)
+  return patch
+}
+
+function mergeMappings(old: Node | undefined, patch: MappingNode, path: Path, merge: Merge): MappingNode {
+  const isMerged = old?.type === 'mapping' && (path.length === 0 || readPatchDirective(patch) !== 'replace')
+  if (!isMerged) merge.written.push(path)
+  const entries = new Map(isMerged ? fieldsOf(old).all.map(({ key, entry }) => [key, entry]) : [])
+  for (const { key, entry } of fieldsOf(patch).all) {
+    const value = deref(entry.value)
+    if (!value || key.startsWith('$') || IDENTITY.includes([...path, key].join('.'))) continue
+    const isDeleted = readPatchDirective(value) === 'delete' || (value.type === 'scalar' && value.value === null)
+    if (isDeleted) entries.delete(key)
+    else entries.set(key, { ...entry, value: mergeNodes(deref(entries.get(key)?.value), value, [...path, key], merge) })
+  }
+  return { ...(isMerged ? old : patch), entries: [...entries.values()] }
+}
+
+function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merge: Merge): SequenceNode {
+  if (patch.items.some(({ value }) => hasMisplacedDirective(value))) merge.isPredictable = false
+  const items = patch.items.filter(({ value }) => readPatchDirective(value) !== 'replace')
+  const mergeKey = MERGE_KEYS.find(([list]) => list.test(path.join('.')))?.[1]
+  if (mergeKey !== undefined && old?.type === 'sequence' && items.length === patch.items.length)
+    return mergeItemsByKey(old, patch, { path, mergeKey }, merge)
+  merge.written.push(path)
+  return { ...patch, items }
+}
+
+/** The items of the patch come first, and then the old ones that it does not name. */
+function mergeItemsByKey(
+  old: SequenceNode,
+  patch: SequenceNode,
+  { path, mergeKey }: { path: Path; mergeKey: string },
+  merge: Merge,
+): SequenceNode {
+  const identifyItem = (node: Node | undefined) => (node?.type === 'mapping' && textOfField(node, mergeKey)) || node
+  const oldItems = new Map(old.items.map(item => [identifyItem(deref(item.value)), item]))
+  // The protocol is a second key of ports. If only some have one, kustomize drops changes or ports.
+  const protocols = new Set([...old.items, ...patch.items].map(({ value }) => createReader(value, []).text('protocol')))
+  if (protocols.size > 1 || oldItems.size < old.items.length) merge.isPredictable = false
+  const patchedItems = patch.items.flatMap((item, i) => {
+    const value = deref(item.value)
+    const before = deref(oldItems.get(identifyItem(value))?.value)
+    oldItems.delete(identifyItem(value))
+    if (!value || readPatchDirective(value) === 'delete') return []
+    return { ...item, value: mergeNodes(before, value, [...path, i], merge) }
+  })
+  return { ...old, items: [...patchedItems, ...oldItems.values()] }
+}
+
+/** In a list, "$patch: replace" has to be an item of its own, and any other directive needs the key of an item next to it. */
+function hasMisplacedDirective(item: Node): boolean {
+  const directive = readPatchDirective(item)
+  const isAlone = item.type === 'mapping' && item.entries.length === 1
+  return directive !== '' && (directive === 'replace') !== isAlone
+}
 
 /** These fields only say which object a patch is for. */
 const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace']

@@ -7,39 +7,36 @@ import {
   textOfField,
   withTextAt,
 } from '../../objects/changed-tree.ts'
-import { createKubernetesObject } from '../../objects/object.ts'
+import { createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import type { Kustomization } from './kustomization.ts'
 import { overridesLabelsInPart, withAddedLabels, withMetadata } from './labels.ts'
 import { type ObjectName, type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
 
 /** kustomize 5.7, plugin/builtin/prefixtransformer */
-const WITH_SAME_NAME = ['CustomResourceDefinition', 'APIService', 'Namespace']
+const KINDS_WITHOUT_PREFIX = ['CustomResourceDefinition', 'APIService', 'Namespace']
 
 /** The resource with the namespace, prefix, suffix, labels and annotations of a kustomization. */
-export function renameResource(resource: Resource, by: Kustomization): Resource {
-  const { folder, prefix, suffix, labels, annotations } = by
-  const namespace = resource.isInflated ? '' : by.namespace
+export function renameResource(resource: Resource, kustomization: Kustomization): Resource {
+  const { folder, prefix, suffix, labels, annotations } = kustomization
   const { kind = '' } = resource.object
-  let { root } = resource.object
-  if (namespace !== '') {
-    // kustomize 5.7, api/filters/namespace: of the subjects, only "default" moves without its ServiceAccount.
-    root = replaceSubjectAccounts(inTargetNamespace(resource.object, namespace).root, ({ name }) =>
-      name === 'default' ? { namespace, name } : undefined,
-    )
-  }
-  if (prefix + suffix !== '' && !WITH_SAME_NAME.includes(kind))
-    root = changeFieldAt(
-      root,
-      ['metadata', 'name'],
-      replaceTexts(name => prefix + name + suffix),
-    )
+  const namespace = resource.isInflated ? '' : kustomization.namespace
+  const moved = namespace === '' ? resource.object.root : moveToNamespace(resource.object, namespace)
+  const renamed =
+    prefix + suffix === '' || KINDS_WITHOUT_PREFIX.includes(kind)
+      ? moved
+      : changeFieldAt(
+          moved,
+          ['metadata', 'name'],
+          replaceTexts(name => prefix + name + suffix),
+        )
+  const labeled = withRoot(resource, withMetadata(withAddedLabels(renamed, kind, labels), 'annotations', annotations))
   const allLabels = [...resource.labels, ...labels]
-  const content = withRoot(resource, withMetadata(withAddedLabels(root, kind, labels), 'annotations', annotations))
-  const isNoted = labels.length === 0 && resource.object.addedLabels !== undefined
-  const noted = isNoted
-    ? content
-    : { ...content, object: createKubernetesObject({ ...content.object, addedLabels: allLabels }) }
+  // Rules and edits have to know which labels are not in the file.
+  const isUpToDate = labels.length === 0 && resource.object.addedLabels !== undefined
+  const noted = isUpToDate
+    ? labeled
+    : { ...labeled, object: createKubernetesObject({ ...labeled.object, addedLabels: allLabels }) }
   const changed = overridesLabelsInPart(resource.labels, labels) ? withUnknownChange(noted, folder) : noted
   return {
     ...(namespace === '' ? changed : withNameKept(resource, changed)),
@@ -50,7 +47,16 @@ export function renameResource(resource: Resource, by: Kustomization): Resource 
   }
 }
 
-/** Replaces service accounts among the subjects of a binding. kustomize also takes users and groups for them: `any`. */
+/** Of the subjects of a binding, only "default" moves without its ServiceAccount: kustomize 5.7, api/filters/namespace. */
+const moveToNamespace = (object: KubernetesObject, namespace: string): MappingNode =>
+  replaceSubjectAccounts(inTargetNamespace(object, namespace).root, ({ name }) =>
+    name === 'default' ? { namespace, name } : undefined,
+  )
+
+/**
+ * Replaces service accounts among the subjects of a binding. With the kind "any", it also replaces users and groups of that
+ * name, as kustomize does.
+ */
 export function replaceSubjectAccounts(
   root: MappingNode,
   change: (account: ObjectName) => ObjectName | undefined,

@@ -10,7 +10,10 @@ import { canFieldMatter } from './patches.ts'
 import { createReferenceUpdater, describeRenamings } from './references.ts'
 import { type Build, type Resource, withRoot, withUnknownChange } from './resource.ts'
 
-/** What kustomize only does for the outermost folder: kustomize 5.7, api/internal/target, makeCustomizedResMap. */
+/**
+ * The last steps, which kustomize only takes for the outermost folder: it appends hashes, updates references, replaces
+ * variables and removes local objects (kustomize 5.7, api/internal/target, makeCustomizedResMap).
+ */
 export function finishBuild(build: Build, folder: string, reuse: Reuse): Build {
   const { hasVars } = build
   const named = build.resources.map(withHash)
@@ -36,6 +39,7 @@ function isLocal({ root }: KubernetesObject): boolean {
   return (annotations?.optionalText('config.kubernetes.io/local-config') ?? 'false') !== 'false'
 }
 
+/** Variables such as $(NAME) are not evaluated. So an object is uncertain if it has one in a field that an answer reads. */
 function mayUseVar(resource: Resource): boolean {
   const { root, kind, document, patches } = resource.object
   if (kind === 'CustomResourceDefinition' || (!patches && !document.text.includes('$('))) return false

@@ -6,6 +6,7 @@ import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { createTextObject } from '../../objects/text-object.ts'
 import type { Json } from '../../yaml/change.ts'
 import { isDeepTree } from '../../yaml/deep.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
 import { isSameJson } from '../../yaml/edit/difference.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -18,7 +19,7 @@ import { structAt } from '../gitops/kinds.ts'
 import { withoutPlaceholders } from '../gitops/literal.ts'
 import { replaceScalars } from '../gitops/replace-scalars.ts'
 import type { Project } from '../project.ts'
-import { applyJsonPatch } from './json-patch.ts'
+import { applyJsonPatch, type PatchResult } from './json-patch.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
 import { applyMergePatch, readPatchDirective } from './merge-patch.ts'
 import { type Resource, withNameForgotten, withNameKept, withRoot, withUnknownChange } from './resource.ts'
@@ -37,45 +38,54 @@ export interface Patch {
   at: Path
 }
 
-/** Many items can name the same large file, so they are read one by one. */
+/** The patches in one field of a kustomization. Many items can name the same large file, so they are read one by one. */
 export function* readPatches(
   { object }: Pick<Kustomization, 'object'>,
   key: string,
-  { documentsAt, read }: Pick<Project, 'documentsAt' | 'read'>,
+  project: Pick<Project, 'documentsAt' | 'read'>,
   list = createReader(object.root, []),
 ): Generator<Patch> {
   for (const { node, path } of list.items(key)) {
     const item = createReader(node, path)
     const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
-    const documents = /[:\n]/.test(text)
-      ? parseStream(text).documents.map(({ document }) => ({
-          document: object.document.template ? document : withoutPlaceholders(document),
-          object,
-          at: path,
-        }))
-      : documentsAt(resolvePath(object.uri, `../${text}`)).map(({ uri, document }) => ({
-          document: read(document.document),
-          object: createTextObject(uri, document),
-          at: [],
-        }))
+    const isInline = /[:\n]/.test(text)
+    const documents = isInline ? parseInlinePatch(text, object, path) : readPatchFile(text, object, project)
     // An editor keeps files without supported objects as empty texts. As patches, they only matter with a target.
-    if (documents.every(({ document }) => document.text === ''))
-      yield {
-        root: text === '' ? node : undefined,
-        item,
-        object,
-        at: path,
-        isUnread: text !== '' && documents.length === 0,
-      }
-    for (const { document, object, at } of documents) {
-      const { root, problems } = document
-      if (!root || root.type === 'scalar') continue
-      const struct = createReader(root, at)
-      if (problems.length > 0 || isDeepTree(root)) yield { root: undefined, item, object, at }
-      else if (!struct.text('kind').endsWith('List')) yield { root, item, object, at }
-      else for (const listItem of struct.items('items')) yield { root: listItem.node, item, object, at: listItem.path }
+    if (documents.every(({ document }) => document.text === '')) {
+      const isUnread = text !== '' && documents.length === 0
+      yield { root: text === '' ? node : undefined, item, object, at: path, isUnread }
     }
+    for (const patchDocument of documents) yield* toPatches(patchDocument, item)
   }
+}
+
+type PatchDocument = Pick<Patch, 'object' | 'at'> & { document: YamlDocument }
+
+const parseInlinePatch = (text: string, object: KubernetesObject, at: Path): PatchDocument[] =>
+  parseStream(text).documents.map(({ document }) => ({
+    document: object.document.template ? document : withoutPlaceholders(document),
+    object,
+    at,
+  }))
+
+const readPatchFile = (
+  path: string,
+  kustomization: KubernetesObject,
+  { documentsAt, read }: Pick<Project, 'documentsAt' | 'read'>,
+): PatchDocument[] =>
+  documentsAt(resolvePath(kustomization.uri, `../${path}`)).map(({ uri, document }) => ({
+    document: read(document.document),
+    object: createTextObject(uri, document),
+    at: [],
+  }))
+
+/** A document is one patch, or a List of them. */
+function toPatches({ document: { root, problems }, object, at }: PatchDocument, item: StructReader): Patch[] {
+  if (!root || root.type === 'scalar') return []
+  if (problems.length > 0 || isDeepTree(root)) return [{ root: undefined, item, object, at }]
+  const fields = createReader(root, at)
+  if (!fields.text('kind').endsWith('List')) return [{ root, item, object, at }]
+  return fields.items('items').map(({ node, path }) => ({ root: node, item, object, at: path }))
 }
 
 const isOldBoolean = ({ value, text }: ScalarNode) => typeof value === 'boolean' && !/^(?:true|false)$/i.test(text)
@@ -93,13 +103,13 @@ export function applyPatch(resource: Resource, patch: Patch, folder: string): Re
   if (isSelected === false) return resource
   if (isSelected && readPatchDirective(root) === 'delete') return undefined
   if (isSelected && root?.type === 'sequence')
-    return withOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
+    return applyOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
   const isMerge = isSelected && root?.type === 'mapping' && readPatchDirective(root) === ''
   if (!isMerge) return withUnknownChange(resource, folder)
   const merged = applyMergePatch(resource.object.root, withWordsAsStrings(root))
   if (!merged) return withUnknownChange(resource, folder)
   const values = merged.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
-  return withValues(resource, withIdentityOf(root, merged.root, structAt(item, 'options')), values)
+  return withPatchedValues(resource, withIdentityOf(root, merged.root, structAt(item, 'options')), values)
 }
 
 /** The kind and the name of a patch only replace those of the object if its options say so. */
@@ -147,7 +157,8 @@ function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolea
   )
 }
 
-function withOperations(resource: Resource, { items }: SequenceNode, { object, at }: Patch): Resource | undefined {
+/** Applies a JSON patch, and records where each value is written. undefined if an operation fails on a field that matters. */
+function applyOperations(resource: Resource, { items }: SequenceNode, { object, at }: Patch): Resource | undefined {
   let { root } = resource.object
   let values = resource.object.patches ?? []
   for (const [i, item] of items.entries()) {
@@ -161,25 +172,36 @@ function withOperations(resource: Resource, { items }: SequenceNode, { object, a
     if (!result && !canFieldMatter(resource, textOfField(operation, 'path'))) continue
     if (!result) return undefined
     root = result.root
-    const before = { ...resource.object, patches: values }
-    const moved = result.moved.map(({ from, to }) => {
-      const source = findWrittenPlace(before, atValue([...before.path, ...from]))
-      return { path: to, object: source.object === before ? resource.object : source.object, at: source.at.path }
-    })
-    const written = { path: result.written, object, at: [...at, i, 'value'] }
-    // A later value counts, so the earlier ones at the same places are not needed.
-    const places = new Set([written, ...moved].map(({ path }) => path.join('/')))
-    values = [...values.filter(({ path }) => !places.has(path.join('/'))), written, ...moved]
+    values = recordOrigins(resource, values, result, { path: result.written, object, at: [...at, i, 'value'] })
   }
   return withNameKept(resource, withRoot(resource, root, values))
 }
 
-const withValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
+/** Adds the origin of a written value, and those of the list items that it has moved. A later origin replaces an earlier one. */
+function recordOrigins(
+  { object }: Resource,
+  origins: readonly PatchedValue[],
+  { moved }: PatchResult,
+  written: PatchedValue,
+): PatchedValue[] {
+  const before = { ...object, patches: origins }
+  const ofMovedItems = moved.map(({ from, to }) => {
+    const source = findWrittenPlace(before, atValue([...before.path, ...from]))
+    return { path: to, object: source.object === before ? object : source.object, at: source.at.path }
+  })
+  const replacedPaths = new Set([written, ...ofMovedItems].map(({ path }) => path.join('/')))
+  return [...origins.filter(({ path }) => !replacedPaths.has(path.join('/'))), written, ...ofMovedItems]
+}
+
+const withPatchedValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
   withRoot(resource, root, [...(resource.object.patches ?? []), ...values])
 
-/** Whether an answer can depend on a field, whose path has slashes or dots. Most changes are about the others. */
-export const canFieldMatter = ({ object: { kind } }: Resource, path: string): boolean =>
-  !/ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas|(?:repoURL|[rR]evision)$/.test(
-    path.slice(0, 200),
-  ) &&
-  (/Role$|^StorageClass$/.test(kind ?? '') || !/metadata[./]annotations/.test(path))
+/** Most patches change these fields, which decide no request. The list is kept by hand. */
+const FIELDS_WITHOUT_EFFECT =
+  /ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas|(?:repoURL|[rR]evision)$/
+
+/** Whether an answer can depend on a field, whose path has slashes or dots. Annotations only matter on roles and StorageClasses. */
+export function canFieldMatter({ object: { kind = '' } }: Resource, path: string): boolean {
+  if (FIELDS_WITHOUT_EFFECT.test(path.slice(0, 200))) return false
+  return /Role$|^StorageClass$/.test(kind) || !/metadata[./]annotations/.test(path)
+}

@@ -2,9 +2,10 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { changeFieldAt, replaceTexts, textOfField } from '../../objects/changed-tree.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { replaceSubjectAccounts } from './names.ts'
-import { type Resource, readObjectName, withRoot, withUnknownChange } from './resource.ts'
+import { type ObjectName, type Resource, readObjectName, withRoot, withUnknownChange } from './resource.ts'
 
 const PODS = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec']
 
@@ -28,75 +29,96 @@ const describeNames = memoizeByObject(({ object, names, prefixes, suffixes }: Re
   JSON.stringify([object.apiVersion, object.kind, object.changedBy, names, prefixes, suffixes]),
 )
 
+/** The objects of a build that were renamed or moved. */
+interface Renamings {
+  /** By each earlier kind and name: "Role reader". */
+  targetsByName: ReadonlyMap<string, readonly { target: Resource }[]>
+  /** The first and the last namespace of each object: "system shop". */
+  moves: ReadonlySet<string>
+  folder: string
+}
+
 /** Updates references to objects that were renamed or moved, once for a whole build: kustomize 5.7, api/filters/nameref. */
 export function createReferenceUpdater(
   resources: readonly Resource[],
   folder: string,
 ): (resource: Resource) => Resource {
-  const earlier = resources.flatMap(resource => {
-    const names = resource.object.changedBy === undefined ? resource.names.slice(0, -1) : resource.names
-    // Any earlier kind counts with any earlier name.
-    const kinds = [...new Set(names.map(({ kind }) => kind))]
-    return [...new Set(names.map(({ name }) => name))].flatMap(name =>
-      kinds.map(kind => ({ target: resource, key: `${kind} ${name}` })),
-    )
-  })
-  if (earlier.length === 0) return resource => resource
-  const byName = groupBy(earlier, ({ key }) => key)
-  const moves = new Set(
-    resources.flatMap(resource => [
-      `${firstHomeOf(resource)} ${homeOf(resource)}`,
-      `${firstHomeOf(resource)} ${CLUSTER}`,
-    ]),
+  const earlierNames = resources.flatMap(listEarlierNames)
+  if (earlierNames.length === 0) return resource => resource
+  const moves = resources.flatMap(resource =>
+    [findNamespace(resource), CLUSTER].map(namespace => `${findFirstNamespace(resource)} ${namespace}`),
   )
-  return resource => {
-    const { object } = resource
-    const home = homeOf(resource)
-    const subjects = createReader(object.root, []).items('subjects')
-    const named = new Set(subjects.map(({ node }) => createReader(node, []).optionalText('namespace')))
-    const isVisible = (target: Resource) =>
-      home === CLUSTER ||
-      [home, CLUSTER].includes(homeOf(target)) ||
-      (target.object.kind === 'ServiceAccount' && named.has(readObjectName(target.object).namespace))
-    let changedBy: string | undefined
-
-    function find(kind: string, name: string, namespace = '') {
-      const visible = (byName.get(`${kind} ${name}`) ?? []).map(({ target }) => target).filter(isVisible)
-      // A namespace means the one in the files, if any object had it there.
-      const isFirst = moves.has(`${namespace} ${home}`) || visible.some(target => firstHomeOf(target) === namespace)
-      const there = visible.filter(target => namespace === '' || (isFirst ? firstHomeOf : homeOf)(target) === namespace)
-      const objects = closestTo(resource, there).map(target => target.object)
-      if (new Set(objects.map(targetObject => readObjectName(targetObject).name)).size > 1) changedBy = folder
-      if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= objects[0]?.changedBy
-      return objects[0] && readObjectName(objects[0])
-    }
-
-    const to = (kind: string) => replaceTexts(name => find(kind, name)?.name ?? name)
-    let root = replaceSubjectAccounts(
-      object.root,
-      ({ namespace, name }) => find('ServiceAccount', name, namespace),
-      'any',
-    )
-    root = changeFieldAt(root, ['roleRef'], role =>
-      role?.type === 'mapping' ? changeFieldAt(role, ['name'], to(textOfField(role, 'kind'))) : role,
-    )
-    for (const [kind, at] of REFERENCES) root = changeFieldAt(root, at.split('.'), to(kind))
-    if (object.kind === 'ClusterRole') root = changeFieldAt(root, ['rules', 'resourceNames'], to('PersistentVolume'))
-    const changed = withRoot(resource, root)
-    return changedBy === undefined ? changed : withUnknownChange(changed, changedBy)
-  }
+  const renamings = { targetsByName: groupBy(earlierNames, ({ key }) => key), moves: new Set(moves), folder }
+  return resource => updateReferences(resource, renamings)
 }
 
-/** The home of objects without namespaces. */
+/** kustomize combines any earlier kind with any earlier name. After an unknown change, the current name can be an earlier one. */
+function listEarlierNames(target: Resource): { target: Resource; key: string }[] {
+  const names = target.object.changedBy === undefined ? target.names.slice(0, -1) : target.names
+  const kinds = [...new Set(names.map(({ kind }) => kind))]
+  return [...new Set(names.map(({ name }) => name))].flatMap(name =>
+    kinds.map(kind => ({ target, key: `${kind} ${name}` })),
+  )
+}
+
+function updateReferences(referrer: Resource, renamings: Renamings): Resource {
+  const { object } = referrer
+  const subjects = createReader(object.root, []).items('subjects')
+  const subjectNamespaces = new Set(subjects.map(({ node }) => createReader(node, []).optionalText('namespace')))
+  let changedBy: string | undefined
+  function findNewName(kind: string, name: string, namespace = '') {
+    const targets = findTargets({ kind, name, namespace }, { referrer, subjectNamespaces }, renamings)
+    // If several objects can be meant, or an account has an unknown name, only kustomize knows the result.
+    if (new Set(targets.map(target => readObjectName(target).name)).size > 1) changedBy = renamings.folder
+    if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= targets[0]?.changedBy
+    return targets[0] && readObjectName(targets[0])
+  }
+  const rename = (kind: string) => replaceTexts(name => findNewName(kind, name)?.name ?? name)
+
+  let root = replaceSubjectAccounts(
+    object.root,
+    ({ namespace, name }) => findNewName('ServiceAccount', name, namespace),
+    'any',
+  )
+  root = changeFieldAt(root, ['roleRef'], role =>
+    role?.type === 'mapping' ? changeFieldAt(role, ['name'], rename(textOfField(role, 'kind'))) : role,
+  )
+  for (const [kind, path] of REFERENCES) root = changeFieldAt(root, path.split('.'), rename(kind))
+  if (object.kind === 'ClusterRole') root = changeFieldAt(root, ['rules', 'resourceNames'], rename('PersistentVolume'))
+  const changed = withRoot(referrer, root)
+  return changedBy === undefined ? changed : withUnknownChange(changed, changedBy)
+}
+
+/** The renamed objects that a reference can mean. Only a subject of a binding can name one in another namespace. */
+function findTargets(
+  { kind, name, namespace }: ObjectName & { kind: string },
+  { referrer, subjectNamespaces }: { referrer: Resource; subjectNamespaces: ReadonlySet<string | undefined> },
+  { targetsByName, moves }: Renamings,
+): KubernetesObject[] {
+  const home = findNamespace(referrer)
+  const isVisible = (target: Resource) =>
+    home === CLUSTER ||
+    [home, CLUSTER].includes(findNamespace(target)) ||
+    (target.object.kind === 'ServiceAccount' && subjectNamespaces.has(readObjectName(target.object).namespace))
+  const visible = (targetsByName.get(`${kind} ${name}`) ?? []).map(({ target }) => target).filter(isVisible)
+  // The namespace of a reference means the one in the files, if any object started there. Otherwise it means the final one.
+  const isWritten =
+    moves.has(`${namespace} ${home}`) || visible.some(target => findFirstNamespace(target) === namespace)
+  const namespaceOfTarget = isWritten ? findFirstNamespace : findNamespace
+  const inNamespace = visible.filter(target => namespace === '' || namespaceOfTarget(target) === namespace)
+  return findClosestTargets(referrer, inNamespace).map(target => target.object)
+}
+
+/** Stands for the namespace of cluster-scoped objects. */
 const CLUSTER = '/'
 
-const homeOf = ({ object, names }: Resource, at = -1): string =>
+const findNamespace = ({ object, names }: Resource, at = -1): string =>
   object.memo(isNamespaced) ? names.at(at)?.namespace || 'default' : CLUSTER
 
-const firstHomeOf = (resource: Resource): string => homeOf(resource, 0)
+const findFirstNamespace = (resource: Resource): string => findNamespace(resource, 0)
 
 /** Of several objects that had a name, a reference means the one that got the same prefixes and suffixes last. */
-function closestTo(referrer: Resource, targets: readonly Resource[]): readonly Resource[] {
+function findClosestTargets(referrer: Resource, targets: readonly Resource[]): readonly Resource[] {
   let closest = targets
   for (const canBeEmpty of [true, false]) {
     const agree = (a: string, b: string) =>

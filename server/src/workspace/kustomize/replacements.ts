@@ -2,13 +2,13 @@
 
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
 import { changeFieldAt, createScalarNode, withTextFields } from '../../objects/changed-tree.ts'
-import { isFinalObject, type PatchedValue } from '../../objects/object.ts'
+import { isFinalObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import { resolvePlainScalar } from '../../yaml/resolve.ts'
-import type { Node } from '../../yaml/tree.ts'
+import type { Node, SequenceNode } from '../../yaml/tree.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { structAt } from '../gitops/kinds.ts'
 import { MAX_PATH_LENGTH } from './json-patch.ts'
@@ -23,18 +23,18 @@ export function applyReplacements(resources: readonly Resource[], patch: Patch, 
   const replacements = root.type === 'sequence' ? root.items.map(({ value }) => value) : [root]
   return replacements.reduce((before, node) => {
     const value = readSource(createReader(node, []), before)
-    const replace = changesOf(node)(value?.key ?? '')
+    const results = getResultCache(node)(value?.key ?? '')
     return before.map(resource => {
       const changed =
-        replace.get(resource) ?? replaceTargets(resource, createReader(node, []), value?.node, { patch, folder })
-      replace.set(resource, changed)
+        results.get(resource) ?? replaceTargets(resource, createReader(node, []), value?.node, { patch, folder })
+      results.set(resource, changed)
       return changed
     })
   }, resources)
 }
 
 /** The results of a replacement for each value, so that an edit of another object builds nothing again. */
-const changesOf = memoizeByObject((_: Node) => memoizeLast(() => new WeakMap<Resource, Resource>()))
+const getResultCache = memoizeByObject((_: Node) => memoizeLast(() => new WeakMap<Resource, Resource>()))
 
 /** undefined if it is not known: kustomize fails, or the source is an object that is not read, remote, or a Secret. */
 function readSource(
@@ -66,11 +66,11 @@ function hasId({ object, names }: Resource, source: StructReader): boolean {
 function partOfField(field: Node, options: StructReader): Node | undefined {
   const delimiter = options.text('delimiter')
   if (delimiter === '') return field
-  const part = field.type === 'scalar' ? field.text.split(delimiter)[indexIn(options)] : undefined
+  const part = field.type === 'scalar' ? field.text.split(delimiter)[readIndex(options)] : undefined
   return part === undefined ? undefined : createScalarNode(part)
 }
 
-const indexIn = (options: StructReader): number => options.integer('index') ?? 0
+const readIndex = (options: StructReader): number => options.integer('index') ?? 0
 
 /** "a.[name=x.y].[b.c].d\.e" to "a", "[name=x.y]", "b.c" and "d.e". */
 function splitPath(path: string): string[] {
@@ -137,6 +137,14 @@ function isSelectedBy(target: StructReader, resource: Resource): boolean | undef
   return rejections.includes(undefined) ? undefined : isSelected
 }
 
+/** A value on its way into the fields that a path selects. */
+interface Writing {
+  value: Node
+  options: StructReader
+  /** The paths of the fields that got it. */
+  paths: Path[]
+}
+
 /** undefined where kustomize fails, or creates an item of a list. */
 function withField(
   resource: Resource,
@@ -145,40 +153,42 @@ function withField(
   options: StructReader,
   { patch }: Origin,
 ): Resource | undefined {
-  const written: PatchedValue[] = []
-  const canCreate = options.bool('create') === true
+  const writing: Writing = { value, options, paths: [] }
+  const root = steps.length <= MAX_PATH_LENGTH ? writeBelow(resource.object.root, steps, [], writing) : undefined
+  if (root?.type !== 'mapping') return undefined
+  const origins = writing.paths.map(path => ({ path, object: patch.object, at: patch.at }))
+  return withNameForgotten(resource, withRoot(resource, root, [...(resource.object.patches ?? []), ...origins]))
+}
 
-  function write(node: Node | undefined, [step, ...rest]: readonly string[], path: Path): Node | undefined {
-    if (node === undefined && !canCreate) return undefined
-    if (step === undefined) {
-      written.push({ path, object: patch.object, at: patch.at })
-      return newValue(node, value, options)
-    }
-    if (node?.type === 'sequence') {
-      const values = node.items.map((item, i) =>
-        selectsItem(step, deref(item.value), i, { isPattern: true })
-          ? write(deref(item.value), rest, [...path, i])
-          : item.value,
-      )
-      const isWritten = !values.includes(undefined) && values.some((inner, i) => inner !== node.items[i]?.value)
-      return isWritten
-        ? { ...node, items: node.items.map((item, i) => ({ ...item, value: values[i] ?? item.value })) }
-        : undefined
-    }
-    const mapping = node ?? withTextFields(undefined, [])
-    if (mapping.type !== 'mapping' || /^(?:\[|\*$|\d+$)/.test(step)) return undefined
-    const inner = write(deref(fieldOf(mapping, step)?.value), rest, [...path, step])
-    return inner && changeFieldAt(mapping, [step], () => inner)
+/** `path` leads to `node`, and `steps` lead on from there. */
+function writeBelow(node: Node | undefined, steps: readonly string[], path: Path, writing: Writing): Node | undefined {
+  const [step, ...rest] = steps
+  if (node === undefined && writing.options.bool('create') !== true) return undefined
+  if (step === undefined) {
+    writing.paths.push(path)
+    return createNewValue(node, writing.value, writing.options)
   }
+  if (node?.type === 'sequence') return writeIntoItems(node, [step, ...rest], path, writing)
+  const mapping = node ?? withTextFields(undefined, [])
+  const isStepOfList = /^(?:\[|\*$|\d+$)/.test(step)
+  if (mapping.type !== 'mapping' || isStepOfList) return undefined
+  const child = writeBelow(deref(fieldOf(mapping, step)?.value), rest, [...path, step], writing)
+  return child && changeFieldAt(mapping, [step], () => child)
+}
 
-  const root = steps.length <= MAX_PATH_LENGTH ? write(resource.object.root, steps, []) : undefined
-  return root?.type === 'mapping'
-    ? withNameForgotten(resource, withRoot(resource, root, [...(resource.object.patches ?? []), ...written]))
-    : undefined
+/** undefined if no item is selected, or if one of them cannot be written. */
+function writeIntoItems(list: SequenceNode, [step, ...rest]: [string, ...string[]], path: Path, writing: Writing) {
+  const values = list.items.map(({ value }, i) =>
+    selectsItem(step, deref(value), i, { isPattern: true })
+      ? writeBelow(deref(value), rest, [...path, i], writing)
+      : value,
+  )
+  if (values.includes(undefined) || values.every((value, i) => value === list.items[i]?.value)) return undefined
+  return { ...list, items: list.items.map((item, i) => ({ ...item, value: values[i] ?? item.value })) }
 }
 
 /** A scalar keeps its type, and a new one gets that of its text. */
-function newValue(old: Node | undefined, value: Node, options: StructReader): Node | undefined {
+function createNewValue(old: Node | undefined, value: Node, options: StructReader): Node | undefined {
   if (value.type !== 'scalar') return old?.type === 'scalar' || options.text('delimiter') !== '' ? undefined : value
   if (old !== undefined && old.type !== 'scalar') return undefined
   const text = withPart(old?.text ?? '', value.text, options)
@@ -191,6 +201,6 @@ function newValue(old: Node | undefined, value: Node, options: StructReader): No
 function withPart(old: string, part: string, options: StructReader): string {
   const delimiter = options.text('delimiter')
   if (delimiter === '') return part
-  const [parts, index] = [old.split(delimiter), indexIn(options)]
+  const [parts, index] = [old.split(delimiter), readIndex(options)]
   return (index < 0 ? [part, ...parts] : parts.toSpliced(index, 1, part)).join(delimiter)
 }

@@ -15,14 +15,14 @@ export interface Resource {
   /** The namespace that a kustomization has set last; "" if none has. */
   namespace: string
   labels: readonly AddedLabels[]
-  /** Those that its name got, each after a slash. */
+  /** The prefixes and suffixes that its name got, each after a slash. */
   prefixes: string
   suffixes: string
   /** For an object of a generator: what kustomize appends to its name last. */
   hash?: string
   /** It is from "helmCharts". kustomize 5.8 passes the namespace to Helm, and no longer sets it in such objects. */
   isInflated?: boolean
-  /** Its file or folder, if a kustomization does not take that in yet, although it is meant for it. */
+  /** It is switched off: this file or folder is next to a kustomization, or in one of its comments, but is not included. */
   optional?: string
 }
 
@@ -49,7 +49,7 @@ export interface ObjectName {
 
 export const toResource = (object: KubernetesObject): Resource => ({
   object,
-  names: [nameAndKindOf(object)],
+  names: [readNameAndKind(object)],
   namespace: '',
   labels: [],
   prefixes: '',
@@ -58,14 +58,14 @@ export const toResource = (object: KubernetesObject): Resource => ({
 
 export const readObjectName = (object: KubernetesObject): ObjectName => object.memo(readName)
 
-const nameAndKindOf = (object: KubernetesObject) => ({ ...readObjectName(object), kind: object.kind })
+const readNameAndKind = (object: KubernetesObject) => ({ ...readObjectName(object), kind: object.kind })
 
 function readName({ root, path }: KubernetesObject): ObjectName {
   const metadata = createReader(root, path).struct('metadata')
   return { namespace: metadata?.text('namespace') ?? '', name: metadata?.text('name') ?? '' }
 }
 
-/** The resource with other content. */
+/** The resource with other content. If its name changes, the earlier names are remembered. */
 export function withRoot(resource: Resource, root: MappingNode, patches = resource.object.patches): Resource {
   if (root === resource.object.root) return resource
   const kind = createReader(root, []).text('kind') || resource.object.kind
@@ -78,7 +78,7 @@ export function withRoot(resource: Resource, root: MappingNode, patches = resour
   const [before, now] = [readObjectName(resource.object), readObjectName(object)]
   const isRenamed =
     before.name !== now.name || before.namespace !== now.namespace || object.kind !== resource.object.kind
-  return { ...resource, object, names: isRenamed ? [...resource.names, nameAndKindOf(object)] : resource.names }
+  return { ...resource, object, names: isRenamed ? [...resource.names, readNameAndKind(object)] : resource.names }
 }
 
 /** The resource after a change whose result only kustomize knows. */
@@ -89,13 +89,13 @@ export const withUnknownChange = (resource: Resource, folder: string): Resource 
 
 /** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
 export const withNameKept = (before: Resource, after: Resource): Resource =>
-  after.names === before.names ? { ...after, names: [...after.names, nameAndKindOf(after.object)] } : after
+  after.names === before.names ? { ...after, names: [...after.names, readNameAndKind(after.object)] } : after
 
 /** After other changes, kustomize does not remember the name before, so references to it stay as they are. */
 export const withNameForgotten = (before: Resource, after: Resource): Resource =>
   after.names === before.names ? after : { ...after, names: [...before.names.slice(0, -1), ...after.names.slice(-1)] }
 
-/** None if the file was read. */
+/** The gap for a file that was not read; none if it was read. */
 export const gapsOfUnread = (file: ChartFile | undefined): Gap[] =>
   file?.unreadReason === undefined ? [] : [file].map(unreadGap)
 
@@ -103,7 +103,7 @@ const unreadGap = memoizeByObject(
   ({ path, unreadReason }: ChartFile): Gap => ({
     reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
     isUnread: true,
-    // A link to a folder is rather one to the output of a build than to manifests.
+    // An unread manifest can have any object. An unread link to a folder more likely leads to the output of a build.
     ...(isManifestFileName(path) && { isClusterWide: true, isForAll: true }),
   }),
 )

@@ -10,30 +10,34 @@ export function isPatchTarget(
   { object, names }: Resource,
   { byAnyName = false } = {},
 ): boolean | undefined {
-  if (matches(target.text('kind'), [object.kind ?? '']) === false) return false
+  if (matchesPattern(target.text('kind'), [object.kind ?? '']) === false) return false
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
   const selectable = byAnyName ? names : [...names.slice(0, 1), ...names.slice(-1)]
   const metadata = createReader(object.root, []).struct('metadata')
   const answers = [
-    matches(target.text('kind'), [object.kind ?? '']),
-    matches(target.text('group'), [group]),
-    matches(target.text('version'), [version]),
-    matches(
+    matchesPattern(target.text('kind'), [object.kind ?? '']),
+    matchesPattern(target.text('group'), [group]),
+    matchesPattern(target.text('version'), [version]),
+    matchesPattern(
       target.text('name'),
       selectable.map(id => id.name),
     ),
-    matches(
+    matchesPattern(
       target.text('namespace'),
       selectable.map(id => (isNamespaced(object) ? id.namespace || 'default' : '_non_namespaceable_')),
     ),
-    hasPairs(target.text('labelSelector'), metadata?.textMap('labels')),
-    hasPairs(target.text('annotationSelector'), metadata?.textMap('annotations')),
+    matchesSelector(target.text('labelSelector'), metadata?.textMap('labels')),
+    matchesSelector(target.text('annotationSelector'), metadata?.textMap('annotations')),
   ]
-  return answers.includes(false) ? false : answers.includes(undefined) ? undefined : true
+  if (answers.includes(false)) return false
+  return answers.includes(undefined) ? undefined : true
 }
 
-/** A pattern is a regular expression. Those that people usually write are understood: "(web|db)", "web-.*". */
-function matches(pattern: string, texts: readonly string[]): boolean | undefined {
+/**
+ * A pattern is a regular expression. Only the usual forms are understood, such as "(web|db)" and "web-.*". Others give
+ * undefined.
+ */
+function matchesPattern(pattern: string, texts: readonly string[]): boolean | undefined {
   if (pattern === '') return true
   const choices = pattern
     .replace(/^\((.*)\)$/, '$1')
@@ -65,7 +69,7 @@ const OPERATORS: Partial<Record<LabelOperator, string>> = {
 }
 
 /** Selectors such as "app=web,tier notin (db),!old". */
-function hasPairs(selector: string, pairs: Labels = new Map()): boolean | undefined {
+function matchesSelector(selector: string, pairs: Labels = new Map()): boolean | undefined {
   const requirements = parseLabelSelector(selector)
   if (!requirements?.every(({ operator }) => OPERATORS[operator])) return undefined
   return requirements.every(({ key, operator, values }) =>

@@ -4,25 +4,29 @@ import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 import { isPatchTarget } from './target.ts'
 
-const HARMLESS = ['ImageTagTransformer', 'ReplicaCountTransformer', 'HashTransformer']
-const METADATA = new Map([
+const TRANSFORMERS_WITHOUT_EFFECT = ['ImageTagTransformer', 'ReplicaCountTransformer', 'HashTransformer']
+const METADATA_TRANSFORMERS = new Map([
   ['LabelTransformer', 'labels'],
   ['AnnotationsTransformer', 'annotations'],
 ])
 
-/** The resource after an item of "transformers". */
+/**
+ * Of the items of "transformers", only labels and annotations are applied. Any other one that can matter is an unknown
+ * change.
+ */
 export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
   const transformer = createReader(root, [])
   const [kind, target] = [transformer.text('kind'), transformer.struct('target')]
-  if (HARMLESS.includes(kind) || (target && isPatchTarget(target, resource) === false)) return resource
-  const key = METADATA.get(kind)
+  if (TRANSFORMERS_WITHOUT_EFFECT.includes(kind) || (target && isPatchTarget(target, resource) === false))
+    return resource
+  const key = METADATA_TRANSFORMERS.get(kind)
   if (key === undefined) return withUnknownChange(resource, folder)
-  const specs = specsFor(resource, transformer, 'fieldSpecs')
-  const isOwn = (spec: StructReader) => spec.text('path') === `metadata/${key}`
-  if (specs.some(spec => !isOwn(spec) && canFieldMatter(resource, spec.text('path'))))
+  const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
+  const isOfMetadata = (spec: StructReader) => spec.text('path') === `metadata/${key}`
+  if (specs.some(spec => !isOfMetadata(spec) && canFieldMatter(resource, spec.text('path'))))
     return withUnknownChange(resource, folder)
   const exists = createReader(resource.object.root, []).struct('metadata')?.given(key)
-  if (!specs.some(spec => isOwn(spec) && (exists || spec.bool('create')))) return resource
+  if (!specs.some(spec => isOfMetadata(spec) && (exists || spec.bool('create')))) return resource
   return withRoot(resource, withMetadata(resource.object.root, key, [...transformer.textMap(key)]))
 }
 
@@ -32,7 +36,7 @@ const FIELD_LISTS = ['fields', 'fieldSpecs', 'commonLabels', 'templateLabels', '
 export function applyConfiguration(resource: Resource, { root }: Patch, folder: string): Resource {
   const configuration = createReader(root, [])
   const isChanged = [configuration, ...configuration.items('nameReference').map(({ node }) => createReader(node, []))]
-    .flatMap(section => FIELD_LISTS.flatMap(key => specsFor(resource, section, key)))
+    .flatMap(section => FIELD_LISTS.flatMap(key => findFieldSpecs(resource, section, key)))
     // Flux's references to generated objects are followed by their written names.
     .some(
       spec =>
@@ -41,7 +45,7 @@ export function applyConfiguration(resource: Resource, { root }: Patch, folder: 
   return isChanged ? withUnknownChange(resource, folder) : resource
 }
 
-const specsFor = (resource: Resource, owner: StructReader, key: string): StructReader[] =>
+const findFieldSpecs = (resource: Resource, owner: StructReader, key: string): StructReader[] =>
   owner
     .items(key)
     .map(({ node }) => createReader(node, []))

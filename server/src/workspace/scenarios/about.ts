@@ -14,24 +14,24 @@ import type { Snapshot } from '../snapshot.ts'
 import { findStoredCluster } from '../source-file.ts'
 import { findOriginObjects, findSourcePaths } from './alternatives.ts'
 
-interface AskedSelection {
+interface AskedCase {
   candidate: ClusterCandidate
   deciding: readonly KubernetesObject[]
-  /** Those that were tried for its objects without a namespace; none if the user has named one. */
+  /** The namespaces that were tried for its objects without a namespace; none if the user has named one. */
   namespaces: readonly string[]
 }
 
 export function* describeDeployments(
   snapshot: Snapshot,
-  cases: readonly AskedSelection[],
+  cases: readonly AskedCase[],
   targets: readonly QueryTarget[],
 ): Task<Omit<AboutDeployments, 'notes'>> {
   const { built, charts } = yield* snapshot.deployments()
   const isAsWritten = cases.length === 1 && charts.length === 0 && built.every(({ source }) => source === 'files')
-  const concerned = cases.flatMap(askedCase => concernedIn(askedCase, targets))
+  const concerned = cases.flatMap(askedCase => findConcernedDeployments(askedCase, targets))
   const assumptions = [
     ...concerned.flatMap(deployment => deployment.assumptions),
-    ...cases.flatMap(askedCase => assumedIn(askedCase, targets, snapshot)),
+    ...cases.flatMap(askedCase => listCaseAssumptions(askedCase, targets, snapshot)),
   ]
   const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
   return {
@@ -42,20 +42,20 @@ export function* describeDeployments(
 }
 
 /** The deployments that contain a target or an object that decides. If there are none, the only one that is built. */
-function concernedIn({ candidate, deciding }: AskedSelection, targets: readonly QueryTarget[]): Deployment[] {
+function findConcernedDeployments({ candidate, deciding }: AskedCase, targets: readonly QueryTarget[]): Deployment[] {
   const { deployments } = candidate
   const paths = new Set(findSourcePaths(deciding, candidate))
-  const homes = targets
+  const withTarget = targets
     .filter(target => isNamedTarget(target) || target.type === 'pods')
     .flatMap(target => deploymentsContaining(target, deployments))
-  const concerned = deployments.filter(deployment => paths.has(deployment.path) || homes.includes(deployment))
+  const concerned = deployments.filter(deployment => paths.has(deployment.path) || withTarget.includes(deployment))
   if (concerned.length > 0) return concerned
   const built = deployments.filter(({ source }) => source !== 'files')
   return [built, deployments].find(({ length }) => length === 1)?.slice() ?? []
 }
 
-function assumedIn(
-  { candidate, deciding, namespaces }: AskedSelection,
+function listCaseAssumptions(
+  { candidate, deciding, namespaces }: AskedCase,
   targets: readonly QueryTarget[],
   { nameOf }: Snapshot,
 ): string[] {
@@ -66,11 +66,11 @@ function assumedIn(
   const isUsed =
     members.some(member => member.namespace === '' && ['account', 'pods'].includes(member.type)) ||
     findOriginObjects(deciding, candidate).some(dependsOnTargetNamespace)
-  const isTold = namespace !== FILES_NAMESPACE && others.length === 0 && isUsed
+  const isToldByQuestion = namespace !== FILES_NAMESPACE && others.length === 0 && isUsed
   return [
     ...candidate.parts.map(part => `${nameOf(part)} is applied`),
     ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(resolvePath(uri))} as written` : [])),
-    ...(isTold ? [`namespace ${namespace}`] : []),
+    ...(isToldByQuestion ? [`namespace ${namespace}`] : []),
   ]
 }
 

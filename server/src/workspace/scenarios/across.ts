@@ -14,7 +14,7 @@ export interface Question<T> {
 
 export interface Answer<T> {
   value: T
-  /** Under which the value is right; none if all clusters agree. */
+  /** The assumptions under which the value is right; none if all clusters agree. */
   assumptions: readonly Assumption[]
   /** The different answers of cases that are equally likely, each with its own assumptions. */
   alternatives: readonly Answer<T>[]
@@ -34,7 +34,7 @@ export function* askAcrossCases<T>(scenario: Scenario, question: Question<T>): T
   const answers = yield* mapTask(cases, scenarioCase => askAcrossCases(scenarioCase.scenario(), question))
   const isSame = (a: Answer<T>, b: Answer<T>) =>
     a === b || (isDefinite(a) === isDefinite(b) && question.isSame(a.value, b.value))
-  const assumed = (answer: Answer<T>): Answer<T> => {
+  const withAssumption = (answer: Answer<T>): Answer<T> => {
     const differingIndex = answers.findIndex(otherAnswer => !isSame(otherAnswer, answer))
     const added =
       differingIndex < 0
@@ -42,6 +42,7 @@ export function* askAcrossCases<T>(scenario: Scenario, question: Question<T>): T
         : cases[answers.indexOf(answer)]?.assume(differingIndex, () => question.decidingObjects(answer.value))
     return { ...answer, assumptions: [added ?? [], answer.assumptions].flat() }
   }
+  // Of equally likely cases, the most telling answer is shown. Otherwise it is the first that differs from the default case.
   const [first, last] = [answers[0], answers.at(-1)] as [Answer<T>, Answer<T>]
   const weightOf = (answer: Answer<T>) => question.weightOf(answer.value) + (isDefinite(answer) ? 0.5 : 0)
   const shown = isRanked
@@ -50,8 +51,8 @@ export function* askAcrossCases<T>(scenario: Scenario, question: Question<T>): T
   const distinct = [shown]
   for (const next of isRanked ? answers : []) if (!distinct.some(known => isSame(known, next))) distinct.push(next)
   return {
-    ...assumed(shown),
-    alternatives: distinct.slice(1).map(assumed),
+    ...withAssumption(shown),
+    alternatives: distinct.slice(1).map(withAssumption),
     cases: answers,
     values: answers.flatMap(answer => answer.values),
   }

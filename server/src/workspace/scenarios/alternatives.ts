@@ -5,6 +5,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { ClusterCandidate } from '../choice/candidate.ts'
 import { deploymentsContaining, isNamedTarget, type QueryTarget } from '../choice/targets.ts'
+import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Answer, Question } from './across.ts'
@@ -69,30 +70,36 @@ export function groupValuesByDeployment<T>(
 ): NamedValue<T>[] {
   if (alternatives.length === 0) return []
   const values: NamedValue<T>[] = []
-  const counts = groupBy(
+  const occurrences = groupBy(
     asked.flatMap(({ deployments }) => deployments),
     deployment => deployment,
   )
   for (const [i, { value, assumptions }] of cases.entries()) {
     const candidate = asked[i] as ClusterCandidate
-    const distinctive = candidate.deployments.filter(deployment => counts.get(deployment)?.length !== asked.length)
-    const deciding = findSourcePaths(decidingObjects(value), candidate)
-    const homes = targets.filter(isNamedTarget).flatMap(target => deploymentsContaining(target, distinctive))
-    const telling =
-      distinctive.length === 1
-        ? distinctive
-        : distinctive.filter(deployment => deciding.includes(deployment.path) || homes.includes(deployment))
+    const distinctive = candidate.deployments.filter(deployment => occurrences.get(deployment)?.length !== asked.length)
+    const telling = findTellingDeployments(distinctive, findSourcePaths(decidingObjects(value), candidate), targets)
     const isDefinite = assumptions.length === 0
     const same = values.find(known => known.isDefinite === isDefinite && isSame(known.value, value))
     const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
     if (same) same.names = names
     else values.push({ value, isDefinite, names })
   }
-  // With independent choices, one deployment can be a part of different results.
+  // With independent choices, one deployment can be a part of different results. Names would then mislead.
   const allNames = values.flatMap(({ names }) => names)
   const isClear =
     new Set(allNames).size === allNames.length && values.filter(({ names }) => names.length === 0).length < 2
   return isClear ? values.sort(byFirstName) : []
+}
+
+/** Of the deployments that not every candidate has, those that contain what decides or what is asked about. */
+function findTellingDeployments(
+  distinctive: readonly Deployment[],
+  decidingPaths: readonly string[],
+  targets: readonly QueryTarget[],
+): readonly Deployment[] {
+  if (distinctive.length === 1) return distinctive
+  const withTarget = targets.filter(isNamedTarget).flatMap(target => deploymentsContaining(target, distinctive))
+  return distinctive.filter(deployment => decidingPaths.includes(deployment.path) || withTarget.includes(deployment))
 }
 
 /** Those without a name come last. */

@@ -11,7 +11,7 @@ import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { once } from '../../base/memoize.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { capitalize } from '../../base/wording.ts'
 import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
@@ -67,7 +67,7 @@ export interface SnapshotAnswer<T> extends Answer<T> {
 interface Asking<T> {
   snapshot: Snapshot
   question: SnapshotQuestion<T>
-  storedFor(candidate: ClusterCandidate): ReturnType<typeof admittedPolicies>
+  admittedIn(candidate: ClusterCandidate): ReturnType<typeof admittedPolicies>
   namespacesFor(candidate: ClusterCandidate): string[]
   /** Default: each cluster has the objects that kube-apiserver accepts. */
   ask(asked: readonly ClusterCandidate[], clusterOf?: (candidate: ClusterCandidate) => Cluster): Task<Answer<T>>
@@ -81,63 +81,86 @@ export function* askSnapshot<T>(
   const snapshot = snapshotForDeployment(given, options)
   const choice = yield* chooseClusters(snapshot, { ...question, analyzer: question.analyzer.id }, options)
   const asking = createAsking(snapshot, question, options)
-  const asked = yield* clustersToAsk(asking, choice.clusters)
+  const asked = yield* selectClusters(asking, choice.clusters)
   const answer = yield* asking.ask(asked)
   const shown = asked[answer.cases.findIndex(({ value }) => value === answer.value)] as ClusterCandidate
-  const gaps = findGapAssumptions({ ...choice, clusters: asked }, answer, question)
-  const withGaps = answer.cases.map((result, i) => ({
+  const gapsByCluster = findGapAssumptions({ ...choice, clusters: asked }, answer, question)
+  const casesWithGaps = answer.cases.map((result, i) => ({
     ...result,
-    assumptions: [...result.assumptions, ...(gaps[i] ?? [])],
+    assumptions: [...result.assumptions, ...(gapsByCluster[i] ?? [])],
   }))
-  const byName = once(() => groupValuesByDeployment(snapshot, asked, { ...answer, cases: withGaps }, question))
-  const gap = [gaps[asked.indexOf(shown)] ?? [], ...gaps].flat().slice(0, 1)
-  const unknown = [...(yield* conditionsOf(asking, asked, answer)), ...gap]
+  const byName = once(() => groupValuesByDeployment(snapshot, asked, { ...answer, cases: casesWithGaps }, question))
+  // One gap is enough to make the answer "depends". That of the cluster which is shown is preferred.
+  const namedGaps = [gapsByCluster[asked.indexOf(shown)] ?? [], ...gapsByCluster].flat().slice(0, 1)
+  const unknowns = [...(yield* findTemplateConditions(asking, asked, answer)), ...namedGaps]
   const allGaps = asked.flatMap(({ deployments }) => deployments.flatMap(deployment => deployment.gaps))
-
-  function* about(): Task<AboutDeployments> {
-    const cases = asked.map((candidate, i) => ({
-      candidate,
-      deciding: question.decidingObjects((answer.cases[i] ?? answer).value),
-      namespaces: options.namespace === undefined ? asking.namespacesFor(candidate) : [],
-    }))
-    if (choice.isEmpty && !question.isFinal?.(answer.value)) {
-      const notes = question.request ? [] : notesOnUnread(snapshot)
-      return { ...withoutDeployments(), notes, ...(allGaps.some(({ remote }) => remote) && { needsDownload: true }) }
-    }
-    const { deployments, ...described } = yield* describeDeployments(snapshot, cases, question.targets)
-    const names = [...new Set([...deployments, ...byName().flatMap(result => result.names)])].sort()
-    // A list shows the reason instead of the condition.
-    const reasons = question.request ? gap.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
-    const switchNotes = answer.assumptions.length > 0 ? [] : yield* notesOnSwitches(asking, shown, answer)
-    const switches = switchNotes.flatMap(({ values }) => values ?? [])
-    const notes = [
-      ...reasons,
-      ...switchNotes.map(({ text }) => text),
-      ...(yield* notesOnOutranked(asking, choice, answer)),
-      ...(choice.isUnreached ? ['No entry point of Flux or Argo CD reaches this'] : []),
-    ]
-    const needsDownload = gaps.flat().some(unknown => unknown.needsDownload)
-    return {
-      deployments: names,
-      ...described,
-      notes,
-      ...(switches.length > 0 && { switches }),
-      ...(needsDownload && { needsDownload }),
-    }
-  }
-
+  const hasNoVerdict = choice.isEmpty && !question.isFinal?.(answer.value)
+  const result = { choice, asked, shown, answer, gapsByCluster, namedGaps, byName }
   return {
     ...answer,
-    assumptions: [...answer.assumptions, ...unknown],
+    assumptions: [...answer.assumptions, ...unknowns],
     rejected: yield* findRejected(asking, asked, answer),
     hasNoDeployment: choice.isEmpty,
-    gaps: allGaps.filter(candidate => canGapHaveKind(candidate, listPolicyKinds(question.analyzer.id))),
+    gaps: allGaps.filter(gap => canGapHaveKind(gap, listPolicyKinds(question.analyzer.id))),
     byName,
-    about,
+    about: () =>
+      hasNoVerdict ? completedTask(describeAbsence(asking, allGaps)) : describeResult(asking, result, options),
   }
 }
 
-function* clustersToAsk<T>(
+/** The intermediate results from which the notes of an answer are written. */
+interface AskedResult<T> {
+  choice: ClusterChoice
+  asked: readonly ClusterCandidate[]
+  shown: ClusterCandidate
+  answer: Answer<T>
+  gapsByCluster: readonly Assumption[][]
+  namedGaps: readonly Assumption[]
+  byName(): NamedValue<T>[]
+}
+
+/** No deployment is about the question. An answer to a request names the unread files in its reason, and a list in its notes. */
+function describeAbsence<T>({ snapshot, question }: Asking<T>, gaps: readonly Gap[]): AboutDeployments {
+  const notes = question.request ? [] : notesOnUnread(snapshot)
+  return { ...withoutDeployments(), notes, ...(gaps.some(({ remote }) => remote) && { needsDownload: true }) }
+}
+
+function* describeResult<T>(
+  asking: Asking<T>,
+  result: AskedResult<T>,
+  options: ExplainOptions,
+): Task<AboutDeployments> {
+  const { snapshot, question } = asking
+  const { choice, asked, shown, answer, gapsByCluster, namedGaps, byName } = result
+  const cases = asked.map((candidate, i) => ({
+    candidate,
+    deciding: question.decidingObjects((answer.cases[i] ?? answer).value),
+    namespaces: options.namespace === undefined ? asking.namespacesFor(candidate) : [],
+  }))
+  const { deployments, ...described } = yield* describeDeployments(snapshot, cases, question.targets)
+  const names = [...new Set([...deployments, ...byName().flatMap(value => value.names)])].sort()
+  // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
+  const causes = question.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
+  const switchNotes = answer.assumptions.length > 0 ? [] : yield* notesOnSwitches(asking, shown, answer)
+  const switches = switchNotes.flatMap(({ values }) => values ?? [])
+  const notes = [
+    ...causes,
+    ...switchNotes.map(({ text }) => text),
+    ...(yield* notesOnOutranked(asking, choice, answer)),
+    ...(choice.isUnreached ? ['No entry point of Flux or Argo CD reaches this'] : []),
+  ]
+  const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
+  return {
+    deployments: names,
+    ...described,
+    notes,
+    ...(switches.length > 0 && { switches }),
+    ...(needsDownload && { needsDownload }),
+  }
+}
+
+/** If the request has happened, only the alternatives that agree with what was observed are asked. */
+function* selectClusters<T>(
   { snapshot, question, ask }: Asking<T>,
   clusters: readonly ClusterCandidate[],
 ): Task<readonly ClusterCandidate[]> {
@@ -150,7 +173,10 @@ function* clustersToAsk<T>(
   return fitting.length > 0 ? fitting : clusters
 }
 
-/** What has lost never changes the verdict, but whoever has applied it should know. */
+/**
+ * A deployment that has lost in the ranking never changes the verdict. But whoever has applied it should know that it
+ * answers differently.
+ */
 function* notesOnOutranked<T>(
   { snapshot, question, ask }: Asking<T>,
   choice: ClusterChoice,
@@ -177,11 +203,11 @@ function* notesOnOutranked<T>(
 function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, options: ExplainOptions): Asking<T> {
   const { deployment } = options
   const server = resolveServerSettings(options)
-  const storedFor = (candidate: ClusterCandidate) => admittedPolicies(candidate.cluster(), question.analyzer, server)
+  const admittedIn = (candidate: ClusterCandidate) => admittedPolicies(candidate.cluster(), question.analyzer, server)
   const given = options.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespacesFor = (candidate: ClusterCandidate) =>
     given === undefined ? findTargetNamespaces(candidate, question.targets, question.namespaces) : [given]
-  const ask: Asking<T>['ask'] = function* (asked, clusterOf = candidate => storedFor(candidate).accepted) {
+  const ask: Asking<T>['ask'] = function* (asked, clusterOf = candidate => admittedIn(candidate).accepted) {
     for (const candidate of asked) {
       yield
       yield* validatePolicies(candidate.cluster(), question.analyzer, server)
@@ -196,18 +222,19 @@ function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, opti
     }
     return yield* askAcrossCases(scenario, question)
   }
-  return { snapshot, question, storedFor, namespacesFor, ask }
+  return { snapshot, question, admittedIn, namespacesFor, ask }
 }
 
+/** Asks again as if kube-apiserver accepted every policy, to tell whether a rejected one would have mattered. */
 function* findRejected<T>(
-  { question, storedFor, ask }: Asking<T>,
+  { question, admittedIn, ask }: Asking<T>,
   asked: readonly ClusterCandidate[],
   answer: Answer<T>,
 ) {
-  const rejected = asked.flatMap(candidate => storedFor(candidate).rejected)
+  const rejected = asked.flatMap(candidate => admittedIn(candidate).rejected)
   const [first] = rejected
   if (!first) return undefined
-  const { value } = yield* ask(asked, candidate => storedFor(candidate).asIfAccepted)
+  const { value } = yield* ask(asked, candidate => admittedIn(candidate).asIfAccepted)
   if (question.isSame(value, answer.value)) {
     // What makes it invalid can also be why it would not allow the connection.
     const { allowed, byPolicies = [] } = question.connectionOf?.(value) ?? {}
@@ -228,17 +255,17 @@ function isNameOf(policy: string, object: KubernetesObject): boolean {
 }
 
 /** Whether the answer depends on the conditions of a template that is not rendered. */
-function* conditionsOf<T>(
+function* findTemplateConditions<T>(
   asking: Asking<T>,
   asked: readonly ClusterCandidate[],
   answer: Answer<T>,
 ): Task<Assumption[]> {
-  const { snapshot, question, storedFor, ask } = asking
-  const restOf = (candidate: ClusterCandidate) => withoutConditions(storedFor(candidate).accepted, snapshot)
+  const { snapshot, question, admittedIn, ask } = asking
+  const restOf = (candidate: ClusterCandidate) => withoutConditions(admittedIn(candidate).accepted, snapshot)
   const rests = asked.flatMap(candidate => restOf(candidate) ?? [])
   // The answer about a mount has its own words for a template.
   if (rests.length === 0 || question.analyzer.id === 'csi-driver') return []
-  const { value } = yield* ask(asked, candidate => restOf(candidate)?.cluster ?? storedFor(candidate).accepted)
+  const { value } = yield* ask(asked, candidate => restOf(candidate)?.cluster ?? admittedIn(candidate).accepted)
   // One condition can add a policy that isolates a pod, and another one the rule that allows the connection.
   const isMixed = ({ branches, changed }: (typeof rests)[number]) =>
     branches > 1 && question.decidingObjects(answer.value).some(({ outer }) => changed.has(outer))

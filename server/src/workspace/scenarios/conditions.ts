@@ -23,26 +23,29 @@ export interface Unconditional {
   branches: number
 }
 
-/** undefined if no policy has or is in a condition. */
+/** The cluster as it is if no condition of a template is true. undefined if no policy has a condition, or is in one. */
 export const withoutConditions = (cluster: Cluster, snapshot: Snapshot): Unconditional | undefined =>
   cluster.memo(createRemover)(snapshot)
 
 const createRemover = ({ policies, manifests }: Cluster) =>
   memoizeByObject(({ files }: Snapshot): Unconditional | undefined => {
-    const partOf = (object: KubernetesObject, isTaken: (branch: Branch) => boolean) => {
+    const keepBranches = (object: KubernetesObject, isTaken: (branch: Branch) => boolean) => {
       const file = object.rendered ? undefined : files.get(object.uri)
       const before = (file && findDocumentBranches(file).get(object.outer)) ?? []
       if (object.document.template) return keepTakenBranches(object, isTaken, before)
       return isTaken(before) ? object : undefined
     }
     const branches = new Set<string>()
-    for (const { object } of policies)
-      partOf(object, branch => branch.length === 0 || Boolean(branches.add(branch.join())))
+    const recordBranch = (branch: Branch) => {
+      if (branch.length > 0) branches.add(branch.join())
+      return true
+    }
+    for (const { object } of policies) keepBranches(object, recordBranch)
     if (branches.size === 0) return undefined
     const reduced = policies.map(({ object, analyzer }) => ({
       object,
       analyzer,
-      rest: partOf(object, ({ length }) => length === 0),
+      rest: keepBranches(object, ({ length }) => length === 0),
     }))
     return {
       cluster: createCluster(

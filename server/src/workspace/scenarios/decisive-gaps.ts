@@ -27,31 +27,38 @@ export interface Asked {
   connection?: ConnectionOutcome | undefined
 }
 
-/** Those whose name is in that of a target come first. `kinds`: those that can matter. */
+/** `kinds` are those that the answer reads. A gap whose name is a part of a target's name is likely the cause, and comes first. */
 export function findDecisiveGaps(deployments: readonly Deployment[], kinds: readonly string[], asked: Asked): Gap[] {
-  const { analyzer, targets, request } = asked
+  const { targets } = asked
   if (deployments.every(({ gaps }) => gaps.length === 0)) return []
-  const gaps = gapsAround(deployments, targets).filter(
+  const candidates = findNearbyGaps(deployments, targets).filter(
     gap => canGapHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, targets, deployments)),
   )
-  const places = targets.flatMap(target => namespacesOf(target, deployments))
-  // A list of connections has the pods of all namespaces, and the policies of their side count too.
-  const isList = analyzer === 'network-policy' && request === undefined
-  const peers = isList
-    ? deployments.flatMap(listDeploymentMembers).flatMap(member => (member.type === 'pods' ? member.namespace : []))
-    : []
-  const relevantGaps =
-    analyzer === 'rbac'
-      ? gaps.filter(gap => canGrant(gap, asked))
-      : request && 'from' in request
-        ? gapsOfConnection(gaps, request, asked.connection, deployments)
-        : gaps.filter(gap => targets.length === 0 || isIn(gap, [...places, ...peers.filter(Boolean)]))
+  const gaps = filterByQuestion(candidates, deployments, asked)
   const isLikely = ({ object }: Gap) =>
     object && targets.some(({ name }) => name?.includes(readObjectName(object).name || '/'))
-  return [...relevantGaps.filter(isLikely), ...relevantGaps.filter(gap => !isLikely(gap))]
+  return [...gaps.filter(isLikely), ...gaps.filter(gap => !isLikely(gap))]
 }
 
-/** Unknown values are a gap of their release. Beyond that, its objects only count where the question is, or if they name a target. */
+function filterByQuestion(gaps: readonly Gap[], deployments: readonly Deployment[], asked: Asked): readonly Gap[] {
+  const { analyzer, targets, request, connection } = asked
+  if (analyzer === 'rbac') return gaps.filter(gap => canGrant(gap, asked))
+  if (request && 'from' in request) return findConnectionGaps(gaps, request, connection, deployments)
+  if (targets.length === 0) return gaps
+  // A list of connections has the pods of all namespaces, and the policies on their side count too.
+  const isList = analyzer === 'network-policy' && request === undefined
+  const members = isList ? deployments.flatMap(listDeploymentMembers) : []
+  const namespaces = [
+    ...targets.flatMap(target => listPossibleNamespaces(target, deployments)),
+    ...members.flatMap(({ type, namespace }) => (type === 'pods' && namespace !== '' ? namespace : [])),
+  ]
+  return gaps.filter(gap => canBeInNamespaces(gap, namespaces))
+}
+
+/**
+ * Whether an object whose values are unknown can matter: it is in a namespace of the question, or it is cluster-scoped and
+ * its text names a target.
+ */
 export function isNearAskedTargets(
   object: KubernetesObject,
   deployments: readonly Deployment[],
@@ -62,11 +69,11 @@ export function isNearAskedTargets(
   if (targets.length === 0) return true
   if (namespace === '') return targets.some(({ name }) => name && object.document.text.includes(name))
   if (request && 'verb' in request) return namespace === request.namespace
-  return targets.some(target => isIn({ namespace }, namespacesOf(target, deployments)))
+  return targets.some(target => canBeInNamespaces({ namespace }, listPossibleNamespaces(target, deployments)))
 }
 
 /** "" means any namespace. */
-function namespacesOf(target: QueryTarget, deployments: readonly Deployment[]): string[] {
+function listPossibleNamespaces(target: QueryTarget, deployments: readonly Deployment[]): string[] {
   if (target.namespace) return [target.namespace]
   const namespaces = deployments
     .flatMap(deployment => findTargetMembers(target, deployment))
@@ -74,7 +81,10 @@ function namespacesOf(target: QueryTarget, deployments: readonly Deployment[]): 
   return namespaces.length > 0 ? namespaces : ['']
 }
 
-const isIn = ({ namespace, outside }: Pick<Gap, 'namespace' | 'outside'>, places: readonly string[]): boolean =>
+const canBeInNamespaces = (
+  { namespace, outside }: Pick<Gap, 'namespace' | 'outside'>,
+  places: readonly string[],
+): boolean =>
   outside !== undefined
     ? places.some(place => place !== outside)
     : namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
@@ -87,19 +97,25 @@ function canHaveSubject(gap: Gap, targets: readonly QueryTarget[], deployments: 
   return (
     named.length === 0 ||
     named.some(
-      target => ['account', 'pods'].includes(target.type) && isIn(gap, [target.namespace ?? '']) && isUnknown(target),
+      target =>
+        ['account', 'pods'].includes(target.type) &&
+        canBeInNamespaces(gap, [target.namespace ?? '']) &&
+        isUnknown(target),
     )
   )
 }
 
-/** A gap without a namespace can contain anything. If the files have all targets, only those that come with them count. */
-function gapsAround(deployments: readonly Deployment[], targets: readonly QueryTarget[]): Gap[] {
+/**
+ * A gap without a namespace can contain anything. But if the files have all targets, such a gap only counts if it is in the
+ * deployment of a target, or next to objects in its namespace.
+ */
+function findNearbyGaps(deployments: readonly Deployment[], targets: readonly QueryTarget[]): Gap[] {
   const homes = targets
     .filter(target => target.namespace || isNamedTarget(target))
     .map(target => deploymentsContaining(target, deployments))
   const isKnown = homes.length > 0 && homes.every(deployments => deployments.length > 0)
   const places = targets.flatMap(target =>
-    target.type === 'pods' ? namespacesOf(target, deployments) : (target.namespace ?? []),
+    target.type === 'pods' ? listPossibleNamespaces(target, deployments) : (target.namespace ?? []),
   )
   return deployments.flatMap(deployment =>
     deployment.gaps.filter(({ namespace, isClusterWide, near }) => {
@@ -111,12 +127,15 @@ function gapsAround(deployments: readonly Deployment[], targets: readonly QueryT
   )
 }
 
-/** A chart binds its accounts anywhere, anyone in its namespace, and the subjects that its values list. */
+/**
+ * Whether a gap can have a binding for the request. This is a heuristic: an unknown chart is assumed to bind only accounts
+ * of its own namespace, anyone within that namespace, and the subjects that its values list.
+ */
 function canGrant(gap: Gap, { targets, request }: Asked): boolean {
   const askedNamespace =
     request && 'verb' in request ? request.namespace : targets.find(target => !isNamedTarget(target))?.namespace
   if (!canGapHaveKind(gap, ['ClusterRole', 'ClusterRoleBinding']) && gap.isClusterWide)
-    return askedNamespace ? isIn(gap, [askedNamespace]) : request === undefined
+    return askedNamespace ? canBeInNamespaces(gap, [askedNamespace]) : request === undefined
   const named = targets.filter(isNamedTarget)
   // Its accounts can be among all who have a permission.
   if (request === undefined && named.length === 0) return true
@@ -125,50 +144,57 @@ function canGrant(gap: Gap, { targets, request }: Asked): boolean {
   const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
   const places = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(namespace => namespace || [])
   // The values are not rendered, so this is only a search for the name in their text.
-  return isIn(gap, places) || named.some(({ name = '' }) => words.includes(name))
+  return canBeInNamespaces(gap, places) || named.some(({ name = '' }) => words.includes(name))
 }
 
 /** The labels of a Namespace can change what any policy allows. */
-const CLUSTER_WIDE = ['Namespace', ...CLUSTER_WIDE_KINDS]
+const OVERRIDING_KINDS = ['Namespace', ...CLUSTER_WIDE_KINDS]
 
 /**
  * A further NetworkPolicy can isolate a pod that none selects, and allow what the others deny. It takes no allowed
  * connection away. The other kinds can, but they only count for a gap that is known to have them.
  */
-function gapsOfConnection(
+function findConnectionGaps(
   gaps: readonly Gap[],
   { from, to }: Connection,
   outcome: ConnectionOutcome | undefined,
   deployments: readonly Deployment[],
 ): Gap[] {
-  const ends = [['egress', from] as const, ['ingress', to] as const]
-  const sides = ends.flatMap(([direction, end]) => {
+  const sides = [['egress', from] as const, ['ingress', to] as const].flatMap(([direction, end]) => {
     if ('ip' in end || outcome?.hosts?.includes(toPodsTarget(end).name ?? '')) return []
-    const places = namespacesOf(toPodsTarget(end), deployments)
-    const hasType = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
-    const isFinal = outcome?.byPolicies.some(decision => decision.direction === direction && isFinalRule(decision))
-    const sideGaps = gaps.filter(
-      gap => !isFinal && canGapHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places),
+    const namespaces = listPossibleNamespaces(toPodsTarget(end), deployments)
+    return describeSide(
+      direction,
+      gaps.filter(gap => canBeInNamespaces(gap, namespaces)),
+      outcome,
     )
-    const isBaseline = outcome?.byPolicies.some(
-      decision => decision.direction === direction && decision.tier === 'Baseline',
-    )
-    const denying = gaps.filter(gap => gap.kinds?.includes('CiliumNetworkPolicy') && isIn(gap, places))
-    return {
-      sideGaps,
-      denying,
-      result: outcome?.[direction],
-      isOpen: isBaseline || (outcome?.defaultAllow.includes(direction) ?? true),
-    }
   })
   const overriding = [
-    ...gaps.filter(({ kinds }) => kinds?.some(kind => CLUSTER_WIDE.includes(kind))),
-    ...sides.flatMap(({ denying }) => denying),
+    ...gaps.filter(({ kinds }) => kinds?.some(kind => OVERRIDING_KINDS.includes(kind))),
+    ...sides.flatMap(({ ciliumGaps }) => ciliumGaps),
   ]
-  const denied = sides.filter(({ result }) => result === 'denied')
-  if (denied.some(({ sideGaps }) => sideGaps.length === 0)) return overriding
-  const open = sides.filter(({ result, isOpen }) => isOpen || result !== 'allowed' || outcome?.ports !== undefined)
-  return [...(denied.length > 0 ? denied : open).flatMap(({ sideGaps }) => sideGaps), ...overriding]
+  // A connection stays denied if one side denies it, and no gap can add a policy to that side.
+  const deniedSides = sides.filter(({ isDenied }) => isDenied)
+  if (deniedSides.some(({ policyGaps }) => policyGaps.length === 0)) return overriding
+  const changeable = deniedSides.length > 0 ? deniedSides : sides.filter(({ canChange }) => canChange)
+  return [...changeable.flatMap(({ policyGaps }) => policyGaps), ...overriding]
+}
+
+/** `gaps` are those that can be in the namespace of the pod on this side. */
+function describeSide(direction: 'egress' | 'ingress', gaps: readonly Gap[], outcome: ConnectionOutcome | undefined) {
+  const decisions = outcome?.byPolicies.filter(decision => decision.direction === direction) ?? []
+  const hasDirection = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
+  const isIsolated =
+    outcome?.defaultAllow.includes(direction) === false && !decisions.some(({ tier }) => tier === 'Baseline')
+  return {
+    policyGaps: decisions.some(isFinalRule)
+      ? []
+      : gaps.filter(gap => canGapHaveKind(gap, ['NetworkPolicy']) && hasDirection(gap)),
+    ciliumGaps: gaps.filter(gap => gap.kinds?.includes('CiliumNetworkPolicy')),
+    isDenied: outcome?.[direction] === 'denied',
+    // What a rule allows stays allowed, but a question for all ports can get further ones.
+    canChange: !isIsolated || outcome?.[direction] !== 'allowed' || outcome.ports !== undefined,
+  }
 }
 
 /** No NetworkPolicy overrides a rule of the Admin tier, or a rule of Cilium that denies. */

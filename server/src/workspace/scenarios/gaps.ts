@@ -4,6 +4,7 @@ import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ClusterCandidate } from '../choice/candidate.ts'
@@ -16,13 +17,13 @@ import type { Answer, Question } from './across.ts'
 import { type Asked, findDecisiveGaps, isNearAskedTargets } from './decisive-gaps.ts'
 import type { Assumption } from './scenario.ts'
 
-const allChanged = memoizeByObject(({ sources }: ClusterCandidate) =>
+const listChangedObjects = memoizeByObject(({ sources }: ClusterCandidate) =>
   [...sources.keys()].filter(object => object.changedBy !== undefined),
 )
 
 /** The objects with changes that only kustomize knows, as far as they can matter to the answers of an analyzer. */
-function changedIn(candidate: ClusterCandidate, { analyzer, targets, request }: Asked): KubernetesObject[] {
-  if (allChanged(candidate).length === 0) return []
+function findUncertainObjects(candidate: ClusterCandidate, { analyzer, targets, request }: Asked): KubernetesObject[] {
+  if (listChangedObjects(candidate).length === 0) return []
   // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
   const services = targets.flatMap(({ type, name }) => {
     const named =
@@ -39,7 +40,7 @@ function changedIn(candidate: ClusterCandidate, { analyzer, targets, request }: 
     object.kind === 'Namespace' &&
     request &&
     targets.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
-  return allChanged(candidate).filter(
+  return listChangedObjects(candidate).filter(
     object => (always.includes(object.kind ?? '') && !isElsewhere(object)) || (named?.(object) && isSubject(object)),
   )
 }
@@ -52,37 +53,47 @@ interface GapQuestion<T> extends Pick<Question<T>, 'decidingObjects'>, Omit<Aske
 
 /** For each candidate, what is unknown and can change its answer. */
 export function findGapAssumptions<T>(
-  { clusters: asked, isComplete }: Pick<ClusterChoice, 'clusters' | 'isComplete'>,
+  { clusters, isComplete }: Pick<ClusterChoice, 'clusters' | 'isComplete'>,
   answer: Answer<T>,
   { analyzer, targets, request, isFinal, connectionOf, decidingObjects }: GapQuestion<T>,
 ): Assumption[][] {
-  return asked.map((candidate, i) => {
+  return clusters.map((candidate, i) => {
+    if (!isComplete) return [{ reason: 'further combinations of deployments (too many to try)' }]
     const { value, values } = answer.cases[i] ?? answer
     const connection = connectionOf?.(value)
-    const pods = targets.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
-    const question = { analyzer: analyzer.id, targets: pods, request, connection }
-    const changed = changedIn(candidate, question).filter(object => canApplyTo(object, request))
-    if (!isComplete) return [{ reason: 'further combinations of deployments (too many to try)' }]
-    if (isFinal?.(value)) return describeGap(changed.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
-    const gaps = findDecisiveGaps(candidate.deployments, listPolicyKinds(analyzer.id), question)
-    const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
-    if (changed.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
-    const [first, ...others] = new Set(gaps.map(({ reason }) => reason))
-    const more = others.length === 1 ? others[0] : `${others.length} more gaps`
-    const unknown = new Set(
-      candidate.deployments.flatMap(deployment => deployment.gaps.flatMap(gap => gap.values ?? [])),
-    )
-    const relevantChanges = changed.filter(
-      object =>
-        !unknown.has(object.changedBy ?? '') ||
-        (gaps.length === 0 && isNearAskedTargets(object, candidate.deployments, question)),
-    )
-    const needsDownload = gaps.some(({ remote }) => remote)
-    return describeGap(relevantChanges, others.length > 0 ? `${first} and ${more}` : first).map(unknown => ({
-      ...unknown,
-      needsDownload,
-    }))
+    const targetsInCluster = targets.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
+    const asked = { analyzer: analyzer.id, targets: targetsInCluster, request, connection }
+    const uncertain = findUncertainObjects(candidate, asked).filter(object => canApplyTo(object, request))
+    // Further objects cannot change a final answer, but a change of the objects that decide it can.
+    if (isFinal?.(value)) return describeGap(uncertain.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
+    return describeUnknowns(candidate, uncertain, asked)
   })
+}
+
+/** One assumption for the uncertain objects of a candidate and its gaps together. */
+function describeUnknowns(
+  { deployments }: ClusterCandidate,
+  uncertain: readonly KubernetesObject[],
+  asked: Asked,
+): Assumption[] {
+  const gaps = findDecisiveGaps(deployments, listPolicyKinds(asked.analyzer), asked)
+  const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
+  if (uncertain.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
+  // An object that is only uncertain because of missing values is covered by the gap for these values.
+  const missingValues = new Set(deployments.flatMap(deployment => deployment.gaps.flatMap(gap => gap.values ?? [])))
+  const relevantObjects = uncertain.filter(
+    object =>
+      !missingValues.has(object.changedBy ?? '') ||
+      (gaps.length === 0 && isNearAskedTargets(object, deployments, asked)),
+  )
+  const needsDownload = gaps.some(({ remote }) => remote)
+  return describeGap(relevantObjects, summarizeGaps(gaps)).map(assumption => ({ ...assumption, needsDownload }))
+}
+
+function summarizeGaps(gaps: readonly Gap[]): string | undefined {
+  const [first, ...further] = new Set(gaps.map(({ reason }) => reason))
+  if (further.length === 0) return first
+  return `${first} and ${further.length === 1 ? further[0] : `${further.length} more gaps`}`
 }
 
 /** Whatever is changed in a Role or a RoleBinding, it only applies in a namespace. */

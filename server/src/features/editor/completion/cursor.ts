@@ -124,7 +124,8 @@ const lacksBlank = (line: string): boolean => /^[ -]*(?:\w+:|-)$/.test(line)
 function isWritable({ embedding, document, path }: KubernetesObject, { path: spotPath, part }: Spot): boolean {
   const style = embedding?.node.style
   const node = nodeAt(document.root, spotPath)
-  const text = part === 'key' ? String(spotPath.at(-1)) : node?.type === 'scalar' ? node.text : ''
+  const valueText = node?.type === 'scalar' ? node.text : ''
+  const text = part === 'key' ? String(spotPath.at(-1)) : valueText
   const isOwn = path.every((step, i) => spotPath[i] === step)
   if (node?.type === 'scalar' && node.style === 'plain' && /[\n[{]/.test(document.text.slice(node.start, node.end)))
     return false

@@ -121,5 +121,6 @@ function bodyOf(field: Schema, structure: string | undefined, { flow, style, col
 /** The place of a word, or a choice of the allowed ones. */
 function wordIn({ 'x-values': values }: Schema, quote: Quote): string {
   const word = values ? snippetChoice(Object.keys(values)) : '$1'
-  return quote === 'double' ? `"${word}"` : quote === 'single' ? `'${word}'` : word
+  if (quote === 'double') return `"${word}"`
+  return quote === 'single' ? `'${word}'` : word
 }

@@ -35,10 +35,8 @@ export function typedWordAt(cursor: Cursor): TypedWord {
   const first = text[start]
   const quote = start === spot.span.start && (first === '"' || first === "'") ? first : undefined
   const closed = quote !== undefined && spot.span.end > offset + MARK.length && text[spot.span.end - 1] === quote
-  const span: Span = {
-    start: quote ? start + 1 : start,
-    end: closed ? spot.span.end - 1 : quote ? offset + MARK.length : endOfWord(text, spot.span, offset),
-  }
+  const endInQuotes = closed ? spot.span.end - 1 : offset + MARK.length
+  const span: Span = quote ? { start: start + 1, end: endInQuotes } : { start, end: endOfWord(text, spot.span, offset) }
   // The original text, without what was inserted before the word.
   const before = text.slice(lineStart, start - cursor.lead.length)
   const filled = before.trimEnd()

@@ -1,0 +1,152 @@
+/**
+ * Checks the objects of one document. They are checked as each deployment builds them. What no deployment builds is checked as
+ * it is written: audit policies, patches, and objects in strings.
+ */
+
+import { objectsOfDocument } from '../../analyzers/objects.ts'
+import { once } from '../../base/memoize.ts'
+import { flatMapTask, type Task } from '../../base/task.ts'
+import { mayHaveWorkloads } from '../../cluster/pod-places.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { createBaseline, type FindOld } from '../../workspace/baseline.ts'
+import { type BuiltObject, findBuiltObjects } from '../../workspace/built-objects.ts'
+import type { Cluster } from '../../workspace/cluster.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
+import { checkBuiltObjects } from './built-findings.ts'
+import type { CheckSettings } from './check-settings.ts'
+import { createProblemLimit, type ProblemLimit } from './listed-problems.ts'
+import {
+  type AnalyzerFinding,
+  checkPolicy,
+  checkWorkload,
+  identifyFindingPlace,
+  type SourceFinding,
+} from './object-findings.ts'
+import { isForOtherVersions, mergeRenderedFindings } from './rendered-findings.ts'
+
+/** What the steps of one check have in common. */
+interface DocumentCheck {
+  settings: CheckSettings
+  findOld: FindOld
+  limit: ProblemLimit
+  /** The objects that kustomize builds from the document, or that are applied as they are, by their path in it. */
+  buildsByPath: ReadonlyMap<string, BuiltObject>
+  /** The cluster of all objects as they are written; absent while some files are not known. */
+  writtenCluster: (() => Cluster) | undefined
+}
+
+export function* checkObjectsOfDocument(
+  uri: string,
+  document: StreamDocument,
+  policies: readonly SupportedObject[],
+  settings: CheckSettings,
+): Task<SourceFinding[]> {
+  const { snapshot, isIncomplete, onLookUp, findOld = createBaseline(settings.baseline) } = settings
+  const source = snapshot?.sourceDocument(uri, document.document)
+  const built = snapshot && source ? yield* findBuiltObjects(snapshot, source, settings) : []
+  const file = snapshot?.files.get(uri)
+  const chartFile = file && snapshot?.project().charts.isOfChart(file.path) ? file : undefined
+  // An edit of the values or of an overlay can change these problems, even if a template prints nothing now.
+  if (chartFile || built.some(({ overlay }) => overlay !== undefined)) onLookUp?.()
+
+  const lookUp = snapshot && !isIncomplete ? (cluster: Cluster) => lookUpCluster(cluster, settings) : undefined
+  const limit = createProblemLimit(settings)
+  const builtSettings = snapshot && {
+    ...settings,
+    snapshot,
+    findOld,
+    limit,
+    lookUp,
+    writtenOf: createWrittenFinder(policies, document),
+  }
+  const ofBuilt = builtSettings ? yield* checkBuiltObjects(document.document, built, builtSettings) : []
+
+  const buildsByPath = indexBuilds(built, document)
+  const writtenCluster = snapshot && lookUp && (() => lookUp(snapshot.written()))
+  const { reports, superseded } = yield* checkAsWritten(policies, {
+    settings,
+    findOld,
+    limit,
+    buildsByPath,
+    writtenCluster,
+  })
+  const inText = [
+    ...reports.filter(report => !(chartFile && isForOtherVersions(report, chartFile))),
+    ...ofBuilt.filter(
+      report => !report.isRendered && (superseded.size === 0 || !superseded.has(identifyFindingPlace(report))),
+    ),
+    ...(buildsByPath.size === 0 ? checkUnbuiltWorkloads(uri, document, settings) : []),
+  ]
+
+  const rendered = built.filter(({ object }) => object.rendered)
+  if (!builtSettings || rendered.length === 0) return inText
+  const withoutCluster = { ...builtSettings, lookUp: undefined, limit: createProblemLimit(settings) }
+  const alone = inText.length === 0 ? [] : yield* checkBuiltObjects(document.document, rendered, withoutCluster)
+  return mergeRenderedFindings(
+    inText,
+    ofBuilt.filter(({ isRendered }) => isRendered),
+    alone,
+  )
+}
+
+/** A rule asks for other objects, so the editor has to check the document again when these change. */
+function lookUpCluster(cluster: Cluster, { onLookUp, namespace }: CheckSettings): Cluster {
+  onLookUp?.()
+  return namespace === undefined ? cluster : cluster.appliedTo(namespace)
+}
+
+/** Returns a function that finds the policy of this document from which an object is built. */
+function createWrittenFinder(policies: readonly SupportedObject[], { document }: StreamDocument) {
+  const byPath = once(
+    () => new Map(policies.map(policy => [`${policy.object.outerPath} ${policy.object.path}`, policy])),
+  )
+  return ({ outer, path }: KubernetesObject) => (outer === document ? byPath().get(` ${path}`) : undefined)
+}
+
+const indexBuilds = (built: readonly BuiltObject[], { document }: StreamDocument): Map<string, BuiltObject> =>
+  new Map(
+    built
+      .filter(({ object }) => object.outer === document && !object.rendered)
+      .map(build => [build.object.path.join(), build]),
+  )
+
+/** `superseded` has the places at which these reports replace those of the built objects. */
+function* checkAsWritten(policies: readonly SupportedObject[], check: DocumentCheck) {
+  const { settings, findOld, limit, buildsByPath, writtenCluster } = check
+  const superseded = new Set<string>()
+  const reports = yield* flatMapTask(policies, (policy): SourceFinding[] => {
+    const { object, analyzer } = policy
+    const isStored = analyzer.storage !== undefined && object.outerPath.length === 0
+    const build = isStored ? buildsByPath.get(object.path.join()) : undefined
+    const atObject = (findings: readonly AnalyzerFinding[]) => findings.map(report => ({ ...report, object }))
+    if (!build) {
+      // A stored kind without a build is a patch or a template. Its text is not in any cluster.
+      const cluster = isStored ? undefined : writtenCluster
+      return limit.isReached() ? [] : atObject(limit.add(policy, checkPolicy(policy, settings, { cluster, findOld })))
+    }
+    if (build.overlay === undefined || !findOld(object, analyzer)) return []
+    const { added, removed } = compareWithBaseline(policy, check)
+    for (const place of removed) superseded.add(place)
+    return atObject(added)
+  })
+  // A patch is also checked in what it builds, but only its own text has fixes.
+  for (const report of reports) if (report.object.outerPath.length === 0) superseded.add(identifyFindingPlace(report))
+  return { reports, superseded }
+}
+
+/** The baseline is not built with kustomize. So the findings that it adds and removes are taken from the text. */
+function compareWithBaseline(policy: SupportedObject, { settings, findOld, writtenCluster: cluster }: DocumentCheck) {
+  const withBaseline = checkPolicy(policy, settings, { cluster, findOld })
+  const placesWith = new Set(withBaseline.map(identifyFindingPlace))
+  const placesWithout = new Set(checkPolicy(policy, settings, { cluster }).map(identifyFindingPlace))
+  return {
+    added: withBaseline.filter(report => !placesWithout.has(identifyFindingPlace(report))),
+    removed: [...placesWithout].filter(place => !placesWith.has(place)),
+  }
+}
+
+function checkUnbuiltWorkloads(uri: string, document: StreamDocument, settings: CheckSettings): SourceFinding[] {
+  const objects = mayHaveWorkloads(document.document.text) ? objectsOfDocument(uri, document) : []
+  return objects.flatMap(object => checkWorkload(object, settings, {}).map(report => ({ ...report, object })))
+}
