@@ -1,4 +1,5 @@
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { shortenList } from '../../../server/src/base/wording.ts'
 import type { CurrentDeployment, DeploymentChoice } from '../../../server/src/lsp/protocol.ts'
 
 export const lastUriSegment = (uri: string): string => {
@@ -18,8 +19,8 @@ export function formatCurrentDeployment({ names, choice }: CurrentDeployment): s
   return [name, ...values.map(lastUriSegment), ...set].join(' + ')
 }
 
-const shortList = (texts: readonly string[], most = DISPLAY_LIMITS.names): readonly string[] =>
-  texts.length > most + 1 ? [...texts.slice(0, most), `${texts.length - most} more`] : texts
+const shortList = (texts: readonly string[]): readonly string[] =>
+  shortenList(texts, { most: DISPLAY_LIMITS.names + 1, kept: DISPLAY_LIMITS.names })
 
 /** A pin shows that the user has selected it, and a warning that a part of it is not known. */
 export function formatDeploymentStatus(current: CurrentDeployment): { text: string; tooltip: string } {

@@ -1,4 +1,4 @@
-import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { cutList, PHRASES_LIMIT } from '../../../server/src/base/wording.ts'
 import type { ReachCell, ReachHeading, ReachMatrix } from '../../../server/src/lsp/protocol.ts'
 import { escapeHtml, linkToCommand, REVEAL } from '../page/html.ts'
 import { FOCUS } from './scopes.ts'
@@ -72,14 +72,14 @@ function findSharedStart(names: readonly string[]): string {
 
 /** Each name leads to the picture of its workload. */
 function renderSource({ members }: ReachHeading, uri: string): string {
-  const shown = members.length > DISPLAY_LIMITS.names ? members.slice(0, DISPLAY_LIMITS.names - 1) : members
+  const { shown, more } = cutList(members, PHRASES_LIMIT)
   const names = shown.map(({ name, workload }) => {
     if (workload === undefined) return `<div>${escapeHtml(name)}</div>`
     return `<a href="${escapeHtml(linkToCommand(FOCUS, uri, { workload }))}" tabindex="-1">${escapeHtml(name)}</a>`
   })
-  const hidden = members.slice(shown.length)
-  const more = `<div class="notes" title="${escapeHtml(listNames(hidden))}">and ${hidden.length} more</div>`
-  return names.join('') + (hidden.length > 0 ? more : '')
+  if (more === undefined) return names.join('')
+  const hidden = escapeHtml(listNames(members.slice(shown.length)))
+  return `${names.join('')}<div class="notes" title="${hidden}">and ${more}</div>`
 }
 
 const listNames = (members: ReachHeading['members']): string => members.map(({ name }) => name).join(', ')

@@ -1,5 +1,5 @@
 import { DISPLAY_LIMITS } from '../base/limits.ts'
-import { listFirstNames } from '../base/wording.ts'
+import { listAnd, listFirstNames, listOr } from '../base/wording.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import { displayText } from '../yaml/placeholder.ts'
 
@@ -30,9 +30,9 @@ export function formatShortList(texts: readonly string[], inWords: InWords = quo
 
 /** "get, list and watch", "get, list and 5 more" */
 export function joinShortList(texts: readonly string[], last: 'and' | 'or', inWords: InWords = quoteIfNeeded): string {
-  if (texts.length < 2 || texts.length > DISPLAY_LIMITS.names) return formatShortList(texts, inWords)
-  const words = texts.map(inWords)
-  return `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`
+  if (texts.length > DISPLAY_LIMITS.names) return formatShortList(texts, inWords)
+  const words = texts.map(text => inWords(text))
+  return last === 'and' ? listAnd(words) : listOr(words)
 }
 
 /** For words that need no quotes. */

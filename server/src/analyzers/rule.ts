@@ -1,10 +1,10 @@
 import type { ApiServerVerdict, ProblemTag, Severity } from '../api/problem.ts'
-import { createMemo, once } from '../base/memoize.ts'
-import { replaceSourceWording } from '../base/wording.ts'
+import { createMemo } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
 import { type Finding, MAX_FINDINGS, type OptionalPreset, type RelatedPath } from './finding.ts'
+import { createClusterWords, FILES_WORDS } from './source-words.ts'
 
 /** The content of the rule's page. `bad` and `good` are complete files that the tests check. */
 export interface RuleDocs {
@@ -67,6 +67,7 @@ export interface CheckDefinition<Model, MessageId extends string> {
   /** Default: that of the rule. */
   severity?: Severity
   tags?: readonly ProblemTag[]
+  /** They can have the placeholders of `SourceWords`, since the objects may come from a live cluster. */
   messages: Record<MessageId, string>
   check(model: Model, context: RuleContext<Model, MessageId>): void
 }
@@ -99,17 +100,16 @@ export const defineRule =
 export const defineCheck =
   <Model>() =>
   <MessageId extends string>(definition: CheckDefinition<Model, MessageId>): Check<Model> => {
-    const ofFiles = messageWriters(definition.messages, 'these files')
-    const ofCluster = once(() => messageWriters(definition.messages, 'the cluster'))
+    const writers = messageWriters(definition.messages)
     return (rule, model, version, memo) => {
       const { severity = rule.severity, tags } = definition
-      const writers = isStored(model) ? ofCluster() : ofFiles
+      const sourceWords = isStored(model) ? CLUSTER_WORDS : FILES_WORDS
       const findings: Finding[] = []
       const context: RuleContext<Model, MessageId> = {
         version,
         memo,
         report(message, at, data = {}, extra = {}) {
-          const finding: Finding = { rule: rule.id, severity, message: writers[message](data), at }
+          const finding: Finding = { rule: rule.id, severity, message: writers[message](data, sourceWords), at }
           if (tags) finding.tags = tags
           findings.push(Object.assign(finding, extra))
           if (findings.length === MAX_FINDINGS) throw STOP
@@ -130,28 +130,27 @@ const isStored = (model: unknown): boolean => (model as { object?: { isStored?: 
 /** Ends a check that has found the maximum, so that no rule has to count. */
 const STOP = new Error('too many findings')
 
+const CLUSTER_WORDS = createClusterWords('the cluster')
+
 type MessageData = Record<string, string | number>
 
+type MessageWriter = (data: MessageData, sourceWords: MessageData) => string
+
 /** Each message template is parsed only once. */
-function messageWriters<Id extends string>(
-  messages: Record<Id, string>,
-  source: string,
-): Record<Id, (data: MessageData) => string> {
-  const writers = Object.entries<string>(messages).map(
-    ([id, template]) => [id, messageWriter(replaceSourceWording(template, source))] as const,
-  )
-  return Object.fromEntries(writers) as Record<Id, (data: MessageData) => string>
+function messageWriters<Id extends string>(messages: Record<Id, string>): Record<Id, MessageWriter> {
+  const writers = Object.entries<string>(messages).map(([id, template]) => [id, messageWriter(template)] as const)
+  return Object.fromEntries(writers) as Record<Id, MessageWriter>
 }
 
-/** Replaces "{name}" with that part of the data. */
-function messageWriter(template: string): (data: MessageData) => string {
+/** Replaces "{name}" with that part of the data, or of the words for the source. */
+function messageWriter(template: string): MessageWriter {
   // Every second part is a placeholder name.
   const parts = template.split(/\{(\w+)\}/)
-  return data => {
+  return (data, sourceWords) => {
     let message = parts[0] ?? ''
     for (let i = 1; i < parts.length; i += 2) {
       const name = parts[i] as string
-      message += `${data[name] ?? `{${name}}`}${parts[i + 1]}`
+      message += `${data[name] ?? sourceWords[name] ?? `{${name}}`}${parts[i + 1]}`
     }
     return message
   }

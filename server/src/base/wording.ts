@@ -52,26 +52,66 @@ export function formatIndexRanges(indexes: readonly number[]): string {
   )
 }
 
-/** "1 rule", "2 rules" */
-export const countInWords = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+/** "1 rule", "2 rules", "2 entries" */
+export function countInWords(count: number, noun: string): string {
+  if (count === 1) return `1 ${noun}`
+  return /[^aeiou]y$/.test(noun) ? `${count} ${noun.slice(0, -1)}ies` : `${count} ${noun}s`
+}
 
 /** "50,000". `toLocaleString` would load the data of locales, which slows the start. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
 
-/** A message about "these files", for objects that are read from another source, such as "the cluster". */
-export const replaceSourceWording = (message: string, source: string): string =>
-  source === 'these files'
-    ? message
-    : message.replace(/(?:(T)|t)hese files(?:( only)?( have))?/g, (_, isFirst, only = '', have) => {
-        return `${isFirst ? capitalize(source) : source}${only}${have ? ' has' : ''}`
-      })
-
 /** For a sentence in a reason, which gets its period when it is shown. */
 export const withoutPeriod = (sentence: string): string => sentence.replace(/\.$/, '')
 
-/** "a, b, c", or "a, b and 5 more". Only the names that are shown are converted with `inWords`. */
-export function listFirstNames(names: readonly string[], inWords = (name: string) => name): string {
-  if (names.length <= DISPLAY_LIMITS.names) return names.map(inWords).join(', ')
-  const first = names.slice(0, DISPLAY_LIMITS.names - 2).map(inWords)
-  return `${first.join(', ')} and ${names.length - first.length} more`
+/** "5 more", "1 more rule". Every list that is shortened ends with these words. */
+export const formatMore = (count: number, noun?: string): string =>
+  noun === undefined ? `${count} more` : countInWords(count, `more ${noun}`)
+
+/** When a list is too long to read, and what is left of it. */
+export interface ListLimit {
+  /** A list with this many items is complete. */
+  most: number
+  /** The items that a longer list keeps. Default: `most`. */
+  kept?: number
+  /** What one item is called, if the sentence does not tell. */
+  noun?: string | undefined
 }
+
+/** For the names in a sentence. */
+export const NAMES_LIMIT: ListLimit = { most: DISPLAY_LIMITS.names, kept: DISPLAY_LIMITS.names - 2 }
+
+/** For the parts of a sentence that have several words each. */
+export const PHRASES_LIMIT: ListLimit = { most: DISPLAY_LIMITS.names, kept: DISPLAY_LIMITS.names - 1 }
+
+/** For a list in a hover or a line of output. */
+export const ITEMS_LIMIT: ListLimit = { most: DISPLAY_LIMITS.items }
+
+/** The items to show, and "5 more" if there are others. */
+export function cutList<T>(
+  items: readonly T[],
+  { most, kept = most, noun }: ListLimit,
+): { shown: readonly T[]; more: string | undefined } {
+  if (items.length <= most) return { shown: items, more: undefined }
+  return { shown: items.slice(0, kept), more: formatMore(items.length - kept, noun) }
+}
+
+/** The first texts, with "5 more" as the last item. */
+export function shortenList(texts: readonly string[], limit: ListLimit): readonly string[] {
+  const { shown, more } = cutList(texts, limit)
+  return more === undefined ? shown : [...shown, more]
+}
+
+/** "a, b" becomes "a, b and 5 more" if something is left out. */
+export const appendMore = (listed: string, more: string | undefined): string =>
+  more === undefined ? listed : `${listed} and ${more}`
+
+/** "a, b, c", or "a, b and 5 more". Only the texts that are shown are converted with `inWords`. */
+export function listFirstTexts(texts: readonly string[], limit: ListLimit, inWords = (text: string) => text): string {
+  const { shown, more } = cutList(texts, limit)
+  return appendMore(shown.map(text => inWords(text)).join(', '), more)
+}
+
+/** `listFirstTexts` for the names in a sentence. */
+export const listFirstNames = (names: readonly string[], inWords?: (name: string) => string): string =>
+  listFirstTexts(names, NAMES_LIMIT, inWords)

@@ -1,4 +1,5 @@
 import { findNearestWord } from '../kubernetes/nearest.ts'
+import { createColumn } from '../output/columns.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { allowCommand } from './commands/allow.ts'
 import { checkCommand } from './commands/check.ts'
@@ -30,12 +31,14 @@ const COMMANDS: readonly Command[] = [
   lspCommand,
 ]
 
+const padName = createColumn(COMMANDS.map(({ name }) => name))
+
 const HELP = `whichrule ${VERSION}: find mistakes in Kubernetes policies, and see which rule matches a request.
 
 Usage: whichrule COMMAND [OPTIONS] [PATH…]
 
 Commands:
-${COMMANDS.map(({ name, summary }) => `  ${name.padEnd(11)} ${summary}`).join('\n')}
+${COMMANDS.map(({ name, summary }) => `  ${padName(name)} ${summary}`).join('\n')}
 
   whichrule COMMAND --help   shows help for a command
   whichrule --version        prints the version

@@ -101,3 +101,7 @@ export const isExtraGroup = (group: string): boolean => extra.byGroup.has(group)
 export const isKnownGroup = (group: string): boolean => isBuiltInGroup(group) || isExtraGroup(group)
 export const builtInGroups: readonly string[] = [...builtIn.byGroup.keys()]
 export const knownGroups: readonly string[] = [...builtIn.byGroup.keys(), ...extra.byGroup.keys()]
+
+/** "pods" or "pods/log", as the rules of roles and audit policies list them. */
+export const joinSubresource = (resource: string, subresource: string): string =>
+  subresource === '' ? resource : `${resource}/${subresource}`

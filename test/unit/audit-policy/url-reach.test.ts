@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { computeUrlReach } from '../../../server/src/analyzers/access-lists/url-patterns.ts'
 import { diagnoseUrlList } from '../../../server/src/analyzers/audit-policy/lint/urls/url-surprises.ts'
+import { computeUrlReach } from '../../../server/src/kubernetes/url-patterns.ts'
 
 const reaches: [string, string[]][] = [
   ['urls', ['*', '/*', '/a*', '/api', '/api*', '/api/*', '/api/v1', '/api/v1/', '/api/v1*', '/apis', '/apis/*']],

@@ -1,9 +1,9 @@
 import type { AuditLevel } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { impliedGroups } from '../../kubernetes/identities.ts'
+import { joinSubresource } from '../../kubernetes/resources.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { DEFAULT_USER } from '../../request/user.ts'
-import { formatAuditResource } from './evaluate/conditions.ts'
 import type { AuditRule } from './model.ts'
 
 /** The rule for one request. Without a user, a namespace or a name, a request means all of them. */
@@ -14,7 +14,7 @@ export function buildExactAuditRule(request: ApiRequest, level: AuditLevel): Aud
   const isAnyUser = user === DEFAULT_USER
   const entry = {
     ...{ path: [], group: apiGroup, groupGiven: true, empty: false, resourcesKnown: true },
-    ...{ resources: [formatAuditResource(resource, subresource)], resourceNames: listOf(name) },
+    ...{ resources: [joinSubresource(resource, subresource)], resourceNames: listOf(name) },
   }
   return {
     ...{

@@ -20,7 +20,7 @@ import { computeNetworkReach } from './reach/reach.ts'
 import { selectorReferences } from './references.ts'
 import { findNetworkRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
-import { withoutPolicies } from './rules/unprotected-workloads.ts'
+import { workloadWithoutPoliciesRule } from './rules/unprotected-workloads.ts'
 import { analyzeNetworkPolicy } from './validate/analyze.ts'
 import { applyNetworkPolicyDefaults } from './validate/stored.ts'
 
@@ -51,7 +51,7 @@ const analyzer = defineAnalyzer<PolicyContext>({
   },
   relations: {
     checkWorkload: (workload, deployed, version) =>
-      withoutPolicies.run({ workload, ...deployed.memo(createClusterContext) }, version),
+      workloadWithoutPoliciesRule.run({ workload, ...deployed.memo(createClusterContext) }, version),
     references: selectorReferences,
     partitionKey: policyPartitionKey,
   },

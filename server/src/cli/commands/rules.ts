@@ -1,5 +1,6 @@
 import { wrapWords } from '../../base/wording.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
+import { createColumn } from '../../output/columns.ts'
 import { ruleById, ruleIds, rulePages } from '../../rules/index.ts'
 import { presetOfRule, type RulePage, ruleDocsPath } from '../../rules/rule-page.ts'
 import { parseCliArguments } from '../arguments.ts'
@@ -42,12 +43,17 @@ function named(word: string, paint: Paint): string {
 }
 
 function list(pages: readonly RulePage[], paint: Paint): string {
-  const width = Math.max(...pages.map(({ id }) => id.length))
+  const padId = createColumn(pages.map(({ id }) => id))
+  const padPreset = createColumn(pages.map(presetOfRule), { minWidth: 11 })
+  const padSeverity = createColumn(
+    pages.map(({ severity }) => severity),
+    { minWidth: 11 },
+  )
   return pages
     .map(rule => {
       const { id, severity, docs } = rule
-      const word = paint.severity(severity, severity.padEnd(11))
-      return `${id.padEnd(width)}  ${presetOfRule(rule).padEnd(11)}  ${word}  ${docs.finds}\n`
+      const word = paint.severity(severity, padSeverity(severity))
+      return `${padId(id)}  ${padPreset(presetOfRule(rule))}  ${word}  ${docs.finds}\n`
     })
     .join('')
 }

@@ -3,6 +3,7 @@ import type { Coverage } from '../../api/coverage.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { groupCoverageRows } from '../../features/query/coverage-rows.ts'
 import { type LogWords, logCoverageInWords } from '../../node/audit-log/words.ts'
+import { createColumn } from '../../output/columns.ts'
 import { createPaint, type Paint } from '../color.ts'
 import type { View } from '../report.ts'
 
@@ -15,12 +16,14 @@ export function formatCoverage(coverage: Coverage, format: (typeof COVERAGE_FORM
 
 function text(coverage: Coverage, paint: Paint): string {
   const { operations } = coverage
-  const width = Math.max(...operations.map(({ title }) => title.length))
+  const padTitle = createColumn(operations.map(({ title }) => title))
+  const padLevel = createColumn(operations.map(recordedLevelInWords), { minWidth: 15 })
+  const padRule = createColumn(operations.map(decidingRuleInWords), { minWidth: 8 })
   const groups = groupCoverageRows(coverage).map(([group, groupRows]) => {
     const rows = groupRows.map(row => {
-      const level = recordedLevelInWords(row).padEnd(15)
+      const level = padLevel(recordedLevelInWords(row))
       const shown = row.level === 'None' ? paint.result('no-match', level) : level
-      return `  ${row.title.padEnd(width)}  ${shown}  ${decidingRuleInWords(row).padEnd(8)}  ${paint.dim(row.request)}`.trimEnd()
+      return `  ${padTitle(row.title)}  ${shown}  ${padRule(decidingRuleInWords(row))}  ${paint.dim(row.request)}`.trimEnd()
     })
     return `${paint.bold(group)}\n${rows.join('\n')}\n`
   })
@@ -44,12 +47,25 @@ function logAsText({ log }: Coverage, paint: Paint): string[] {
   const logWords = logCoverageInWords(log)
   if (log.events === 0) return [`${paint.bold(logWords.title)}\n`, ...notesOn(logWords)]
   const rows = [{ share: 'share', size: 'size', events: 'events', what: 'rule', level: 'level' }, ...logWords.rows]
-  const widthOf = (column: 'size' | 'events') => Math.max(...rows.map(row => row[column].length))
+  const padShare = createColumn(
+    rows.map(({ share }) => share),
+    { minWidth: 6, align: 'right' },
+  )
+  const padSize = createColumn(
+    rows.map(({ size }) => size),
+    { align: 'right' },
+  )
+  const padEvents = createColumn(
+    rows.map(({ events }) => events),
+    { align: 'right' },
+  )
+  const padRule = createColumn(
+    rows.flatMap(({ what, level }) => (level === '' ? [] : [what])),
+    { minWidth: 8 },
+  )
   const table = rows.map(({ share, size, events, what, level }) => {
-    const amounts = `  ${share.padStart(6)}  ${size.padStart(widthOf('size'))}  ${events.padStart(widthOf('events'))}`
-    return level === ''
-      ? paint.dim(`${amounts}    ${toPrintableLine(what)}`)
-      : `${amounts}  ${what.padEnd(8)}  ${level}`
+    const amounts = `  ${padShare(share)}  ${padSize(size)}  ${padEvents(events)}`
+    return level === '' ? paint.dim(`${amounts}    ${toPrintableLine(what)}`) : `${amounts}  ${padRule(what)}  ${level}`
   })
   return [`${[paint.bold(logWords.title), ...table].join('\n')}\n`, ...notesOn(logWords)]
 }

@@ -4,6 +4,7 @@ import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { summarizeCommand } from '../../features/query/overall.ts'
+import { createColumn } from '../../output/columns.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { createPaint, type Paint } from '../color.ts'
 import type { View } from '../report.ts'
@@ -88,9 +89,9 @@ interface Branch {
 function toBranches(given: readonly OutlineRow[], paint: Paint, view: View, placeAbove = ''): Branch[] {
   const rows = given.flatMap((row): OutlineRow[] => (view.isVerbose && !('step' in row) ? row.children : [row]))
   const labels = rows.map(row => toPrintableLine('step' in row ? row.step.label : row.label))
-  const width = labels.reduce((most, { length }) => Math.max(most, length), 0)
+  const padLabel = createColumn(labels)
   return rows.map((row, i) => {
-    const label = labels[i]?.padEnd(width)
+    const label = padLabel(labels[i] ?? '')
     if (!('step' in row))
       return {
         line: paint.dim(`${SIGNS['not-reached']} ${label}  ${toPrintableLine(row.reason)} (--verbose lists them)`),

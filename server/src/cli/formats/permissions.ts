@@ -12,6 +12,7 @@ import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
+import { createColumn } from '../../output/columns.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { createPaint, type Paint } from '../color.ts'
@@ -79,9 +80,11 @@ interface TableRow {
 }
 
 function table(rows: readonly TableRow[], paint: Paint): string[] {
-  const widths = (rows[0]?.cells ?? []).map((_, i) => Math.max(...rows.map(({ cells }) => (cells[i] ?? '').length)))
+  const columns = (rows[0]?.cells ?? []).map((_, i) =>
+    createColumn(rows.map(({ cells }) => toPrintableLine(cells[i] ?? ''))),
+  )
   return rows.flatMap(({ cells, where, dangers = [] }) => {
-    const padded = cells.map((cell, i) => toPrintableLine(cell).padEnd(widths[i] ?? 0))
+    const padded = columns.map((pad, i) => pad(toPrintableLine(cells[i] ?? '')))
     const marks = dangers.map(danger => paint.severity('error', `  ! can ${toPrintableLine(danger)}`))
     return [`${padded.join('  ')}  ${paint.dim(toPrintableLine(where))}`, ...marks]
   })

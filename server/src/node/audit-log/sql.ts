@@ -1,8 +1,8 @@
-import { urlPatternPrefix } from '../../analyzers/access-lists/url-patterns.ts'
 import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../../analyzers/audit-policy/evaluate/conditions.ts'
 import { outcomeOfAuditRule } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../analyzers/audit-policy/model.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
+import { urlPatternPrefix } from '../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 
 export const ENGINES = ['clickhouse', 'duckdb'] as const

@@ -1,9 +1,9 @@
 import { listAuditOperations, listEquivalentRequests } from '../../analyzers/audit-policy/coverage/operations.ts'
-import { formatAuditResource } from '../../analyzers/audit-policy/evaluate/conditions.ts'
 import type { LogSuggestion } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { ANONYMOUS } from '../../kubernetes/identities.ts'
+import { joinSubresource } from '../../kubernetes/resources.ts'
 import { toApiRequest } from '../../request/normalize.ts'
 import { byBytesDescending, NODES, type Origin, originOfRequest, type Source } from './source.ts'
 
@@ -72,6 +72,6 @@ function ruleFor(sources: readonly Source[]): LogSuggestion['rule'] {
     verbs: [...new Set(sources.map(({ verb }) => verb))],
     ...(resource === ''
       ? { nonResourceURLs: [path] }
-      : { resources: [{ group: apiGroup, resources: [formatAuditResource(resource, subresource)] }] }),
+      : { resources: [{ group: apiGroup, resources: [joinSubresource(resource, subresource)] }] }),
   }
 }

@@ -1,6 +1,8 @@
 import { formatDeploymentLines, withoutDeployments } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { listFirstTexts } from '../../base/wording.ts'
+import { createColumn } from '../columns.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 import { formatReachMarkdown } from './markdown.ts'
 import { reachListNotes } from './picture/notes.ts'
@@ -44,9 +46,9 @@ function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
 }
 
 function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObject?: NameObject): string {
-  const width = [...reaches, ...isReachedBy].reduce((most, { ports }) => Math.max(most, ports.length), 0)
+  const padPorts = createColumn([...reaches, ...isReachedBy].map(({ ports }) => ports))
   const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
-    `    ${SIGN[allowed]} ${ports.padEnd(width)}  ${titlesInWords(titles)}  (${reason})`
+    `    ${SIGN[allowed]} ${padPorts(ports)}  ${titlesInWords(titles)}  (${reason})`
   const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...mergeDeniedRows(lists).map(row)]
   const head = members.map(
     ({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? `${uri}:${range.start.line + 1}`}`,
@@ -56,11 +58,8 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObje
 
 const SIGN: Readonly<Record<ReachVerdict['allowed'], string>> = { all: '✓', some: '✓', none: '✗', depends: '?' }
 
-function titlesInWords(titles: readonly string[]): string {
-  if (titles.length <= DISPLAY_LIMITS.items) return titles.join(', ')
-  const first = titles.slice(0, DISPLAY_LIMITS.items - 1)
-  return `${first.join(', ')} and ${titles.length - first.length} more`
-}
+const titlesInWords = (titles: readonly string[]): string =>
+  listFirstTexts(titles, { most: DISPLAY_LIMITS.items, kept: DISPLAY_LIMITS.items - 1 })
 
 /** A Mermaid flowchart of allowed connections, with ports and rules on the arrows. */
 function mermaidOf(reach: Reach): string {

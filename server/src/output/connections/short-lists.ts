@@ -1,5 +1,6 @@
 import type { Reach } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { shortenList } from '../../base/wording.ts'
 import { createConnectionLists, type EndpointGroup, type WorkloadConnections } from './lists.ts'
 
 /** Lists that are short enough to read, and notes about what is left out. */
@@ -47,6 +48,5 @@ function denied(rows: readonly EndpointGroup[]): EndpointGroup[] {
 }
 
 function fewTitles(titles: string[]): string[] {
-  if (titles.length <= DISPLAY_LIMITS.rows) return titles
-  return [...titles.slice(0, DISPLAY_LIMITS.rows - 1), `${titles.length - DISPLAY_LIMITS.rows + 1} more`]
+  return [...shortenList(titles, { most: DISPLAY_LIMITS.rows, kept: DISPLAY_LIMITS.rows - 1 })]
 }

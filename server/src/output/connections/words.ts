@@ -1,7 +1,7 @@
 import { portRangesInWords } from '../../analyzers/port-ranges.ts'
 import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
-import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import { cutList, NAMES_LIMIT } from '../../base/wording.ts'
 
 /** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends", "at least TCP 443". */
 export function allowedPortsInWords({
@@ -123,7 +123,7 @@ const namesOf = ({ policies }: Reach, numbers: readonly number[]): ReasonPart[] 
 
 /** "a, b and 5 more" */
 function fewParts(parts: readonly ReasonPart[]): ReasonPart[] {
-  const shown = parts.length > DISPLAY_LIMITS.names ? parts.slice(0, DISPLAY_LIMITS.names - 2) : parts
+  const { shown, more } = cutList(parts, NAMES_LIMIT)
   const listed = shown.flatMap((part, i) => (i === 0 ? [part] : [{ text: ', ' }, part]))
-  return shown === parts ? listed : [...listed, { text: ` and ${parts.length - shown.length} more` }]
+  return more === undefined ? listed : [...listed, { text: ` and ${more}` }]
 }

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts'
+import { appendMore, formatMore } from '../../../base/wording.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { removeListItem } from '../../lists.ts'
@@ -20,7 +21,8 @@ export const repeatedEntryCheck = defineListCheck({
       for (const repeats of causes.values()) {
         const { index, first, by } = repeats[0] as Repetition
         const item = items[index] ?? ''
-        const what = of ? `the ${of}` : `"${item}"${repeats.length > 1 ? ` and ${repeats.length - 1} more` : ''}`
+        const more = repeats.length > 1 ? formatMore(repeats.length - 1) : undefined
+        const what = of ? `the ${of}` : appendMore(`"${item}"`, more)
         const title = `Remove ${what} (${by === undefined ? 'duplicate' : 'no effect'})`
         const at = of ? atEntry([...path, index]) : atValue([...path, index])
         const message = repeats.length > 1 ? 'several' : by !== undefined ? 'covered' : of ? 'mapping' : 'text'

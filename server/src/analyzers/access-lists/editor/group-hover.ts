@@ -1,6 +1,5 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
-import { listAnd } from '../../../base/wording.ts'
+import { ITEMS_LIMIT, listAnd, listFirstTexts } from '../../../base/wording.ts'
 import {
   groupRemovedIn,
   isBuiltInGroup,
@@ -63,8 +62,7 @@ function resourcesInWords(group: string, version: Minor): string {
     .filter(resource => isServedAt(resource, version))
     .map(({ resource }) => inlineCode(resource))
   if (names.length === 0) return 'Not available in this Kubernetes version.'
-  const more = names.length > DISPLAY_LIMITS.items ? ` and ${names.length - DISPLAY_LIMITS.items} more` : ''
-  return `Resources: ${names.slice(0, DISPLAY_LIMITS.items).join(', ')}${more}.`
+  return `Resources: ${listFirstTexts(names, ITEMS_LIMIT)}.`
 }
 
 function movedInWords(group: string): string {

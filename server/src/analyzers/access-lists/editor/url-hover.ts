@@ -1,9 +1,8 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs, listFirstBullets } from '../../../base/markdown.ts'
+import { computeUrlReach, urlPatternMatches, urlPatternPrefix } from '../../../kubernetes/url-patterns.ts'
 import { type Minor, minorOfVersion } from '../../../kubernetes/version.ts'
 import { nonResourceURLs, type WellKnownUrl } from '../../../kubernetes/well-known.ts'
 import type { ValueSuggestion } from '../../editing.ts'
-import { computeUrlReach, urlPatternMatches, urlPatternPrefix } from '../url-patterns.ts'
 
 /** What an entry in nonResourceURLs matches, and what kube-apiserver serves there. */
 export function urlHover(url: string, version: Minor): string {
@@ -44,11 +43,11 @@ function servedInWords(url: string, version: Minor): string | undefined {
   }
   const matched = served.filter(({ path, ruleForm }) => !ruleForm && urlPatternMatches(url, path))
   if (matched.length === 0) return undefined
-  const lines = matched
-    .slice(0, DISPLAY_LIMITS.items)
-    .map(known => `- ${inlineCode(known.path)}: ${escapeMarkdown(known.what)}${sinceOf(known)}`)
-  const more = matched.length > DISPLAY_LIMITS.items ? [`- and ${matched.length - DISPLAY_LIMITS.items} more`] : []
-  return ['Served by kube-apiserver:', ...lines, ...more].join('\n')
+  const lines = listFirstBullets(
+    matched,
+    known => `${inlineCode(known.path)}: ${escapeMarkdown(known.what)}${sinceOf(known)}`,
+  )
+  return ['Served by kube-apiserver:', ...lines].join('\n')
 }
 
 const sinceOf = ({ since }: WellKnownUrl): string => (since === undefined ? '' : ` (since ${since})`)

@@ -1,7 +1,7 @@
 import { ANONYMOUS, AUTHENTICATED, impliedGroups, isImpliedGroup } from '../../../kubernetes/identities.ts'
 import { isLongRunning } from '../../../kubernetes/long-running.ts'
+import { urlPatternPrefix } from '../../../kubernetes/url-patterns.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
 import { AGGREGATED_GROUPS } from '../evaluate/evaluate.ts'
 import { listBoxValues, type MatchBox, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'

@@ -1,6 +1,6 @@
+import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import { parseResourceCoverage } from '../cover/resources-cover.ts'
 import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'

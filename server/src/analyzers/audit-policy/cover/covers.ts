@@ -1,6 +1,6 @@
+import { urlPatternPrefix } from '../../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
 import { isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 import { resourcesCover } from './resources-cover.ts'

@@ -1,6 +1,6 @@
+import { urlPatternPrefix } from '../../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
 import { apiGroupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 import { parseResourceCoverage } from './resources-cover.ts'

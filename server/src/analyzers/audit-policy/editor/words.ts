@@ -1,7 +1,7 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import { appendMore, cutList, PHRASES_LIMIT } from '../../../base/wording.ts'
 import { findResourceInGroup } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import { urlPatternPrefix } from '../../access-lists/url-patterns.ts'
+import { joinUrlPatterns, joinVerbs } from '../../permission-words.ts'
 import { joinShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
 import { hasTemplatedConditions } from '../evaluate/answer.ts'
 import { apiGroupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
@@ -18,13 +18,7 @@ export function auditRuleInWords(rule: AuditRule, version: Minor): string {
   return `${what}${who === '' ? '' : `, by ${who}`}${template}`
 }
 
-/** Up to seven verbs are listed in full, because people usually write them out. */
-function verbsInWords({ verbs }: AuditRule): string {
-  if (verbs.length === 0) return 'every request'
-  if (verbs.length < 5 || verbs.length > 7) return joinShortList(verbs, 'and')
-  const words = verbs.map(quoteIfNeeded)
-  return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
-}
+const verbsInWords = ({ verbs }: AuditRule): string => (verbs.length === 0 ? 'every request' : joinVerbs(verbs))
 
 function targetInWords(rule: AuditRule, version: Minor): string {
   if (isUrlRule(rule)) return ` ${rule.verbs.length === 0 ? 'for' : 'on'} ${urlsInWords(rule.nonResourceURLs)}`
@@ -40,9 +34,8 @@ function resourcesInWords({ resources }: AuditRule, version: Minor): string {
   const whole = resources.filter(isWholeGroup)
   const parts = resources.filter(entry => !isWholeGroup(entry)).map(entry => entryInWords(entry, version))
   const words = whole.length > 0 ? [`any resource of ${groupsInWords(whole, version)}`, ...parts] : parts
-  if (words.length <= DISPLAY_LIMITS.names) return words.join('; ')
-  const first = words.slice(0, DISPLAY_LIMITS.names - 1)
-  return `${first.join('; ')} and ${words.length - first.length} more entries`
+  const { shown, more } = cutList(words, { ...PHRASES_LIMIT, noun: 'entry' })
+  return appendMore(shown.join('; '), more)
 }
 
 const isWholeGroup = ({ resources, resourceNames }: GroupResources): boolean =>
@@ -61,13 +54,8 @@ function groupsInWords(entries: readonly GroupResources[], version: Minor): stri
 
 const isAnyGroup = (group: string, version: Minor): boolean => group === '*' && apiGroupMatches(group, '', version)
 
-function urlsInWords(urls: readonly string[]): string {
-  if (urls.includes('*')) return 'any non-resource URL'
-  const paths = urls.filter(url => urlPatternPrefix(url) === undefined).map(quoteIfNeeded)
-  const prefixes = urls.flatMap(url => urlPatternPrefix(url) ?? [])
-  const below = prefixes.length > 0 ? [`any URL that starts with ${joinShortList(prefixes, 'or')}`] : []
-  return joinShortList([...paths, ...below], 'and', unquoted)
-}
+const urlsInWords = (urls: readonly string[]): string =>
+  urls.includes('*') ? 'any non-resource URL' : joinUrlPatterns(urls)
 
 /** "pods and pods/log (core)", "secrets (core) named db", "anything (core) named db" */
 function entryInWords({ group, resources, resourceNames }: GroupResources, version: Minor): string {

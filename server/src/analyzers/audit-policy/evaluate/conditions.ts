@@ -1,6 +1,7 @@
+import { joinSubresource } from '../../../kubernetes/resources.ts'
+import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 
 /**
@@ -104,18 +105,13 @@ export function resourceNameMatches(entry: GroupResources, name: string): boolea
  * itself.
  */
 export function resourcePatternMatches(pattern: string, resource: string, subresource: string): boolean {
-  if (pattern === '*' || pattern === formatAuditResource(resource, subresource)) return true
+  if (pattern === '*' || pattern === joinSubresource(resource, subresource)) return true
   if (subresource !== '' && pattern.startsWith('*/') && pattern.slice(2) === subresource) return true
   return pattern.endsWith('/*') && pattern.slice(0, -2) === resource
 }
 
 /** The patterns that can match. Everything else is compared literally with names, which have neither star nor slash. */
 export const LIVE_PATTERN = /^(?:\*|(?:\*|[A-Za-z0-9._-]+)\/[A-Za-z0-9._-]+|[A-Za-z0-9._-]+(?:\/\*)?)$/
-
-/** "pods", or "pods/log" with a subresource. */
-export function formatAuditResource(resource: string, subresource: string): string {
-  return subresource === '' ? resource : `${resource}/${subresource}`
-}
 
 /** ruleMatchesNonResource */
 function nonResourceURLsHold(rule: AuditRule, request: RequestAttributes): boolean {

@@ -1,7 +1,7 @@
+import { createUrlReachCache } from '../../../kubernetes/url-patterns.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { auditPolicyExample } from '../../access-lists/examples.ts'
-import { createUrlReachCache } from '../../access-lists/url-patterns.ts'
 import { defineRule } from '../../rule.ts'
 import { isUrlRule } from '../evaluate/conditions.ts'
 import { resourceUrlFixes } from '../lint/urls/resource-urls.ts'

@@ -1,15 +1,10 @@
+import { joinSubresource } from '../../../kubernetes/resources.ts'
+import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import { evaluateAuditCondition, isScopeMismatch } from '../evaluate/answer.ts'
-import {
-  CONDITIONS,
-  type ConditionName,
-  formatAuditResource,
-  resourceEntryMatches,
-  resourcePatternMatches,
-} from '../evaluate/conditions.ts'
+import { CONDITIONS, type ConditionName, resourceEntryMatches, resourcePatternMatches } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 import type { ConditionResult, FailureCause, Matched } from './condition-result.ts'
 import { findResourcesFailure } from './resources-failure.ts'
@@ -73,7 +68,7 @@ function failureOf(
 }
 
 function scopeCause({ resourceRequest, resource, subresource, path }: RequestAttributes): FailureCause {
-  if (resourceRequest) return { type: 'a-resource-request', had: formatAuditResource(resource, subresource) }
+  if (resourceRequest) return { type: 'a-resource-request', had: joinSubresource(resource, subresource) }
   return { type: 'not-a-resource-request', had: path }
 }
 

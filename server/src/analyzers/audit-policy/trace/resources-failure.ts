@@ -1,12 +1,8 @@
+import { joinSubresource } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { namelessRequestInWords, type RequestAttributes } from '../../../request/normalize.ts'
 import type { Path } from '../../../yaml/path.ts'
-import {
-  apiGroupMatches,
-  formatAuditResource,
-  resourceNameMatches,
-  resourcePatternMatches,
-} from '../evaluate/conditions.ts'
+import { apiGroupMatches, resourceNameMatches, resourcePatternMatches } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 import type { FailureCause } from './condition-result.ts'
 
@@ -55,7 +51,7 @@ function subresourceFailure(entry: GroupResources, request: RequestAttributes): 
   const index = entry.resources.findIndex(pattern => pattern === resource || pattern.startsWith(`${resource}/`))
   const pattern = entry.resources[index]
   if (pattern === undefined) return undefined
-  const had = formatAuditResource(resource, subresource)
+  const had = joinSubresource(resource, subresource)
   const cause: FailureCause = { type: 'resource', wanted: [pattern], had, near: true }
   return { at: [...entry.path, 'resources', index], cause }
 }
@@ -74,7 +70,7 @@ function groupFailure(entry: GroupResources, request: RequestAttributes): Condit
 function notListed(rule: AuditRule, ofGroup: readonly GroupResources[], request: RequestAttributes): ConditionFailure {
   const [entry, ...others] = ofGroup
   const wanted = ofGroup.flatMap(({ resources }) => resources)
-  const had = formatAuditResource(request.resource, request.subresource)
+  const had = joinSubresource(request.resource, request.subresource)
   const at = entry && others.length === 0 ? [...entry.path, 'resources'] : [...rule.path, 'resources']
   return { at, cause: { type: 'resource', wanted, had, near: false } }
 }

@@ -28,7 +28,7 @@ function missingDriver(driver: string, names: readonly string[]): Unresolved {
   const advice =
     suggestion === undefined ? `For a pod, enter "${EXAMPLES.mount}".` : `Did you mean ${quoteIfNeeded(suggestion)}?`
   const missing = `CSIDriver ${quoteIfNeeded(driver)}`
-  return { problem: `There is no ${missing} in these files. ${advice}`, missing }
+  return { problem: ({ source }) => `There is no ${missing} in ${source}. ${advice}`, missing }
 }
 
 export function withAssumedPodRemark(answer: ExplanationDraft, { volume }: MountFacts): ExplanationDraft {

@@ -1,6 +1,7 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Place } from '../../../yaml/path.ts'
+import type { SourceWords } from '../../source-words.ts'
 import type { Condition } from '../../truth.ts'
 
 /** A fact about a running driver, which no file shows: "the driver has VOLUME_MOUNT_GROUP". */
@@ -58,7 +59,7 @@ export interface PlacedAt {
 
 /** Why a mount cannot be explained, and the place that causes it. */
 export interface Unresolved {
-  problem: string
+  problem(words: SourceWords): string
   /** What the files lack: "PersistentVolumeClaim shop/data". Absent if they show that no CSI driver mounts the volume. */
   missing?: string
   at?: PlacedAt

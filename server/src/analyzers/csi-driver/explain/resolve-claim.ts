@@ -3,6 +3,7 @@ import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../.
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
+import type { SourceWords } from '../../source-words.ts'
 import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
 
 type ClaimedVolume = Exclude<PodVolume, { source: 'csi' | 'other' }>
@@ -27,12 +28,16 @@ export function resolveClaimedVolume(
     )
   if (bound) return boundFacts(volume, bound)
   if (!spec)
-    return { problem: missingClaim(claim, storage), missing: `PersistentVolumeClaim ${quoteIfNeeded(claim)}`, at }
+    return {
+      problem: words => missingClaim(claim, storage, words),
+      missing: `PersistentVolumeClaim ${quoteIfNeeded(claim)}`,
+      at,
+    }
   const claimAt = written ? { object: written.object, place: atEntry(written.spec.path) } : at
   const storageClass = classOf(spec, storage)
   if (!storageClass)
     return {
-      problem: missingClass(claim, spec, storage),
+      problem: words => missingClass(claim, spec, storage, words),
       missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claim)}`,
       at: claimAt,
     }
@@ -48,7 +53,8 @@ function claimName(volume: ClaimedVolume, pod: string): string {
 function boundFacts({ name, readOnly }: ClaimedVolume, bound: PersistentVolume): VolumeFacts | Unresolved {
   const { csi, object } = bound
   if (!csi) {
-    const problem = `PersistentVolume ${quoteIfNeeded(bound.name)} is not a CSI volume, so no CSI driver mounts it.`
+    const problem = () =>
+      `PersistentVolume ${quoteIfNeeded(bound.name)} is not a CSI volume, so no CSI driver mounts it.`
     return { problem, at: { object, place: atEntry(object.path) } }
   }
   return {
@@ -100,24 +106,29 @@ const classOf = ({ className }: ClaimSpec, { classes }: Storage): StorageClass |
     ? classes.find(storageClass => storageClass.isDefault)
     : classes.find(storageClass => storageClass.name === className)
 
-function missingClaim(claim: string, { claims }: Storage): string {
+function missingClaim(claim: string, { claims }: Storage, { Source, has }: SourceWords): string {
   const near = findNearestWord(
     claim,
     claims.map(({ namespace, name }) => `${namespace}/${name}`),
   )
   const rest = near === undefined ? '' : ` Did you mean ${quoteIfNeeded(near)}?`
-  return `These files have no claim ${quoteIfNeeded(claim)}, nor a PersistentVolume bound to it.${rest}`
+  return `${Source} ${has} no claim ${quoteIfNeeded(claim)}, nor a PersistentVolume bound to it.${rest}`
 }
 
-function missingClass(claim: string, { className }: ClaimSpec, { classes }: Storage): string {
+function missingClass(
+  claim: string,
+  { className }: ClaimSpec,
+  { classes }: Storage,
+  { source, has }: SourceWords,
+): string {
   if (className === undefined)
-    return `Claim ${quoteIfNeeded(claim)} has no storage class, and these files have no default StorageClass.`
+    return `Claim ${quoteIfNeeded(claim)} has no storage class, and ${source} ${has} no default StorageClass.`
   if (className === '')
-    return `Claim ${quoteIfNeeded(claim)} has storageClassName "", and these files have no PersistentVolume bound to it.`
+    return `Claim ${quoteIfNeeded(claim)} has storageClassName "", and ${source} ${has} no PersistentVolume bound to it.`
   const near = findNearestWord(
     className,
     classes.map(({ name }) => name),
   )
   const rest = near === undefined ? '' : ` Did you mean ${quoteIfNeeded(near)}?`
-  return `Claim ${quoteIfNeeded(claim)} uses the storage class ${quoteIfNeeded(className)}, which is not in these files.${rest}`
+  return `Claim ${quoteIfNeeded(claim)} uses the storage class ${quoteIfNeeded(className)}, which is not in ${source}.${rest}`
 }

@@ -18,7 +18,10 @@ export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainC
   const { namespace, name } = mount.pod
   const pod = findWorkloadOfPod(cluster.workloadsIn(namespace), name)
   if (!pod)
-    return { problem: missingPod(namespace, name, cluster), missing: `pod ${quoteIfNeeded(`${namespace}/${name}`)}` }
+    return {
+      problem: ({ source }) => missingPod(namespace, name, cluster, source),
+      missing: `pod ${quoteIfNeeded(`${namespace}/${name}`)}`,
+    }
   const storage = readPodStorage(pod.workload)
   const volume = storage.volumes.find(podVolume => podVolume.name === mount.volume.name)
   if (!volume) return missingVolume(mount, storage)
@@ -41,15 +44,15 @@ function podOf({ kind, name, object }: Workload): string {
   return `${name}-${ordinals?.integer('start') ?? 0}`
 }
 
-function missingPod(namespace: string, name: string, cluster: ManifestCluster): string {
+function missingPod(namespace: string, name: string, cluster: ManifestCluster, source: string): string {
   const asked = `${namespace}/${name}`
   const names = cluster.workloads.map(podTitle)
   const near = findNearestWord(asked, names) ?? names.find(title => title.endsWith(`/${name}`))
   if (near !== undefined)
-    return `There is no pod ${quoteIfNeeded(asked)} in these files. Did you mean ${quoteIfNeeded(near)}?`
+    return `There is no pod ${quoteIfNeeded(asked)} in ${source}. Did you mean ${quoteIfNeeded(near)}?`
   const withVolumes = cluster.workloads.filter(workload => readPodStorage(workload).volumes.length > 0).map(podTitle)
   const rest = withVolumes.length > 0 ? ` Pods with volumes: ${formatShortList(withVolumes)}.` : ''
-  return `There is no pod ${quoteIfNeeded(asked)} in these files.${rest}`
+  return `There is no pod ${quoteIfNeeded(asked)} in ${source}.${rest}`
 }
 
 const podTitle = ({ namespace, name }: Workload): string => `${namespace}/${name}`
@@ -64,7 +67,7 @@ function missingVolume({ volume }: Mount, { workload, volumes, path }: PodStorag
         ? `Its volumes: ${formatShortList(names)}.`
         : 'It has no volumes.'
   return {
-    problem: `${workload.kind} ${podTitle(workload)} has no volume ${quoteIfNeeded(volume.name)}. ${rest}`,
+    problem: () => `${workload.kind} ${podTitle(workload)} has no volume ${quoteIfNeeded(volume.name)}. ${rest}`,
     missing: `volume ${quoteIfNeeded(volume.name)} of ${podTitle(workload)}`,
     at: { object: workload.object, place: atEntry(volumes.length > 0 ? [...path, 'volumes'] : path) },
   }
@@ -95,7 +98,8 @@ function volumeFacts(
   if (volume.source === 'csi') return inlineFacts(volume, at)
   if (volume.source === 'other') {
     return {
-      problem: `Volume ${quoteIfNeeded(volume.name)} of ${podTitle(storage.workload)} is neither a CSI volume nor a PersistentVolumeClaim, so no CSI driver mounts it.`,
+      problem: () =>
+        `Volume ${quoteIfNeeded(volume.name)} of ${podTitle(storage.workload)} is neither a CSI volume nor a PersistentVolumeClaim, so no CSI driver mounts it.`,
       at,
     }
   }

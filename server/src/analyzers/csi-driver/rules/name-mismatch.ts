@@ -31,7 +31,7 @@ export default defineRule<DriverRuleContext>()({
     good: exampleDriver(SPEC, 'disk.csi.example.com') + CLASS,
   },
   messages: {
-    near: 'This CSIDriver has no effect: nothing in these files uses the name {name}. Did you mean {suggestion}, as in {by}?',
+    near: 'This CSIDriver has no effect: nothing in {source} uses the name {name}. Did you mean {suggestion}, as in {by}?',
   },
   check({ driver: { metadata }, clusterContext }, { report }) {
     const { name, path } = metadata

@@ -1,5 +1,5 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { appendMore, cutList, ITEMS_LIMIT } from '../../../base/wording.ts'
 import { type Cidr, formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
 import { countAddresses, formatIpRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import { formatShortList, unquoted } from '../../quoting.ts'
@@ -33,10 +33,8 @@ export function exceptHover(text: string): string | undefined {
 
 function rangesInWords(ranges: readonly IpRange[]): string | undefined {
   if (ranges.length === 0) return undefined
-  const listed = inlineCode(ranges.slice(0, DISPLAY_LIMITS.items).map(formatIpRange).join(', '))
-  return ranges.length > DISPLAY_LIMITS.items
-    ? `${listed} and ${ranges.length - DISPLAY_LIMITS.items} more ranges`
-    : listed
+  const { shown, more } = cutList(ranges, { ...ITEMS_LIMIT, noun: 'range' })
+  return appendMore(inlineCode(shown.map(formatIpRange).join(', ')), more)
 }
 
 const sentences = (...parts: readonly (string | undefined)[]): string => parts.filter(Boolean).join(' ')

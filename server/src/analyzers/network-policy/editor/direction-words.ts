@@ -1,5 +1,4 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, joinParagraphs, numberFirstItems } from '../../../base/markdown.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { effectivePolicyTypes, isolatesDirection } from '../defaults.ts'
@@ -35,13 +34,8 @@ export function directionInWords(target: PolicyContext, direction: Direction): s
   if (rules.length === 0) return titled(direction, NOTHING[direction])
   const open = rules.find(allowsAllTraffic)
   if (open) return titled(direction, `${EVERYTHING[direction]} (rule ${open.index + 1}).`)
-  const lines = rules
-    .slice(0, DISPLAY_LIMITS.items)
-    .map(rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, target))}`)
-    .join('\n')
-  const rest =
-    rules.length > DISPLAY_LIMITS.items ? `And ${rules.length - DISPLAY_LIMITS.items} more rules.` : undefined
-  return joinParagraphs(titled(direction, SOMETHING[direction]), lines, rest)
+  const lines = numberFirstItems(rules, rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, target))}`, 'rule')
+  return joinParagraphs(titled(direction, SOMETHING[direction]), lines)
 }
 
 const titled = (direction: Direction, text: string): string => `**${direction}** · ${text}`

@@ -1,4 +1,5 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import { listFirstTexts } from '../../../base/wording.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { type LabelSelector, selectsLabels } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -64,11 +65,7 @@ export function describeNamespaceMatches(selector: LabelSelector, { cluster, loo
 
 /** "In these files: Deployment web, Pod db and 7 more." */
 export function formatMatchesInFiles(words: readonly string[]): string {
-  const shown = DISPLAY_LIMITS.items - 2
-  const listed =
-    words.length > DISPLAY_LIMITS.items
-      ? `${words.slice(0, shown).join(', ')} and ${words.length - shown} more`
-      : words.join(', ')
+  const listed = listFirstTexts(words, { most: DISPLAY_LIMITS.items, kept: DISPLAY_LIMITS.items - 2 })
   return `In these files: ${listed}.`
 }
 

@@ -1,5 +1,4 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { escapeMarkdown, joinParagraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, joinParagraphs, numberFirstItems } from '../../../base/markdown.ts'
 import { capitalize } from '../../../base/wording.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import type { Direction, NetworkPolicyRule, Peer } from '../model.ts'
@@ -13,16 +12,16 @@ import { peerInWords } from './peer-words.ts'
 export function peersHover(rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
   const { direction, peers, incomplete } = rule
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
-  if (peers.length === 0) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
-  const shown = peers.slice(0, DISPLAY_LIMITS.items).map(peer => escapeMarkdown(peerInWords(peer, target.policy)))
+  const [first] = peers
+  if (!first) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
+  const toMarkdown = (peer: Peer) => escapeMarkdown(peerInWords(peer, target.policy))
   const matchesText = escapeIfGiven(describePeerMatches(peers, target))
-  if (peers.length === 1) return joinParagraphs(`${title} · ${shown[0]}`, matchesText, describeIncompleteness(rule))
-  const rest = peers.length > DISPLAY_LIMITS.items ? `And ${peers.length - DISPLAY_LIMITS.items} more.` : undefined
-  const lines = shown.map((words, i) => `${i + 1}. ${words}`).join('\n')
+  if (peers.length === 1)
+    return joinParagraphs(`${title} · ${toMarkdown(first)}`, matchesText, describeIncompleteness(rule))
+  const lines = numberFirstItems(peers, (peer, i) => `${i + 1}. ${toMarkdown(peer)}`)
   return joinParagraphs(
     `${title} · any one of these ${peers.length} peers is enough (OR):`,
     lines,
-    rest,
     matchesText,
     describeIncompleteness(rule),
   )

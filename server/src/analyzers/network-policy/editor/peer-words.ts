@@ -1,4 +1,4 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import { cutList, PHRASES_LIMIT } from '../../../base/wording.ts'
 import { formatNetwork, parseCidr } from '../../../kubernetes/cidr.ts'
 import { formatShortList, quoteIfNeeded, unquoted } from '../../quoting.ts'
 import { policyPortInWords } from '../explain/trace/port-words.ts'
@@ -32,9 +32,8 @@ const rangeInWords = (text: string): string => {
 export function peersInWords(rule: NetworkPolicyRule, policy: NetworkPolicy, anyone: string): string {
   const { peers } = rule
   if (peers.length === 0) return rule.peersGiven && rule.incomplete ? '…' : anyone
-  if (peers.length <= DISPLAY_LIMITS.names) return peers.map(peer => peerInWords(peer, policy)).join(', or ')
-  const first = peers.slice(0, DISPLAY_LIMITS.names - 1).map(peer => peerInWords(peer, policy))
-  return `${first.join(', or ')}, or ${peers.length - first.length} more`
+  const { shown, more } = cutList(peers, PHRASES_LIMIT)
+  return [...shown.map(peer => peerInWords(peer, policy)), ...(more === undefined ? [] : [more])].join(', or ')
 }
 
 /** "TCP 80, UDP 53", "every port" */

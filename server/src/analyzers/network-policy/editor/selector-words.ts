@@ -1,4 +1,4 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import { PHRASES_LIMIT, shortenList } from '../../../base/wording.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import { formatShortList, joinShortList, quoteIfNeeded } from '../../quoting.ts'
@@ -40,13 +40,7 @@ function wordsOf(selector: LabelSelector): string[] {
 
 const hasMark = (words: string): boolean => words.includes('{{…}}')
 
-const allInWords = (wanted: readonly string[]): string => {
-  const words =
-    wanted.length > DISPLAY_LIMITS.names
-      ? [...wanted.slice(0, DISPLAY_LIMITS.names - 1), `${wanted.length - DISPLAY_LIMITS.names + 1} more`]
-      : wanted
-  return words.join(' and ')
-}
+const allInWords = (wanted: readonly string[]): string => shortenList(wanted, PHRASES_LIMIT).join(' and ')
 
 /** Follows the word "with". */
 function conditionInWords({ key, operator, values }: LabelCondition): string {

@@ -66,7 +66,7 @@ export default defineRule<PolicyContext>()({
 })
 
 /** The same rule for a namespace that has no policy to report it at. */
-export const withoutPolicies = defineRule<ClusterContext & { workload: Workload }>()({
+export const workloadWithoutPoliciesRule = defineRule<ClusterContext & { workload: Workload }>()({
   ...DEFINITION,
   check(target, { report }) {
     const { workload } = target

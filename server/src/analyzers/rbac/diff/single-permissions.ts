@@ -1,12 +1,12 @@
 /** Rules with one verb, and one resource or URL. */
 
 import type { GrantedRule } from '../../../api/request.ts'
-import { findResourceInGroup, isBuiltInGroup, resourcesNamed } from '../../../kubernetes/resources.ts'
+import { findResourceInGroup, isBuiltInGroup, joinSubresource, resourcesNamed } from '../../../kubernetes/resources.ts'
 import { findVirtualResource } from '../../../kubernetes/well-known.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { withoutSubresource } from '../../access-lists/access-lists.ts'
 import { breakDownRule, EVERY_NAME } from '../evaluate/escalation.ts'
-import { joinSubresource, roleRuleAllows } from '../evaluate/match.ts'
+import { roleRuleAllows } from '../evaluate/match.ts'
 import { findNamespacedVerbs, isClusterScopedItem } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { EVERYBODY } from '../lint/escalating-grants.ts'

@@ -1,5 +1,4 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { escapeMarkdown, inlineCode, joinParagraphs, listFirstBullets } from '../../../base/markdown.ts'
 import { capitalize } from '../../../base/wording.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { unknownRoleInWords } from '../explain/trace/binding-step.ts'
@@ -39,12 +38,9 @@ export function grantedRoleInWords(given: GrantedRole): string {
 
 function rulesInWords(rules: readonly EffectiveRule[], incomplete: boolean): string {
   if (rules.length === 0) return incomplete ? '' : 'It grants nothing.'
-  const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ rule, from }) => {
-    const origin = from ? ` (from ${from.title})` : ''
-    return `- ${escapeMarkdown(`${roleRuleInWords(rule)}${origin}`)}`
-  })
-  const more = rules.length > DISPLAY_LIMITS.items ? [`- and ${rules.length - DISPLAY_LIMITS.items} more rules`] : []
-  return [...lines, ...more].join('\n')
+  const ruleLine = ({ rule, from }: EffectiveRule) =>
+    escapeMarkdown(`${roleRuleInWords(rule)}${from ? ` (from ${from.title})` : ''}`)
+  return listFirstBullets(rules, ruleLine, 'rule').join('\n')
 }
 
 function aggregationInWords(role: AnyRole, rules: readonly EffectiveRule[]): string | undefined {
@@ -56,12 +52,9 @@ function aggregationInWords(role: AnyRole, rules: readonly EffectiveRule[]): str
 
 function holdersInWords(bindings: readonly IndexedBinding[]): string | undefined {
   if (bindings.length === 0) return undefined
-  const lines = bindings.slice(0, DISPLAY_LIMITS.items).map(({ title, model, namespace }) => {
-    return `- ${escapeMarkdown(`${title}: ${subjectsInWords(model.subjects, namespace)}`)}`
-  })
-  const more =
-    bindings.length > DISPLAY_LIMITS.items ? [`- and ${bindings.length - DISPLAY_LIMITS.items} more bindings`] : []
-  return ['Granted by', ...lines, ...more].join('\n')
+  const bindingLine = ({ title, model, namespace }: IndexedBinding) =>
+    escapeMarkdown(`${title}: ${subjectsInWords(model.subjects, namespace)}`)
+  return ['Granted by', ...listFirstBullets(bindings, bindingLine, 'binding')].join('\n')
 }
 
 /** Capitalizes "every verb" and "no verb" at the start, but not verbs, which are case-sensitive. */

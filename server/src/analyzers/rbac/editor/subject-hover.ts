@@ -1,5 +1,6 @@
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { escapeMarkdown, inlineCode, joinParagraphs } from '../../../base/markdown.ts'
+import { formatMore } from '../../../base/wording.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { groupMembersInWords, wellKnownUserInWords } from '../../access-lists/editor/identity-words.ts'
@@ -50,7 +51,8 @@ function permissionsHover(title: string, who: string | undefined, { rules, leftO
     const where = binding.namespace === '' ? '' : `in ${binding.namespace}: `
     return `- ${escapeMarkdown(`${where}${roleRuleInWords(effective.rule)} (${binding.title})`)}`
   })
-  const more = rules.length > DISPLAY_LIMITS.items ? [`- and ${rules.length + leftOut - lines.length} more`] : []
+  const hidden = rules.length + leftOut - lines.length
+  const more = rules.length > lines.length ? [`- and ${formatMore(hidden)}`] : []
   const missing = [...new Set(unknown.map(({ given }) => given.title))]
   return joinParagraphs(
     `**${escapeMarkdown(title)}**`,

@@ -1,4 +1,4 @@
-import { countInWords } from '../../../base/wording.ts'
+import { countInWords, formatMore } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
@@ -29,7 +29,7 @@ export const summarizeRbacObject: Editing['summary'] = (object, context) => {
   const { title, complete, rules } = index.roleOf({ ...placed, model })
   const [first] = rules
   if (!first || !complete) return `Grants ${title}`
-  return `Grants ${roleRuleInWords(first.rule)}${rules.length > 1 ? `, and ${countInWords(rules.length - 1, 'more rule')}` : ''}`
+  return `Grants ${roleRuleInWords(first.rule)}${rules.length > 1 ? `, and ${formatMore(rules.length - 1, 'rule')}` : ''}`
 }
 
 function roleSummary(role: LocatedObject<AnyRole>, index: RbacIndex): string | undefined {

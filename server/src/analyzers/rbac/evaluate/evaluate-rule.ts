@@ -1,8 +1,9 @@
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
+import { joinSubresource } from '../../../kubernetes/resources.ts'
 import { namelessRequestInWords, type RequestAttributes } from '../../../request/normalize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { type PolicyRule, type RuleList, ruleItemPath } from '../model.ts'
-import { joinSubresource, matchesRuleItem, matchRuleList, roleRuleAllows, selectRuleLists } from './match.ts'
+import { matchesRuleItem, matchRuleList, roleRuleAllows, selectRuleLists } from './match.ts'
 import type { ListResult, MismatchCause, RuleResult } from './results.ts'
 
 /** Compares each list of a rule with the request. */

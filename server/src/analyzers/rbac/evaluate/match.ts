@@ -1,7 +1,8 @@
+import { joinSubresource } from '../../../kubernetes/resources.ts'
+import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { subresourceOf } from '../../access-lists/access-lists.ts'
-import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { PolicyRule, RuleList } from '../model.ts'
 
@@ -61,7 +62,3 @@ export const patternsForResource = (resource: string, subresource = subresourceO
 
 /** The patterns that can match. Everything else is compared literally with names without star, space and second slash. */
 export const LIVE_PATTERN = /^(?:\*|(?:\*|[^\s*/,;]+)\/[^\s*/,;]+|[^\s*/,;]+)$/
-
-/** "pods/log" */
-export const joinSubresource = (resource: string, subresource: string): string =>
-  subresource === '' ? resource : `${resource}/${subresource}`

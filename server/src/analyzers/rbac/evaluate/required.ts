@@ -2,6 +2,7 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { isGateEnabled } from '../../../kubernetes/feature-gates.ts'
 import { findFurtherVerb } from '../../../kubernetes/further-verbs.ts'
 import { impersonatedGroups, parseServiceAccountUser } from '../../../kubernetes/identities.ts'
+import { joinSubresource } from '../../../kubernetes/resources.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { isDefaultUser } from '../../../request/user.ts'
@@ -9,7 +10,6 @@ import type { CheckContext } from '../../context.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { authorize, MASTERS } from './decide.ts'
-import { joinSubresource } from './match.ts'
 
 /** A permission that is required in addition to that for the request itself. */
 export interface Required {

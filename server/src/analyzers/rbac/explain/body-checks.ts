@@ -3,20 +3,21 @@ import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { RequestBody } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
-import { listAnd } from '../../../base/wording.ts'
+import { cutList, listAnd } from '../../../base/wording.ts'
+import { joinSubresource } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { findBodyCheck } from '../../../request/body.ts'
 import { formatResource } from '../../../request/format-request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../explanation.ts'
+import { grantedVerbsInWords, permissionTargetInWords } from '../../permission-words.ts'
 import { joinShortList, quoteIfNeeded } from '../../quoting.ts'
 import { listOwnerPermissions, listSignerPermissions } from '../evaluate/admission.ts'
 import { authorize, evaluateBindings } from '../evaluate/decide.ts'
 import { checkEscalation, type Escalation, escalationBypassPermission } from '../evaluate/escalation.ts'
-import { joinSubresource, roleRuleAllows } from '../evaluate/match.ts'
+import { roleRuleAllows } from '../evaluate/match.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { roleRuleTargetInWords as ruleTargetInWords } from '../words.ts'
 import { describeBindingUncertainty } from './trace/binding-step.ts'
 import { buildRbacTrace } from './trace/trace.ts'
 import { rbacDecisionInWords } from './trace/verdict.ts'
@@ -58,15 +59,14 @@ function explainEscalation(
 ): ExplanationDraft {
   const user = quoteIfNeeded(bypass.user ?? '')
   const byTarget = [...groupBy(missing, targetInWords).values()]
-  const shown = byTarget.slice(0, DISPLAY_LIMITS.names)
-  const more = byTarget.length > shown.length ? [`and ${byTarget.length - shown.length} more`] : []
-  const lacks = [...shown.map(permissionsInWords), ...more].join('; ')
+  const { shown, more } = cutList(byTarget, { most: DISPLAY_LIMITS.names })
+  const lacks = [...shown.map(neededRequestsInWords), ...(more === undefined ? [] : [`and ${more}`])].join('; ')
   const limit = `${user} can only grant permissions that they have`
-  const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : permissionsInWords([bypass])
+  const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : neededRequestsInWords([bypass])
   const create = bypass.verb === 'bind' ? `Create it first, or grant ${instead}` : 'Create it first'
   const [first] = missing
   const why = (asked: RequestAttributes) =>
-    `For ${permissionsInWords([asked])}: ${rbacDecisionInWords(authorize(asked, index), asked).text}`
+    `For ${neededRequestsInWords([asked])}: ${rbacDecisionInWords(authorize(asked, index), asked).text}`
   const denial = absentRole
     ? { text: `${absentRole} does not exist`, remarks: [create] }
     : { text: limit, remarks: [`${user} lacks ${lacks}`, `Grant these, or ${instead}`] }
@@ -97,7 +97,7 @@ function checkSigner(
     ...(signers.length > 0 ? [`whether the signerName is ${joinShortList([...new Set(signers)], 'or')}`] : []),
     ...new Set(bindings.filter(({ answer }) => answer !== false).map(describeBindingUncertainty)),
   ]
-  const needs = `${quoteIfNeeded(request.user ?? '')} also needs ${permissionsInWords([asked])}`
+  const needs = `${quoteIfNeeded(request.user ?? '')} also needs ${neededRequestsInWords([asked])}`
   const limit = signerName ? needs : `${needs} for the signerName of the request`
   return answerOf(object, dependsOn, index, {
     limit,
@@ -112,7 +112,7 @@ function checkOwners(request: RequestAttributes, body: RequestBody, index: RbacI
   const missing = listOwnerPermissions(request, body).filter(asked => !authorize(asked, index).allowed)
   if (missing.length === 0) return []
   const change = request.verb === 'create' ? '' : ' and the ownerReferences change'
-  const needs = listAnd([...new Set(missing.map(asked => permissionsInWords([asked])))])
+  const needs = listAnd([...new Set(missing.map(asked => neededRequestsInWords([asked])))])
   const user = quoteIfNeeded(request.user ?? '')
   return [`If the admission plugin OwnerReferencesPermissionEnforcement is on${change}, ${user} also needs ${needs}`]
 }
@@ -135,7 +135,7 @@ function answerOf(
   const stepOf = (permissions: readonly RequestAttributes[]): StepDraft => ({
     label: check,
     result: isOpen ? 'depends' : 'no-match',
-    reason: `needs ${permissionsInWords(permissions)}`,
+    reason: `needs ${neededRequestsInWords(permissions)}`,
     at: atEntry(object.path),
     object,
     steps: permissions.slice(0, 1).flatMap(asked => buildRbacTrace(authorize(asked, index), asked, object)),
@@ -149,11 +149,11 @@ function answerOf(
   }
 }
 
-/** Wildcards have the same words as in lists of permissions. */
+/** Written like a request, so that it can be asked next. A wildcard is not a request, and has the words of a permission. */
 function targetInWords(request: RequestAttributes): string {
   const { resourceRequest, apiGroup, resource, subresource, name, path } = request
   if (resourceRequest ? apiGroup === '*' || resource === '*' : path.endsWith('*')) {
-    return ruleTargetInWords({
+    return permissionTargetInWords({
       apiGroups: [apiGroup],
       resources: [joinSubresource(resource, subresource)],
       resourceNames: name === '' ? [] : [name],
@@ -164,7 +164,7 @@ function targetInWords(request: RequestAttributes): string {
 }
 
 /** "create and update on leases.coordination.k8s.io" */
-function permissionsInWords(permissions: readonly RequestAttributes[]): string {
+function neededRequestsInWords(permissions: readonly RequestAttributes[]): string {
   const verbs = [...new Set(permissions.map(({ verb }) => verb))]
-  return `${verbs.includes('*') ? 'every verb' : joinShortList(verbs, 'and')} on ${permissions.slice(0, 1).map(targetInWords).join()}`
+  return `${grantedVerbsInWords(verbs)} on ${permissions.slice(0, 1).map(targetInWords).join()}`
 }

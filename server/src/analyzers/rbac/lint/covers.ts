@@ -1,5 +1,5 @@
+import { urlPatternMatches } from '../../../kubernetes/url-patterns.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { urlPatternMatches } from '../../access-lists/url-patterns.ts'
 import { patternsForResource } from '../evaluate/match.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 

@@ -4,6 +4,7 @@
  */
 
 import { memoizeByObject } from '../../../base/memoize.ts'
+import { grantedVerbsInWords } from '../../permission-words.ts'
 import { patternsForResource } from '../evaluate/match.ts'
 import type { PolicyRule } from '../model.ts'
 import table from './escalations.json' with { type: 'json' }
@@ -94,6 +95,6 @@ function match(escalation: Escalation, rule: PolicyRule): Escalating | undefined
 const findEntry = (entries: readonly string[], wanted: readonly string[]): string | undefined =>
   entries.find(entry => entry === '*' || wanted.includes(entry))
 
-/** "get on secrets" */
+/** "get on secrets". The resource is the item of the rule that the problem marks, as it is written. */
 export const describePermission = ({ verb, resource }: Pick<Escalating, 'verb' | 'resource'>): string =>
-  `${verb === '*' ? 'all verbs' : verb} on ${resource === '*' ? '"*"' : resource}`
+  `${grantedVerbsInWords([verb])} on ${resource === '*' ? '"*"' : resource}`

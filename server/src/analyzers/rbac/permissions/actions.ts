@@ -4,11 +4,11 @@ import { groupBy } from '../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
+import { permissionTargetInWords } from '../../permission-words.ts'
 import { describeDanger, findUncoveredPermissions } from '../diff/single-permissions.ts'
 import { distinctRoleRules } from '../distinct-rules.ts'
 import { toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { roleRuleTargetInWords } from '../words.ts'
 import type { GrantedRule } from './grants.ts'
 
 /** Splits the rules of one user by verb and target. Beyond the limit, the targets of a rule stay together. */
@@ -33,7 +33,7 @@ export function createActionLister(
     return parts.map(part => {
       const danger = describeDanger(part, namespace, () => heldIn(namespace), index)
       const verb = displayText(part.verbs?.[0] ?? '')
-      return { verb, target: roleRuleTargetInWords(toPolicyRule(part)), ...(danger && { danger }) }
+      return { verb, target: permissionTargetInWords(toPolicyRule(part)), ...(danger && { danger }) }
     })
   }
 }

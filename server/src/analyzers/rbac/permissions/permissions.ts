@@ -1,6 +1,6 @@
 import type { Action, Permission } from '../../../api/permissions.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { countInWords, listAnd } from '../../../base/wording.ts'
+import { formatMore, listAnd } from '../../../base/wording.ts'
 import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -41,7 +41,7 @@ export function listUserPermissions(
         ...listNameMistakeReasons(absent),
         ...unknown.map(unknownGrantReason),
         ...rules.flatMap(({ binding }) => namespaceReason(binding) ?? []),
-        ...(leftOut > 0 ? [`${countInWords(leftOut, 'more permission')}, for which the list is too long`] : []),
+        ...(leftOut > 0 ? [`${formatMore(leftOut, 'permission')}, for which the list is too long`] : []),
       ]),
     ],
     byDefault: defaultGrantsInWords(listDefaultGrants(index, { who: { user, groups } })),

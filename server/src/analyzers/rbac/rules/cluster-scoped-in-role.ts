@@ -19,8 +19,7 @@ const inRole = defineCheck<RbacContext>()({
   messages: {
     found:
       'A Role cannot grant access to cluster-scoped resources such as {item}. Use a ClusterRole and a ClusterRoleBinding.',
-    granted:
-      '"{item}" has no effect in a Role, because it is cluster-scoped. A ClusterRole in these files also lists it.',
+    granted: '"{item}" has no effect in a Role, because it is cluster-scoped. A ClusterRole in {source} also lists it.',
     namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
   check(target, { report, memo }) {

@@ -42,11 +42,11 @@ export default defineRule<RbacContext>()({
     ),
   },
   messages: {
-    kind: 'This binding grants nothing unless {title} exists. These files only have {other}.',
+    kind: 'This binding grants nothing unless {title} exists. {Source} only {has} {other}.',
     namespace:
-      'This binding grants nothing unless {title} exists: it uses the Role in its own namespace. These files only have {other}.',
-    near: 'This binding grants nothing unless {title} exists, and it is not in these files. Did you mean {other}?',
-    none: 'This binding grants nothing unless {title} exists, and it is not in these files.',
+      'This binding grants nothing unless {title} exists: it uses the Role in its own namespace. {Source} only {has} {other}.',
+    near: 'This binding grants nothing unless {title} exists, and it is not in {source}. Did you mean {other}?',
+    none: 'This binding grants nothing unless {title} exists, and it is not in {source}.',
   },
   check({ model, object, context }, { report }) {
     if (!context.deployed || !isBindingModel(model) || model.incomplete) return

@@ -35,8 +35,8 @@ export default defineRule<RbacContext>()({
     good: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}')),
   },
   messages: {
-    namespace: 'This grants nothing to {name}: in these files that service account is in {other}, not in {namespace}.',
-    near: 'These files have no service account {name} in {namespace}. Did you mean {other}?',
+    namespace: 'This grants nothing to {name}: in {source} that service account is in {other}, not in {namespace}.',
+    near: '{Source} {has} no service account {name} in {namespace}. Did you mean {other}?',
   },
   check({ model, object, context }, { report }) {
     if (!context.deployed || !isBindingModel(model) || hasUnknownChanges(object)) return

@@ -16,8 +16,8 @@ const wrongKind = defineCheck<RbacContext>()({
     user: 'This grants nothing: "{name}" is a user, not a group. Use kind: User.',
     account: 'This grants nothing: "{name}" is a service account, not a group. Use kind: ServiceAccount.',
     long: 'This is the user name of service account {account}. Use kind: ServiceAccount, which is easier to find.',
-    both: '"{name}" is a {other} elsewhere in these files. A user and a group with the same name are unrelated.',
-    named: 'This is not the service account "{name}" in these files. To bind it, use kind: ServiceAccount.',
+    both: '"{name}" is a {other} elsewhere in {source}. A user and a group with the same name are unrelated.',
+    named: 'This is not the service account "{name}" in {source}. To bind it, use kind: ServiceAccount.',
   },
   check(target, { report }) {
     const { model } = target

@@ -56,6 +56,4 @@ ${metadata}spec:
   policy: balance1
 `
 
-export const joinBucketExamples = (...texts: readonly string[]): string => texts.join('---\n')
-
 export const GOOD_ROLE = guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["app-intent"]}'`)

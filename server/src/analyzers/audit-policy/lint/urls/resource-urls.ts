@@ -1,9 +1,8 @@
 import type { RequestInfo } from '../../../../kubernetes/request-info.ts'
-import { findResourceInGroup, isBuiltInGroup, isKnownGroup } from '../../../../kubernetes/resources.ts'
+import { findResourceInGroup, isBuiltInGroup, isKnownGroup, joinSubresource } from '../../../../kubernetes/resources.ts'
+import { type UrlReach, urlPatternPrefix } from '../../../../kubernetes/url-patterns.ts'
 import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
-import { type UrlReach, urlPatternPrefix } from '../../../access-lists/url-patterns.ts'
 import { removeListItem } from '../../../lists.ts'
-import { formatAuditResource } from '../../evaluate/conditions.ts'
 import type { AuditRule } from '../../model.ts'
 import { auditRuleToJson } from '../rule-value.ts'
 
@@ -75,7 +74,7 @@ function resourcesOfUrl(url: string, reach: UrlReach): ResourceConditions | unde
   // The end of a prefix may be a part of a name, so only a resource before another segment can be a custom one.
   const exists = findResourceInGroup(group, resource) !== undefined || (isAnyObject && !isBuiltInGroup(group))
   if (!exists || (info.name !== '' && !isAnyObject) || url.endsWith('namespaces/*')) return undefined
-  const whole = isPrefix && subresource === '' ? `${resource}/*` : formatAuditResource(resource, subresource)
+  const whole = isPrefix && subresource === '' ? `${resource}/*` : joinSubresource(resource, subresource)
   return { group, resource: whole, namespace }
 }
 

@@ -1,15 +1,15 @@
 import { memoize } from '../../../../base/memoize.ts'
 import { editDistance } from '../../../../kubernetes/nearest.ts'
-import { type Minor, minorOfVersion } from '../../../../kubernetes/version.ts'
-import { nonResourceURLs } from '../../../../kubernetes/well-known.ts'
-import type { FixPlan } from '../../../../yaml/change.ts'
-import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import {
   computeUrlReach,
   createUrlReachCache,
   urlPatternMatches,
   urlPatternPrefix,
-} from '../../../access-lists/url-patterns.ts'
+} from '../../../../kubernetes/url-patterns.ts'
+import { type Minor, minorOfVersion } from '../../../../kubernetes/version.ts'
+import { nonResourceURLs } from '../../../../kubernetes/well-known.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { isListed, replaceListItem, type TextList } from '../../../lists.ts'
 import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'

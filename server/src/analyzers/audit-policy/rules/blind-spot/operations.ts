@@ -1,4 +1,5 @@
 import { groupBy } from '../../../../base/group-by.ts'
+import { joinSubresource } from '../../../../kubernetes/resources.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atKey, type Path } from '../../../../yaml/path.ts'
@@ -11,7 +12,6 @@ import {
   findDroppedSystemChanges,
   type RecordedOperation,
 } from '../../coverage/recorded.ts'
-import { formatAuditResource } from '../../evaluate/conditions.ts'
 import { missedVerbFixes } from '../../lint/missed-verbs.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
@@ -106,7 +106,7 @@ function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: Aud
   }
 }
 
-const patternFor = ({ resource, subresource }: RequestAttributes): string => formatAuditResource(resource, subresource)
+const patternFor = ({ resource, subresource }: RequestAttributes): string => joinSubresource(resource, subresource)
 
 const dropReads = ({ path, verbs }: AuditRule): FixPlan[] =>
   verbs.length > 0

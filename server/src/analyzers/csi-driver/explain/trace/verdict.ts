@@ -1,4 +1,3 @@
-import { replaceSourceWording } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { searchScopeInWords } from '../../../../cluster/gap.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
@@ -6,6 +5,7 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import type { ExplanationDraft, Reason } from '../../../explanation.ts'
 import { formatShortList, quoteIfNeeded as inWords } from '../../../quoting.ts'
+import { createClusterWords, FILES_WORDS } from '../../../source-words.ts'
 import type { Unresolved } from '../facts.ts'
 import type { Mounted } from '../preview.ts'
 import type { ShownMount } from './shown-mount.ts'
@@ -73,7 +73,7 @@ export function explainUnresolvedMount(
 ): ExplanationDraft {
   const { missing, at } = failure
   const source = searchScopeInWords(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
-  const problem = replaceSourceWording(failure.problem, source)
+  const problem = failure.problem(cluster.isStored ? createClusterWords(source) : FILES_WORDS)
   const object = at?.object ?? fallbackObject
   const place = at?.place ?? atEntry(object.path)
   const result = missing === undefined ? 'no-match' : 'depends'

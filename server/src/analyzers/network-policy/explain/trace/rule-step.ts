@@ -1,7 +1,8 @@
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
+import { truthToStepResult } from '../../../explanation.ts'
 import { formatShortList, unquoted } from '../../../quoting.ts'
-import { conditionsInWords, hasConditions, type Truth } from '../../../truth.ts'
+import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import { type Action, actionOfRule, networkRuleLabel } from '../../model.ts'
 import { isUnresolvedPortName } from '../port-result.ts'
 import type { NetworkPolicyRuleResult, PeerResult, PortResult, ShownSide, SideResult } from '../results.ts'
@@ -52,7 +53,7 @@ export function buildNetworkRuleStep(
 const resultOf = ({ rule, matches }: NetworkPolicyRuleResult, { verdict }: SideResult): StepDraft['result'] =>
   matches === true && actionOfRule(rule) === 'Accept' && verdict === 'denied'
     ? 'not-reached'
-    : stepResultOfNetworkTruth(matches)
+    : truthToStepResult(matches)
 
 export const EFFECTS: Readonly<Record<Action, string>> = {
   Accept: 'allows it',
@@ -139,17 +140,14 @@ const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>
 
 const peerStep = (evaluation: PeerResult, { otherEnd: peer }: SideResult): StepDraft => ({
   label: `peer ${evaluation.peer.index + 1}`,
-  result: stepResultOfNetworkTruth(evaluation.matches),
+  result: truthToStepResult(evaluation.matches),
   reason: peerMatchInWords(evaluation, peer),
   at: atValue(evaluation.at),
 })
 
 const portStep = (evaluation: PortResult, { connection, to }: ResolvedConnection): StepDraft => ({
   label: `port ${evaluation.port.index + 1}`,
-  result: stepResultOfNetworkTruth(evaluation.matches),
+  result: truthToStepResult(evaluation.matches),
   reason: portCauseInWords(evaluation, connection, to),
   at: atValue(evaluation.at),
 })
-
-export const stepResultOfNetworkTruth = (answer: Truth): StepDraft['result'] =>
-  hasConditions(answer) ? 'depends' : answer ? 'match' : 'no-match'

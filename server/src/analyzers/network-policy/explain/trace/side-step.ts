@@ -1,8 +1,10 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
+import { countInWords } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
+import { truthToStepResult } from '../../../explanation.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { findLabelTypo } from '../../lint/unmatched-selector.ts'
@@ -11,7 +13,7 @@ import { findRequirementUnmetByPod, findUnmetRequirement } from '../peer-result.
 import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { unmetRequirementInWords } from './peer-words.ts'
-import { buildNetworkRuleStep, EFFECTS, findClosestNetworkRule, stepResultOfNetworkTruth } from './rule-step.ts'
+import { buildNetworkRuleStep, EFFECTS, findClosestNetworkRule } from './rule-step.ts'
 import { policyAllows, policyRankInWords, sideInWords } from './side-words.ts'
 
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
@@ -104,7 +106,7 @@ function resultOfPolicy({
   const ruling = rules.filter(({ rule, matches, isReached }) => rule.action && isReached && matches !== false)
   const { rule, matches = allows } = ruling.find(ruleResult => ruleResult.matches === true) ?? ruling[0] ?? {}
   const effect = EFFECTS[rule?.action ?? 'Accept']
-  const result = matches === true && rule?.action === 'Deny' ? 'no-match' : stepResultOfNetworkTruth(matches)
+  const result = matches === true && rule?.action === 'Deny' ? 'no-match' : truthToStepResult(matches)
   if (matches !== false)
     return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
   if (rules.some(ruleResult => ruleResult.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
@@ -156,7 +158,7 @@ function otherSteps(
   return [
     {
       role: 'group',
-      label: others.length === 1 ? '1 other policy' : `${others.length} other policies`,
+      label: countInWords(others.length, 'other policy'),
       result: 'not-reached',
       reason: others.length === 1 ? 'selects other pods' : 'select other pods',
       at: atEntry(first.policy.podSelector.path),

@@ -6,7 +6,7 @@ import type { PolicyContext } from '../../policy-context.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
-    near: 'In these files, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',
+    near: 'In {source}, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',
   },
   check(target, { report }) {
     const { policy } = target

@@ -9,7 +9,7 @@ import type { PolicyContext } from '../../policy-context.ts'
 export default defineCheck<PolicyContext>()({
   severity: 'warning',
   messages: {
-    near: 'This selects no namespace in these files. Did you mean "{suggestion}"?',
+    near: 'This selects no namespace in {source}. Did you mean "{suggestion}"?',
   },
   check({ policy, cluster }, { report }) {
     const namespaces = [...cluster.namespaces.values()]

@@ -15,7 +15,7 @@ import { namespacesOfPeer } from '../../selected-pods.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
-    near: 'This peer matches no pod in these files. Did you mean "{suggestion}"?',
+    near: 'This peer matches no pod in {source}. Did you mean "{suggestion}"?',
     elsewhere:
       "The labels match pods in {there}, but this peer selects only pods in {own}, the policy's namespace. Add a namespaceSelector.",
   },

@@ -1,5 +1,5 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { countInWords } from '../../../../base/wording.ts'
+import { formatMore } from '../../../../base/wording.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
@@ -63,7 +63,7 @@ function rest(bindings: readonly BindingResult[], reason: string): StepDraft[] {
   if (!first) return []
   const count = bindings.length - DISPLAY_LIMITS.items
   const { object, model } = first.binding
-  const label = `${count} more ${count === 1 ? 'binding' : 'bindings'}`
+  const label = formatMore(count, 'binding')
   return [{ role: 'policy', label, result: 'not-reached', reason, at: atEntry([...model.path, 'roleRef']), object }]
 }
 
@@ -71,7 +71,7 @@ function moreRoles(unbound: readonly IndexedRole[]): StepDraft[] {
   const [first, ...more] = unbound.slice(DISPLAY_LIMITS.items)
   if (!first) return []
   const { object, model } = first
-  const [label, at] = [countInWords(more.length + 1, 'more role'), atValue([...model.metadata.path, 'name'])]
+  const [label, at] = [formatMore(more.length + 1, 'role'), atValue([...model.metadata.path, 'name'])]
   return [{ role: 'policy', label, result: 'not-reached', reason: 'not granted by any binding', at, object }]
 }
 

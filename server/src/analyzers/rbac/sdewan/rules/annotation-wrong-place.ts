@@ -2,13 +2,14 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { deref, fieldOf, fieldsOf } from '../../../../yaml/fields.ts'
 import { atKey, type Path } from '../../../../yaml/path.ts'
+import { joinDocuments } from '../../../access-lists/examples.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import { isRoleModel } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import { mappingAtKey } from '../annotation.ts'
 import { type BucketContext, createBucketContext } from '../bucket-context.ts'
-import { GOOD_ROLE, guardedObjectExample, joinBucketExamples } from '../examples.ts'
+import { GOOD_ROLE, guardedObjectExample } from '../examples.ts'
 import { findMisplacedAnnotations, type MisplacedAnnotation } from '../misplaced-annotations.ts'
 import { moveMetadataEntry } from '../move-annotation.ts'
 import { isNearName } from '../near-names.ts'
@@ -127,11 +128,11 @@ export default defineRule<RbacContext>()({
     finds: 'The permission annotation or the bucket label in a place, or with a name, that the webhook does not read.',
     why: 'The webhook reads the permission from one annotation of a Role or ClusterRole, by its exact name, and the bucket from a label of the guarded object. A role without the annotation allows no bucket. For an object without the label, RBAC alone decides who can write it.',
     fixes: 'Renames it, or moves it to the annotations or labels of the same object.',
-    bad: joinBucketExamples(
+    bad: joinDocuments(
       GOOD_ROLE.replace('sdewan-bucket-type-permission', 'sdewan-bucket-type-permissions'),
       guardedObjectExample('  annotations:\n    sdewan-bucket-type: app-intent\n'),
     ),
-    good: joinBucketExamples(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
+    good: joinDocuments(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
   },
   checks: [misplaced, misspelled, bucketAsAnnotation],
 })

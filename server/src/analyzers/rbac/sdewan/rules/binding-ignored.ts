@@ -1,5 +1,6 @@
 import { selectsLabels } from '../../../../objects/selectors.ts'
 import { atEntry, atKey, atValue, type Path } from '../../../../yaml/path.ts'
+import { joinDocuments } from '../../../access-lists/examples.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import { type ClusterRole, isBindingModel } from '../../model.ts'
@@ -7,7 +8,7 @@ import type { RbacContext } from '../../rbac-context.ts'
 import { type RbacIndex, rbacObjectTitle } from '../../rbac-index.ts'
 import { type BucketCluster, createBucketCluster, findIndexedBinding, findIndexedRole } from '../bucket-cluster.ts'
 import { createBucketContext } from '../bucket-context.ts'
-import { GOOD_ROLE, guardedBindingExample, guardedRoleExample, joinBucketExamples } from '../examples.ts'
+import { GOOD_ROLE, guardedBindingExample, guardedRoleExample } from '../examples.ts'
 import { findIgnoredClusterRole } from '../ignored-cluster-role.ts'
 import { resolveBucketNames } from '../names.ts'
 
@@ -110,13 +111,13 @@ export default defineRule<RbacContext>()({
     why: 'The webhook looks up bindings by the name of the user, so it ignores groups. For a RoleBinding it reads the Role with that name, whatever roleRef.kind is. Aggregation copies the rules of a ClusterRole, but not its annotation. In each case, the subjects can write only unlabeled objects.',
     fixes:
       'For a RoleBinding to a ClusterRole: copies the ClusterRole to a Role and binds that, or changes the binding to a ClusterRoleBinding, which extends what RBAC allows to all namespaces.',
-    bad: joinBucketExamples(
+    bad: joinDocuments(
       GOOD_ROLE,
       guardedBindingExample('{kind: Group, apiGroup: rbac.authorization.k8s.io, name: ops}'),
       guardedRoleExample(`'{"mwan3*": ["basic"]}'`, { kind: 'ClusterRole', name: 'basics' }),
       guardedBindingExample(ALICE, { role: 'ClusterRole', name: 'basics' }),
     ),
-    good: joinBucketExamples(GOOD_ROLE, guardedBindingExample(ALICE)),
+    good: joinDocuments(GOOD_ROLE, guardedBindingExample(ALICE)),
   },
   checks: [clusterRoleInRoleBinding, groupSubject, onlyAggregated],
 })

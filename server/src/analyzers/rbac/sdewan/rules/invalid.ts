@@ -5,13 +5,14 @@ import { parseDocument } from '../../../../yaml/parse-document.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import type { MappingNode, Node, SequenceNode } from '../../../../yaml/tree.ts'
 import { nodeToValue } from '../../../../yaml/value.ts'
+import { joinDocuments } from '../../../access-lists/examples.ts'
 import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
 import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
 import { type BucketEntry, isNullNode } from '../entries.ts'
-import { GOOD_ROLE, guardedRoleExample, joinBucketExamples } from '../examples.ts'
+import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { FAULT_WORDS } from '../faults/words.ts'
 import { editAnnotationJson, jsonTextAt, replaceJsonSpan } from '../json-edits.ts'
 import { serializePathKey } from '../superseded.ts'
@@ -160,7 +161,7 @@ export default defineRule<RbacContext>()({
     finds: 'A permission annotation that is not a string with a JSON object of lists of strings.',
     why: 'The webhook parses the annotation with encoding/json, which allows no comments, trailing commas or single quotes. If the syntax or the type of one value is wrong, it writes to its log and ignores the whole annotation, including the correct entries. If the JSON is not in quotes or in a block scalar, kube-apiserver rejects the role.',
     fixes: 'Corrects unambiguous errors in the JSON, puts a value in a list or in quotes, and quotes a mapping.',
-    bad: joinBucketExamples(
+    bad: joinDocuments(
       guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["*"],}'`),
       guardedRoleExample(`'{"mwan3rules": "app-intent", "mwan3policies": ["basic", 7]}'`, { name: 'services' }),
     ),

@@ -3,13 +3,14 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { Change, FixPlan } from '../../../../yaml/change.ts'
 import { fieldsOf } from '../../../../yaml/fields.ts'
 import { atKey, type Path } from '../../../../yaml/path.ts'
+import { joinDocuments } from '../../../access-lists/examples.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import { mappingAtKey } from '../annotation.ts'
 import { createBucketCluster } from '../bucket-cluster.ts'
 import { bucketAnnotationOfRole, createBucketContext } from '../bucket-context.ts'
-import { GOOD_ROLE, guardedObjectExample, guardedRoleExample, joinBucketExamples } from '../examples.ts'
+import { GOOD_ROLE, guardedObjectExample, guardedRoleExample } from '../examples.ts'
 import { atEntryKey } from '../json-edits.ts'
 import { suggestPlural } from '../names.ts'
 import { isNearName } from '../near-names.ts'
@@ -110,8 +111,8 @@ export default defineRule<RbacContext>()({
     ignores:
       "The operator's role, sdewan-manager-role, which needs every bucket to update finalizers. Objects without the label, if no role in the files has the annotation.",
     fixes: 'Renames a label with a similar name; otherwise offers the buckets that the roles name.',
-    bad: joinBucketExamples(guardedRoleExample(`'{"*": ["*"]}'`), guardedObjectExample('')),
-    good: joinBucketExamples(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
+    bad: joinDocuments(guardedRoleExample(`'{"*": ["*"]}'`), guardedObjectExample('')),
+    good: joinDocuments(GOOD_ROLE, guardedObjectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
   },
   checks: [allowsAll, unlabeledObject, notRegistered],
 })

@@ -1,5 +1,5 @@
-import { memoize } from '../../base/memoize.ts'
-import { parseRequestInfo, type RequestInfo } from '../../kubernetes/request-info.ts'
+import { memoize } from '../base/memoize.ts'
+import { parseRequestInfo, type RequestInfo } from './request-info.ts'
 
 /** A star at the end makes the entry a prefix, which does not have to end at a slash. */
 export function urlPatternMatches(url: string, path: string): boolean {

@@ -1,0 +1,85 @@
+/** The words for what a role grants: "get and list on pods (core) named web". Audit rules share the verbs and URLs. */
+import { listAnd, listOr } from '../base/wording.ts'
+import { urlPatternPrefix } from '../kubernetes/url-patterns.ts'
+import { formatShortList, joinShortList, quoteIfNeeded, unquoted } from './quoting.ts'
+
+export type PermissionTarget = Record<
+  'apiGroups' | 'resources' | 'resourceNames' | 'nonResourceURLs',
+  readonly string[]
+>
+
+export interface PermissionStyle {
+  joinList: typeof joinShortList
+  namesCoreGroup: boolean
+}
+
+/** For a rule of a role, whose lists can be long and can mix API groups. */
+const SHORTENED: PermissionStyle = { joinList: joinShortList, namesCoreGroup: true }
+
+/** For a change. A reviewer has to see each item, and reads many such lines, of which each has one API group. */
+export const COMPLETE: PermissionStyle = {
+  joinList: (texts, last, inWords = quoteIfNeeded) => (last === 'and' ? listAnd : listOr)(texts.map(inWords)),
+  namesCoreGroup: false,
+}
+
+/** People write out all the verbs of the API, so a list of this length is never shortened. */
+const USUAL_VERBS = 8
+
+export const formatPermission = (
+  permission: PermissionTarget & { verbs: readonly string[] },
+  style = SHORTENED,
+): string => `${grantedVerbsInWords(permission.verbs, style)} on ${permissionTargetInWords(permission, style)}`
+
+/** The verbs of a role, where "*" is a wildcard. In an audit policy it is not. */
+export function grantedVerbsInWords(verbs: readonly string[], style = SHORTENED): string {
+  if (verbs.length === 0) return 'no verb'
+  return verbs.includes('*') ? 'every verb' : joinVerbs(verbs, style)
+}
+
+/** "get, list and watch" */
+export const joinVerbs = (verbs: readonly string[], style = SHORTENED): string =>
+  (verbs.length <= USUAL_VERBS ? COMPLETE : style).joinList(verbs, 'and')
+
+/** "pods and pods/log (core)", "every resource of group apps", "/metrics" */
+export function permissionTargetInWords(target: PermissionTarget, style = SHORTENED): string {
+  const { resourceNames, nonResourceURLs } = target
+  if (nonResourceURLs.includes('*')) return 'every non-resource URL'
+  if (nonResourceURLs.length > 0) return joinUrlPatterns(nonResourceURLs, style)
+  const names = resourceNames.length > 0 ? ` named ${style.joinList(resourceNames, 'or', nameInWords)}` : ''
+  return `${resourcesInWords(target, style)}${names}`
+}
+
+/** "/healthz and any URL that starts with /metrics/" */
+export function joinUrlPatterns(urls: readonly string[], { joinList } = SHORTENED): string {
+  const paths = urls.filter(url => urlPatternPrefix(url) === undefined).map(quoteIfNeeded)
+  const prefixes = urls.flatMap(url => urlPatternPrefix(url) ?? [])
+  const below = prefixes.length > 0 ? [`any URL that starts with ${joinList(prefixes, 'or')}`] : []
+  return joinList([...paths, ...below], 'and', unquoted)
+}
+
+function resourcesInWords({ resources, apiGroups }: PermissionTarget, style: PermissionStyle): string {
+  if (resources.includes('*')) return `every resource of ${groupsInSentence(apiGroups)}`
+  const listed = resources.length === 0 ? 'no resource' : style.joinList(resources, 'and', resourceInWords)
+  const isOnlyCore = apiGroups.length === 1 && apiGroups[0] === ''
+  return isOnlyCore && !style.namesCoreGroup ? listed : `${listed} (${groupsInWords(apiGroups)})`
+}
+
+function resourceInWords(resource: string): string {
+  const isPattern = resource.startsWith('*/') && !resource.includes('*', 1)
+  return isPattern ? `the subresource ${quoteIfNeeded(resource.slice(2))} of any resource` : quoteIfNeeded(resource)
+}
+
+const nameInWords = (name: string): string => (name === '' ? 'nothing' : quoteIfNeeded(name))
+
+function groupsInWords(groups: readonly string[]): string {
+  if (groups.includes('*')) return 'any group'
+  if (groups.length === 0) return 'no group'
+  return formatShortList(groups, group => (group === '' ? 'core' : quoteIfNeeded(group)))
+}
+
+function groupsInSentence(groups: readonly string[]): string {
+  if (groups.includes('*')) return 'every group'
+  const [group] = groups
+  if (group === undefined || groups.length > 1) return groupsInWords(groups)
+  return group === '' ? 'the core group' : `group ${quoteIfNeeded(group)}`
+}
