@@ -64,5 +64,6 @@ it('thousands of policies that each have an expectation are all checked', () => 
 describe('an editor gets all its answers', () => {
   afterAll(closeEditor)
   for (const [name, write] of Object.entries(OBJECTS))
-    it(`about ${name} above the limit`, () => askEverything(write(1.1 * INPUT_LIMITS.objectValues)))
+    it(`about ${name} above the limit`, () =>
+      assert.doesNotReject(askEverything(write(1.1 * INPUT_LIMITS.objectValues))))
 })

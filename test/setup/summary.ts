@@ -1,14 +1,18 @@
 import type { Reporter, TestModule, TestRunEndReason } from 'vitest/node'
 
-/** Prints "N passed, N failed" as the last line. A file or hook that fails, and an error outside of a test, count as failed. */
+/**
+ * Prints "N skipped", and "N passed, N failed" as the last line. A file or hook that fails, and an error outside of a test,
+ * count as failed.
+ */
 export default class Summary implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[], reason: TestRunEndReason): void {
-    const count = (state: 'passed' | 'failed') =>
+    const count = (state: 'passed' | 'failed' | 'skipped') =>
       modules.flatMap(({ children }) => [...children.allTests(state)]).length
     const suites = modules.flatMap(module => [module, ...module.children.allSuites()])
     const failed = count('failed') + suites.filter(suite => suite.errors().length > 0).length + errors.length
     // A misspelled name after -t skips all tests, which must not look like success.
     if (count('passed') === 0) process.exitCode = 1
+    process.stdout.write(`${count('skipped')} skipped\n`)
     process.stdout.write(`${count('passed')} passed, ${Math.max(failed, reason === 'passed' ? 0 : 1)} failed\n`)
   }
 }

@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { check, explain } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { sampleOf } from '../amount.ts'
-
-/** Other people's files: they stay outside of the project, and without them there is nothing to run here. */
-const corpus = new URL('../../../shared/corpus/', import.meta.url)
+import { findOutsideData } from '../outside-data.ts'
 
 const REQUESTS = [
   'get secrets db -n shop --as alice',
@@ -18,8 +16,8 @@ const REQUESTS = [
   'mount default/web volume data',
 ]
 
-if (!existsSync(corpus)) it.skip('public files: there is no folder ../shared/corpus')
-else {
+const corpus = findOutsideData('corpus/', 'public files')
+if (corpus) {
   describe('public files', () => {
     for (const folder of readdirSync(corpus, { withFileTypes: true }).filter(entry => entry.isDirectory())) {
       for (const file of sampleOf(readdirSync(new URL(`${folder.name}/`, corpus)), 15)) {

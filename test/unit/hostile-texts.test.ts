@@ -85,5 +85,5 @@ const HOSTILE: Record<string, string> = {
 }
 
 describe('the engine takes', () => {
-  for (const [name, text] of Object.entries(HOSTILE)) it(name, () => use(text))
+  for (const [name, text] of Object.entries(HOSTILE)) it(name, () => assert.doesNotThrow(() => use(text)))
 })

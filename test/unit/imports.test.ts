@@ -119,7 +119,7 @@ test('Only workspace/ creates clusters, and only askAcrossCases reads the cases 
   assert.deepEqual(filesWith(/\.scenario\(\)|\.assume\(/), ['workspace/scenarios/across.ts'])
 })
 
-test('No rule or evaluator knows how an object was built', () => {
+test('No rule or evaluator reads the patches or the chart that built an object', () => {
   const knowing = filesWith(/\.(?:changedBy|addedLabels|patches|rendered)\b|\/templates\//)
   assert.deepEqual(
     knowing.filter(name => /^(?:analyzers|cluster)\b/.test(name)),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { fixTexts } from '../../server/src/features/fix/fix-texts.ts'
@@ -16,6 +16,7 @@ import { rulePages } from '../../server/src/rules/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { isThorough, sampleOf } from '../amount.ts'
 import { withoutDrawings } from '../fixture.ts'
+import { findOutsideData } from '../outside-data.ts'
 
 const LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse']
 
@@ -119,10 +120,10 @@ const texts = [
     docs.bad === undefined ? [] : [{ name: `the example of ${id}`, text: docs.bad }],
   ),
 ]
-const corpus = fileURLToPath(new URL('../../../shared/corpus/', import.meta.url))
-if (isThorough && existsSync(corpus)) {
+const corpus = isThorough && findOutsideData('corpus/', 'the safe fixes of public files')
+if (corpus) {
   for (const file of readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(name => /\.ya?ml$/.test(name)))
-    texts.push({ name: file, text: readFileSync(corpus + file, 'utf8') })
+    texts.push({ name: file, text: readFileSync(fileURLToPath(corpus) + file, 'utf8') })
 }
 
 let changed = 0

@@ -42,7 +42,7 @@ export interface Analyzer {
   risks(before: KubernetesObject, after: KubernetesObject, context: CheckContext): Risk[]
   questions: QuestionSupport
   editing: Editing
-  /** Absent if each object stands alone, as an audit policy does. */
+  /** Absent if each object is independent of the others, as an audit policy does. */
   relations?: Relations
   /** Absent for kinds that kube-apiserver does not store. */
   storage?: Storage

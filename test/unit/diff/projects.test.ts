@@ -149,8 +149,13 @@ const hostileInputs = Object.entries(HOSTILE).filter(([name]) => isThorough || !
 it.each(hostileInputs)('%s in each kind of object', (_, extra) => {
   const filesWith = (end: string) => Object.fromEntries(OBJECTS.map((text, i) => [`${i}.yaml`, text + end]))
   const plain = { ...filesWith(''), 'binding.yaml': binding() }
-  diffAfter(plain, filesWith(extra))
-  diffAfter({ ...plain, ...filesWith(extra) }, filesWith(`${extra}more: 1\n`))
+  assert.doesNotThrow(() => diffAfter(plain, filesWith(extra)))
+  // A field that no kind has can be rejected, but never grants anything.
+  const { permissions } = diffAfter({ ...plain, ...filesWith(extra) }, filesWith(`${extra}more: 1\n`))
+  assert.deepEqual(
+    permissions.filter(({ change }) => change === 'gained'),
+    [],
+  )
 })
 
 it('a rule with millions of permissions is not broken down', () => {

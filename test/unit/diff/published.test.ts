@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { it } from 'vitest'
 import type { ConnectionEnd, PortRange } from '../../../server/src/index.ts'
+import { findOutsideData } from '../../outside-data.ts'
 import { type Connection, edgesOf, hasPort, isIn, PROTOCOLS } from './meaning.ts'
 import { diffAfter } from './project.ts'
 
@@ -10,11 +11,8 @@ interface Pair extends Record<'id' | 'before' | 'after', string> {
   changes: (Record<'from' | 'to', string> & Record<'before' | 'after', string[]>)[]
 }
 
-/** It is derived from another project, so it stays outside of this one. */
-const table = new URL('../../../../shared/cases/changes/diff-cases.json.gz', import.meta.url)
-const pairs: Pair[] = existsSync(table) ? JSON.parse(String(gunzipSync(readFileSync(table)))).cases : []
-
-if (pairs.length === 0) it.skip('published pairs of versions: there is no folder ../shared/cases')
+const table = findOutsideData('cases/changes/diff-cases.json.gz', 'published pairs of versions')
+const pairs: Pair[] = table ? JSON.parse(String(gunzipSync(readFileSync(table)))).cases : []
 
 /** "shop/deployment/web", or a range. */
 const endOf = (name: string): ConnectionEnd =>

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, it } from 'vitest'
 import { sampleOf } from '../../amount.ts'
+import { findOutsideData } from '../../outside-data.ts'
 import { outcomeOf } from './policy-texts.ts'
 
 type Allowed = boolean | 'depends'
@@ -14,8 +15,6 @@ interface CaseSet {
   questions: { from: string; to: string; protocol: string; port: number; allowed: Allowed | Allowed[] }[]
 }
 
-/** The tables that are derived from other projects stay outside of this one. */
-const shared = new URL('../../../../shared/cases/network-policy/', import.meta.url)
 const own = new URL('../../cases/network-policy/', import.meta.url)
 
 function runs(title: string, file: URL, count: number, nth = 10): void {
@@ -41,10 +40,13 @@ function runs(title: string, file: URL, count: number, nth = 10): void {
 
 runs('what the API for administrators leaves open', new URL('admin/admin-written.json', own), 72, 1)
 
-if (existsSync(shared)) {
-  runs('published cases of policies for administrators', new URL('admin/admin-cases.json.gz', shared), 1451)
-  runs('what the tests and pages of Cilium state', new URL('cilium/stated.json', shared), 394)
-  runs('what the engine of Cilium computes', new URL('cilium/computed.json', shared), 416)
-} else {
-  console.log('The published cases of ../shared/cases are not here: those for administrators and Cilium are not run.')
+const OUTSIDE_TABLES = [
+  ['published cases of policies for administrators', 'admin/admin-cases.json.gz', 1451],
+  ['what the tests and pages of Cilium state', 'cilium/stated.json', 394],
+  ['what the engine of Cilium computes', 'cilium/computed.json', 416],
+] as const
+
+for (const [title, path, count] of OUTSIDE_TABLES) {
+  const table = findOutsideData(`cases/network-policy/${path}`, title)
+  if (table) runs(title, table, count)
 }

@@ -1,11 +1,9 @@
 import assert from 'node:assert/strict'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { groupBy } from '../../../server/src/base/group-by.ts'
 import { check } from '../../../server/src/index.ts'
-
-/** Other people's policies: they stay outside of the project, and without them there is nothing to run here. */
-const corpus = new URL('../../../../shared/corpus/netpol/', import.meta.url)
+import { findOutsideData } from '../../outside-data.ts'
 
 /** Every warning about them was looked at, and is right. What is less grave may become more or fewer. */
 const WARNINGS = {
@@ -17,8 +15,8 @@ const WARNINGS = {
 /** "OWNER__REPOSITORY__FOLDER__FILE": those of one folder are in the same cluster. */
 const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('__'))
 
-if (!existsSync(corpus)) it.skip('advice on public network policies: there is no folder ../shared/corpus')
-else {
+const corpus = findOutsideData('corpus/netpol/', 'advice on public network policies')
+if (corpus) {
   describe('advice on public network policies', () => {
     it('warns of nothing that is right', () => {
       const folders = groupBy(readdirSync(corpus), folderOf)

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
+import { findOutsideData } from '../../outside-data.ts'
 import { answererOf, assertOutcome, type CaseSet } from './connection-cases.ts'
 
 /** Restated from the tests of others, or written for this project; the public manifests stay outside of the project. */
 const own = new URL('../../cases/network-policy/reachability/', import.meta.url)
-const shared = new URL('../../../../shared/cases/network-policy/reachability/', import.meta.url)
 
 const setsIn = (folder: URL): CaseSet[] =>
   readdirSync(new URL('cases/', folder)).map(file => JSON.parse(readFileSync(new URL(`cases/${file}`, folder), 'utf8')))
@@ -25,9 +25,8 @@ describe('connections between the pods of manifests', () => {
   it('are 69 sets', () => assert.equal(setsIn(own).length, 69))
 })
 
-if (!existsSync(shared)) {
-  console.log('The public manifests of ../shared/cases are not here: the npguard and recipe sets are not run.')
-} else {
+const shared = findOutsideData('cases/network-policy/reachability/', 'connections between the pods of public manifests')
+if (shared) {
   describe('connections between the pods of public manifests', () => {
     for (const set of setsIn(shared).filter(isPublic)) runs(set, shared)
   })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { formatReach, REACH_FORMATS } from '../../../../server/src/output/connections/formats.ts'
+import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 import { renderReachSvg } from '../../../../server/src/output/connections/svg/svg.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
 
@@ -151,8 +151,17 @@ describe('a table in Markdown', () => {
   }
 })
 
-describe('every format', () => {
-  it('tells of no workload at all', () => {
-    for (const format of REACH_FORMATS) formatReach(reach([]), format)
+describe('files without a workload', () => {
+  const empty = reach([])
+
+  it('give no text, and only the title in Markdown and Mermaid', () => {
+    assert.equal(formatReach(empty, 'text'), '')
+    assert.equal(formatReach(empty, 'markdown'), '## Allowed connections\n')
+    assert.equal(formatReach(empty, 'mermaid'), '%% Allowed connections\nflowchart LR\n')
+  })
+
+  it('give a picture with a size, and JSON without verdicts', () => {
+    assert.match(formatReach(empty, 'svg'), /viewBox="0 0 \d+ \d+"/)
+    assert.deepEqual(JSON.parse(formatReach(empty, 'json')).verdicts, [])
   })
 })

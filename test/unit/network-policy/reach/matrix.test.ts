@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { existsSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
+import { findOutsideData } from '../../../outside-data.ts'
 import { type CaseSet, type ConnectionCase, TABLE_OPTIONS } from '../connection-cases.ts'
 import { allows, policiesOn, rulesOn, verdictOn } from './lookup.ts'
-import { OWN, type ReadSet, read, SHARED, scenarioSets, setsOf, withTexts } from './sets.ts'
+import { OWN, type ReadSet, read, scenarioSets, setsOf, withTexts } from './sets.ts'
 
 function runs(set: ReadSet): void {
   it(`${set.id} agrees with the table`, () => {
@@ -36,15 +36,14 @@ describe('the matrix of scenarios', () => {
   for (const set of scenarioSets()) runs(set)
 })
 
-if (!existsSync(SHARED)) {
-  console.log('The public manifests of ../shared/cases are not here: the npguard and recipe sets are not run.')
-} else {
+const shared = findOutsideData('cases/network-policy/reachability/', 'the matrix of public manifests')
+if (shared) {
   describe('the matrix of public manifests', () => {
-    for (const set of setsOf(SHARED).filter(({ id }) => /^(?:npguard|recipe)-/.test(id))) runs(set)
+    for (const set of setsOf(shared).filter(({ id }) => /^(?:npguard|recipe)-/.test(id))) runs(set)
   })
 
   describe('the matrix of pods in the network of their node', () => {
-    for (const set of read<CaseSet[]>(new URL('undefined-hostnetwork.json', SHARED)).map(one => withTexts(one, SHARED)))
+    for (const set of read<CaseSet[]>(new URL('undefined-hostnetwork.json', shared)).map(one => withTexts(one, shared)))
       it(`${set.id} depends on the plugin`, () => {
         const found = reach(set.texts, { namespace: 'default' })
         for (const one of set.cases) {

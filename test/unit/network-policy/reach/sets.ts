@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import type { SourceText } from '../../../../server/src/index.ts'
 import type { CaseSet } from '../connection-cases.ts'
 
@@ -9,11 +9,8 @@ export interface ReadSet extends CaseSet {
 /** Restated from the tests of others, or written for this project. */
 export const OWN = new URL('../../../cases/network-policy/reachability/', import.meta.url)
 export const SCENARIOS = new URL('../../../cases/network-policy/scenarios/', import.meta.url)
-/** Public manifests; they stay outside of the project. */
-export const SHARED = new URL('../../../../../shared/cases/network-policy/reachability/', import.meta.url)
 
 export function setsOf(folder: URL): ReadSet[] {
-  if (!existsSync(folder)) return []
   const files = readdirSync(new URL('cases/', folder))
   return files.map(file => withTexts(read(new URL(`cases/${file}`, folder)), folder))
 }

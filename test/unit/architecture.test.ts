@@ -1,0 +1,131 @@
+/** The statements of ARCHITECTURE.md that no other file tests. Most search the source, so they only find the usual ways to break one. */
+import assert from 'node:assert/strict'
+import { readdirSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+import { test } from 'vitest'
+import { root } from '../../scripts/paths.ts'
+import { groupBy } from '../../server/src/base/group-by.ts'
+import { check, explain } from '../../server/src/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
+
+const read = (path: string): string => readFileSync(posix.join(root, path), 'utf8')
+
+const listFiles = (folder: string): string[] =>
+  readdirSync(posix.join(root, folder), { recursive: true, encoding: 'utf8' })
+    .map(name => `${folder}/${name.replaceAll('\\', '/')}`)
+    .filter(path => /\.(?:ts|json|yaml)$/.test(path) && !path.startsWith('server/src/generated/'))
+
+const productFiles = ['server/src', 'client/src'].flatMap(listFiles)
+
+/** The text of each source file, without its comments. */
+const codeByPath = new Map(
+  productFiles
+    .filter(path => path.endsWith('.ts'))
+    .map(path => [path, read(path).replace(/^\s*(?:\/\/|\/?\*).*$/gm, '')]),
+)
+
+const findCode = (pattern: RegExp, folders = /./): string[] =>
+  [...codeByPath].flatMap(([path, code]) => (folders.test(path) && pattern.test(code) ? [path] : []))
+
+test('no folder has more than 40 files', () => {
+  const filesByFolder = groupBy(productFiles, path => posix.dirname(path))
+  const crowded = [...filesByFolder].flatMap(([folder, files]) =>
+    files.length > 40 ? [`${folder}: ${files.length}`] : [],
+  )
+  assert.deepEqual(crowded, [])
+})
+
+test('no two exported functions have the same name', () => {
+  // Lists such as the `rules` of each analyzer have a type after their name, and constants have capital letters.
+  const declaration = /^export (?:(?:async )?function\*? (\w+)|const ([a-z]\w*) =)/gm
+  const exported = [...codeByPath].flatMap(([path, code]) =>
+    Array.from(code.matchAll(declaration), ([, ofFunction, ofConstant]) => ({ name: ofFunction ?? ofConstant, path })),
+  )
+  const repeated = [...groupBy(exported, ({ name }) => name)]
+    .map(([name, places]) => ({ name, paths: [...new Set(places.map(({ path }) => path))] }))
+    // VS Code calls `activate`, in the extension for Node and in that for the browser.
+    .filter(({ name, paths }) => paths.length > 1 && name !== 'activate')
+  assert.deepEqual(repeated, [])
+})
+
+test('the source files that ARCHITECTURE.md and CONTRIBUTING.md name exist', () => {
+  const paths = [...productFiles, ...listFiles('test'), ...listFiles('scripts')].map(path => `/${path}`)
+  const named = ['ARCHITECTURE.md', 'CONTRIBUTING.md'].flatMap(
+    page => read(page).match(/(?<=`)[\w/.-]+\.ts(?=`)/g) ?? [],
+  )
+  assert.deepEqual(
+    named.filter(name => !paths.some(path => path.endsWith(`/${name}`))),
+    [],
+  )
+})
+
+test('the engine is synchronous, and reads no clock, random number or environment', () => {
+  const engine = /^server\/src\/(?:index\.ts|(?!node|cli|lsp)\w+\/)/
+  const impure =
+    /\basync (?:function|\(|\w+ =>|\w+\()|\bPromise[.<(]|\bDate\.now\(|\bnew Date\(\)|\bMath\.random\(|\b(?:process|performance|console)\.\w|\bset(?:Timeout|Interval)\(/
+  assert.deepEqual(findCode(impure, engine), [])
+})
+
+test('no code searches or changes the message of a problem', () => {
+  // The other folders read messages of other programs, such as the error that a user pastes.
+  const folders = /^server\/src\/(?:analyzers|rules|workspace|features|output|lsp)\/|^client\//
+  const searching =
+    /\bmessage\??\.(?:includes|startsWith|endsWith|match|replace|split)|\.(?:test|exec)\((?:\w+\.)*message\)/
+  assert.deepEqual(findCode(searching, folders), [])
+})
+
+/** The files that build a regular expression from a variable, by what the variable holds. */
+const BUILT_PATTERNS: Record<string, readonly string[]> = {
+  'names that the code itself lists': [
+    'analyzers/find-analyzer.ts',
+    'helm/format.ts',
+    'request/forbidden.ts',
+    'workspace/gitops/read-applications.ts',
+  ],
+  'the indentation of a line': ['features/allow/template.ts', 'yaml/schemas.ts'],
+}
+
+test('no regular expression is built from user input', () => {
+  const fromVariable = /\bRegExp\(\s*(?:[a-z]|`[^`]*\$\{(?![A-Z]))/
+  const reviewed = Object.values(BUILT_PATTERNS).flatMap(paths => paths.map(path => `server/src/${path}`))
+  assert.deepEqual(
+    findCode(fromVariable).filter(path => !reviewed.includes(path)),
+    [],
+  )
+})
+
+/** Other tools treat folders with these names in a special way. */
+const TELLING_NAMES = ['examples', 'test', 'e2e', 'prod', 'dev', 'old', 'vendor']
+
+test('the problems of a file do not depend on the name of its folder', () => {
+  const text = ['rbac/rbac-escalating-grant.yaml', 'audit-policy/literal-wildcard.yaml']
+    .map(path => read(`test/fixtures/${path}`))
+    .join('---\n')
+  const problemsIn = (folder: string) =>
+    check([{ uri: `file:///${folder}/${folder}.yaml`, text }], { presets: PRESETS }).map(
+      ({ rule, severity, range }) => `${range.start.line} ${severity} ${rule}`,
+    )
+  const expected = problemsIn('a')
+  assert.notDeepEqual(expected, [])
+  for (const name of TELLING_NAMES) assert.deepEqual(problemsIn(name), expected, name)
+})
+
+test('the name of a folder does not decide between two alternatives', () => {
+  const deployment = (folder: string, ingress: string) => ({
+    uri: `file:///${folder}/db.yaml`,
+    text: `apiVersion: v1
+kind: Pod
+metadata: {name: db, namespace: shop}
+spec: {containers: [{name: a, image: a}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: db, namespace: shop}
+spec: {podSelector: {}, ingress: ${ingress}}
+`,
+  })
+  for (const name of ['a', ...TELLING_NAMES]) {
+    const [answer] = explain([deployment(name, '[{}]'), deployment('b', '[]')], '192.0.2.1 -> shop/db 80')
+    assert.match(answer?.verdict ?? '', /^Depends/, name)
+  }
+})
