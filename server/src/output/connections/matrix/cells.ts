@@ -8,7 +8,7 @@ import { ADDRESSES, type Heading } from './headings.ts'
 
 export type CellEnd = ReachEnd | ReachAddresses
 
-/** A connection that stands for a cell, or for the part of it that is about some addresses. */
+/** A connection that represents a cell, or the part of it that is about some addresses. */
 export interface CellConnection {
   from: CellEnd
   to: CellEnd
