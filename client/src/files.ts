@@ -1,6 +1,12 @@
-import { isGoFile, isManifestFileName } from '../../server/src/base/file-names.ts'
+import {
+  isGoFile,
+  isManifestFileName,
+  isSkippedFolder,
+  MANIFESTS_GLOB,
+  SKIPPED_FOLDERS_GLOB,
+} from '../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import { findChartFolders, isArchive, isSkippedFolder, maxBytesForFile } from '../../server/src/lsp/files/file-kinds.ts'
+import { findChartFolders, isArchive, maxBytesForFile } from '../../server/src/lsp/files/file-kinds.ts'
 
 /** What the server asks about files that it cannot read itself. Files are named by URI. */
 export interface Files {
@@ -50,11 +56,7 @@ export const createWorkspaceFiles = (access: FileAccess, patience = 3000): Files
 /** Go files have their own search, so that they take no room from the manifests. */
 async function search(access: FileAccess, patience: number): Promise<string[]> {
   const searches = [
-    access.find(
-      '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}',
-      '**/node_modules/**',
-      INPUT_LIMITS.workspaceFiles + 1,
-    ),
+    access.find(MANIFESTS_GLOB, SKIPPED_FOLDERS_GLOB, INPUT_LIMITS.workspaceFiles + 1),
     access.find('**/*.go', '**/{node_modules,vendor}/**'),
   ]
   const [manifests = [], goFiles = []] = await Promise.all(

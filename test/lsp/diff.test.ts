@@ -90,7 +90,7 @@ const cases: [what: string, committed: Record<string, string | null>, lines: str
     { 'app/old.yaml': `${role('other', 'pods')}---\n${binding('cart')}` },
     ['app/old.yaml:11 removed - get on services'],
   ],
-  ['a deleted file in a hidden folder', { '.github/old.yaml': binding('cart') }, []],
+  ['a deleted file in node_modules', { 'node_modules/old.yaml': binding('cart') }, []],
   ['a deleted file outside the workspace', { '../old.yaml': binding('cart') }, []],
 ]
 

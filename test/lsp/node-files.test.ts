@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { join, relative } from 'node:path'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
+import { findInputFiles } from '../../server/src/cli/files.ts'
+import type { Terminal } from '../../server/src/cli/terminal.ts'
 import { nodeFiles } from '../../server/src/lsp/node/node-files.ts'
+import { DISK } from '../../server/src/node/files/tree.ts'
+import { folderWith } from '../unit/cli/in-process.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-files-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -26,4 +30,33 @@ test('files have the URIs that VS Code uses, starting with that of their folder'
       FILES.slice(0, 2).map(file => `# ${file}\n`),
     )
   }
+})
+
+async function listInServer(top: string): Promise<string[]> {
+  const uris = await nodeFiles.list([pathToFileURL(top).href])
+  return uris.map(uri => relative(top, fileURLToPath(uri)).replaceAll('\\', '/')).sort()
+}
+
+test('the server and the command line list the same files', async () => {
+  const read = ['.github/ci.yml', '.k8s/.prod/role.yaml', 'a.yaml', 'b.yaml.j2', 'main.go', 'main.tf']
+  const skipped = ['README.md', 'node_modules/a.json', '.k8s/node_modules/a.json']
+  const root = folderWith({
+    ...Object.fromEntries([...read, ...skipped].map(path => [`repo/app/${path}`, ''])),
+    'repo/.git/config.yaml': '',
+    'repo/shared/policy.yaml': '',
+    'outside/secret.yaml': '',
+  })
+  const app = join(root, 'repo/app')
+  const links = { shared: '../shared', loop: '.', outside: '../../outside', git: '../.git', 'broken.yaml': 'nothing' }
+  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(app, name))
+  const expected = [...read, 'shared/policy.yaml']
+  const inputs = findInputFiles(['.'], { cwd: app, tree: DISK } as Terminal)
+  assert.deepEqual(inputs.flatMap(({ uri, problem }) => (problem ? [] : uri)).sort(), expected)
+  assert.deepEqual(await listInServer(app), expected)
+})
+
+test('a folder that a link also leads to is listed once, by the path that an editor watches', async () => {
+  const root = folderWith({ 'real/deep/policy.yaml': '' })
+  symlinkSync('real/deep', join(root, 'link'))
+  assert.deepEqual(await listInServer(root), ['real/deep/policy.yaml'])
 })

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import { WatchKind } from 'vscode-languageserver'
+import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { combineSettings, readEditorSettings } from '../../server/src/lsp/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
@@ -99,7 +100,8 @@ test('A client that provides settings is asked for notifications of changes', as
         'workspace/didChangeWatchedFiles',
         {
           watchers: [
-            { globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' },
+            { globPattern: MANIFESTS_GLOB },
+            { globPattern: '**/*.go' },
             { globPattern: '**/*', kind: WatchKind.Delete },
           ],
         },

@@ -27,7 +27,7 @@ async function readWorkspace(root: string, host: Partial<Environment>) {
   return { workloads: found?.workloads, logged, shown }
 }
 
-test('pipes, devices and large files next to a manifest are not read, and the log names them', {
+test('pipes, devices and large files next to a manifest are not read, and the log names large ones', {
   timeout: 30_000,
 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-unread-'))
@@ -39,13 +39,13 @@ test('pipes, devices and large files next to a manifest are not read, and the lo
   symlinkSync('d.yaml', join(folder, 'd.yaml'))
   writeFileSync(join(folder, 'e.yaml'), pod('e') + '#'.repeat(50_000_000))
   writeFileSync(join(folder, 'f.yaml'), pod('f'))
-  const { workloads, logged, shown } = await readWorkspace(root, createNodeEnvironment(undefined))
+  const host = createNodeEnvironment(undefined)
+  const { workloads, logged, shown } = await readWorkspace(root, host)
   assert.deepEqual(workloads, ['shop/Pod/a', 'shop/Pod/f', 'shop/Pod/open'])
-  assert.deepEqual(logged, [
-    `${root}/b.yaml was skipped: it is not a regular file.`,
-    `${root}/c.yaml was skipped: it is a link to a place outside the folder.`,
-    `${root}/e.yaml was skipped: it is larger than 50 MB.`,
-  ])
+  assert.deepEqual(logged, [`${root}/e.yaml was skipped: it is larger than 50 MB.`])
+  // Like the command line, the search leaves out pipes and devices. A file watcher can still report them.
+  await assert.rejects(async () => host.files?.read(`${root}/b.yaml`), /not a regular file/)
+  await assert.rejects(async () => host.files?.read(`${root}/c.yaml`), /a link to a place outside the folder/)
   assert.deepEqual(shown, [])
 })
 

@@ -6,6 +6,7 @@ import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import type { Diagnostic } from 'vscode-languageserver'
 import { WatchKind } from 'vscode-languageserver'
+import { MANIFESTS_GLOB } from '../../server/src/base/file-names.ts'
 import type { FileSource } from '../../server/src/lsp/files/file-source.ts'
 import { createNodeEnvironment } from '../../server/src/lsp/node/node-host.ts'
 import { ExplainRequest, FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
@@ -307,7 +308,8 @@ test('Manifests and configurations are watched', async () => {
   const watch = client.registered.find(({ method }) => method === 'workspace/didChangeWatchedFiles')
   assert.deepEqual(watch?.registerOptions, {
     watchers: [
-      { globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' },
+      { globPattern: MANIFESTS_GLOB },
+      { globPattern: '**/*.go' },
       { globPattern: '**/*', kind: WatchKind.Delete },
     ],
   })

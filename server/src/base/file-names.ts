@@ -1,10 +1,35 @@
-const MANIFEST = /(?:^|[/\\])Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:j2|tmpl|gotmpl|template))?$/i
+/** Which folders and files are read. The command line, the language server and the extension all decide it here. */
+
+export const PACKAGES_FOLDER = 'node_modules'
+
+const SKIPPED_FOLDERS = ['.git', PACKAGES_FOLDER]
+
+/** Other hidden folders are entered, because manifests are often kept in folders such as .k8s or .github. */
+export const isSkippedFolder = (name: string): boolean => SKIPPED_FOLDERS.includes(name)
+
+/** The same folders as `isSkippedFolder`, for an editor's search. */
+export const SKIPPED_FOLDERS_GLOB = `**/{${SKIPPED_FOLDERS.join(',')}}/**`
+
+const TEMPLATE_EXTENSIONS = ['j2', 'tmpl', 'gotmpl', 'template']
+
+const MANIFEST = new RegExp(
+  String.raw`(?:^|[/\\])Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:${TEMPLATE_EXTENSIONS.join('|')}))?$`,
+  'i',
+)
 
 /** These have no objects, but can decide what is deployed: values, "envs" of a generator, and what Flux ignores. */
 export const mayBeDataFile = (name: string): boolean => /\.ya?ml$|\w\.env$|\.sourceignore$/i.test(name)
 
 /** The files that are read in a folder: also JSON, templates with the usual second extension, and definitions of Helm. */
 export const isManifestFileName = (name: string): boolean => MANIFEST.test(name) || mayBeDataFile(name)
+
+const MANIFEST_PATTERNS = ['*.yaml', '*.yml', '*.json'].flatMap(pattern => [
+  pattern,
+  ...TEMPLATE_EXTENSIONS.map(extension => `${pattern}.${extension}`),
+])
+
+/** The same files as `isManifestFileName`, for an editor's search and its file watcher. */
+export const MANIFESTS_GLOB = `**/{${MANIFEST_PATTERNS.join(',')},*.tpl,*.env,.sourceignore,Kustomization}`
 
 /** Tools that can define objects, and whose files are not read. */
 const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
@@ -15,6 +40,13 @@ const OTHER_TOOLS: readonly (readonly [name: string, file: RegExp])[] = [
 
 export const findOtherToolByFileName = (name: string): string | undefined =>
   OTHER_TOOLS.find(([, file]) => file.test(name))?.[0]
+
+/** Returns one file of each other tool, which is enough to tell the user that its files are not read. */
+export function sampleFilesOfOtherTools(paths: readonly string[]): Set<string> {
+  const lastPathByTool = new Map(paths.map(path => [findOtherToolByFileName(path), path]))
+  lastPathByTool.delete(undefined)
+  return new Set(lastPathByTool.values())
+}
 
 /** It has no YAML documents, and only matters for its markers. */
 export const isGoFile = (path: string): boolean => path.endsWith('.go')

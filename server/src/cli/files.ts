@@ -1,5 +1,5 @@
 import { relative, resolve } from 'node:path'
-import { findOtherToolByFileName, isGoFile, isGoSource, isManifestFileName } from '../base/file-names.ts'
+import { isGoFile, isGoSource, isManifestFileName, sampleFilesOfOtherTools } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { cacheEntriesFolder, downloadCacheFolder } from '../node/download/cache.ts'
@@ -102,11 +102,8 @@ function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   const path = resolve(cwd, word)
   const prefix = withForwardSlashes(word).replace(/\/+$/, '')
   const files = filesInNamed(tree, path, cwd)
-  // One file of each other tool is enough to say that its files are not read.
-  const samples = new Set(new Map(files.map(file => [findOtherToolByFileName(file.path), file])).values())
-  const wanted = files.filter(
-    file => !file.isFile || isManifestFileName(file.path) || (samples.has(file) && findOtherToolByFileName(file.path)),
-  )
+  const samples = sampleFilesOfOtherTools(files.map(file => file.path))
+  const wanted = files.filter(file => !file.isFile || isManifestFileName(file.path) || samples.has(file.path))
   if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
   const goFiles = files.filter(
     file => file.isFile && isGoFile(file.path) && isGoSource(relativePathBelow(path, file.path)),

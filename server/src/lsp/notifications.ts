@@ -17,7 +17,7 @@ import {
   RegistrationRequest,
   WatchKind,
 } from 'vscode-languageserver'
-import { isGoFile } from '../base/file-names.ts'
+import { isGoFile, MANIFESTS_GLOB } from '../base/file-names.ts'
 import { once } from '../base/memoize.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { createDiagnosticsPublisher } from './diagnostics/diagnostics.ts'
@@ -144,7 +144,8 @@ export function handleNotifications(connection: Connection, session: Session): {
 
 /** Manifests, the configuration, Go files for their markers, and deleted folders. */
 const WATCHED_FILES: FileSystemWatcher[] = [
-  { globPattern: '**/{*.yaml,*.yml,*.json,*.env,*.go,.sourceignore,Kustomization}' },
+  { globPattern: MANIFESTS_GLOB },
+  { globPattern: '**/*.go' },
   { globPattern: '**/*', kind: WatchKind.Delete },
 ]
 

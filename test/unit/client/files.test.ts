@@ -32,13 +32,15 @@ const manifests = {
   'README.md': '',
   'node_modules/left/pad.json': '{}',
   '.git/config.yaml': '',
+  '.k8s/role.yaml': '',
 }
 
 test('if the editor can search, its results are listed', async () =>
   assert.deepEqual(await createWorkspaceFiles(access(manifests, ['a:/web.yaml'])).list(), ['a:/web.yaml']))
 
-test('otherwise, folders are read, except hidden ones and node_modules', async () =>
+test('otherwise, folders are read, except .git and node_modules', async () =>
   assert.deepEqual((await createWorkspaceFiles(access(manifests)).list()).toSorted(), [
+    'a:/.k8s/role.yaml',
     'a:/policies/deep/er/allow.JSON',
     'a:/policies/deny.yml',
     'a:/web.yaml',
@@ -77,7 +79,7 @@ test('a folder that cannot be read does not hide the others', async () => {
     ...access(manifests),
     entries: folder => (folder === 'a:/policies' ? Promise.reject(new Error('no')) : access(manifests).entries(folder)),
   }
-  assert.deepEqual(await createWorkspaceFiles(broken).list(), ['a:/web.yaml'])
+  assert.deepEqual(await createWorkspaceFiles(broken).list(), ['a:/web.yaml', 'a:/.k8s/role.yaml'])
 })
 
 const texts: [what: string, uri: string, text: string | undefined][] = [

@@ -8,9 +8,6 @@ export const isChartYaml = (uri: string): boolean => uri.endsWith('/Chart.yaml')
 export const maxBytesForFile = (uri: string): number =>
   isArchive(uri) ? INPUT_LIMITS.charts.archiveBytes : INPUT_LIMITS.foundFileBytes
 
-/** Hidden folders, and those of tools, do not contain the user's manifests. */
-export const isSkippedFolder = (name: string): boolean => name.startsWith('.') || name === 'node_modules'
-
 /** Markers only matter in a workspace with such a file. */
 export const mayHaveRole = (text: string): boolean => /\bkind["']?: *["']?(?:Cluster)?Role\b/.test(text)
 

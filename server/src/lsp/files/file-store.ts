@@ -5,6 +5,7 @@ import {
   isGoFile,
   isGoSource,
   isManifestFileName,
+  isSkippedFolder,
   mayHaveGoMarkers,
 } from '../../base/file-names.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
@@ -13,7 +14,7 @@ import { PREVIEW_SCHEME, RENDERED_SCHEME } from '../protocol.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import { createFileGroup, type FileGroup } from './file-groups.ts'
-import { findChartFolders, isSkippedFolder, mayHaveRole } from './file-kinds.ts'
+import { findChartFolders, mayHaveRole } from './file-kinds.ts'
 import { type Content, isOnlyForMarkers, type ListedFiles, toSourceFile } from './file-source.ts'
 import { isWalkthroughUri, WALKTHROUGH_SCHEME } from './shared-uris.ts'
 

@@ -1,46 +1,24 @@
-import { type Dirent, existsSync, statSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
-import { join } from 'node:path'
+import { existsSync, realpathSync, statSync } from 'node:fs'
+import { basename, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { findOtherToolByFileName, isGoFile, isManifestFileName } from '../../base/file-names.ts'
+import { isGoFile, isManifestFileName, sampleFilesOfOtherTools } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { type CheckPath, createPathCheck, isPathWithin } from '../../node/files/boundary.ts'
 import { decodeText } from '../../node/files/decode.ts'
 import { readRegularFile } from '../../node/files/read-file.ts'
-import { encodeUriSegment, isArchive, isChartYaml, isSkippedFolder, maxBytesForFile } from '../files/file-kinds.ts'
+import { DISK } from '../../node/files/tree.ts'
+import { createFolderLister, type FoundFolder } from '../../node/files/walk.ts'
+import { encodeUriSegment, findChartFolders, isArchive, maxBytesForFile } from '../files/file-kinds.ts'
 import type { FileSource } from '../files/file-source.ts'
-
-interface Folder {
-  path: string
-  /** As the client writes it, without a slash at its end. */
-  uri: string
-  isInChart?: boolean
-}
+import { createPause } from '../turn.ts'
 
 /** The files of this machine. Folders with other URI schemes are ignored. */
 export const nodeFiles: FileSource = {
-  async list(folders) {
-    const manifests: string[] = []
-    const others: string[] = []
-    // One file of each other tool is enough to say that its files are not read.
-    const samples = new Map<string | undefined, string>()
-    const waiting = folders.flatMap((uri): Folder[] => {
-      const path = pathOfFileUri(uri)
-      return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, '') }]
-    })
-    for (const folder of waiting) {
-      if (manifests.length > INPUT_LIMITS.workspaceFiles) break
-      const entries = await entriesOf(folder.path)
-      const isInChart = folder.isInChart || entries.some(({ name }) => isChartYaml(`/${name}`))
-      for (const entry of entries) {
-        const uri = `${folder.uri}/${encodeUriSegment(entry.name)}`
-        if (entry.isDirectory()) {
-          if (!isSkippedFolder(entry.name)) waiting.push({ path: join(folder.path, entry.name), uri, isInChart })
-        } else if (isManifestFileName(uri)) manifests.push(uri)
-        else if (isInChart || isGoFile(uri)) others.push(uri)
-        else if (findOtherToolByFileName(uri)) samples.set(findOtherToolByFileName(uri), uri)
-      }
-    }
-    return [...manifests, ...others, ...samples.values()]
+  async list(folderUris) {
+    const { manifests, otherFiles } = await searchFolders(folderUris)
+    const charts = findChartFolders(manifests)
+    const chartAndGoFiles = otherFiles.filter(uri => isGoFile(uri) || charts.chartFileOf(uri) !== undefined)
+    return [...new Set([...manifests, ...chartAndGoFiles, ...sampleFilesOfOtherTools(otherFiles)])]
   },
   async read(uri) {
     const path = pathOfFileUri(uri)
@@ -51,20 +29,65 @@ export const nodeFiles: FileSource = {
   },
 }
 
-export function pathOfFileUri(uri: string): string | undefined {
+interface FolderWithUri extends FoundFolder {
+  /** It is spelled like the client's URIs, and has no slash at its end. */
+  uri: string
+}
+
+/**
+ * Finds the same files as the command line, but in another order. Folders near the top come first, because the search
+ * stops at a limit. Links come last, so a folder that has two paths is listed by the real one, which editors watch.
+ */
+async function searchFolders(folderUris: readonly string[]): Promise<{ manifests: string[]; otherFiles: string[] }> {
+  const folders = folderUris.flatMap((uri): FolderWithUri[] => {
+    const path = pathOfFileUri(uri)
+    return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, ''), isFolder: true }]
+  })
+  const listFolder = createFolderLister(DISK, createWorkspacePathCheck(folders.map(({ path }) => path)))
+  const linkedFolders: FolderWithUri[] = []
+  const manifests: string[] = []
+  const otherFiles: string[] = []
+  const pause = createPause()
+  for (const folder of folders) {
+    for (const entry of listFolder(folder)) {
+      const uri = `${folder.uri}/${encodeUriSegment(basename(entry.path))}`
+      if ('isFolder' in entry) (entry.realPath === undefined ? linkedFolders : folders).push({ ...entry, uri })
+      // A folder that cannot be listed is returned as its own only entry.
+      else if (entry.path !== folder.path) (isManifestFileName(uri) ? manifests : otherFiles).push(uri)
+    }
+    if (manifests.length > INPUT_LIMITS.workspaceFiles) break
+    if (folder === folders.at(-1)) folders.push(...linkedFolders.splice(0, 1))
+    await pause()
+  }
+  return { manifests, otherFiles }
+}
+
+/**
+ * Keeps paths inside the repositories of the open folders. An open folder can itself be a link. The user has chosen
+ * that link, so it does not count as one that leaves the repository.
+ */
+export function createWorkspacePathCheck(folderPaths: readonly string[]): CheckPath {
+  const openFolders = folderPaths.map(path => ({ path, realPath: tryRealPath(path) ?? path }))
+  const resolveOpenFolder = (path: string) => {
+    const folder = openFolders.find(openFolder => isPathWithin(openFolder.path, path))
+    return folder ? join(folder.realPath, relative(folder.path, path)) : path
+  }
+  const checkPath = createPathCheck(DISK, { named: openFolders.map(({ realPath }) => realPath) })
+  return (path, origin) => checkPath(resolveOpenFolder(path), origin && resolveOpenFolder(origin))
+}
+
+export function tryRealPath(path: string): string | undefined {
   try {
-    return uri.startsWith('file:') ? fileURLToPath(uri) : undefined
+    return realpathSync(path)
   } catch {
     return undefined
   }
 }
 
-/** Links to folders are not followed, because they can lead to a loop. */
-async function entriesOf(folder: string): Promise<Dirent[]> {
+export function pathOfFileUri(uri: string): string | undefined {
   try {
-    const entries = await readdir(folder, { withFileTypes: true })
-    return entries.sort((a, b) => (a.name < b.name ? -1 : 1))
+    return uri.startsWith('file:') ? fileURLToPath(uri) : undefined
   } catch {
-    return []
+    return undefined
   }
 }

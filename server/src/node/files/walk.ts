@@ -1,8 +1,7 @@
 import { sep } from 'node:path'
+import { isSkippedFolder, PACKAGES_FOLDER } from '../../base/file-names.ts'
 import type { CheckPath } from './boundary.ts'
 import type { FileTree, FileType, FolderEntry } from './tree.ts'
-
-export const PACKAGES_FOLDER = 'node_modules'
 
 /** An entry of a folder. With a `problem` it is not read. */
 export interface FoundFile {
@@ -12,41 +11,65 @@ export interface FoundFile {
   problem?: unknown
 }
 
+/** A folder that a search for files has to enter. */
+export interface FoundFolder {
+  path: string
+  /** It is absent for the first folder and for a link, whose real paths the file system has to resolve. */
+  realPath?: string
+  isFolder: true
+}
+
 /**
- * All files in a folder and its subfolders, sorted by name, except in .git and node_modules. Follows the links that
- * `checkPath` accepts, and enters each folder once.
+ * Returns a function that lists one folder, sorted by name. It leaves out .git and node_modules, follows the links that
+ * `checkPath` accepts, and lists nothing for a folder that it has already entered by another path. The command line and
+ * the language server both search with it, so they find the same files.
  */
-export function listFilesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
-  const entered = new Set<string>()
-  const skip = (folder: string): FoundFile[] => {
-    tree.onSkipped?.(folder)
-    return []
+export function createFolderLister(
+  tree: FileTree,
+  checkPath: CheckPath,
+): (folder: FoundFolder) => (FoundFile | FoundFolder)[] {
+  const enteredRealPaths = new Set<string>()
+
+  function classifyEntry(entry: FolderEntry, path: string, realParent: string): FoundFile | FoundFolder | undefined {
+    const type = readEntryType(tree, entry, path)
+    if (typeof type === 'object') return { path, isFile: false, problem: type.problem }
+    if (type !== 'file' && type !== 'folder') return undefined
+    const isFile = type === 'file'
+    if (!isFile && isSkippedFolder(entry.name)) {
+      if (entry.name === PACKAGES_FOLDER) tree.onSkipped?.(path)
+      return undefined
+    }
+    const mayBeLink = !entry.isFile() && !entry.isDirectory()
+    const problem = mayBeLink ? checkPath(path) : undefined
+    if (problem) return { path, isFile, problem }
+    if (isFile) return { path, isFile }
+    return { path, isFolder: true, realPath: mayBeLink ? undefined : joinChildPath(realParent, entry.name) }
   }
-  /** `known` is the real path, if no link leads there. */
-  const below = (folder: string, known?: string): FoundFile[] => {
+
+  return folder => {
     try {
-      const real = known ?? tree.realPath(folder)
-      if (entered.has(real)) return skip(folder)
-      entered.add(real)
-      const entries = tree.entries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
-      return entries.flatMap(entry => at(entry, joinChildPath(folder, entry.name), real))
+      const realPath = folder.realPath ?? tree.realPath(folder.path)
+      if (enteredRealPaths.has(realPath)) {
+        tree.onSkipped?.(folder.path)
+        return []
+      }
+      enteredRealPaths.add(realPath)
+      const entries = tree.entries(folder.path).sort((a, b) => (a.name < b.name ? -1 : 1))
+      return entries.flatMap(entry => classifyEntry(entry, joinChildPath(folder.path, entry.name), realPath) ?? [])
     } catch (problem) {
-      return [{ path: folder, isFile: false, problem }]
+      return [{ path: folder.path, isFile: false, problem }]
     }
   }
-  const at = (entry: FolderEntry, path: string, realFolder: string): FoundFile[] => {
-    const type = typeOf(tree, entry, path)
-    if (typeof type === 'object') return [{ path, isFile: false, ...type }]
-    const isFile = type === 'file'
-    if (!isFile && (type !== 'folder' || entry.name === '.git')) return []
-    if (!isFile && entry.name === PACKAGES_FOLDER) return skip(path)
-    const problem = entry.isFile() || entry.isDirectory() ? undefined : checkPath(path)
-    if (problem) return [{ path, isFile, problem }]
-    if (isFile) return [{ path, isFile }]
-    return below(path, entry.isDirectory() ? joinChildPath(realFolder, entry.name) : undefined)
-  }
+}
+
+/** Lists all files in a folder and its subfolders, in the order of their paths. */
+export function listFilesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
   const problem = checkPath(top)
-  return problem ? [{ path: top, isFile: false, problem }] : below(top)
+  if (problem) return [{ path: top, isFile: false, problem }]
+  const listFolder = createFolderLister(tree, checkPath)
+  const listRecursively = (folder: FoundFolder): FoundFile[] =>
+    listFolder(folder).flatMap(entry => ('isFolder' in entry ? listRecursively(entry) : entry))
+  return listRecursively({ path: top, isFolder: true })
 }
 
 /** `join` without normalizing, which takes longer than listing a folder. */
@@ -66,7 +89,7 @@ export function isFileAt(tree: FileTree, path: string): boolean {
 }
 
 /** Some file systems return the type only for the file itself. */
-function typeOf(tree: FileTree, entry: FolderEntry, path: string): FileType | { problem: unknown } | undefined {
+function readEntryType(tree: FileTree, entry: FolderEntry, path: string): FileType | { problem: unknown } | undefined {
   if (entry.isFile()) return 'file'
   if (entry.isDirectory()) return 'folder'
   try {
