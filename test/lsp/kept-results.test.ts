@@ -25,12 +25,12 @@ function keptAfter(text: string, before: string, after: string): boolean[] {
   const sources: LookupSources = {
     converter,
     workspace: { lastBuilt: () => undefined, current: () => ({ snapshot, isRead: true }) },
-    selections: { of: () => undefined },
+    selections: { selectionFor: () => undefined },
     baselines: { find: () => undefined },
   }
   const fileContext = () => createFileContext(sources, uri, options)
-  const isKnown = () => documents.map(({ document }) => checker.known(document, fileContext()) !== undefined)
-  for (const at of documents) checker.of(uri, at, fileContext())
+  const isKnown = () => documents.map(({ document }) => checker.getIfValid(document, fileContext()) !== undefined)
+  for (const at of documents) checker.get(uri, at, fileContext())
   assert(isKnown().every(Boolean))
   snapshot = snapshot.withFiles([[other, editedFile(other, parseStream(after))]])
   return isKnown()

@@ -254,13 +254,13 @@ test('Building many overlays stops when the request is canceled, and the next re
 })
 
 test('Two checks of a document both end if its kustomization changed between their starts', () => {
-  const { asTask } = cachePerDocument({} as Converter, ({ fileContext }) =>
+  const { getTask } = cachePerDocument({} as Converter, ({ fileContext }) =>
     flatMapTask(numbers(3), () => [fileContext.layout]),
   )
   const [at] = parseStream('a: b').documents
   assert.ok(at)
   const options = {}
-  const checks = [['a'], ['b']].map(layout => asTask(URI, at, { options, layout }))
+  const checks = [['a'], ['b']].map(layout => getTask(URI, at, { options, layout }))
   const results = numbers(10).flatMap(() => checks.flatMap<unknown>(check => check.next().value ?? []))
   assert.equal(results.join(''), 'aaabbb')
 })

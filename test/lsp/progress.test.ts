@@ -125,7 +125,7 @@ function* endlessTask(): Task<never> {
 
 test("Canceling the progress stops the request's task", async () => {
   let hasStopped = false
-  const answer = createProgressReporter(impatientWindow()).ofRequest(
+  const answer = createProgressReporter(impatientWindow()).showRequest(
     'whichrule/reach',
     CancellationToken.None,
     async token => {
@@ -143,7 +143,7 @@ test('Overlapping builds are shown once, until the last one ends', async () => {
   const window = impatientWindow()
   const progress = createProgressReporter(window)
   const buildFor = (delays: number) =>
-    progress.ofSharedWork('Building', new Promise(resolve => setTimeout(resolve, delays * PROGRESS_DELAY_MS)))
+    progress.showSharedWork('Building', new Promise(resolve => setTimeout(resolve, delays * PROGRESS_DELAY_MS)))
   const builds = Promise.all([buildFor(2), buildFor(4)])
   await vi.advanceTimersByTimeAsync(3 * PROGRESS_DELAY_MS)
   assert.deepEqual(window.events, ['begin'])

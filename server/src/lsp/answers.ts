@@ -17,7 +17,7 @@ import {
   ReferencesRequest,
   RenameRequest,
 } from 'vscode-languageserver'
-import { checkWorkspaceRequest } from './diagnostics/check-workspace.ts'
+import { handleCheckWorkspace } from './diagnostics/check-workspace.ts'
 import { createPullDiagnosticsHandler } from './diagnostics/diagnostics.ts'
 import { handleDocumentInfo } from './document-info.ts'
 import { resolveChangeLens } from './language/change-lens.ts'
@@ -69,7 +69,7 @@ import { handleWorkloads } from './questions/workloads.ts'
 import type { Requests } from './requests.ts'
 import type { Session } from './session.ts'
 
-/** The requests about a file, with their handlers. */
+/** Connects each request about a file or the workspace to its handler. */
 export function registerFileRequests({ answer, answerText, answerItem }: Requests, session: Session): void {
   answer(DocumentDiagnosticRequest.type, createPullDiagnosticsHandler(session))
   answerText(HoverRequest.type, null, handleHover, 'recent files')
@@ -103,7 +103,7 @@ export function registerFileRequests({ answer, answerText, answerItem }: Request
   answerText(CoverageRequest, null, handleCoverage)
   answer(DiffRequest, (_, token) => handleDiff(session, token))
   answer(DownloadRequest, (params, token) => handleDownload(session, params, token))
-  answer(CheckWorkspaceRequest, (params, token) => checkWorkspaceRequest(session, params, token))
+  answer(CheckWorkspaceRequest, (params, token) => handleCheckWorkspace(session, params, token))
   answerText(AuditLogRequest, null, handleAuditLog)
   answerText(RequestExamplesRequest, [], handleRequestExamples)
   answerText(QuestionsRequest, null, handleQuestions)

@@ -4,7 +4,7 @@ import type { Client } from './client.ts'
 /** Applies all safe fixes. Editors can run it on save. */
 export const FIX_ALL = `${CodeActionKind.SourceFixAll}.whichrule`
 
-/** The features for this client. */
+/** Lists the features that the server offers to this client. */
 export function buildServerCapabilities(client: Client): ServerCapabilities {
   const { codeActions, completion } = client
   return {
@@ -19,7 +19,7 @@ export function buildServerCapabilities(client: Client): ServerCapabilities {
     documentHighlightProvider: true,
     renameProvider: { prepareProvider: true },
     completionProvider: {
-      // Some of them only where a value is expected (completion.ts).
+      // Some of these characters only open the list where a value is expected. language/completion.ts decides that.
       triggerCharacters: [' ', '\n', '"', "'", '[', ',', '/', ':', '.', '*'],
       resolveProvider: completion.resolvesDocumentation,
     },

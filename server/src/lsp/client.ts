@@ -1,4 +1,4 @@
-import type { ClientCapabilities, InitializeParams } from 'vscode-languageserver'
+import { type ClientCapabilities, type InitializeParams, InsertTextMode } from 'vscode-languageserver'
 import type { PositionEncoding } from './convert.ts'
 
 /** The client's capabilities that the server depends on. */
@@ -41,7 +41,7 @@ interface CompletionFeatures {
 export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 'capabilities'>): Client {
   const { workspace, textDocument, general } = capabilities
   return {
-    encoding: encodingOf(general?.positionEncodings),
+    encoding: chooseEncoding(general?.positionEncodings),
     pullsDiagnostics: textDocument?.diagnostic !== undefined,
     answersConfiguration: workspace?.configuration === true,
     registers: {
@@ -53,11 +53,11 @@ export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 
       codeLens: workspace?.codeLens?.refreshSupport === true,
       inlayHints: workspace?.inlayHint?.refreshSupport === true,
     },
-    diagnostics: diagnosticFeatures(textDocument),
-    codeActions: codeActionFeatures(textDocument?.codeAction),
+    diagnostics: readDiagnosticFeatures(textDocument),
+    codeActions: readCodeActionFeatures(textDocument?.codeAction),
     versionedEdits: workspace?.workspaceEdit?.documentChanges === true,
     createsFiles: workspace?.workspaceEdit?.resourceOperations?.includes('create') === true,
-    completion: completionFeatures(textDocument?.completion),
+    completion: readCompletionFeatures(textDocument?.completion),
     markdownHover: textDocument?.hover?.contentFormat?.includes('markdown') === true,
     nestedSymbols: textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true,
     foldingLimit: textDocument?.foldingRange?.rangeLimit ?? Number.POSITIVE_INFINITY,
@@ -65,32 +65,32 @@ export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 
 }
 
 /** The client's first choice among the encodings that the server supports. */
-const encodingOf = (offered: readonly string[] = []): PositionEncoding =>
+const chooseEncoding = (offered: readonly string[] = []): PositionEncoding =>
   offered.find(encoding => encoding === 'utf-8' || encoding === 'utf-16') === 'utf-8' ? 'utf-8' : 'utf-16'
 
 type TextDocument = NonNullable<ClientCapabilities['textDocument']>
 
 /** Clients that pull diagnostics declare these capabilities in the publish section, in the pull section, or in both. */
-function diagnosticFeatures(textDocument: TextDocument | undefined): Client['diagnostics'] {
-  const both = [textDocument?.publishDiagnostics, textDocument?.diagnostic]
+function readDiagnosticFeatures(textDocument: TextDocument | undefined): Client['diagnostics'] {
+  const sections = [textDocument?.publishDiagnostics, textDocument?.diagnostic]
   return {
-    related: both.some(features => features?.relatedInformation === true),
-    tags: both.some(features => features?.tagSupport !== undefined),
-    pages: both.some(features => features?.codeDescriptionSupport === true),
+    related: sections.some(features => features?.relatedInformation === true),
+    tags: sections.some(features => features?.tagSupport !== undefined),
+    pages: sections.some(features => features?.codeDescriptionSupport === true),
   }
 }
 
-const codeActionFeatures = (features: TextDocument['codeAction']): CodeActionFeatures => ({
+const readCodeActionFeatures = (features: TextDocument['codeAction']): CodeActionFeatures => ({
   literals: features?.codeActionLiteralSupport !== undefined,
   resolvesEdits: features?.dataSupport === true && features.resolveSupport?.properties.includes('edit') === true,
 })
 
-function completionFeatures(features: TextDocument['completion']): CompletionFeatures {
+function readCompletionFeatures(features: TextDocument['completion']): CompletionFeatures {
   const item = features?.completionItem
   return {
     snippets: item?.snippetSupport === true,
     markdown: item?.documentationFormat?.includes('markdown') === true,
     resolvesDocumentation: item?.resolveSupport?.properties.includes('documentation') === true,
-    adjustsIndentation: item?.insertTextModeSupport?.valueSet.includes(2) === true,
+    adjustsIndentation: item?.insertTextModeSupport?.valueSet.includes(InsertTextMode.adjustIndentation) === true,
   }
 }

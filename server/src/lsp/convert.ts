@@ -1,6 +1,7 @@
 import type { Position, Range } from '../api/text.ts'
-import type { StreamDocument, YamlStream } from '../yaml/document.ts'
+import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
 import { documentAt } from '../yaml/position.ts'
+import { isPositionBefore } from './edited-text.ts'
 
 /** The unit in which the client counts a line's characters. The engine counts UTF-16 units. */
 export type PositionEncoding = 'utf-16' | 'utf-8'
@@ -10,10 +11,12 @@ export type PositionEncoding = 'utf-16' | 'utf-8'
  * text of one line, if the client counts bytes.
  */
 export interface Converter {
-  /** Moves a client's position into the text: beyond the end of a line means its end. */
+  /**
+   * Converts a client's position to the engine's. A position beyond the end of a line or of the text means that end.
+   */
   position(stream: YamlStream, position: Position): Position
   range(stream: YamlStream, range: Range): Range
-  /** A range of the text in the client's characters. */
+  /** Converts a range of the engine to the client's characters. */
   toClient(stream: YamlStream, range: Range): Range
   toClientPosition(stream: YamlStream, position: Position): Position
   /** Converts the client's character count to UTF-16 units of the line. */
@@ -22,18 +25,20 @@ export interface Converter {
 
 export function createPositionConverter(encoding: PositionEncoding): Converter {
   const units =
-    encoding === 'utf-8' ? unitsOfBytes : (line: string, character: number) => Math.min(character, line.length)
+    encoding === 'utf-8' ? bytesToUnits : (line: string, character: number) => Math.min(character, line.length)
   const position = (stream: YamlStream, { line, character }: Position): Position => {
     const last = countStreamLines(stream) - 1
     if (line > last) return { line: last, character: streamLineText(stream, last).length }
     return { line, character: units(streamLineText(stream, line), character) }
   }
   const toClientPosition = (stream: YamlStream, { line, character }: Position): Position =>
-    encoding === 'utf-16' ? { line, character } : { line, character: bytesOf(streamLineText(stream, line), character) }
+    encoding === 'utf-16'
+      ? { line, character }
+      : { line, character: unitsToBytes(streamLineText(stream, line), character) }
   return {
     units,
     position,
-    range: (stream, { start, end }) => ordered(position(stream, start), position(stream, end)),
+    range: (stream, { start, end }) => toOrderedRange(position(stream, start), position(stream, end)),
     toClientPosition,
     toClient: (stream, range) =>
       encoding === 'utf-16'
@@ -42,10 +47,10 @@ export function createPositionConverter(encoding: PositionEncoding): Converter {
   }
 }
 
-const ordered = (a: Position, b: Position): Range =>
-  a.line < b.line || (a.line === b.line && a.character <= b.character) ? { start: a, end: b } : { start: b, end: a }
+const toOrderedRange = (a: Position, b: Position): Range =>
+  isPositionBefore(b, a) ? { start: b, end: a } : { start: a, end: b }
 
-/** The lines of a text. The last one has no line break, and can be empty. */
+/** Counts the lines of a text. The last one has no line break, and can be empty. */
 export function countStreamLines({ documents }: YamlStream): number {
   const last = documents.at(-1)
   return last ? last.line + last.document.lineStarts.length : 1
@@ -53,13 +58,14 @@ export function countStreamLines({ documents }: YamlStream): number {
 
 /** A line without its break; '' if it does not exist. */
 export function streamLineText(stream: YamlStream, line: number): string {
-  const at = documentAtLine(stream, line)
-  if (!at) return ''
-  const { text, lineStarts } = at.document
-  const start = lineStarts[line - at.line]
+  const streamDocument = documentAtLine(stream, line)
+  if (!streamDocument) return ''
+  const { text, lineStarts } = streamDocument.document
+  const lineInDocument = line - streamDocument.line
+  const start = lineStarts[lineInDocument]
   if (start === undefined) return ''
-  let end = lineStarts[line - at.line + 1] ?? text.length
-  while (end > start && isBreak(text.charCodeAt(end - 1))) end--
+  let end = lineStarts[lineInDocument + 1] ?? text.length
+  while (end > start && isLineBreak(text.charCodeAt(end - 1))) end--
   return text.slice(start, end)
 }
 
@@ -67,35 +73,41 @@ export function streamLineText(stream: YamlStream, line: number): string {
 export const documentAtLine = (stream: YamlStream, line: number): StreamDocument | undefined =>
   documentAt(stream, { line, character: 0 })
 
-const isBreak = (code: number): boolean => code === 0x0a || code === 0x0d
+/** Makes a stream of one document, in which lines count from the start of that document. */
+export const streamOfDocument = (document: YamlDocument): YamlStream => ({
+  documents: [{ document, index: 0, offset: 0, line: 0 }],
+})
+
+const isLineBreak = (code: number): boolean => code === 0x0a || code === 0x0d
 
 /** The size of the code point at `index`: bytes in UTF-8, units in UTF-16. A lone surrogate is sent as U+FFFD. */
-function widthAt(line: string, index: number): { bytes: number; units: number } {
+function measureCodePoint(line: string, index: number): { bytes: number; units: number } {
   const code = line.codePointAt(index) ?? 0
   if (code > 0xffff) return { bytes: 4, units: 2 }
-  return { bytes: code < 0x80 ? 1 : code < 0x800 ? 2 : 3, units: 1 }
+  if (code > 0x7ff) return { bytes: 3, units: 1 }
+  return { bytes: code > 0x7f ? 2 : 1, units: 1 }
 }
 
-/** A byte within a character counts as its start. */
-function unitsOfBytes(line: string, bytes: number): number {
-  let at = 0
-  let count = 0
-  while (at < line.length) {
-    const width = widthAt(line, at)
-    if (count + width.bytes > bytes) break
-    count += width.bytes
-    at += width.units
+/** A byte in the middle of a character counts as the start of that character. */
+function bytesToUnits(line: string, bytes: number): number {
+  let index = 0
+  let byteCount = 0
+  while (index < line.length) {
+    const width = measureCodePoint(line, index)
+    if (byteCount + width.bytes > bytes) break
+    byteCount += width.bytes
+    index += width.units
   }
-  return at
+  return index
 }
 
-function bytesOf(line: string, units: number): number {
-  let at = 0
-  let count = 0
-  while (at < units && at < line.length) {
-    const width = widthAt(line, at)
-    count += width.bytes
-    at += width.units
+function unitsToBytes(line: string, units: number): number {
+  let index = 0
+  let byteCount = 0
+  while (index < units && index < line.length) {
+    const width = measureCodePoint(line, index)
+    byteCount += width.bytes
+    index += width.units
   }
-  return count
+  return byteCount
 }

@@ -9,14 +9,14 @@ import type { DocumentInfo, ObjectInfo } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** An object, and the Kubernetes versions that it is checked for. */
-interface Inventoried extends ObjectInfo {
+interface ObjectWithVersions extends ObjectInfo {
   minors: readonly Minor[]
 }
 
 /** The supported objects in a document. */
-export const createObjectInventory = (converter: Converter): PerDocument<Inventoried[]> =>
-  cachePerDocumentSettings(converter, ({ uri, at, fileContext, toClient }) =>
-    supportedObjects(uri, at).map(({ object, analyzer: { id } }) => ({
+export const createObjectInventory = (converter: Converter): PerDocument<ObjectWithVersions[]> =>
+  cachePerDocumentSettings(converter, ({ uri, streamDocument, fileContext, toClient }) =>
+    supportedObjects(uri, streamDocument).map(({ object, analyzer: { id } }) => ({
       kind: id,
       title: kindInWords(id),
       document: object.index,
@@ -25,30 +25,30 @@ export const createObjectInventory = (converter: Converter): PerDocument<Invento
     })),
   )
 
-/** "audit-policy" to "Audit policy", "csi-driver" to "CSI driver"; kube-apiserver is a name. */
+/**
+ * Turns the id "audit-policy" into "Audit policy", and "csi-driver" into "CSI driver". kube-apiserver keeps its
+ * spelling.
+ */
 const kindInWords = (id: string): string =>
   id === 'kube-apiserver' ? id : id.replaceAll('-', ' ').replace(/^(?:rbac|csi)\b|^./, first => first.toUpperCase())
 
 /** Answers whichrule/document: the objects in a file, and the Kubernetes versions that apply to them. */
 export function* handleDocumentInfo({ session, uri, stream, options }: OpenText): Task<DocumentInfo> {
   const inventory = session.memo(createObjectInventory)
-  const minors = new Set<Minor>()
-  const objects = yield* flatMapTask(stream.documents, at =>
-    inventory.of(uri, at, options).map(({ start, minors: objectMinors, ...object }) => {
-      for (const minor of objectMinors) minors.add(minor)
-      return {
-        ...object,
-        document: at.index,
-        start: { line: start.line + at.line, character: start.character },
-      }
-    }),
+  const objects = yield* flatMapTask(stream.documents, streamDocument =>
+    inventory.get(uri, streamDocument, options).map(({ start, ...object }) => ({
+      ...object,
+      document: streamDocument.index,
+      start: { line: start.line + streamDocument.line, character: start.character },
+    })),
   )
-  const checked =
-    minors.size > 0 ? [...minors].sort((a, b) => a - b) : listMinors(resolveVersionRange(options.kubernetesVersion))
+  const objectMinors = [...new Set(objects.flatMap(({ minors }) => minors))].sort((a, b) => a - b)
+  const checkedMinors =
+    objectMinors.length > 0 ? objectMinors : listMinors(resolveVersionRange(options.kubernetesVersion))
   const isNewer = describeNewerVersion(options.kubernetesVersion) !== undefined
   return {
-    kubernetesVersion: formatMinors(checked),
+    kubernetesVersion: formatMinors(checkedMinors),
     ...(isNewer && { newerVersion: options.kubernetesVersion }),
-    objects,
+    objects: objects.map(({ minors: _, ...object }) => object),
   }
 }

@@ -12,20 +12,20 @@ export interface TextChange {
 /** Converts the client's character count to UTF-16 units of the line (convert.ts). */
 type ToUnits = (line: string, character: number) => number
 
-/** A text as its lines, so that one of thousands of changes costs no more than its own lines. */
+/** Keeps a text as a list of lines, so that an edit only costs as much as the lines that it touches. */
 export function createEditableText(text: string, units: ToUnits) {
   let lines = splitLinesWithBreaks(text)
   let stream: YamlStream | undefined
-  /** The number of lines at the start and at the end that are the same as in `stream`. */
+  /** The numbers of lines at the start and at the end that have not changed since `stream` was parsed. */
   let [head, tail] = [lines.length, lines.length]
 
   /** Positions beyond the end of a line or of the text mean its end. */
-  function place({ line, character }: Position) {
-    const at = Math.min(line, lines.length - 1)
-    const fullLine = lines[at] ?? ''
+  function splitLineAt({ line, character }: Position) {
+    const existingLine = Math.min(line, lines.length - 1)
+    const fullLine = lines[existingLine] ?? ''
     const content = fullLine.replace(/[\r\n]+$/, '')
-    const column = line > at ? content.length : units(content, character)
-    return { line: at, before: fullLine.slice(0, column), after: fullLine.slice(column) }
+    const column = line > existingLine ? content.length : units(content, character)
+    return { line: existingLine, before: fullLine.slice(0, column), after: fullLine.slice(column) }
   }
 
   return {
@@ -42,27 +42,28 @@ export function createEditableText(text: string, units: ToUnits) {
         head = tail = 0
         return
       }
-      const start = place(range.start)
-      const end = isBefore(range.end, range.start) ? start : place(range.end)
-      // A line feed can complete the break of the line above.
-      const above = lines[start.line - 1]?.endsWith('\r') ? lines[start.line - 1] : undefined
-      const changed = splitLinesWithBreaks((above ?? '') + start.before + text + end.after)
-      // The next line is already there.
-      if (end.line < lines.length - 1) changed.pop()
-      const from = above === undefined ? start.line : start.line - 1
-      const count = end.line + 1 - from
+      const start = splitLineAt(range.start)
+      const end = isPositionBefore(range.end, range.start) ? start : splitLineAt(range.end)
+      // If the line above ends in "\r", an inserted "\n" becomes part of its line break, so that line is split again too.
+      const lineAbove = lines[start.line - 1] ?? ''
+      const joinsLineAbove = lineAbove.endsWith('\r')
+      const newLines = splitLinesWithBreaks((joinsLineAbove ? lineAbove : '') + start.before + text + end.after)
+      // The split yields an empty line after the last break. Only the end of the text needs it.
+      if (end.line < lines.length - 1) newLines.pop()
+      const from = joinsLineAbove ? start.line - 1 : start.line
+      const replacedCount = end.line + 1 - from
       head = Math.min(head, from)
-      tail = Math.min(tail, lines.length - from - count)
-      // A function cannot have any number of arguments.
-      if (changed.length < 10_000) lines.splice(from, count, ...changed)
-      else lines = lines.slice(0, from).concat(changed, lines.slice(from + count))
+      tail = Math.min(tail, lines.length - from - replacedCount)
+      // Too many arguments would overflow the stack, so a large paste copies the list instead.
+      if (newLines.length < 10_000) lines.splice(from, replacedCount, ...newLines)
+      else lines = lines.slice(0, from).concat(newLines, lines.slice(from + replacedCount))
     },
   }
 }
 
-/** Each line with its break. The last one has none, and can be empty. */
+/** Splits a text into lines that keep their breaks. The last line has none, and can be empty. */
 export const splitLinesWithBreaks = (text: string): string[] =>
   lineStartsOf(text).map((start, line, starts) => text.slice(start, starts[line + 1]))
 
-const isBefore = (a: Position, b: Position): boolean =>
+export const isPositionBefore = (a: Position, b: Position): boolean =>
   a.line < b.line || (a.line === b.line && a.character < b.character)

@@ -11,9 +11,9 @@ export interface Environment {
   configurationFor: FindConfiguration
   /** The files related to the open ones; absent if only the client can read them. */
   files?: FileSource
-  /** The URIs of the folders that are open. Without Git, a repository can name nothing outside of them. */
+  /** Sets the URIs of the open folders. Without Git, they are the boundary: no path outside of them is read. */
   setFolders?(folders: readonly string[]): void
-  /** Configuration files may have changed. */
+  /** Discards the cached configuration files, because they may have changed. */
   forgetConfigurations(): void
   /** Runs kubectl; absent in a browser. */
   clusters?: Clusters
@@ -37,9 +37,11 @@ export interface Downloads {
   contains(uri: string): boolean
   /** A text that changes whenever an entry is added, replaced or removed. */
   readStamp(): string
-  /** Looks into the cache as it is now. It stays offline. */
+  /** Returns a function that finds downloads in the current state of the cache. It contacts no server. */
   open(): FindDownload
-  /** Runs Helm and kubectl until nothing is missing that has not failed. */
+  /**
+   * Runs Helm and kubectl until each missing source was downloaded or has failed. A download can name further sources.
+   */
   downloadAll(run: DownloadRun): Promise<DownloadResult>
 }
 

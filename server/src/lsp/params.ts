@@ -10,24 +10,25 @@ export type Params = Readonly<Record<string, unknown>>
 export const isObject = (value: unknown): value is Params =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-const rejectParams = (what: string): never => {
-  throw new ResponseError(ErrorCodes.InvalidParams, `${what} is missing or malformed.`)
+const rejectParams = (name: string): never => {
+  throw new ResponseError(ErrorCodes.InvalidParams, `${name} is missing or malformed.`)
 }
 
-export const readObjectParam = (value: unknown, what: string): Params => (isObject(value) ? value : rejectParams(what))
+export const readObjectParam = (value: unknown, name: string): Params => (isObject(value) ? value : rejectParams(name))
 
 export function readTextParam(params: unknown, key: string): string {
   const value = readObjectParam(params, 'params')[key]
   return typeof value === 'string' ? value : rejectParams(key)
 }
 
-/** undefined if it is absent. */
+/** Returns undefined if the member is absent or null. */
 export function readOptionalTextParam(params: unknown, key: string): string | undefined {
   const value = readObjectParam(params, 'params')[key]
-  return value === undefined || value === null || typeof value === 'string' ? (value ?? undefined) : rejectParams(key)
+  if (value === undefined || value === null) return undefined
+  return typeof value === 'string' ? value : rejectParams(key)
 }
 
-/** `params.textDocument.uri` */
+/** Reads `params.textDocument.uri`. */
 export function readUriParam(params: unknown): string {
   const { textDocument } = readObjectParam(params, 'params')
   const uri = readObjectParam(textDocument, 'textDocument').uri
@@ -35,24 +36,24 @@ export function readUriParam(params: unknown): string {
 }
 
 export const readPositionParam = (params: unknown): Position =>
-  position(readObjectParam(params, 'params').position, 'position')
+  readPositionValue(readObjectParam(params, 'params').position, 'position')
 
 export const readRangeParam = (params: unknown): Range =>
   readRangeValue(readObjectParam(params, 'params').range, 'range')
 
-export function readRangeValue(value: unknown, what: string): Range {
-  const { start, end } = readObjectParam(value, what)
-  return { start: position(start, `${what}.start`), end: position(end, `${what}.end`) }
+export function readRangeValue(value: unknown, name: string): Range {
+  const { start, end } = readObjectParam(value, name)
+  return { start: readPositionValue(start, `${name}.start`), end: readPositionValue(end, `${name}.end`) }
 }
 
-function position(value: unknown, what: string): Position {
-  const { line, character } = readObjectParam(value, what)
-  return isNonNegativeInteger(line) && isNonNegativeInteger(character) ? { line, character } : rejectParams(what)
+function readPositionValue(value: unknown, name: string): Position {
+  const { line, character } = readObjectParam(value, name)
+  return isNonNegativeInteger(line) && isNonNegativeInteger(character) ? { line, character } : rejectParams(name)
 }
 
 export const isNonNegativeInteger = (value: unknown): value is number =>
   Number.isSafeInteger(value) && (value as number) >= 0
 
-/** The URIs of items that have one: files, folders. */
+/** Reads the URIs of a list of files or folders, and skips items without one. */
 export const readItemUris = (list: unknown): string[] =>
   Array.isArray(list) ? list.flatMap(item => (isObject(item) && typeof item.uri === 'string' ? [item.uri] : [])) : []

@@ -5,93 +5,104 @@ import type { FindOld } from '../workspace/baseline.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
 import type { Converter } from './convert.ts'
 
-/** A document that is checked as if it were the whole file. Positions count from its own first line. */
-export interface StandaloneDocument<Look, T = unknown> {
+/** A document that is treated as if it were the whole file. Positions count from its own first line. */
+export interface StandaloneDocument<Context, T = unknown> {
   uri: string
-  at: StreamDocument
+  streamDocument: StreamDocument
   stream: YamlStream
-  fileContext: Look
-  /** A range in the client's characters. */
+  fileContext: Context
+  /** Converts a range to the client's characters. */
   toClient(range: Range): Range
-  /** The last result for the document, whatever its context. */
-  before?: T | undefined
+  /** The last result for the document, also if it was computed in another context. */
+  previousResult?: T | undefined
 }
 
 /** Computes a value once for each document, wherever it moves and however often the rest of the file changes. */
-export interface PerDocument<T, Look = CheckOptions> {
-  of(uri: string, at: StreamDocument, fileContext: Look): T
+export interface PerDocument<T, Context = CheckOptions> {
+  get(uri: string, streamDocument: StreamDocument, fileContext: Context): T
 }
 
-export interface Results<T, Look> extends PerDocument<T, Look> {
-  /** The earlier result, if it is still valid. */
-  known(document: YamlDocument, fileContext: Look): T | undefined
-  /** `of`, with pauses. Others that ask for the same result meanwhile continue the same work. */
-  asTask(uri: string, at: StreamDocument, fileContext: Look): Task<T>
-  /** The earlier result, even if other documents have changed since. */
-  lately(document: YamlDocument, fileContext: Look): T | undefined
+export interface DocumentCache<T, Context> extends PerDocument<T, Context> {
+  /** Returns the cached result if it is still valid, and computes nothing. */
+  getIfValid(document: YamlDocument, fileContext: Context): T | undefined
+  /** Like `get`, but with pauses. Callers that ask for the same result meanwhile share the work. */
+  getTask(uri: string, streamDocument: StreamDocument, fileContext: Context): Task<T>
+  /** Returns the cached result for the same settings, even if changes of other documents have made it invalid. */
+  getEvenIfOutdated(document: YamlDocument, fileContext: Context): T | undefined
 }
 
-/** The parts of a context that all results depend on. The same objects, or equal values, have the same result. */
-export interface DependsOn {
+/** The parts of a context that all results depend on. They are compared by identity. */
+export interface CacheKey {
   options: CheckOptions
   old?: FindOld | undefined
   layout?: unknown
 }
 
-export function cachePerDocument<T, Look extends DependsOn>(
+const isSameKey = (a: CacheKey | undefined, b: CacheKey): boolean =>
+  a?.options === b.options && a.old === b.old && a.layout === b.layout
+
+export function cachePerDocument<T, Context extends CacheKey>(
   converter: Converter,
-  workOut: (alone: StandaloneDocument<Look, T>) => Task<T>,
+  compute: (standalone: StandaloneDocument<Context, T>) => Task<T>,
   /** Whether everything else that the value depends on is still the same. */
-  isValid: (value: T, fileContext: Look, document: YamlDocument) => boolean = () => true,
-): Results<T, Look> {
-  const results = new WeakMap<YamlDocument, DependsOn & { value: T }>()
-  const begun = new WeakMap<YamlDocument, { fileContext: Look; steps: () => Task<T> }>()
-  const isSame = (a: DependsOn | undefined, b: DependsOn) =>
-    a?.options === b.options && a.old === b.old && a.layout === b.layout
-  const lately = (document: YamlDocument, fileContext: Look) => {
+  isValid: (value: T, fileContext: Context, document: YamlDocument) => boolean = () => true,
+): DocumentCache<T, Context> {
+  const results = new WeakMap<YamlDocument, CacheKey & { value: T }>()
+  const runningWork = new WeakMap<YamlDocument, { fileContext: Context; steps: () => Task<T> }>()
+
+  function getEvenIfOutdated(document: YamlDocument, fileContext: Context): T | undefined {
     const result = results.get(document)
-    return isSame(result, fileContext) ? result?.value : undefined
+    return isSameKey(result, fileContext) ? result?.value : undefined
   }
-  const known = (document: YamlDocument, fileContext: Look) => {
-    const value = lately(document, fileContext)
+
+  function getIfValid(document: YamlDocument, fileContext: Context): T | undefined {
+    const value = getEvenIfOutdated(document, fileContext)
     return value !== undefined && isValid(value, fileContext, document) ? value : undefined
   }
-  function begin(uri: string, { document, index }: StreamDocument, fileContext: Look) {
-    const before = results.get(document)?.value
-    const at = { document, index, offset: 0, line: 0 }
-    const stream = { documents: [at] }
+
+  function joinOrStartWork(uri: string, { document, index }: StreamDocument, fileContext: Context) {
+    const running = runningWork.get(document)
+    if (running && isSameKey(running.fileContext, fileContext)) return running
+    const previousResult = results.get(document)?.value
+    const streamDocument = { document, index, offset: 0, line: 0 }
+    const stream = { documents: [streamDocument] }
     const toClient = (range: Range) => converter.toClient(stream, range)
-    return { fileContext, steps: onceTask(() => workOut({ uri, at, stream, fileContext, before, toClient })) }
+    const steps = onceTask(() => compute({ uri, streamDocument, stream, fileContext, previousResult, toClient }))
+    const work = { fileContext, steps }
+    runningWork.set(document, work)
+    return work
   }
-  function* asTask(uri: string, at: StreamDocument, fileContext: Look): Task<T> {
-    const { document } = at
+
+  function* getTask(uri: string, streamDocument: StreamDocument, fileContext: Context): Task<T> {
+    const { document } = streamDocument
     for (;;) {
-      const fresh = known(document, fileContext)
-      if (fresh !== undefined) return fresh
-      const earlier = begun.get(document)
-      const work = earlier && isSame(earlier.fileContext, fileContext) ? earlier : begin(uri, at, fileContext)
-      begun.set(document, work)
-      // A caller keeps its work if one with another context begins. Otherwise they would restart each other forever.
+      const cached = getIfValid(document, fileContext)
+      if (cached !== undefined) return cached
+      const work = joinOrStartWork(uri, streamDocument, fileContext)
+      // A caller finishes its work even if a caller with another context starts. Otherwise they would restart each
+      // other forever. Only the work that started last is cached.
       const value = yield* work.steps()
-      if (begun.get(document) === work) {
-        begun.delete(document)
+      if (runningWork.get(document) === work) {
+        runningWork.delete(document)
         const { options, old, layout } = work.fileContext
         results.set(document, { options, old, layout, value })
       }
+      // The work of another caller may have seen older related files, so the next round validates its result.
       if (work.fileContext === fileContext) return value
     }
   }
-  return { known, lately, asTask, of: (...asked) => runSync(asTask(...asked)) }
+
+  return { getIfValid, getEvenIfOutdated, getTask, get: (...args) => runSync(getTask(...args)) }
 }
 
-/** For results that only depend on the document and the settings. */
+/** Caches results that only depend on the document and the settings, and not on other files. */
 export function cachePerDocumentSettings<T>(
   converter: Converter,
-  workOut: (alone: StandaloneDocument<CheckOptions>) => T,
+  compute: (standalone: StandaloneDocument<CheckOptions>) => T,
 ): PerDocument<T> {
-  const results = cachePerDocument<T, DependsOn>(converter, function* (alone) {
+  const cache = cachePerDocument<T, CacheKey>(converter, function* (standalone) {
     yield
-    return workOut({ ...alone, fileContext: alone.fileContext.options })
+    return compute({ ...standalone, fileContext: standalone.fileContext.options })
   })
-  return { of: (uri, at, options) => results.of(uri, at, { options }) }
+  return { get: (uri, streamDocument, options) => cache.get(uri, streamDocument, { options }) }
 }

@@ -20,13 +20,17 @@ import {
   ReachRequest,
 } from './protocol.ts'
 
-/** A client without the capability gets no messages, which the connection ensures. */
+/** The connection sends no progress to a client that does not support it, so callers need not check. */
 export interface Progress {
-  /** For work that many requests wait for. It cannot be canceled, and overlapping work with one title is shown once. */
-  ofSharedWork<T>(title: string, work: Promise<T>): Promise<T>
-  /** For requests that a user has started. The token of `answer` is also canceled if the user cancels the progress. */
-  ofRequest<T>(method: string, token: CancellationToken, answer: Answer<T>): T | Promise<T>
-  /** For a request whose progress the client shows itself. Without a token, nothing is sent. */
+  /**
+   * Shows work that many requests wait for. It cannot be canceled, and overlapping work with one title is shown once.
+   */
+  showSharedWork<T>(title: string, work: Promise<T>): Promise<T>
+  /**
+   * Shows a request that a user has started. The token of `answer` is also canceled if the user cancels the progress.
+   */
+  showRequest<T>(method: string, token: CancellationToken, answer: Answer<T>): T | Promise<T>
+  /** Reports to a progress that the client has started itself. Without a token, nothing is sent. */
   attach(token: ProgressToken | undefined): WorkDoneProgressReporter
 }
 
@@ -46,7 +50,7 @@ const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
 export function createProgressReporter(window: ProgressWindow): Progress {
   const running = new Map<string, { count: number; end(): void }>()
   return {
-    async ofSharedWork(title, work) {
+    async showSharedWork(title, work) {
       const shared = running.get(title) ?? { count: 0, end: showAfterDelay(window, title) }
       running.set(title, shared)
       shared.count++
@@ -60,7 +64,7 @@ export function createProgressReporter(window: ProgressWindow): Progress {
         }
       }
     },
-    ofRequest(method, token, answer) {
+    showRequest(method, token, answer) {
       const title = REQUEST_TITLES.get(method)
       return title === undefined ? answer(token) : answerWithProgress(window, title, token, answer)
     },

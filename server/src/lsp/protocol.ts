@@ -16,7 +16,7 @@ export interface ExplainParams {
   textDocument: { uri: string }
   /** In any form that docs/requests.md describes. */
   request: string
-  /** Only for objects of this kind in this document (0-based) of the file. */
+  /** They restrict the question to objects of this kind, and to this document (0-based) of the file. */
   kind?: string
   document?: number
 }
@@ -77,7 +77,7 @@ export const MarkerFixesRequest = new RequestType<{ textDocument: { uri: string 
   'whichrule/markerFixes',
 )
 
-/** The best edit comes first. `reason`: why there is none, or none for some of a command's requests. */
+/** The best edit comes first. `reason` says why there is no edit, or none for some of a command's requests. */
 export interface AllowResult {
   edits: { title: string; files: EditedFile[]; objects: string | undefined }[]
   reason: string | undefined
@@ -237,7 +237,7 @@ export interface WorkloadsResult {
   workloads: string[]
   /** A download would close a gap, and so may add workloads. */
   needsDownload?: true | undefined
-  /** The workload at the position of the params. */
+  /** The workload and namespace at the `position` of the request. */
   here: { namespace?: string; workload?: string }
 }
 
@@ -278,7 +278,7 @@ export type DeploymentChoice = DeploymentDefinition & { context?: string | undef
 export interface DeploymentOffer {
   source: 'configuration' | 'cluster' | Exclude<DeploymentSummary['source'], 'files' | 'output'>
   title: string
-  /** For names of the configuration: what they mean. */
+  /** For a deployment that the configuration names, it lists the folder and values files, or the context. */
   description?: string
   choice: DeploymentChoice
 }
@@ -291,10 +291,16 @@ export const DeploymentsRequest = new RequestType<InFile<{ clusters?: boolean }>
 /** The URIs of the files that may have values for a chart. */
 export const ValuesFilesRequest = new RequestType<InFile<{ helm: string }>, string[], void>('whichrule/valuesFiles')
 
-/** `unread`: why some objects of a cluster are missing. null: it was canceled. After a problem, nothing has changed. */
+/**
+ * `unread` says why some objects of a cluster are missing. The result is null if the request was canceled. After a
+ * problem, the previous selection stays.
+ */
 export type SelectResult = { unread: string[] } | { problem: string } | null
 
-/** Answers in the file and its related files are about this deployment from now on. null: the open file selects it again. */
+/**
+ * From now on, answers in the file and its related files are about this deployment. With null, they are about the open
+ * file's deployment again.
+ */
 export const SelectDeploymentRequest = new RequestType<InFile<{ choice: DeploymentChoice | null }>, SelectResult, void>(
   'whichrule/selectDeployment',
 )
@@ -303,7 +309,7 @@ export const SelectDeploymentRequest = new RequestType<InFile<{ choice: Deployme
 export interface CurrentDeployment {
   /** Empty for plain files. */
   names: string[]
-  /** The user has selected it, and not the open file. */
+  /** It is true if the user has selected the deployment, and false if it follows from the open file. */
   isSelected: boolean
   /** Absent unless there is exactly one deployment. */
   choice?: DeploymentChoice | undefined

@@ -17,67 +17,74 @@ import { readUriParam } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
 import { runCancellable } from './turn.ts'
 
-type Type<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | RequestType<P, R, E>
+type AnyRequestType<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | RequestType<P, R, E>
 
 /** Work that may take long is done in steps. It stops if the request is canceled, or its file has changed. */
 export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 
 /**
- * What a request needs of the other files. By default it waits until they are built. With `recent files` it gets their last build
- * if the current one takes long, and with `own text` none.
+ * How long a request waits for the related files. With `current files`, the default, it waits until their deployments
+ * are built. With `recent files`, it uses the previous build if a new one takes long. With `own text`, it never waits.
  */
-type Needs = 'current files' | 'recent files' | 'own text'
+type RelatedFilesNeed = 'current files' | 'recent files' | 'own text'
 
 /** Answers requests while the server is running, unless they were canceled. `P` is not validated yet. */
 export interface Requests {
   answer<P, R, PR, E, RO>(
-    type: Type<P, R, PR, E, RO>,
+    type: AnyRequestType<P, R, PR, E, RO>,
     handler: (params: P, token: CancellationToken) => R | Promise<R>,
   ): void
-  /** For an open file, a Go file or a configuration; `nothing` is the answer if it is not open, or disabled. */
+  /**
+   * Answers a request about an open file, a Go file or a configuration. The answer is `emptyResult` if the file is not
+   * open, or is disabled.
+   */
   answerText<P, R, PR, E, RO>(
-    type: Type<P, R, PR, E, RO>,
-    nothing: R,
+    type: AnyRequestType<P, R, PR, E, RO>,
+    emptyResult: R,
     handler: (text: OpenText, params: P, token: CancellationToken) => HandlerResult<R>,
-    needs?: Needs,
+    needs?: RelatedFilesNeed,
   ): void
-  /** For an item that was offered for a file before. It is returned unchanged if there is nothing to add. */
+  /**
+   * Answers a request that completes an item of an earlier answer, such as a code lens. The item is returned unchanged
+   * if its file is no longer open.
+   */
   answerItem<P, PR, E, RO>(
-    type: Type<P, P, PR, E, RO>,
-    uriOf: (item: P) => string | undefined,
+    type: AnyRequestType<P, P, PR, E, RO>,
+    readItemUri: (item: P) => string | undefined,
     handler: (text: OpenText, item: P) => HandlerResult<P>,
-    needs?: Needs,
+    needs?: RelatedFilesNeed,
   ): void
 }
 
 export function createRequestRouter(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
   const answer: Requests['answer'] = (type, handler) => {
     // A request without parameters adds no argument before the token.
-    connection.onRequest(type.method, async (...given: unknown[]): Promise<unknown> => {
-      const token = given.pop() as CancellationToken
-      const params = given[0] as Parameters<typeof handler>[0]
+    connection.onRequest(type.method, async (...args: unknown[]): Promise<unknown> => {
+      const token = args.pop() as CancellationToken
+      const params = args[0] as Parameters<typeof handler>[0]
       if (lifecycle.state === 'down') throw createResponseError(ErrorCodes.InvalidRequest, 'The server was shut down.')
       throwIfCancelled(token)
-      return session.progress.ofRequest(type.method, token, workToken => handler(params, workToken))
+      return session.progress.showRequest(type.method, token, workToken => handler(params, workToken))
     })
   }
   return {
     answer,
-    answerText: (type, nothing, handler, needs) =>
+    answerText: (type, emptyResult, handler, needs) =>
       answer(type, async (params, token) => {
-        const text = await openText(session, readUriParam(params), token, needs)
-        return text ? inFull(handler(text, params, token), text, token) : nothing
+        const text = await prepareOpenText(session, readUriParam(params), token, needs)
+        return text ? finishAnswer(handler(text, params, token), text, token) : emptyResult
       }),
-    answerItem: (type, uriOf, handler, needs) =>
+    answerItem: (type, readItemUri, handler, needs) =>
       answer(type, async (item, token) => {
-        const uri = uriOf(item)
-        const text = uri === undefined ? undefined : await openText(session, uri, token, needs)
-        return text ? inFull(handler(text, item), text, token) : item
+        const uri = readItemUri(item)
+        const text = uri === undefined ? undefined : await prepareOpenText(session, uri, token, needs)
+        return text ? finishAnswer(handler(text, item), text, token) : item
       }),
   }
 }
 
-async function inFull<R>(answer: HandlerResult<R>, { document }: OpenText, token: CancellationToken): Promise<R> {
+/** Runs a handler's task to its end. The request fails if it is canceled, or if the file changes meanwhile. */
+async function finishAnswer<R>(answer: HandlerResult<R>, { document }: OpenText, token: CancellationToken): Promise<R> {
   const resultOrTask = await answer
   if (!isTask(resultOrTask)) return resultOrTask
   const { revision } = document
@@ -93,40 +100,51 @@ async function inFull<R>(answer: HandlerResult<R>, { document }: OpenText, token
 export const isTask = <R>(answer: R | Task<R>): answer is Task<R> =>
   typeof answer === 'object' && answer !== null && 'next' in answer && Symbol.iterator in answer
 
-async function openText(
+/** Waits for a file's settings and related files. Returns undefined if the file is not open, or is disabled. */
+async function prepareOpenText(
   session: Session,
   uri: string,
   token: CancellationToken,
-  needs: Needs = 'current files',
+  needs: RelatedFilesNeed = 'current files',
 ): Promise<OpenText | undefined> {
-  if (!documentAt(session, uri)) return undefined
-  const scope = await session.scopes.of(uri)
+  if (!findDocument(session, uri)) return undefined
+  const scope = await session.scopes.settingsFor(uri)
   throwIfCancelled(token)
   // The file may have been closed, or opened again, while the client was asked for its settings.
-  const document = documentAt(session, uri)
-  if (!document || scope.silent) return undefined
+  const document = findDocument(session, uri)
+  if (!document || scope.isDisabled) return undefined
   const { revision } = document
-  const isChanged = () => documentAt(session, uri)?.revision !== revision
-  const isBuilt = await build(session.workspace, uri, needs, () => token.isCancellationRequested || isChanged())
+  const isChanged = () => findDocument(session, uri)?.revision !== revision
+  const isStale = () => token.isCancellationRequested || isChanged()
+  const isBuilt = await buildRelatedFiles(session.workspace, uri, needs, isStale)
   throwIfCancelled(token)
   if (isChanged()) throw contentModifiedError()
   const fileContext = isBuilt
     ? createFileContext(session, uri, scope.options)
     : fileContextWithoutBuild(session, uri, scope.options)
   const { options } = fileContext
-  const current = fileContext.isIncomplete ? undefined : fileContext.snapshot
-  const features = { ...options, snapshot: isBuilt ? current : session.workspace.lastBuilt(uri) }
+  const completeSnapshot = fileContext.isIncomplete ? undefined : fileContext.snapshot
+  const features = { ...options, snapshot: isBuilt ? completeSnapshot : session.workspace.lastBuilt(uri) }
   return { session, document, uri, stream: document.stream(), scope, options, fileContext, features }
 }
 
-/** Clients do not send Go files. A question can be asked in one, and in a configuration that is not open. */
-function documentAt({ documents }: Session, uri: string): OpenDocument | undefined {
-  const withoutYaml = { uri, version: 0, revision: 0, writing: undefined, stream: () => ({ documents: [] }) }
-  if (isGoFile(uri)) return withoutYaml
-  return documents.get(uri) ?? (isConfigurationUri(uri) ? withoutYaml : undefined)
+/**
+ * A question can also be asked in a Go file, which clients do not send, and in a configuration that is not open. Both
+ * get an empty document.
+ */
+function findDocument({ documents }: Session, uri: string): OpenDocument | undefined {
+  const emptyDocument = { uri, version: 0, revision: 0, writingLine: undefined, stream: () => ({ documents: [] }) }
+  if (isGoFile(uri)) return emptyDocument
+  return documents.get(uri) ?? (isConfigurationUri(uri) ? emptyDocument : undefined)
 }
 
-async function build(workspace: Workspace, uri: string, needs: Needs, isStale: () => boolean): Promise<boolean> {
+/** Returns whether the deployments are built for the current files. */
+async function buildRelatedFiles(
+  workspace: Workspace,
+  uri: string,
+  needs: RelatedFilesNeed,
+  isStale: () => boolean,
+): Promise<boolean> {
   if (needs === 'own text') return false
   return needs === 'recent files' ? workspace.tryBuild(uri) : workspace.whenBuilt(uri, isStale)
 }

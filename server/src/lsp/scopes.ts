@@ -6,17 +6,20 @@ import { combineSettings, type EditorSettings, readEditorSettings, toCheckOption
 /** The settings for one file: the editor's settings override those of the configuration file above it. */
 export interface FileSettings {
   settings: EditorSettings
-  /** The same object as long as nothing changes, so that earlier results stay valid. */
+  /** It stays the same object while nothing changes, because cached results are compared by it. */
   options: CheckOptions
-  /** The file is not checked. */
-  silent: boolean
+  /** The file is not checked, because a setting disables it, the configuration ignores it, or it is a download. */
+  isDisabled: boolean
 }
 
 export interface Scopes {
-  of(uri: string): Promise<FileSettings>
-  /** Settings that the client pushes, if it does not answer workspace/configuration. */
+  settingsFor(uri: string): Promise<FileSettings>
+  /**
+   * Stores the settings that a client sends on its own. They are only used if it does not answer
+   * workspace/configuration.
+   */
   push(settings: unknown): void
-  /** Something has changed, so everything is requested again. */
+  /** Discards the settings of one file, or of all files, so that the client is asked for them again. */
   forget(uri?: string): void
 }
 
@@ -30,32 +33,32 @@ export interface SettingsSource {
 }
 
 export function createSettingsScopes({ workspace, downloadCache, initial, ask }: SettingsSource): Scopes {
-  const known = new Map<string, Promise<FileSettings>>()
-  const base = readEditorSettings(initial)
-  let pushed: EditorSettings = {}
+  const settingsByUri = new Map<string, Promise<FileSettings>>()
+  const initialSettings = readEditorSettings(initial)
+  let pushedSettings: EditorSettings = {}
 
-  const read = async (uri: string): Promise<FileSettings> => {
-    const editorSettings = ask ? readEditorSettings(await ask(uri).catch(() => undefined)) : pushed
-    const file = workspace.configurationFor(uri)
-    const settings = combineSettings(editorSettings, base, file?.config)
-    const silent = settings.enable === false || file?.ignores(uri) === true || downloadCache.contains(uri)
+  const resolveSettings = async (uri: string): Promise<FileSettings> => {
+    const editorSettings = ask ? readEditorSettings(await ask(uri).catch(() => undefined)) : pushedSettings
+    const configuration = workspace.configurationFor(uri)
+    const settings = combineSettings(editorSettings, initialSettings, configuration?.config)
+    const isDisabled = settings.enable === false || configuration?.ignores(uri) === true || downloadCache.contains(uri)
     workspace.setVersion(uri, settings.kubernetesVersion)
-    return { settings, options: toCheckOptions(settings), silent }
+    return { settings, options: toCheckOptions(settings), isDisabled }
   }
 
   return {
-    of(uri) {
-      const fileSettings = known.get(uri) ?? read(uri)
-      known.set(uri, fileSettings)
+    settingsFor(uri) {
+      const fileSettings = settingsByUri.get(uri) ?? resolveSettings(uri)
+      settingsByUri.set(uri, fileSettings)
       return fileSettings
     },
     push(settings) {
-      pushed = readEditorSettings(settings)
-      known.clear()
+      pushedSettings = readEditorSettings(settings)
+      settingsByUri.clear()
     },
     forget(uri) {
-      if (uri === undefined) known.clear()
-      else known.delete(uri)
+      if (uri === undefined) settingsByUri.clear()
+      else settingsByUri.delete(uri)
     },
   }
 }

@@ -25,18 +25,21 @@ export interface Selected {
 
 export interface Selections {
   /** A choice applies to the files that are related to the one in which it was made. */
-  of(uri: string): Selected | undefined
-  /** Without a choice, the open file selects. Rejects if a cluster cannot be read, and then nothing changes. */
+  selectionFor(uri: string): Selected | undefined
+  /**
+   * Without a choice, answers are about the open file's deployment again. Rejects if a cluster cannot be read, and then
+   * nothing changes.
+   */
   select(uri: string, choice: DeploymentChoice | undefined, signal: AbortSignal): Promise<void>
 }
 
 export function createDeploymentSelections(host: Environment, workspace: Workspace): Selections {
   let selected: (Selected & { uri: string }) | undefined
-  // The workspace forgets these files whenever it is read again.
+  // The workspace forgets the selected values files whenever it is read again.
   workspace.onListed(() => selected && void workspace.addValues(selected.uri, selected.choice.values ?? []))
   return {
-    of(uri) {
-      const isRelated = selected && workspace.groupOf(selected.uri) === workspace.groupOf(uri)
+    selectionFor(uri) {
+      const isRelated = selected && workspace.groupNameOf(selected.uri) === workspace.groupNameOf(uri)
       return isRelated || selected?.cluster?.uri === uri ? selected : undefined
     },
     async select(uri, choice, signal) {
@@ -70,15 +73,23 @@ async function readCluster(
   return { ...objects, uri, snapshot: createSnapshot([file]) }
 }
 
-/** The option `deployment` for a choice; undefined if the files do not have it any more. */
-export function deploymentOptionForChoice(choice: DeploymentChoice, snapshot: Snapshot): ExplainOptions['deployment'] {
+/**
+ * Converts a choice to the option `deployment` of a question. Returns undefined if there is no choice, if it is a live
+ * cluster, or if the files no longer have the deployment.
+ */
+export function deploymentOptionForFiles(
+  choice: DeploymentChoice | undefined,
+  snapshot: Snapshot,
+): ExplainOptions['deployment'] {
+  if (!choice || choice.context !== undefined) return undefined
   const { name, kustomize, helm } = choice
   if (name !== undefined)
     return snapshot.settings.deployments?.some(deployment => deployment.name === name) ? name : undefined
   if (helm !== undefined) return snapshot.project().charts.folders.has(folderPath(helm)) ? choice : undefined
   const path = folderPath(kustomize ?? '')
-  // By its name, it keeps the other deployments of its cluster.
+  // A known overlay is selected by its name, which keeps the other deployments of its cluster in the answer.
   if (runSync(snapshot.deployments()).built.some(deployment => deployment.path === path)) return snapshot.nameOf(path)
+  // A configuration that lists deployments hides the others, but the user can still select one of them.
   const deployments = runSync(snapshot.withDefinitions(undefined).deployments()).built
   return deployments.some(deployment => deployment.path === path) ? choice : undefined
 }
@@ -90,7 +101,7 @@ export function snapshotWithDeployment(
   uri: string,
 ): Snapshot {
   if (choice?.helm === undefined || choice.name !== undefined) return snapshot
-  const defined = snapshot.withDefinitions([choice])
-  const { charts } = runSync(defined.deployments())
-  return charts.some(chart => isFileOfChart(chart, resolvePath(uri))) ? defined : snapshot
+  const withSelectedChart = snapshot.withDefinitions([choice])
+  const { charts } = runSync(withSelectedChart.deployments())
+  return charts.some(chart => isFileOfChart(chart, resolvePath(uri))) ? withSelectedChart : snapshot
 }

@@ -6,7 +6,7 @@ import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
 import { type DownloadCapabilities, WalkthroughDiffRequest } from './protocol.ts'
 import { registerDeploymentRequests } from './questions/deployments.ts'
-import { diffWalkthrough } from './questions/diff.ts'
+import { handleWalkthroughDiff } from './questions/diff.ts'
 import { createRequestRouter, createResponseError } from './requests.ts'
 import { type ConnectionState, createServerSession } from './session.ts'
 
@@ -20,8 +20,8 @@ export function serveLanguageClient(connection: Connection, host: Environment): 
     lifecycle.state = 'running'
     const requests = createRequestRouter(connection, session, lifecycle)
     registerFileRequests(requests, session)
-    requests.answer(WalkthroughDiffRequest, (_, token) => diffWalkthrough(session, token))
-    registerDeploymentRequests(requests, session, handleNotifications(connection, session).lookAgain)
+    requests.answer(WalkthroughDiffRequest, (_, token) => handleWalkthroughDiff(session, token))
+    registerDeploymentRequests(requests, session, handleNotifications(connection, session).refreshAll)
     return {
       capabilities: { ...buildServerCapabilities(session.client), ...downloadCapabilities(host) },
       serverInfo: { name: 'whichrule', version: manifest.version },

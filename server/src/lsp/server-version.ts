@@ -7,17 +7,19 @@ import { supportedObjects } from '../workspace/supported-objects.ts'
 
 /** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
 export function optionsWithApiServerVersion(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
-  const first = snapshot.files.get(uri)?.stream().documents[0]
-  const [policy] =
-    options.kubernetesVersion === undefined && first && /audit\.k8s\.io|\blevel\b/.test(first.document.text)
-      ? supportedObjects(uri, first)
-      : []
+  const firstDocument = snapshot.files.get(uri)?.stream().documents[0]
+  if (options.kubernetesVersion !== undefined || !firstDocument) return options
+  if (!MAY_BE_AUDIT_POLICY.test(firstDocument.document.text)) return options
+  const [policy] = supportedObjects(uri, firstDocument)
   if (!policy || policy.object.clusterVersion !== undefined) return options
   const version = withServerVersion(policy, () => snapshot.written().policies).object.clusterVersion
   return version === undefined ? options : withVersion(options)(version)
 }
 
-/** Results stay valid as long as the options are the same object. */
+/** This text search is only a heuristic, which saves reading the objects of most other files. */
+const MAY_BE_AUDIT_POLICY = /audit\.k8s\.io|\blevel\b/
+
+/** It returns the same object for the same version, because cached results are compared by it. */
 const withVersion = memoizeByObject((options: CheckOptions) =>
   memoize((version: Minor): CheckOptions => ({ ...options, kubernetesVersion: formatMinor(version) })),
 )

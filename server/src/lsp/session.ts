@@ -25,7 +25,7 @@ export interface ConnectionState {
   state: 'new' | 'running' | 'down'
 }
 
-/** The data between initialize and exit. Connections share none of it. */
+/** Everything that the server keeps for one client, from initialize to exit. Connections share none of it. */
 export interface Session {
   client: Client
   /** The client is the extension, which has commands that an action can run. */
@@ -38,7 +38,7 @@ export interface Session {
   writer: DiagnosticWriter
   reports: Reports
   /** Creates a value once for the connection, such as the cache of a request. */
-  memo<T>(open: (converter: Converter) => T): T
+  memo<T>(create: (converter: Converter) => T): T
   /** The folders of the workspace when the client connected. */
   folders: readonly string[]
   workspace: Workspace
@@ -49,7 +49,7 @@ export interface Session {
   workspaceProblems: WorkspaceProblems
 }
 
-/** An open file as a request finds it. */
+/** An open file with its settings and related files, in the state in which a request is answered. */
 export interface OpenText {
   session: Session
   document: OpenDocument
@@ -68,17 +68,17 @@ export function createServerSession(connection: Connection, host: Environment, p
   const initial: unknown = params.initializationOptions
   const client = readClientCapabilities(params)
   const converter = createPositionConverter(client.encoding)
-  const writer = { client, docsBase: docsBase(initial) ?? host.docsBase }
+  const writer = { client, docsBase: readDocsBase(initial) ?? host.docsBase }
   const checker = createChecker(converter, writer)
-  const ask = (uri: string) =>
+  const askForSettings = (uri: string) =>
     connection
       .sendRequest(ConfigurationRequest.type, { items: [{ scopeUri: uri, section: SECTION }] })
       .then(([settings]): unknown => settings)
   const documents = createOpenDocuments(converter)
-  const isOfClient = isObject(initial) && initial.files === true
-  const files = isOfClient ? createClientFileSource(connection) : host.files
+  const areFilesFromClient = isObject(initial) && initial.files === true
+  const files = areFilesFromClient ? createClientFileSource(connection) : host.files
   const progress = createProgressReporter(connection.window)
-  const list = files && createLimitedFileLister(files, connection, isOfClient)
+  const list = files && createLimitedFileLister(files, connection, areFilesFromClient)
   const downloadCache = watchDownloadCache(host.downloads)
   const workspace = watchWorkspace({ host, list, documents, progress, downloadCache })
   const selections = createDeploymentSelections(host, workspace)
@@ -87,7 +87,7 @@ export function createServerSession(connection: Connection, host: Environment, p
     workspace,
     downloadCache,
     initial,
-    ask: client.answersConfiguration ? ask : undefined,
+    ask: client.answersConfiguration ? askForSettings : undefined,
   })
   const lookupSources = { workspace, selections, baselines, converter }
   return {
@@ -107,18 +107,18 @@ export function createServerSession(connection: Connection, host: Environment, p
     reports: createDiagnosticReports(client, checker, lookupSources),
     workspaceProblems: createWorkspaceProblems(connection, { ...lookupSources, documents, scopes, checker }),
     memo: createMemo(converter),
-    folders: foldersIn(params),
+    folders: readFolderUris(params),
   }
 }
 
 /** The URI at which the client can open the rules' pages. */
-function docsBase(initial: unknown): string | undefined {
+function readDocsBase(initial: unknown): string | undefined {
   const base = isObject(initial) ? initial.docsBase : undefined
   return typeof base === 'string' && base !== '' ? base.replace(/\/$/, '') : undefined
 }
 
 /** The folders that are open in the client. Older clients send a single one. */
-function foldersIn({ workspaceFolders, rootUri }: InitializeParams): string[] {
+function readFolderUris({ workspaceFolders, rootUri }: InitializeParams): string[] {
   const folders = readItemUris(workspaceFolders)
   return folders.length === 0 && typeof rootUri === 'string' ? [rootUri] : folders
 }

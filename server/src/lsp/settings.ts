@@ -14,91 +14,97 @@ export interface EditorSettings
   enable?: boolean
   codeLens?: boolean
   inlayHints?: boolean
-  /** Another server reports problems of YAML in general. */
+  /** Another language server, such as Red Hat's, already reports YAML syntax errors. */
   otherYamlServer?: boolean
 }
 
 /** Reads settings of any type. Invalid values are treated as not set. */
 export function readEditorSettings(value: unknown): EditorSettings {
   if (!isObject(value)) return {}
-  const version = text(value.kubernetesVersion)
+  const version = readTrimmedText(value.kubernetesVersion)
   const settings: EditorSettings = {
-    enable: flag(value.enable),
-    codeLens: flag(value.codeLens),
-    inlayHints: flag(value.inlayHints),
-    otherYamlServer: otherServer(value.otherYamlServer),
+    enable: readBoolean(value.enable),
+    codeLens: readBoolean(value.codeLens),
+    inlayHints: readBoolean(value.inlayHints),
+    otherYamlServer: readOtherYamlServer(value.otherYamlServer),
     kubernetesVersion: version !== undefined && parseVersionRange(version) ? version : undefined,
-    featureGates: mapOf(value.featureGates, flag),
+    featureGates: readRecord(value.featureGates, readBoolean),
     presets: Array.isArray(value.presets) ? value.presets.filter(isPreset) : undefined,
-    rules: mapOf(value.rules, ruleSetting),
+    rules: readRecord(value.rules, readRuleSetting),
     bucketPermission: readBucketPermission(value.bucketPermission),
   }
   return Object.fromEntries(Object.entries(settings).filter(([, setting]) => setting !== undefined))
 }
 
-/** The first settings, with missing values from the second. Rules and feature gates are merged one by one. */
-const overlay = (first: EditorSettings, second: EditorSettings): EditorSettings => ({
-  ...second,
-  ...first,
-  featureGates: { ...second.featureGates, ...first.featureGates },
-  rules: { ...second.rules, ...first.rules },
-  ...((first.bucketPermission || second.bucketPermission) && {
-    bucketPermission: { ...second.bucketPermission, ...first.bucketPermission },
+/** Fills in the values that are not set. Rules and feature gates are merged one by one. */
+const withDefaults = (settings: EditorSettings, defaults: EditorSettings): EditorSettings => ({
+  ...defaults,
+  ...settings,
+  featureGates: { ...defaults.featureGates, ...settings.featureGates },
+  rules: { ...defaults.rules, ...settings.rules },
+  ...((settings.bucketPermission || defaults.bucketPermission) && {
+    bucketPermission: { ...defaults.bucketPermission, ...settings.bucketPermission },
   }),
 })
 
 /**
- * The editor's settings override the project's configuration, but the presets of both are on. Text without effect only
- * fades in an editor, so that preset is the editor's default.
+ * The editor's settings override the project's configuration, but the presets of both apply. The preset "tidy" is the
+ * editor's default, because an editor only fades the needless text that it finds.
  */
 export function combineSettings(
   editorSettings: EditorSettings,
   initial: EditorSettings,
   config: Config = {},
 ): EditorSettings {
-  const editor = overlay(editorSettings, initial)
-  return { ...overlay(editor, config), presets: [...(editor.presets ?? ['tidy']), ...(config.presets ?? [])] }
+  const editor = withDefaults(editorSettings, initial)
+  return { ...withDefaults(editor, config), presets: [...(editor.presets ?? ['tidy']), ...(config.presets ?? [])] }
 }
 
 /** The options for the engine. If there is another YAML server, it reports the syntax errors. */
 export function toCheckOptions(settings: EditorSettings): CheckOptions {
   const { kubernetesVersion, featureGates, namespace, presets, rules, bucketPermission, otherYamlServer } = settings
-  const syntax: Record<string, RuleSetting> = otherYamlServer ? { 'yaml/syntax': 'off' } : {}
+  const syntaxRule: Record<string, RuleSetting> = otherYamlServer ? { 'yaml/syntax': 'off' } : {}
   return {
     kubernetesVersion,
     featureGates,
     namespace,
     presets,
-    rules: { ...syntax, ...rules },
+    rules: { ...syntaxRule, ...rules },
     ...(bucketPermission && { bucketPermission }),
   }
 }
 
-const text = (value: unknown): string | undefined => (typeof value === 'string' ? value.trim() : undefined)
+const readTrimmedText = (value: unknown): string | undefined => (typeof value === 'string' ? value.trim() : undefined)
 
-const flag = (value: unknown): boolean | undefined => (typeof value === 'boolean' ? value : undefined)
+const readBoolean = (value: unknown): boolean | undefined => (typeof value === 'boolean' ? value : undefined)
 
-/** The client decides about "auto", because it knows the installed extensions. */
-function otherServer(value: unknown): boolean | undefined {
+/**
+ * The value "auto" counts as not set. The client resolves it, because only the client knows the installed extensions.
+ */
+function readOtherYamlServer(value: unknown): boolean | undefined {
   if (value === 'always') return true
-  return value === 'never' ? false : flag(value)
+  return value === 'never' ? false : readBoolean(value)
 }
 
 /** Empty names are not set, because the settings editor can leave them behind. */
 function readBucketPermission(value: unknown): Partial<BucketPermission> | undefined {
   if (!isObject(value)) return undefined
   const { annotation, label, group, resources } = value
-  const listed = Array.isArray(resources)
+  const resourceNames = Array.isArray(resources)
     ? resources.filter(resource => typeof resource === 'string' && resource !== '')
     : []
-  const names = { annotation: text(annotation), label: text(label), group: text(group) }
-  const given = Object.entries(names).filter(([, name]) => name !== undefined && name !== '')
-  return { ...Object.fromEntries(given), ...(listed.length > 0 && { resources: listed }) }
+  const names = {
+    annotation: readTrimmedText(annotation),
+    label: readTrimmedText(label),
+    group: readTrimmedText(group),
+  }
+  const filledNames = Object.entries(names).filter(([, name]) => name !== undefined && name !== '')
+  return { ...Object.fromEntries(filledNames), ...(resourceNames.length > 0 && { resources: resourceNames }) }
 }
 
-const ruleSetting = (value: unknown): RuleSetting | undefined => RULE_SETTINGS.find(known => known === value)
+const readRuleSetting = (value: unknown): RuleSetting | undefined => RULE_SETTINGS.find(setting => setting === value)
 
-function mapOf<T>(value: unknown, read: (value: unknown) => T | undefined): Record<string, T> | undefined {
+function readRecord<T>(value: unknown, read: (value: unknown) => T | undefined): Record<string, T> | undefined {
   if (!isObject(value)) return undefined
   const entries = Object.entries(value).map(([key, entryValue]) => [key, read(entryValue)] as const)
   return Object.fromEntries(entries.filter((entry): entry is readonly [string, T] => entry[1] !== undefined))

@@ -8,31 +8,34 @@ export const yieldToEventLoop = (): Promise<void> =>
   })
 
 /** Working this long without checking for new messages is not noticeable. */
-const BREATH_MS = 10
+const TIME_SLICE_MS = 10
 
 /** vscode-jsonrpc needs a turn of the event loop each to read a message, to queue it, to handle it, and to write the answer. */
 const TURNS_OF_A_REQUEST = typeof setImmediate === 'function' ? 8 : 1
 
-let lastInLine: Promise<void> = Promise.resolve()
+let endOfQueue: Promise<void> = Promise.resolve()
 
 /**
- * Long work goes on after a quick request could be answered. It waits in one line, because a hover would otherwise wait for a
- * step of each running task in each of its turns.
+ * Pauses long work for as long as a quick request needs to be answered. All long work waits in one queue. Otherwise a
+ * hover would wait for a step of every running task in each of its turns.
  */
 export function waitInWorkQueue(): Promise<void> {
-  lastInLine = lastInLine.then(async () => {
+  endOfQueue = endOfQueue.then(async () => {
     for (let turn = 0; turn < TURNS_OF_A_REQUEST; turn++) await yieldToEventLoop()
   })
-  return lastInLine
+  return endOfQueue
 }
 
-/** For a loop of short steps. The returned function lets other messages be handled if the loop has run for a while. */
+/**
+ * Returns a function that a long loop awaits after each step. It lets other messages through when a time slice is used
+ * up.
+ */
 export function createPause(): () => Promise<void> {
-  let begun = performance.now()
+  let sliceStart = performance.now()
   return async () => {
-    if (performance.now() - begun < BREATH_MS) return
+    if (performance.now() - sliceStart < TIME_SLICE_MS) return
     await waitInWorkQueue()
-    begun = performance.now()
+    sliceStart = performance.now()
   }
 }
 
@@ -41,13 +44,13 @@ export function createPause(): () => Promise<void> {
  * needed.
  */
 export async function runCancellable<T>(steps: Task<T>, isStale: () => boolean): Promise<T | undefined> {
-  let begun = performance.now()
+  let sliceStart = performance.now()
   for (;;) {
     const step = steps.next()
     if (step.done) return step.value
-    if (performance.now() - begun < BREATH_MS) continue
+    if (performance.now() - sliceStart < TIME_SLICE_MS) continue
     await waitInWorkQueue()
     if (isStale()) return undefined
-    begun = performance.now()
+    sliceStart = performance.now()
   }
 }

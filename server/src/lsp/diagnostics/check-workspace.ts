@@ -14,7 +14,7 @@ import type { Session } from '../session.ts'
 import { runCancellable } from '../turn.ts'
 
 /** Answers whichrule/checkWorkspace. After a cancellation, the problems that were already sent stay. */
-export async function checkWorkspaceRequest(
+export async function handleCheckWorkspace(
   session: Session,
   params: WorkDoneProgressParams | undefined,
   token: CancellationToken,
@@ -23,27 +23,27 @@ export async function checkWorkspaceRequest(
   const progress = session.progress.attach(params?.workDoneToken)
   progress.begin('Checking files')
   try {
-    // A file watcher starts late, and a setting can exclude folders from it.
+    // The files are listed again, because a file watcher starts late, and a setting can exclude folders from it.
     await workspace.listAgain()
     const groups = await workspace.groupsWhenRead()
-    const files = await listFiles(session, groups, token)
+    const files = await listFilesToCheck(session, groups, token)
     const uris = files.filter(({ unreadReason }) => unreadReason === undefined).map(({ uri }) => uri)
-    const ofManifests = await checkFiles(session, uris, token, message => progress.report(message))
+    const manifestDiagnostics = await checkFiles(session, uris, token, message => progress.report(message))
     // The problems of Go files are always sent, so they are only counted here.
-    const ofGoFiles = [...(await diagnosticsOfGoFiles(session)).values()]
+    const goDiagnostics = [...(await diagnosticsOfGoFiles(session)).values()]
     return {
       files: uris.length + (await workspace.markerFilesWhenRead()).length,
-      ...countProblems([...ofManifests, ...ofGoFiles]),
+      ...countProblems([...manifestDiagnostics, ...goDiagnostics]),
       unread: files.flatMap(({ uri, unreadReason: reason }) => (reason === undefined ? [] : { uri, reason })),
       hasTooManyFiles: workspace.hasTooManyFiles(),
-      incomplete: await listIncomplete(session, groups, token),
+      incomplete: await listIncompleteDeployments(session, groups, token),
     }
   } finally {
     progress.done()
   }
 }
 
-async function listFiles(
+async function listFilesToCheck(
   { workspace, scopes }: Session,
   groups: readonly string[],
   token: CancellationToken,
@@ -53,9 +53,9 @@ async function listFiles(
     if (!(await workspace.whenBuilt(group, () => token.isCancellationRequested))) throw requestCancelledError()
     for (const file of workspace.current(group).snapshot.files.values()) {
       if (token.isCancellationRequested) throw requestCancelledError()
-      // A values file also belongs to each group that names it.
-      const isWanted = workspace.isChecked(file.uri) && workspace.groupOf(file.uri) === group
-      if (isWanted && !(await scopes.of(file.uri)).silent) files.push(file)
+      // A values file also belongs to each group that names it, but it is only checked once, in its own group.
+      const isWanted = workspace.isChecked(file.uri) && workspace.groupNameOf(file.uri) === group
+      if (isWanted && !(await scopes.settingsFor(file.uri)).isDisabled) files.push(file)
     }
   }
   return files
@@ -68,20 +68,20 @@ async function checkFiles(
   token: CancellationToken,
   report: (message: string) => void,
 ): Promise<Diagnostic[][]> {
-  const ofFiles: Diagnostic[][] = []
+  const diagnosticsPerFile: Diagnostic[][] = []
   const filesPerPercent = Math.ceil(uris.length / 100)
   for (const [index, uri] of uris.entries()) {
     if (index % filesPerPercent === 0) report(`${formatCount(index + 1)} of ${formatCount(uris.length)}`)
     const diagnostics = await workspaceProblems.check(uri, () => token.isCancellationRequested)
     if (!diagnostics) throw requestCancelledError()
-    ofFiles.push(diagnostics)
+    diagnosticsPerFile.push(diagnostics)
   }
   workspaceProblems.update()
-  return ofFiles
+  return diagnosticsPerFile
 }
 
-function countProblems(ofFiles: readonly Diagnostic[][]) {
-  const diagnostics = ofFiles.flat()
+function countProblems(diagnosticsPerFile: readonly Diagnostic[][]) {
+  const diagnostics = diagnosticsPerFile.flat()
   const count = (wanted: DiagnosticSeverity) => diagnostics.filter(({ severity }) => severity === wanted).length
   return {
     errors: count(DiagnosticSeverity.Error),
@@ -90,21 +90,24 @@ function countProblems(ofFiles: readonly Diagnostic[][]) {
   }
 }
 
-/** No rule has seen the objects that could not be built. */
-async function listIncomplete(
+/**
+ * Lists the deployments that could only be built in part. The user has to know that their missing objects were not
+ * checked.
+ */
+async function listIncompleteDeployments(
   { workspace, scopes }: Session,
   groups: readonly string[],
   token: CancellationToken,
 ): Promise<CheckWorkspaceResult['incomplete']> {
   const incomplete: CheckWorkspaceResult['incomplete'] = []
   for (const group of groups) {
-    const { options, settings } = await scopes.of(group)
+    const { options, settings } = await scopes.settingsFor(group)
     if (settings.enable === false) continue
     const listing = listDeployments(await workspace.whenRead(group), options)
     const deployments = await runCancellable(listing, () => token.isCancellationRequested)
     if (!deployments) throw requestCancelledError()
     for (const { name, gaps, source } of deployments) {
-      // The gaps of plain files are the files that were not read.
+      // The gaps of plain files are the files that were not read, which the result already lists.
       if (gaps.length > 0 && source !== 'files') incomplete.push({ name, gaps })
     }
   }

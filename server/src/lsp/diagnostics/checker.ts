@@ -2,7 +2,6 @@ import type { Diagnostic } from 'vscode-languageserver'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import { once } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
-import { CONFIG_FILE } from '../../config/config.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { checkDocumentTask } from '../../features/check/diagnostics.ts'
 import { findFinishedProblems } from '../../features/check/unfinished.ts'
@@ -16,11 +15,12 @@ import { createSnapshot } from '../../workspace/snapshot.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { parseStream } from '../../yaml/stream.ts'
-import type { Converter } from '../convert.ts'
+import { type Converter, streamOfDocument } from '../convert.ts'
 import type { Baselines } from '../files/baselines.ts'
+import { isConfigurationUri } from '../files/shared-uris.ts'
 import type { Workspace } from '../files/workspace.ts'
 import { findDocumentOfObject } from '../located-object.ts'
-import { cachePerDocument, type Results } from '../per-document.ts'
+import { cachePerDocument, type DocumentCache, type StandaloneDocument } from '../per-document.ts'
 import { type Selections, snapshotWithDeployment } from '../selection.ts'
 import { optionsWithApiServerVersion } from '../server-version.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
@@ -31,12 +31,12 @@ export interface Checked {
   problems: Problem[]
   /** The same object as long as the problems are the same. */
   diagnostics: Diagnostic[]
-  /** The other documents that they refer to. These can move. */
-  elsewhere: readonly { uri: string; document: YamlDocument }[]
-  /** The revision of the related files; undefined if no rule asked for them, so that their changes do not matter. */
+  /** The other documents that the problems refer to. These can move or be deleted. */
+  relatedDocuments: readonly { uri: string; document: YamlDocument }[]
+  /** The revision of the related files. It is undefined if no rule asked for them, so that their changes do not matter. */
   revision: number | undefined
-  /** The line that was being written. */
-  writing: number | undefined
+  /** The line that the user was typing on. */
+  writingLine: number | undefined
 }
 
 /** The context of a check: the target cluster and the related files. */
@@ -45,60 +45,75 @@ export interface FileContext {
   snapshot: Snapshot
   /** The related files are still being read. */
   isIncomplete: boolean
-  /** The same as long as the files belong to the same deployments. */
+  /** It stays the same value while the files belong to the same deployments. */
   layout: unknown
   /** The previous version of the file, if it is known. */
   old?: FindOld | undefined
   locate: Locate
-  /** The latest change that can affect the problems of a document that depend on others. */
+  /** Returns the number of the latest change in other documents that can affect this document's problems. */
   revisionOf(document: YamlDocument): number
-  /** The line of the document that is being written; absent if all problems are needed. */
+  /** Returns the line of the document that the user is typing on. It is absent if no problems may be held back. */
   writingIn?(document: YamlDocument): number | undefined
 }
 
-export type Checker = Results<Checked, FileContext>
+export type Checker = DocumentCache<Checked, FileContext>
 
 export const createChecker = (converter: Converter, writer: DiagnosticWriter): Checker =>
-  cachePerDocument(
-    converter,
-    function* ({ uri, at, fileContext, toClient, before }) {
-      let isDependent = hasExpectations(at.document)
-      const checkedProblems = yield* problemsOf(uri, at, fileContext, () => {
-        isDependent = true
-      })
-      const revision = isDependent || fileContext.isIncomplete ? fileContext.revisionOf(at.document) : undefined
-      const writing = fileContext.writingIn?.(at.document)
-      const problems =
-        writing === undefined ? checkedProblems : yield* finishedIn(uri, at, fileContext, writing, checkedProblems)
-      const newDiagnostics = problems.map(problem => toDiagnostic(problem, toClient, writer))
-      const diagnostics =
-        before && isSameDiagnostics(before.diagnostics, newDiagnostics) ? before.diagnostics : newDiagnostics
-      return { problems, diagnostics, elsewhere: documentsOfProblems(problems), revision, writing }
-    },
-    ({ elsewhere, revision, writing }, { snapshot, revisionOf, writingIn }, document) =>
-      writing === writingIn?.(document) &&
-      (revision === undefined || revision === revisionOf(document)) &&
-      elsewhere.every(place => isDownloaded(place.uri, snapshot) || snapshot.sourceDocument(place.uri, place.document)),
-  )
+  cachePerDocument(converter, standalone => checkDocument(standalone, writer), isStillValid)
 
-/** Such a file is never edited, and the ranges of its objects count from its start. */
+function* checkDocument(
+  { uri, streamDocument, fileContext, toClient, previousResult }: StandaloneDocument<FileContext, Checked>,
+  writer: DiagnosticWriter,
+): Task<Checked> {
+  const { document } = streamDocument
+  let dependsOnOtherDocuments = hasExpectations(document)
+  const allProblems = yield* findProblems(uri, streamDocument, fileContext, () => {
+    dependsOnOtherDocuments = true
+  })
+  const revision = dependsOnOtherDocuments || fileContext.isIncomplete ? fileContext.revisionOf(document) : undefined
+  const writingLine = fileContext.writingIn?.(document)
+  const problems =
+    writingLine === undefined
+      ? allProblems
+      : yield* withoutUnfinishedProblems(uri, streamDocument, fileContext, writingLine, allProblems)
+  const newDiagnostics = problems.map(problem => toDiagnostic(problem, toClient, writer))
+  const isUnchanged = previousResult && isSameDiagnostics(previousResult.diagnostics, newDiagnostics)
+  const diagnostics = isUnchanged ? previousResult.diagnostics : newDiagnostics
+  return { problems, diagnostics, relatedDocuments: documentsOfProblems(problems), revision, writingLine }
+}
+
+function isStillValid(
+  checked: Checked,
+  { snapshot, revisionOf, writingIn }: FileContext,
+  document: YamlDocument,
+): boolean {
+  if (checked.writingLine !== writingIn?.(document)) return false
+  if (checked.revision !== undefined && checked.revision !== revisionOf(document)) return false
+  return checked.relatedDocuments.every(
+    related => isDownloaded(related.uri, snapshot) || snapshot.sourceDocument(related.uri, related.document),
+  )
+}
+
+/** A downloaded file is never edited, and the ranges of its objects already count from its start. */
 const isDownloaded = (uri: string, snapshot: Snapshot): boolean =>
   snapshot.project().fileAt(resolvePath(uri))?.download !== undefined
 
-function* finishedIn(
+/** Leaves out the problems that only exist because the user has not finished typing a line. */
+function* withoutUnfinishedProblems(
   uri: string,
-  at: StreamDocument,
+  streamDocument: StreamDocument,
   { options, old, snapshot }: FileContext,
-  line: number,
+  writingLine: number,
   problems: Problem[],
 ): Task<Problem[]> {
-  const { text, format } = at.document
-  // The related files include the current version of this one, which would look like another object next to the changed
-  // one.
+  const { text, format } = streamDocument.document
+  if (format === 'json' || isConfigurationUri(uri)) return problems
+  // Variants of the text are checked without the related files. These include the current text, whose object would look
+  // like a duplicate of the variant's.
   const fileContext = { options, old, snapshot, isIncomplete: true }
-  const check = (text: string) =>
-    problemsOf(uri, { ...at, document: parseDocument(text, { templates: true, format }) }, fileContext)
-  return format === 'json' || isConfiguration(uri) ? problems : yield* findFinishedProblems(text, line, problems, check)
+  const checkVariant = (variant: string) =>
+    findProblems(uri, { ...streamDocument, document: parseDocument(variant, { templates: true, format }) }, fileContext)
+  return yield* findFinishedProblems(text, writingLine, problems, checkVariant)
 }
 
 const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): boolean =>
@@ -106,36 +121,34 @@ const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): 
 
 /** The problems of a file that is one document, without related files. */
 export const checkSingleDocument = (uri: string, text: string, options: CheckOptions): Problem[] =>
-  parseStream(text).documents.flatMap(at => runSync(problemsOf(uri, at, { options })))
+  parseStream(text).documents.flatMap(streamDocument => runSync(findProblems(uri, streamDocument, { options })))
 
-const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`)
-
-function* problemsOf(
+function* findProblems(
   uri: string,
-  at: StreamDocument,
+  streamDocument: StreamDocument,
   { options, old, snapshot, isIncomplete }: Pick<FileContext, 'options'> & Partial<FileContext>,
   onLookUp?: () => void,
 ): Task<Problem[]> {
-  if (!isConfiguration(uri))
-    return yield* checkDocumentTask(uri, at, { ...options, snapshot, isIncomplete, findOld: old, onLookUp })
-  return at.index === 0 ? readConfig({ uri, text: at.document.text }, ruleIds).problems : []
+  if (!isConfigurationUri(uri))
+    return yield* checkDocumentTask(uri, streamDocument, { ...options, snapshot, isIncomplete, findOld: old, onLookUp })
+  return streamDocument.index === 0 ? readConfig({ uri, text: streamDocument.document.text }, ruleIds).problems : []
 }
 
 export interface LookupSources {
   workspace: Pick<Workspace, 'current' | 'lastBuilt'>
-  selections: Pick<Selections, 'of'>
+  selections: Pick<Selections, 'selectionFor'>
   baselines: Pick<Baselines, 'find'>
   converter: Converter
 }
 
-/** A file with its current related files. */
+/** Creates the context of a file from its related files as they are now. */
 export function createFileContext(
   { workspace, selections, baselines, converter }: LookupSources,
   uri: string,
   options: CheckOptions,
 ): FileContext {
   const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
-  const snapshot = snapshotWithDeployment(selections.of(uri)?.choice, workspaceSnapshot, uri)
+  const snapshot = snapshotWithDeployment(selections.selectionFor(uri)?.choice, workspaceSnapshot, uri)
   const { cover, charts } = runSync(snapshot.deployments())
   const { layout } = runSync(cover())
   // A values file looks like a plain one, but has the problems of the objects that print its lines.
@@ -147,28 +160,41 @@ export function createFileContext(
     layout,
     old: baselines.find(uri, options),
     revisionOf(document) {
+      if (!isRead) return REVISION_WHILE_READING
       const source = snapshot.sourceDocument(uri, document)
-      if (!isRead) return UNREAD
-      return source && !hasExpectations(document) && !isOfChart()
-        ? snapshot.revisionOf(source)
-        : snapshot.revisions.latest
+      // Any change can affect an "expect" comment, or what a chart renders.
+      if (!source || hasExpectations(document) || isOfChart()) return snapshot.revisions.latest
+      return snapshot.revisionOf(source)
     },
     locate(uri, outer) {
       if (isDownloaded(uri, snapshot)) return { toClient: range => range }
-      const at = findDocumentOfObject({ uri, outer }, snapshot)
-      return at && { toClient: range => moveRange(converter.toClient(alone(outer), range), at.line) }
+      const streamDocument = findDocumentOfObject({ uri, outer }, snapshot)
+      return (
+        streamDocument && {
+          toClient: range => moveRange(converter.toClient(streamOfDocument(outer), range), streamDocument.line),
+        }
+      )
     },
   }
 }
 
-/** For a request that does not wait for the related files. */
-export function fileContextWithoutBuild({ workspace }: LookupSources, uri: string, given: CheckOptions): FileContext {
+/** Creates the context for a request that does not wait. It uses the last build, and counts as incomplete. */
+export function fileContextWithoutBuild(
+  { workspace }: LookupSources,
+  uri: string,
+  fileOptions: CheckOptions,
+): FileContext {
   const snapshot = workspace.lastBuilt(uri) ?? createSnapshot([])
-  const options = optionsWithApiServerVersion(uri, snapshot, given)
-  return { options, snapshot, isIncomplete: true, layout: undefined, revisionOf: () => UNREAD, locate: () => undefined }
+  const options = optionsWithApiServerVersion(uri, snapshot, fileOptions)
+  return {
+    options,
+    snapshot,
+    isIncomplete: true,
+    layout: undefined,
+    revisionOf: () => REVISION_WHILE_READING,
+    locate: () => undefined,
+  }
 }
 
-/** The related files are still being read, so everything that depends on them will be checked again. */
-const UNREAD = -1
-
-const alone = (document: YamlDocument) => ({ documents: [{ document, index: 0, offset: 0, line: 0 }] })
+/** No real revision has this number, so results from incomplete files are checked again after all files were read. */
+const REVISION_WHILE_READING = -1

@@ -2,27 +2,26 @@ import {
   type CancellationToken,
   type Connection,
   type DocumentDiagnosticReport,
-  LSPErrorCodes,
   PublishDiagnosticsNotification,
 } from 'vscode-languageserver'
 import type { OpenDocument } from '../files/documents.ts'
 import { type Params, readUriParam } from '../params.ts'
-import { createResponseError } from '../requests.ts'
+import { requestCancelledError } from '../requests.ts'
 import type { Session } from '../session.ts'
 import { yieldToEventLoop } from '../turn.ts'
 import type { Report } from './reports.ts'
 
-const NONE: DocumentDiagnosticReport = { kind: 'full', items: [] }
+const EMPTY_REPORT: DocumentDiagnosticReport = { kind: 'full', items: [] }
 
 /** Answers textDocument/diagnostic, for clients that request diagnostics. */
 export function createPullDiagnosticsHandler({ documents, scopes, reports }: Session) {
   return async (params: unknown, token: CancellationToken): Promise<DocumentDiagnosticReport> => {
     const uri = readUriParam(params)
     const document = documents.get(uri)
-    if (!document) return NONE
+    if (!document) return EMPTY_REPORT
     const isStale = () => token.isCancellationRequested || documents.get(uri) !== document
-    const report = await reports.make(document, await scopes.of(uri), isStale)
-    if (!report) throw createResponseError(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
+    const report = await reports.make(document, await scopes.settingsFor(uri), isStale)
+    if (!report) throw requestCancelledError()
     const { previousResultId } = params as Params
     return previousResultId === report.id
       ? { kind: 'unchanged', resultId: report.id }
@@ -41,19 +40,19 @@ export interface Publisher {
  * the other open files that the edit has affected.
  */
 export function createDiagnosticsPublisher(connection: Connection, { documents, scopes, reports }: Session): Publisher {
-  const sent = new Map<string, string>()
+  const sentReportIds = new Map<string, string>()
 
   async function publish(uri: string): Promise<void> {
     const document = documents.get(uri)
     if (!document) return
     const { revision } = document
     const isStale = () => documents.get(uri) !== document || document.revision !== revision
-    // The next message waits for the first turn. If it changes the file, its own diagnostics are the ones that are
-    // sent.
+    // Two turns of the event loop let the next waiting message be handled first. If it changes the file again, this
+    // check is not needed.
     await yieldToEventLoop()
     await yieldToEventLoop()
     if (isStale()) return
-    const report = await reports.make(document, await scopes.of(uri), isStale)
+    const report = await reports.make(document, await scopes.settingsFor(uri), isStale)
     if (report) await send(uri, report)
     for (const otherDocument of documents.all())
       if (otherDocument !== document && !isStale()) await publishIfNew(otherDocument, isStale)
@@ -61,20 +60,20 @@ export function createDiagnosticsPublisher(connection: Connection, { documents, 
 
   async function publishIfNew(document: OpenDocument, isStale: () => boolean): Promise<void> {
     const { uri } = document
-    if (!sent.has(uri)) return
-    const report = await reports.make(document, await scopes.of(uri), isStale)
-    if (report && report.id !== sent.get(uri)) await send(uri, report)
+    if (!sentReportIds.has(uri)) return
+    const report = await reports.make(document, await scopes.settingsFor(uri), isStale)
+    if (report && report.id !== sentReportIds.get(uri)) await send(uri, report)
   }
 
   function send(uri: string, { version, items, id }: Pick<Report, 'items'> & Partial<Report>): Promise<void> {
-    if (id === undefined) sent.delete(uri)
-    else sent.set(uri, id)
+    if (id === undefined) sentReportIds.delete(uri)
+    else sentReportIds.set(uri, id)
     return connection.sendNotification(PublishDiagnosticsNotification.type, { uri, version, diagnostics: items })
   }
 
-  const log = (error: unknown) => connection.console.error(String(error))
+  const logError = (error: unknown) => connection.console.error(String(error))
   return {
-    changed: uri => void publish(uri).catch(log),
-    closed: uri => void send(uri, { items: [] }).catch(log),
+    changed: uri => void publish(uri).catch(logError),
+    closed: uri => void send(uri, { items: [] }).catch(logError),
   }
 }

@@ -2,19 +2,23 @@ import { type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 
 /**
- * The most severe problems of a file, in their order. The last one says how many others there are, at the place of the
- * first of these.
+ * Keeps the most severe problems of a file, in their order. If some are left out, a last entry says how many, at the
+ * place of the first of them.
  */
 export function limitDiagnostics(diagnostics: Diagnostic[]): Diagnostic[] {
   if (diagnostics.length <= DISPLAY_LIMITS.entries) return diagnostics
-  const worst = diagnostics.toSorted((a, b) => severityOf(a) - severityOf(b)).slice(0, DISPLAY_LIMITS.entries - 1)
-  const shown = new Set(worst)
-  const next = diagnostics.find(diagnostic => !shown.has(diagnostic))
-  const message = `${diagnostics.length - worst.length} more problems are not shown here. "whichrule check" lists all of them.`
+  const mostSevere = diagnostics
+    .toSorted((a, b) => severityRank(a) - severityRank(b))
+    .slice(0, DISPLAY_LIMITS.entries - 1)
+  const shown = new Set(mostSevere)
+  const firstHidden = diagnostics.find(diagnostic => !shown.has(diagnostic))
+  const message = `${diagnostics.length - mostSevere.length} more problems are not shown here. "whichrule check" lists all of them.`
   return [
     ...diagnostics.filter(diagnostic => shown.has(diagnostic)),
-    ...(next ? [{ range: next.range, severity: DiagnosticSeverity.Information, source: next.source, message }] : []),
+    ...(firstHidden
+      ? [{ range: firstHidden.range, severity: DiagnosticSeverity.Information, source: firstHidden.source, message }]
+      : []),
   ]
 }
 
-const severityOf = ({ severity = DiagnosticSeverity.Error }: Diagnostic): number => severity
+const severityRank = ({ severity = DiagnosticSeverity.Error }: Diagnostic): number => severity

@@ -5,7 +5,7 @@ import { findRelatedDocument, type Related } from '../../features/check/related.
 import type { YamlDocument } from '../../yaml/document.ts'
 import { moveRange } from './to-diagnostic.ts'
 
-/** The current place of a document; undefined if it no longer exists. */
+/** Finds where a document is now. Returns undefined if it no longer exists. */
 export type Locate = (uri: string, document: YamlDocument) => RangeConverter | undefined
 
 interface RangeConverter {
@@ -13,7 +13,10 @@ interface RangeConverter {
   toClient(range: Range): Range
 }
 
-/** Moves a document's diagnostic to a document that is `lines` further down. */
+/**
+ * Converts a diagnostic from the lines of its document to those of the file, in which the document starts `lines`
+ * further down.
+ */
 export function moveDiagnostic(
   diagnostic: Diagnostic,
   { related = [] }: Problem,
@@ -22,13 +25,25 @@ export function moveDiagnostic(
 ): Diagnostic {
   const { range, relatedInformation } = diagnostic
   if (!relatedInformation) return lines === 0 ? diagnostic : { ...diagnostic, range: moveRange(range, lines) }
-  const placed = relatedInformation.flatMap((information, i) =>
-    placeInformation(information, related[i], lines, locate),
+  const movedInformation = relatedInformation.flatMap((information, i) =>
+    moveRelatedInformation(information, related[i], lines, locate),
   )
-  return { ...diagnostic, range: moveRange(range, lines), relatedInformation: placed }
+  return { ...diagnostic, range: moveRange(range, lines), relatedInformation: movedInformation }
 }
 
-function placeInformation(
+/** Converts all diagnostics of a checked document that starts `lines` further down in its file. */
+export const moveDiagnostics = (
+  { problems, diagnostics }: { problems: readonly Problem[]; diagnostics: readonly Diagnostic[] },
+  lines: number,
+  locate: Locate,
+): Diagnostic[] =>
+  problems.flatMap((problem, index) => {
+    const diagnostic = diagnostics[index]
+    return diagnostic ? [moveDiagnostic(diagnostic, problem, lines, locate)] : []
+  })
+
+/** A place in the same document moves with the problem. A place in another one is dropped if that document is gone. */
+function moveRelatedInformation(
   { location, message }: DiagnosticRelatedInformation,
   related: Related | undefined,
   lines: number,
@@ -37,8 +52,8 @@ function placeInformation(
   const { uri } = location
   const document = related && findRelatedDocument(related)
   if (!related || !document) return [{ location: { uri, range: moveRange(location.range, lines) }, message }]
-  const at = locate(uri, document)
-  return at ? [{ location: { uri, range: at.toClient(related.range) }, message }] : []
+  const converter = locate(uri, document)
+  return converter ? [{ location: { uri, range: converter.toClient(related.range) }, message }] : []
 }
 
 /** The other documents that problems refer to. Some of their places move when these documents do. */

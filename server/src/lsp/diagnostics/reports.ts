@@ -9,7 +9,7 @@ import { runCancellable, yieldToEventLoop } from '../turn.ts'
 import type { Checked, Checker, FileContext } from './checker.ts'
 import { createFileContext, type LookupSources } from './checker.ts'
 import { limitDiagnostics } from './most-diagnostics.ts'
-import { moveDiagnostic } from './place-diagnostic.ts'
+import { moveDiagnostics } from './place-diagnostic.ts'
 
 /** The problems of a file in one of its states. */
 export interface Report {
@@ -19,126 +19,136 @@ export interface Report {
   items: Diagnostic[]
 }
 
-/** The parts of a report that contain problems, and the line that each begins on. */
-type Parts = readonly { checked: Checked; line: number }[]
+/** A document with problems, and the line of the file that it starts on. */
+interface CheckedDocument {
+  checked: Checked
+  line: number
+}
 
 /**
- * The number of unchanged documents that are checked again before an answer because of a related change. The others
- * follow.
+ * After an edit, this many unchanged documents that depend on it are checked before the answer. The others keep their
+ * previous problems at first, so that typing in a large file stays fast.
  */
-const AT_ONCE = 20
+const RECHECKS_BEFORE_ANSWER = 20
 
 export interface Reports {
-  /** For the file's latest state; undefined if `isStale` returned true, because the answer is no longer needed. */
+  /** Reports on the file's latest state. Returns undefined if `isStale` says that the answer is no longer needed. */
   make(document: OpenDocument, scope: FileSettings, isStale: () => boolean): Promise<Report | undefined>
-  /** Calls back if a file's problems differ from its last report. */
+  /** Calls back if the checks that a report had put off have found other problems. */
   onCaughtUp(listener: (uri: string) => void): void
   forget(uri: string): void
 }
 
 /** A client that cannot be notified of further problems has to wait for all of them. */
-const canBeTold = ({ pullsDiagnostics, refreshes }: Client): boolean => !pullsDiagnostics || refreshes.diagnostics
+const acceptsLaterProblems = ({ pullsDiagnostics, refreshes }: Client): boolean =>
+  !pullsDiagnostics || refreshes.diagnostics
 
 export function createDiagnosticReports(
   client: Client,
   checker: Checker,
   sources: LookupSources & { workspace: Workspace },
 ): Reports {
-  const tells = canBeTold(client)
-  const atOnce = tells ? AT_ONCE : Number.POSITIVE_INFINITY
+  const canSendLater = acceptsLaterProblems(client)
+  const maxRechecks = canSendLater ? RECHECKS_BEFORE_ANSWER : Number.POSITIVE_INFINITY
   const listeners: ((uri: string) => void)[] = []
-  const last = new Map<string, { id: string; items: readonly Diagnostic[][] }>()
-  const placed = new WeakMap<Diagnostic[], { line: number; items: Diagnostic[] }>()
-  let ids = 0
+  const lastReports = new Map<string, { id: string; items: readonly Diagnostic[][] }>()
+  const toFileDiagnostics = createDiagnosticMover()
+  let lastId = 0
 
-  /** Most documents stay where they are. */
-  function itemsOf({ checked, line }: Parts[number], { locate }: FileContext): Diagnostic[] {
-    const { problems, diagnostics, elsewhere } = checked
-    const before = placed.get(diagnostics)
-    if (before?.line === line && elsewhere.length === 0) return before.items
-    const items = problems.flatMap((problem, i) => {
-      const diagnostic = diagnostics[i]
-      return diagnostic ? [moveDiagnostic(diagnostic, problem, line, locate)] : []
-    })
-    placed.set(diagnostics, { line, items })
-    return items
-  }
-
-  /** The id of the last report if it had the same problems. */
-  function idOf(uri: string, items: readonly Diagnostic[][]): string {
-    const before = last.get(uri)
-    const id = before && isSame(before.items, items) ? before.id : String(++ids)
-    last.set(uri, { id, items })
+  /** Returns the report's id, which is that of the last report if the problems are the same. */
+  function rememberReport(uri: string, items: readonly Diagnostic[][]): string {
+    const lastReport = lastReports.get(uri)
+    const id = lastReport && areSameDiagnostics(lastReport.items, items) ? lastReport.id : String(++lastId)
+    lastReports.set(uri, { id, items })
     return id
   }
 
-  /** `most`: how many unchanged documents are checked again if their related files have changed. */
-  function* partsOf(
-    document: OpenDocument,
-    fileContext: FileContext,
-    most: number,
-  ): Task<{ parts: Parts; isBehind: boolean }> {
-    const { uri } = document
-    const parts: { checked: Checked; line: number }[] = []
-    let again = 0
-    for (const at of document.stream().documents) {
-      let checked = checker.known(at.document, fileContext)
-      const before = checked ?? checker.lately(at.document, fileContext)
-      if (!checked && before && ++again > most) checked = before
-      if (!checked) {
-        checked = yield* checker.asTask(uri, at, fileContext)
-        yield
-      }
-      if (checked.diagnostics.length > 0) parts.push({ checked, line: at.line })
-    }
-    return { parts, isBehind: again > most }
-  }
-
-  /** Checks the documents that an answer left out. If the file changes meanwhile, the next answer includes them. */
+  /** Checks the documents that a report put off. If the file changes meanwhile, the next report includes them. */
   async function catchUp(document: OpenDocument, fileContext: FileContext): Promise<void> {
     const { uri, revision } = document
     await yieldToEventLoop()
-    const isOver = () => document.revision !== revision || !last.has(uri)
-    const checked = isOver()
-      ? undefined
-      : await runCancellable(partsOf(document, fileContext, Number.POSITIVE_INFINITY), isOver)
-    const said = last.get(uri)
-    if (!checked || !said) return
-    const items = checked.parts.map(part => itemsOf(part, fileContext))
-    if (!isSame(said.items, items)) for (const listener of listeners) listener(uri)
+    const isStale = () => document.revision !== revision || !lastReports.has(uri)
+    if (isStale()) return
+    const result = await runCancellable(checkFile(checker, document, fileContext, Number.POSITIVE_INFINITY), isStale)
+    const lastReport = lastReports.get(uri)
+    if (!result || !lastReport) return
+    const items = result.documents.map(checked => toFileDiagnostics(checked, fileContext))
+    if (!areSameDiagnostics(lastReport.items, items)) for (const listener of listeners) listener(uri)
   }
 
   return {
-    async make(document, { options, silent }, isStale) {
+    async make(document, { options, isDisabled }, isStale) {
       for (;;) {
         if (!(await sources.workspace.whenBuilt(document.uri, isStale))) return undefined
         const { revision, version, uri } = document
         const fileContext = {
           ...createFileContext(sources, uri, options),
-          ...(tells && { writingIn: writingIn(document) }),
+          ...(canSendLater && { writingIn: createWritingLineFinder(document) }),
         }
-        const checked = silent
-          ? { parts: [], isBehind: false }
-          : await runCancellable(partsOf(document, fileContext, atOnce), isStale)
-        if (!checked) return undefined
+        const result = isDisabled
+          ? { documents: [], hasOutdated: false }
+          : await runCancellable(checkFile(checker, document, fileContext, maxRechecks), isStale)
+        if (!result) return undefined
+        // The file was edited during a pause, so the check starts again.
         if (document.revision !== revision) continue
-        const items = checked.parts.map(part => itemsOf(part, fileContext))
-        const report = { version, id: idOf(uri, items), items: limitDiagnostics(items.flat()) }
-        if (checked.isBehind) void catchUp(document, fileContext)
+        const items = result.documents.map(checked => toFileDiagnostics(checked, fileContext))
+        const report = { version, id: rememberReport(uri, items), items: limitDiagnostics(items.flat()) }
+        if (result.hasOutdated) void catchUp(document, fileContext)
         return report
       }
     },
     onCaughtUp: listener => void listeners.push(listener),
-    forget: uri => void last.delete(uri),
+    forget: uri => void lastReports.delete(uri),
   }
 }
 
-function writingIn({ writing, stream }: OpenDocument): FileContext['writingIn'] {
-  const at = writing === undefined ? undefined : documentAtLine(stream(), writing)
-  return document => (writing !== undefined && at?.document === document ? writing - at.line : undefined)
+/**
+ * Returns the documents with problems. An edited document is always checked. Of the unchanged ones whose related files
+ * have changed, only `maxRechecks` are, and the others keep their outdated problems.
+ */
+function* checkFile(
+  checker: Checker,
+  openDocument: OpenDocument,
+  fileContext: FileContext,
+  maxRechecks: number,
+): Task<{ documents: CheckedDocument[]; hasOutdated: boolean }> {
+  const documents: CheckedDocument[] = []
+  let outdatedCount = 0
+  for (const streamDocument of openDocument.stream().documents) {
+    let checked = checker.getIfValid(streamDocument.document, fileContext)
+    const outdated = checked ? undefined : checker.getEvenIfOutdated(streamDocument.document, fileContext)
+    if (outdated) {
+      outdatedCount++
+      if (outdatedCount > maxRechecks) checked = outdated
+    }
+    if (!checked) {
+      checked = yield* checker.getTask(openDocument.uri, streamDocument, fileContext)
+      yield
+    }
+    if (checked.diagnostics.length > 0) documents.push({ checked, line: streamDocument.line })
+  }
+  return { documents, hasOutdated: outdatedCount > maxRechecks }
+}
+
+/** Converts diagnostics to the lines of the file. It keeps the results, because an edit does not move most documents. */
+function createDiagnosticMover(): (document: CheckedDocument, fileContext: FileContext) => Diagnostic[] {
+  const moved = new WeakMap<Diagnostic[], { line: number; items: Diagnostic[] }>()
+  return ({ checked, line }, { locate }) => {
+    const previous = moved.get(checked.diagnostics)
+    if (previous?.line === line && checked.relatedDocuments.length === 0) return previous.items
+    const items = moveDiagnostics(checked, line, locate)
+    moved.set(checked.diagnostics, { line, items })
+    return items
+  }
+}
+
+function createWritingLineFinder({ writingLine, stream }: OpenDocument): FileContext['writingIn'] {
+  if (writingLine === undefined) return () => undefined
+  const edited = documentAtLine(stream(), writingLine)
+  return document => (edited?.document === document ? writingLine - edited.line : undefined)
 }
 
 /** An edited document usually has the same problems as before, and then the client needs no new report. */
-const isSame = (a: readonly Diagnostic[][], b: readonly Diagnostic[][]): boolean =>
+const areSameDiagnostics = (a: readonly Diagnostic[][], b: readonly Diagnostic[][]): boolean =>
   a.length === b.length &&
   a.every((diagnostics, i) => diagnostics === b[i] || JSON.stringify(diagnostics) === JSON.stringify(b[i]))

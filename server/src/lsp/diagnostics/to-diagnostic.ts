@@ -26,17 +26,17 @@ export interface DiagnosticWriter {
 export function toDiagnostic(
   { rule, severity, message, versions, range, related, tags, docs }: Problem,
   toClient: (range: Range) => Range,
-  { client: { diagnostics: can }, docsBase }: DiagnosticWriter,
+  { client: { diagnostics: supports }, docsBase }: DiagnosticWriter,
 ): Diagnostic {
   return {
     range: toClient(range),
     severity: SEVERITIES[severity],
     code: rule,
-    ...(can.pages && docsBase !== undefined && { codeDescription: { href: `${docsBase}/${docs}` } }),
+    ...(supports.pages && docsBase !== undefined && { codeDescription: { href: `${docsBase}/${docs}` } }),
     source: 'whichrule',
     message: versions === undefined ? message : `${message} (in Kubernetes ${versions})`,
-    ...(can.tags && tags && { tags: tags.flatMap(tag => TAGS[tag]) }),
-    ...(can.related &&
+    ...(supports.tags && tags && { tags: tags.flatMap(tag => TAGS[tag]) }),
+    ...(supports.related &&
       related && {
         relatedInformation: related.map(place => ({
           location: { uri: place.uri, range: toClient(place.range) },

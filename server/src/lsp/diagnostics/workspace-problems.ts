@@ -15,7 +15,7 @@ import type { Scopes } from '../scopes.ts'
 import { createPause, runCancellable } from '../turn.ts'
 import { type Checker, createFileContext, type LookupSources } from './checker.ts'
 import { limitDiagnostics } from './most-diagnostics.ts'
-import { moveDiagnostic } from './place-diagnostic.ts'
+import { moveDiagnostics } from './place-diagnostic.ts'
 
 export interface WorkspaceProblems {
   /** Checks a file after the checks that are already waiting. Returns undefined if `isStale` stopped it. */
@@ -36,8 +36,11 @@ interface Sources extends LookupSources {
 
 export function createWorkspaceProblems(connection: Connection, sources: Sources): WorkspaceProblems {
   const { documents, workspace } = sources
-  /** By URI, the last diagnostics as JSON. A repaired file stays, because the repair can be discarded. */
-  const sent = new Map<string, string>()
+  /**
+   * The last diagnostics of each file. A file stays here after its problems are fixed, because the edit can be
+   * discarded.
+   */
+  const sentJson = new Map<string, string>()
   const pause = createPause()
   let lastCheck: Promise<unknown> | undefined
   let isUpdateWaiting = false
@@ -48,14 +51,14 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
     const diagnostics = isStale() ? undefined : await findDiagnostics(sources, uri, isStale)
     if (!diagnostics) return undefined
     const json = JSON.stringify(diagnostics)
-    if (json === (sent.get(uri) ?? NONE)) return diagnostics
-    sent.set(uri, json)
+    if (json === (sentJson.get(uri) ?? NO_DIAGNOSTICS)) return diagnostics
+    sentJson.set(uri, json)
     const params = { uri, diagnostics: limitDiagnostics(diagnostics) }
     await connection.sendNotification(PublishDiagnosticsNotification.type, params)
     return diagnostics
   }
 
-  /** One at a time, so that a slow check cannot replace the result of a later one. */
+  /** Files are checked one at a time, so that a slow check cannot replace the result of a later one. */
   function check(uri: string, isStale: () => boolean): Promise<Diagnostic[] | undefined> {
     const checking = Promise.resolve(lastCheck).then(() => publish(uri, isStale))
     lastCheck = checking.catch(() => undefined)
@@ -64,14 +67,15 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
 
   async function checkAgain(): Promise<void> {
     isUpdateWaiting = false
-    for (const uri of [...sent.keys()]) await check(uri, () => isUpdateWaiting)
+    for (const uri of [...sentJson.keys()]) await check(uri, () => isUpdateWaiting)
   }
 
   return {
     check,
     update() {
       if (!lastCheck) return
-      for (const { uri } of documents.all()) if (!sent.has(uri) && workspace.isChecked(uri)) sent.set(uri, NONE)
+      for (const { uri } of documents.all())
+        if (!sentJson.has(uri) && workspace.isChecked(uri)) sentJson.set(uri, NO_DIAGNOSTICS)
       if (isUpdateWaiting) return
       isUpdateWaiting = true
       lastUpdate = lastUpdate.then(checkAgain).catch(error => connection.console.error(String(error)))
@@ -79,30 +83,30 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
   }
 }
 
-const NONE = JSON.stringify([])
+const NO_DIAGNOSTICS = JSON.stringify([])
 
-/** The same diagnostics as in an open file. Hints are left out, because they only fade text, and no editor lists them. */
+/**
+ * Finds the same diagnostics as for an open file. Hints are left out, because they only fade text, and no editor lists
+ * them.
+ */
 async function findDiagnostics(
   sources: Sources,
   uri: string,
   isStale: () => boolean,
 ): Promise<Diagnostic[] | undefined> {
   const { workspace, scopes, checker } = sources
-  const { options, silent } = await scopes.of(uri)
+  const { options, isDisabled } = await scopes.settingsFor(uri)
   const file = (await workspace.whenRead(uri)).files.get(uri)
-  if (silent || !file || !workspace.isChecked(uri) || isLargeData(file)) return []
+  if (isDisabled || !file || !workspace.isChecked(uri) || isLargeData(file)) return []
   const fileContext = createFileContext(sources, uri, options)
-  const checking = mapTask(file.stream().documents, function* (at) {
-    const { problems, diagnostics } = yield* checker.asTask(uri, at, fileContext)
-    return problems.flatMap((problem, index) => {
-      const diagnostic = diagnostics[index]
-      return diagnostic ? [moveDiagnostic(diagnostic, problem, at.line, fileContext.locate)] : []
-    })
+  const checking = mapTask(file.stream().documents, function* (streamDocument) {
+    const checked = yield* checker.getTask(uri, streamDocument, fileContext)
+    return moveDiagnostics(checked, streamDocument.line, fileContext.locate)
   })
-  const ofDocuments = await runCancellable(checking, isStale)
-  return ofDocuments?.flat().filter(({ severity }) => severity !== DiagnosticSeverity.Hint)
+  const diagnosticsPerDocument = await runCancellable(checking, isStale)
+  return diagnosticsPerDocument?.flat().filter(({ severity }) => severity !== DiagnosticSeverity.Hint)
 }
 
-/** Such a file has not counted for the limit on what is parsed. */
+/** A large file without objects is not parsed, because it was not counted for the limit on the size of manifests. */
 const isLargeData = ({ uri, text }: SourceFile): boolean =>
   text().length > INPUT_LIMITS.smallFileBytes && !mayBeManifest({ uri, text: text() })

@@ -8,41 +8,48 @@ import { type Content, decodeFileContent } from './file-source.ts'
 
 /** The versions of files before the current changes, such as in the last commit, if the client sends them. */
 export interface Baselines {
-  /** As in whichrule/baseline. */
+  /** Replaces all earlier versions with those of the notification whichrule/baseline. */
   set(files: Params): void
-  /** By URI. The same object until the next `set`, and undefined before the first. */
+  /** Returns the contents by URI, or undefined before the first `set`. It is the same object until the next `set`. */
   contents(): ReadonlyMap<string, Content> | undefined
   /** Whether the earlier version of a file is known, and lacks this document. */
   isChanged(uri: string, document: YamlDocument): boolean
-  /** The same object while the file and the options stay the same. */
+  /**
+   * Returns the lookup of the file's earlier problems. It is the same object while the file and the options stay the
+   * same.
+   */
   find(uri: string, options: CheckOptions): FindOld | undefined
 }
 
 export function createBaselines(): Baselines {
   let contents: Map<string, Content> | undefined
-  let known = new Map<string, ReturnType<typeof readBefore>>()
+  let parsedFiles = new Map<string, ReturnType<typeof parseLazily>>()
   return {
     set(files) {
-      const sent = Object.entries(files).map(([uri, sentContent]) => [uri, contentIn(sentContent)] as const)
-      const kept = (uri: string, content: Content) => (contents?.get(uri) === content ? known.get(uri) : undefined)
-      known = new Map(sent.map(([uri, content]) => [uri, kept(uri, content) ?? readBefore(uri, content)]))
+      const sent = Object.entries(files).map(([uri, sentContent]) => [uri, readSentContent(sentContent)] as const)
+      const findUnchanged = (uri: string, content: Content) =>
+        contents?.get(uri) === content ? parsedFiles.get(uri) : undefined
+      parsedFiles = new Map(
+        sent.map(([uri, content]) => [uri, findUnchanged(uri, content) ?? parseLazily(uri, content)]),
+      )
       contents = new Map(sent)
     },
     contents: () => contents,
-    isChanged: (uri, document) => known.get(uri)?.documents().has(textOf(document)) === false,
-    find: (uri, options) => known.get(uri)?.find?.(options),
+    isChanged: (uri, document) => parsedFiles.get(uri)?.documents().has(comparableText(document)) === false,
+    find: (uri, options) => parsedFiles.get(uri)?.find?.(options),
   }
 }
 
-function contentIn(sent: unknown): Content {
+function readSentContent(sent: unknown): Content {
   const { text, base64 } = isObject(sent) ? sent : {}
-  return decodeFileContent(typeof text === 'string' ? { text } : typeof base64 === 'string' ? { base64 } : null)
+  if (typeof text === 'string') return text
+  return typeof base64 === 'string' ? decodeFileContent({ base64 }) : undefined
 }
 
-function readBefore(uri: string, content: Content) {
+function parseLazily(uri: string, content: Content) {
   const text = typeof content === 'string' ? content : ''
   return {
-    documents: once(() => new Set(parseStream(text).documents.map(({ document }) => textOf(document)))),
+    documents: once(() => new Set(parseStream(text).documents.map(({ document }) => comparableText(document)))),
     find:
       text === ''
         ? undefined
@@ -51,4 +58,4 @@ function readBefore(uri: string, content: Content) {
 }
 
 /** Git can change line breaks, and a document that moves can gain or lose its separator. */
-const textOf = memoizeByObject(({ text }: YamlDocument) => text.replaceAll(/\r|^---$/gm, '').trim())
+const comparableText = memoizeByObject(({ text }: YamlDocument) => text.replaceAll(/\r|^---$/gm, '').trim())

@@ -30,8 +30,9 @@ export async function readConfigurations(
     const folder = uri.slice(0, -CONFIG_FILE.length)
     const isIgnored = compileIgnoreList(config.ignore ?? [])
     // The client shows neither links nor .git, so the boundary is the folder that is open.
-    const top = folders.map(open => open.replace(/\/?$/, '/')).find(open => uri.startsWith(open)) ?? folder
-    const whyOutside = (file: string) => (file.startsWith(top) ? undefined : 'it is outside the folder')
+    const openFolder =
+      folders.map(folderUri => folderUri.replace(/\/?$/, '/')).find(prefix => uri.startsWith(prefix)) ?? folder
+    const whyOutside = (file: string) => (file.startsWith(openFolder) ? undefined : 'it is outside the folder')
     configurations.push({
       uri,
       folder,

@@ -10,13 +10,13 @@ export interface OpenDocument {
   version: number
   /** A unique number for every state of every file, to detect changes. */
   revision: number
-  /** The line that the user typed on last, until the user has finished it. */
-  readonly writing: number | undefined
+  /** The line that the user is typing on. Problems that only come from its being unfinished are held back. */
+  readonly writingLine: number | undefined
   /** The time of the last edit, as `performance.now` gives it. */
   editedAt?: number
   /** The line that got suggestions last. */
   suggestedAt?: number
-  /** Reads the pending edits. `saved`: the file on disk, whose documents need not be parsed again. */
+  /** Parses the pending edits. Documents that are the same in `saved`, the file on disk, are not parsed again. */
   stream(saved?: YamlStream): YamlStream
 }
 
@@ -30,7 +30,9 @@ export interface OpenDocuments {
    * messages decides.
    */
   change(uri: string, version: number, changes: readonly unknown[]): boolean
-  /** The user has saved the file, or asks about `line`, so the text on other lines is finished. */
+  /**
+   * Ends the typing on `writingLine`, because the user has saved the file, or has moved the cursor to another `line`.
+   */
   finish(uri: string, line?: number): void
   onFinished(listener: (uri: string) => void): void
   close(uri: string): void
@@ -41,7 +43,9 @@ interface EditableDocument extends OpenDocument {
   edit(change: TextChange): void
 }
 
-/** The line that was typed on last, within the lines of an accepted suggestion or alone. */
+/**
+ * `line` was typed on last. `from` and `to` enclose the accepted suggestion that it belongs to, or else only that line.
+ */
 interface WrittenLines {
   line: number
   from: number
@@ -51,7 +55,7 @@ interface WrittenLines {
 export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
   const open = new Map<string, EditableDocument>()
   const listeners: ((uri: string) => void)[] = []
-  let revisions = 0
+  let lastRevision = 0
   return {
     get: uri => open.get(uri),
     all: () => [...open.values()],
@@ -60,8 +64,12 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
       const isNew = version > 1 && !/[\r\n]/.test(text)
       const lines = isNew ? { line: 0, from: 0, to: 0 } : undefined
       open.set(uri, {
-        ...{ uri, version, revision: ++revisions, lines, ...createEditableText(text, units) },
-        get writing() {
+        uri,
+        version,
+        revision: ++lastRevision,
+        lines,
+        ...createEditableText(text, units),
+        get writingLine() {
           return this.lines?.line
         },
       })
@@ -69,11 +77,11 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
     change(uri, version, changes) {
       const document = open.get(uri)
       if (!document) return false
-      for (const change of changes) if (isChange(change)) document.edit(change)
+      for (const change of changes) if (isTextChange(change)) document.edit(change)
       document.version = version
       document.editedAt = performance.now()
-      document.revision = ++revisions
-      document.lines = linesWritten(changes, document)
+      document.revision = ++lastRevision
+      document.lines = findWrittenLines(changes, document)
       return true
     },
     finish(uri, line) {
@@ -87,41 +95,41 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
   }
 }
 
-/** Characters of one line, or Enter with the indentation that the editor adds. */
+/** Typing inserts characters on one line, or a line break with the indentation that the editor adds. */
 const TYPED = /^[^\r\n]*$|^(?:\r\n|\r|\n)[ \t]*(?:- )?$/
 
 /**
- * The lines that are being written, if the change was typed or an accepted suggestion. Pasted or generated text is
- * treated as finished.
+ * Finds the lines that the user is still writing. This is a heuristic, because editors do not say where a change comes
+ * from. Typed text and accepted suggestions count as unfinished, and pasted or generated text as finished.
  */
-function linesWritten(
+function findWrittenLines(
   changes: readonly unknown[],
-  { lines: before, suggestedAt }: EditableDocument,
+  { lines: previous, suggestedAt }: EditableDocument,
 ): WrittenLines | undefined {
   // Editors send the lowest change first. The other changes of the same key press only remove spaces.
   const [change] = changes
-  if (!isChange(change) || !change.range) return undefined
+  if (!isTextChange(change) || !change.range) return undefined
   const { start, end } = change.range
   if (TYPED.test(change.text)) {
     const line = start.line + (/^[\r\n]/.test(change.text) ? 1 : 0)
     // A suggestion can have several places to fill in, and the user goes from one to the next.
-    return before && line === start.line && isWrittenLine(line, before)
-      ? { ...before, line }
+    return previous && line === start.line && isWrittenLine(line, previous)
+      ? { ...previous, line }
       : { line, from: line, to: line }
   }
   // A suggestion replaces the word that was typed for it.
   const isAccepted =
-    before !== undefined &&
+    previous !== undefined &&
     start.line === end.line &&
-    isWrittenLine(start.line, before) &&
+    isWrittenLine(start.line, previous) &&
     (start.character < end.character || start.line === suggestedAt)
-  const more = change.text.split('\n').length - 1
-  return isAccepted ? { line: start.line, from: before.from, to: before.to + more } : undefined
+  const addedLines = change.text.split('\n').length - 1
+  return isAccepted ? { line: start.line, from: previous.from, to: previous.to + addedLines } : undefined
 }
 
 const isWrittenLine = (line: number, { from, to }: WrittenLines): boolean => from <= line && line <= to
 
-function isChange(change: unknown): change is TextChange {
+function isTextChange(change: unknown): change is TextChange {
   if (!isObject(change) || typeof change.text !== 'string') return false
   if (change.range === undefined || change.range === null) return true
   try {

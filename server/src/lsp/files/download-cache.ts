@@ -4,7 +4,10 @@ import type { Downloads } from '../environment.ts'
 import { DOWNLOAD_SCHEME } from '../protocol.ts'
 
 export interface DownloadCache {
-  /** The same function until the cache changes, because the engine shares parsed charts by it. undefined in a browser. */
+  /**
+   * Returns the same function until the cache changes, because the engine keeps parsed charts for each function.
+   * Returns undefined in a browser.
+   */
   findDownload(): FindDownload | undefined
   /** Whether a file is in the cache, and therefore not a file of the user. */
   contains(uri: string): boolean
@@ -32,7 +35,10 @@ export function watchDownloadCache(downloads: Downloads | undefined): DownloadCa
     for (const listener of listeners) listener()
   }
 
-  /** Each change builds all deployments again, so it waits for a pause in the downloads of another process. */
+  /**
+   * Each change builds all deployments again. So while another process downloads, this waits until two polls see the
+   * same state.
+   */
   function poll(): void {
     const previousStamp = polledStamp
     polledStamp = downloads?.readStamp()

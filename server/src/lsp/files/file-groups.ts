@@ -9,52 +9,59 @@ import { unreadFile } from '../../workspace/source-file.ts'
 import type { ConfigurationFile } from './configurations.ts'
 import { uriNextTo } from './file-kinds.ts'
 
-/** Related files. Their changes are collected until someone asks, because each snapshot has its own list of files. */
+/**
+ * A group of related files. Changes are collected until a snapshot is needed, because each new snapshot copies the list
+ * of files.
+ */
 export interface FileGroup {
   /** The URIs of the values files that definitions name. They belong to the group wherever they are. */
   values: Set<string>
   fileAt(uri: string): SourceFile | undefined
   uris(): string[]
   put(uri: string, file: SourceFile | undefined): void
-  /** `isIncluded` holds back the changes of other files. */
+  /** Applies the collected changes of the files that `isIncluded` accepts. The other changes stay pending. */
   snapshot(
     current: Pick<SnapshotSettings, 'kubernetesVersion' | 'findDownload'>,
     isIncluded: (uri: string) => boolean,
   ): Snapshot
-  /** The latest snapshot with all files whose deployments are built. */
+  /** The latest snapshot that has all files, and whose deployments are built. */
   lastBuilt?: Snapshot
 }
 
 /** `configurationUri` is where the configuration is, or would be. */
 export function createFileGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
-  const named = readDeploymentDefinitions(configuration).filter(({ context }) => context === undefined)
-  const settings = { root: resolvePath(configurationUri, '..'), deployments: named.length > 0 ? named : undefined }
-  const changed = new Map<string, SourceFile | undefined>()
+  const definitions = readDeploymentDefinitions(configuration).filter(({ context }) => context === undefined)
+  const settings = {
+    root: resolvePath(configurationUri, '..'),
+    deployments: definitions.length > 0 ? definitions : undefined,
+  }
+  const pendingChanges = new Map<string, SourceFile | undefined>()
   let snapshot = createSnapshot([], settings)
-  const fileAt = (uri: string) => (changed.has(uri) ? changed : snapshot.files).get(uri)
-  const valuesFiles = named.flatMap(({ values = [] }) => values)
-  const outside = new Set<string>()
+  const fileAt = (uri: string) => (pendingChanges.has(uri) ? pendingChanges : snapshot.files).get(uri)
+  const valuesFiles = definitions.flatMap(({ values = [] }) => values)
+  // A values file outside the repository is never read. It stays in the group as an unread file, which is a gap.
+  const outsideValuesFiles = new Set<string>()
   for (const uri of valuesFiles) {
     const reason = configuration?.whyOutside?.(uri)
     if (reason === undefined) continue
-    outside.add(uri)
-    changed.set(uri, unreadFile(uri, reason))
+    outsideValuesFiles.add(uri)
+    pendingChanges.set(uri, unreadFile(uri, reason))
   }
   return {
-    values: new Set(valuesFiles.filter(uri => !outside.has(uri))),
+    values: new Set(valuesFiles.filter(uri => !outsideValuesFiles.has(uri))),
     fileAt,
-    uris: () => [...new Set([...snapshot.files.keys(), ...changed.keys()])].filter(fileAt),
+    uris: () => [...new Set([...snapshot.files.keys(), ...pendingChanges.keys()])].filter(fileAt),
     put(uri, file) {
-      if (file !== fileAt(uri) && !outside.has(uri)) changed.set(uri, file)
+      if (file !== fileAt(uri) && !outsideValuesFiles.has(uri)) pendingChanges.set(uri, file)
     },
     snapshot({ kubernetesVersion, findDownload }, isIncluded) {
       if (kubernetesVersion !== snapshot.settings.kubernetesVersion)
         snapshot = createSnapshot([...snapshot.files.values()], { ...settings, kubernetesVersion, findDownload })
       if (findDownload && findDownload !== snapshot.settings.findDownload)
         snapshot = snapshot.withDownloads(findDownload)
-      const included = [...changed].filter(([uri]) => isIncluded(uri))
+      const included = [...pendingChanges].filter(([uri]) => isIncluded(uri))
       if (included.length > 0) snapshot = snapshot.withFiles(included)
-      for (const [uri] of included) changed.delete(uri)
+      for (const [uri] of included) pendingChanges.delete(uri)
       return snapshot
     },
   }
@@ -72,12 +79,15 @@ export function readDeploymentDefinitions(
   }))
 }
 
-export function mapDeploymentPaths<T extends DeploymentDefinition>(definition: T, change: (path: string) => string): T {
+export function mapDeploymentPaths<T extends DeploymentDefinition>(
+  definition: T,
+  mapPath: (path: string) => string,
+): T {
   const { kustomize, helm, values } = definition
   return {
     ...definition,
-    ...(kustomize !== undefined && { kustomize: change(kustomize) }),
-    ...(helm !== undefined && { helm: change(helm) }),
-    ...(values && { values: values.map(change) }),
+    ...(kustomize !== undefined && { kustomize: mapPath(kustomize) }),
+    ...(helm !== undefined && { helm: mapPath(helm) }),
+    ...(values && { values: values.map(mapPath) }),
   }
 }

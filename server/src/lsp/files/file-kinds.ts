@@ -1,4 +1,7 @@
-/** What the name of a file, or a glance at its text, tells. The client also uses this, to list files for a server that cannot. */
+/**
+ * Recognizes files by their names, or by a search in their text. The client also uses this to list files for the
+ * server.
+ */
 import { INPUT_LIMITS } from '../../base/limits.ts'
 
 export const isArchive = (uri: string): boolean => uri.endsWith('.tgz')
@@ -8,7 +11,7 @@ export const isChartYaml = (uri: string): boolean => uri.endsWith('/Chart.yaml')
 export const maxBytesForFile = (uri: string): number =>
   isArchive(uri) ? INPUT_LIMITS.charts.archiveBytes : INPUT_LIMITS.foundFileBytes
 
-/** Markers only matter in a workspace with such a file. */
+/** This text search is a heuristic. Go files are only read for kubebuilder markers if a workspace has a role. */
 export const mayHaveRole = (text: string): boolean => /\bkind["']?: *["']?(?:Cluster)?Role\b/.test(text)
 
 export interface ChartFolders {
@@ -22,7 +25,7 @@ export interface ChartFolders {
 
 export function findChartFolders(uris: readonly string[]): ChartFolders {
   const chartUris = new Set(uris.filter(isChartYaml))
-  const around = (uri: string): string[] =>
+  const enclosingChartFolders = (uri: string): string[] =>
     chartUris.size === 0
       ? []
       : Array.from(uri.matchAll(/\//g), ({ index }) => uri.slice(0, index + 1)).filter(folder =>
@@ -30,23 +33,27 @@ export function findChartFolders(uris: readonly string[]): ChartFolders {
         )
   return {
     chartUris,
-    chartFileOf: uri => around(uri).map(folder => `${folder}Chart.yaml`)[0],
+    chartFileOf: uri => enclosingChartFolders(uri).map(folder => `${folder}Chart.yaml`)[0],
     isForHelm: uri =>
-      around(uri).some(folder => /^(?:templates\/|crds\/|values\.yaml$)/.test(uri.slice(folder.length))),
+      enclosingChartFolders(uri).some(folder => /^(?:templates\/|crds\/|values\.yaml$)/.test(uri.slice(folder.length))),
   }
 }
+
+/** Splitting "scheme://host/path" at slashes yields three segments before the path. */
+const ROOT_SEGMENTS = 3
 
 /**
  * The URI of a path that is relative to a file's folder. Names are encoded like in VS Code, which opens files by exactly these
  * URIs: the only marks that stay are "-", ".", "_" and "~".
  */
 export function uriNextTo(file: string, path: string): string {
-  const steps = file.split('/').slice(0, /^\/|^[a-z]:/i.test(path) ? 3 : -1)
-  for (const step of path.split(/[/\\]/)) {
-    if (step === '..' && steps.length > 3) steps.pop()
-    else if (!['', '.', '..'].includes(step)) steps.push(encodeUriSegment(step))
+  const isAbsolute = /^\/|^[a-z]:/i.test(path)
+  const segments = file.split('/').slice(0, isAbsolute ? ROOT_SEGMENTS : -1)
+  for (const segment of path.split(/[/\\]/)) {
+    if (segment === '..' && segments.length > ROOT_SEGMENTS) segments.pop()
+    else if (!['', '.', '..'].includes(segment)) segments.push(encodeUriSegment(segment))
   }
-  return steps.join('/')
+  return segments.join('/')
 }
 
 export const encodeUriSegment = (name: string): string =>

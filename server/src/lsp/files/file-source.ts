@@ -10,10 +10,10 @@ import { type FileContent, FileRequest, FilesRequest } from '../protocol.ts'
 import { type FindConfiguration, readConfigurations } from './configurations.ts'
 import { type ChartFolders, findChartFolders } from './file-kinds.ts'
 
-/** Bytes for an archive. undefined: there is no such file. */
+/** The text of a file, or the bytes of a chart archive. It is undefined if there is no such file. */
 export type Content = string | Uint8Array | undefined
 
-/** The source of the files related to the open ones: a file system, or a client that has one. */
+/** Provides the saved files: from the file system, or from a client that has access to them. */
 export interface FileSource {
   /**
    * The URIs of the manifests in the folders, and then of Go files and the other files in the folders of charts. It can stop
@@ -33,68 +33,85 @@ export const createClientFileSource = (connection: Connection): FileSource => ({
   read: async uri => decodeFileContent(await connection.sendRequest(FileRequest, { uri })),
 })
 
-export const decodeFileContent = (sent: FileContent): Content =>
-  sent && 'base64' in sent ? Uint8Array.from(atob(sent.base64), char => char.charCodeAt(0)) : sent?.text
+export function decodeFileContent(sent: FileContent): Content {
+  if (!sent) return undefined
+  return 'base64' in sent ? Uint8Array.from(atob(sent.base64), char => char.charCodeAt(0)) : sent.text
+}
 
 /** The files of the folders at one time, up to a total size. */
 export interface ListedFiles {
   uris: readonly string[]
-  /** They are not among `uris`, because they do not count for the limit, and few of them are kept. */
+  /** Go files are not among `uris`. They do not count for the limit, because only the few with markers are kept. */
   goUris: ReadonlySet<string>
   /** The folders have more files than the limit. */
   isCut?: boolean
   charts: ChartFolders
   /** Absent if the server reads configurations from its own file system. */
   configurationFor?: FindConfiguration | undefined
-  /** `isValues`: a definition of a deployment names it. */
+  /** `isValues` says that a deployment names the file as Helm values, so its content is kept whatever its name is. */
   read(uri: string, isValues: boolean): Promise<SourceFile | undefined>
 }
 
 export type ListFiles = (folders: readonly string[]) => Promise<ListedFiles>
 
-/**
- * The log names the omitted files. The user gets one message about each limit, without file names, because editors turn some
- * text into links.
- */
-export function createLimitedFileLister(source: FileSource, connection: Connection, isOfClient: boolean): ListFiles {
-  const warn = memoize(
+/** Lists and reads files within the limits on their number and size. The log names each file that is skipped. */
+export function createLimitedFileLister(
+  source: FileSource,
+  connection: Connection,
+  areFilesFromClient: boolean,
+): ListFiles {
+  const notices = createNotices(connection)
+  return async folders => {
+    const listedUris = await source.list(folders)
+    const listedCharts = findChartFolders(listedUris)
+    const goUris = new Set(listedUris.filter(uri => isOnlyForMarkers(uri, listedCharts)))
+    const countedUris = listedUris.filter(uri => !goUris.has(uri))
+    const isCut = countedUris.length > INPUT_LIMITS.workspaceFiles
+    if (isCut) notices.warnOnce(TOO_MANY)
+    const uris = countedUris.slice(0, INPUT_LIMITS.workspaceFiles)
+    const charts = findChartFolders(uris)
+    const read = createLimitedReader(source, charts, notices)
+    const configurationFor = areFilesFromClient ? await readConfigurations(folders, uris, source.read) : undefined
+    return { uris, goUris, isCut, charts, read, configurationFor }
+  }
+}
+
+interface Notices {
+  /** A message has no file names, because editors turn some text into links. */
+  warnOnce(message: string): void
+  /** Logs why a file is not read, and returns a file without content in its place. */
+  skipFile(uri: string, reason: string): SourceFile
+}
+
+const createNotices = (connection: Connection): Notices => ({
+  warnOnce: memoize(
     (message: string) =>
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message }),
-  )
-  const skip = (uri: string, reason: string): SourceFile => {
+  ),
+  skipFile(uri, reason) {
     connection.console.warn(`${uri} was skipped: ${reason}.`)
     return unreadFile(uri, reason)
-  }
+  },
+})
 
-  return async folders => {
-    const listed = await source.list(folders)
-    const listedCharts = findChartFolders(listed)
-    const goUris = new Set(listed.filter(uri => isOnlyForMarkers(uri, listedCharts)))
-    const counted = listed.filter(uri => !goUris.has(uri))
-    const isCut = counted.length > INPUT_LIMITS.workspaceFiles
-    if (isCut) warn(TOO_MANY)
-    const uris = counted.slice(0, INPUT_LIMITS.workspaceFiles)
-    const charts = findChartFolders(uris)
-    const [hasRoom, hasRoomForData] = [createManifestRoom(), createDataRoom()]
-
-    async function read(uri: string, isValues: boolean): Promise<SourceFile | undefined> {
-      const content = await source.read(uri).catch(error => (error instanceof Error ? error : new Error(`${error}`)))
-      if (content instanceof Error) return skip(uri, content.message)
-      if (content === undefined) return undefined
-      const { file, isData } = toSourceFile(uri, content, charts, isValues)
-      if (isData === undefined || (isData ? hasRoomForData(uri, content.length) : hasRoom(uri, file.text())))
-        return file
-      warn(isData ? TOO_MUCH_DATA : TOO_LARGE)
-      return skip(uri, `the ${isData ? 'files' : 'manifests'} of the workspace are too large`)
+/** Manifests and data have separate limits, because a parsed manifest takes much more memory than a text. */
+function createLimitedReader(source: FileSource, charts: ChartFolders, notices: Notices): ListedFiles['read'] {
+  const hasRoomForManifest = createManifestRoom()
+  const hasRoomForData = createDataRoom()
+  return async (uri, isValues) => {
+    const content = await source.read(uri).catch(error => (error instanceof Error ? error : new Error(`${error}`)))
+    if (content instanceof Error) return notices.skipFile(uri, content.message)
+    if (content === undefined) return undefined
+    const { file, countsAs } = toSourceFile(uri, content, charts, isValues)
+    if (countsAs === 'data' && !hasRoomForData(uri, content.length)) {
+      notices.warnOnce(TOO_MUCH_DATA)
+      return notices.skipFile(uri, 'the files of the workspace are too large')
     }
-    return {
-      uris,
-      goUris,
-      isCut,
-      charts,
-      read,
-      configurationFor: isOfClient ? await readConfigurations(folders, uris, source.read) : undefined,
+    if (countsAs === 'manifest' && !hasRoomForManifest(uri, file.text())) {
+      notices.warnOnce(TOO_LARGE)
+      return notices.skipFile(uri, 'the manifests of the workspace are too large')
     }
+    return file
   }
 }
 
@@ -102,25 +119,33 @@ export function createLimitedFileLister(source: FileSource, connection: Connecti
 export const isOnlyForMarkers = (uri: string, charts: ChartFolders): boolean =>
   isGoFile(uri) && charts.chartFileOf(uri) === undefined
 
-/** `isData`: only a chart or a kustomization reads it. Absent if its content cannot matter. */
+/**
+ * Decides how much of a file is kept, and for which limit it counts. Data is only read by a chart, a kustomization or
+ * the search for markers. A file whose content cannot matter counts for no limit.
+ */
 export function toSourceFile(
   uri: string,
   content: NonNullable<Content>,
   charts: ChartFolders,
   isValues: boolean,
-): { file: SourceFile; isData?: boolean } {
+): { file: SourceFile; countsAs?: 'manifest' | 'data' } {
   const text = typeof content === 'string' ? content : ''
-  if (isGoFile(uri) && mayHaveGoMarkers(text)) return { file: savedFile(uri, text, 'none'), isData: true }
+  if (isGoFile(uri) && mayHaveGoMarkers(text)) return { file: savedFile(uri, text, 'none'), countsAs: 'data' }
   const isInChart = charts.chartFileOf(uri) !== undefined
   const hasObjects =
     isManifestFileName(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
-  // Any YAML file can have the values of a release. Other files count as empty, and not as missing resources.
+  // Any YAML file can have the values of a release. Other files are kept without their text, so that a kustomization
+  // that lists one does not report it as missing.
   if (!hasObjects && !isInChart && !isValues && !mayBeDataFile(uri)) return { file: savedFile(uri, '', 'none') }
-  const objects = !hasObjects ? 'none' : charts.isForHelm(uri) ? 'if named' : 'all'
-  return { file: savedFile(uri, content, objects), isData: objects !== 'all' }
+  if (!hasObjects) return { file: savedFile(uri, content, 'none'), countsAs: 'data' }
+  if (charts.isForHelm(uri)) return { file: savedFile(uri, content, 'if named'), countsAs: 'data' }
+  return { file: savedFile(uri, content, 'all'), countsAs: 'manifest' }
 }
 
-/** Values for tests and schemas of values have the same words as manifests, and can be large. */
+/**
+ * This text search is a heuristic. A chart's test values and values schema mention the same words as manifests, and can
+ * be large, so a file in a chart also needs one of these keys.
+ */
 const MAY_HAVE_OBJECT = /\b(?:apiVersion|kind)["']?:/
 
 function createDataRoom(): (uri: string, length: number) => boolean {

@@ -23,10 +23,10 @@ export interface FileStore {
   files(): ListedFiles
   setFiles(files: ListedFiles): void
   configurationFor: FindConfiguration
-  /** The URI that the configuration of a file has, or would have. It is the same for related files. */
+  /** A group is named by the URI that its configuration has, or would have. */
   groupNameOf(uri: string): string
   groupOf(uri: string): FileGroup
-  /** The groups of the user's current files. */
+  /** Lists the groups of the user's current files, without downloads, previews and the walkthrough. */
   groupNames(): string[]
   /** The files that the groups have now. */
   uris(): string[]
@@ -34,15 +34,20 @@ export interface FileStore {
   isChecked(uri: string): boolean
   /** The values files that definitions name. */
   valuesFiles(): string[]
-  /** The Go files that are due to be read, each only once. There are none before a role was read. */
+  /**
+   * Returns the Go files that still have to be read, each only once. Markers only matter for roles, so there are none
+   * before a role was read.
+   */
   takeUnreadGoFiles(): string[]
   /** The Go files that were read and have markers. */
   markerFiles(): string[]
-  /** Includes the edits since the last call, and returns the files that were closed since. */
+  /**
+   * Puts the current text of the open files into their groups. Returns the files that were closed since the last call.
+   */
   sync(): string[]
   /** Reads the saved file if it can matter. Returns whether it has changed. */
   read(uri: string): Promise<boolean>
-  /** What the groups would have in place of their files, if these were the saved contents. */
+  /** Makes files of other contents, such as those of the last commit, for each group that would have them. */
   versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[]
 }
 
@@ -59,39 +64,55 @@ const NOT_LISTED: ListedFiles = {
   read: async () => undefined,
 }
 
-/** What a cluster, a commit or a preview has is another state of the same objects. */
+/**
+ * A live cluster, a commit and a preview show other states of the user's objects, so they must not be mixed with the
+ * files.
+ */
 const isOtherState = (uri: string): boolean =>
   [RENDERED_SCHEME, PREVIEW_SCHEME, 'git'].some(scheme => uri.startsWith(`${scheme}:`))
 
+/** A client can send a URI with "..", which starts like an open folder but leads out of it. */
+function isReachedBySearch(relativePath: string): boolean {
+  const folderNames = relativePath.split('/').slice(0, -1)
+  return !folderNames.some(name => name === '..' || isSkippedFolder(name))
+}
+
 export function createFileStore(
   folders: readonly string[],
-  find: FindConfiguration,
+  findLocalConfiguration: FindConfiguration,
   documents: OpenDocuments,
   isDownloaded: (uri: string) => boolean,
 ): FileStore {
   let files = NOT_LISTED
   const groups = new Map<string, FileGroup>()
-  /** Of the open files, as they are in the groups. */
-  const revisions = new Map<string, number>()
+  /** The revision of each open file that its group has. */
+  const syncedRevisions = new Map<string, number>()
   const unreadGoFiles = new Set<string>()
   const markerFiles = new Set<string>()
   let hasRoles = false
 
-  const tops = folders.map(folder => folder.replace(/\/?$/, '/'))
+  const folderPrefixes = folders.map(folder => folder.replace(/\/?$/, '/'))
   const configurationFor = (uri: string) =>
-    isDownloaded(uri) ? undefined : (find(uri) ?? files.configurationFor?.(uri))
+    isDownloaded(uri) ? undefined : (findLocalConfiguration(uri) ?? files.configurationFor?.(uri))
   const isIgnored = (uri: string): boolean => configurationFor(uri)?.ignores(uri) === true
   /** A chart needs all of its files, also those that are not checked. */
   const isNeeded = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
-  /** A downloaded file can be open, or the cache can be in a folder. It only counts through the deployments that name it. */
+  /**
+   * A downloaded file can be open, and the cache can be inside a folder. Still, such a file only counts through the
+   * deployments that name it.
+   */
   const isWanted = (uri: string): boolean => !isDownloaded(uri) && isNeeded(uri)
 
-  const standsAlone = (uri: string): boolean => isOtherState(uri) || isDownloaded(uri)
+  const hasOwnGroup = (uri: string): boolean => isOtherState(uri) || isDownloaded(uri)
 
   function groupNameOf(uri: string): string {
-    if (standsAlone(uri)) return uri
+    if (hasOwnGroup(uri)) return uri
     if (isWalkthroughUri(uri)) return `${WALKTHROUGH_SCHEME}:/${CONFIG_FILE}`
-    return configurationFor(uri)?.uri ?? `${tops.findLast(top => uri.startsWith(top)) ?? tops[0] ?? '/'}${CONFIG_FILE}`
+    const configuration = configurationFor(uri)
+    if (configuration) return configuration.uri
+    // A file outside of all folders, such as an untitled one, belongs to the first folder.
+    const folder = folderPrefixes.findLast(prefix => uri.startsWith(prefix)) ?? folderPrefixes[0] ?? '/'
+    return `${folder}${CONFIG_FILE}`
   }
 
   function groupOf(uri: string): FileGroup {
@@ -101,15 +122,16 @@ export function createFileStore(
     return group
   }
 
-  const groupsNaming = (uri: string): FileGroup[] => [...groups.values()].filter(({ values }) => values.has(uri))
-  const fileAt = (uri: string) => (groupsNaming(uri)[0] ?? groupOf(uri)).fileAt(uri)
+  const groupsWithValuesFile = (uri: string): FileGroup[] =>
+    [...groups.values()].filter(({ values }) => values.has(uri))
+  const fileAt = (uri: string) => (groupsWithValuesFile(uri)[0] ?? groupOf(uri)).fileAt(uri)
 
-  const unlessIgnored = (file: SourceFile) => (isIgnored(file.uri) ? { ...file, objects: () => [] } : file)
+  const withoutObjectsIfIgnored = (file: SourceFile) => (isIgnored(file.uri) ? { ...file, objects: () => [] } : file)
 
   function put(uri: string, file: SourceFile | undefined): void {
-    const kept = file && unlessIgnored(file)
+    const kept = file && withoutObjectsIfIgnored(file)
     groupOf(uri).put(uri, isWanted(uri) ? kept : undefined)
-    for (const group of groupsNaming(uri)) group.put(uri, kept)
+    for (const group of groupsWithValuesFile(uri)) group.put(uri, kept)
     if (file && isGoFile(uri) && mayHaveGoMarkers(file.text())) markerFiles.add(uri)
     else markerFiles.delete(uri)
   }
@@ -117,15 +139,17 @@ export function createFileStore(
   function sync(): string[] {
     for (const document of documents.all()) {
       const { uri, revision } = document
-      if (revisions.get(uri) === revision) continue
-      revisions.set(uri, revision)
+      if (syncedRevisions.get(uri) === revision) continue
+      syncedRevisions.set(uri, revision)
       put(uri, editedFile(uri, document.stream(fileAt(uri)?.stream())))
     }
-    return [...revisions.keys()].filter(uri => !documents.get(uri) && revisions.delete(uri))
+    const closedUris = [...syncedRevisions.keys()].filter(uri => !documents.get(uri))
+    for (const uri of closedUris) syncedRevisions.delete(uri)
+    return closedUris
   }
 
   async function readGoFile(uri: string): Promise<boolean> {
-    if (!listedPaths(uri).some(isGoSource) || !isWanted(uri)) return false
+    if (!pathsInFolders(uri).some(isGoSource) || !isWanted(uri)) return false
     if (!hasRoles) {
       unreadGoFiles.add(uri)
       return false
@@ -144,66 +168,81 @@ export function createFileStore(
     return uris
   }
 
+  const canMatter = (uri: string): boolean =>
+    isManifestFileName(uri) ||
+    findOtherToolByFileName(uri) !== undefined ||
+    files.charts.chartFileOf(uri) !== undefined ||
+    fileAt(uri) !== undefined
+
   async function readManifest(uri: string): Promise<boolean> {
-    const isValues = groupsNaming(uri).length > 0
-    const canMatter =
-      isManifestFileName(uri) ||
-      findOtherToolByFileName(uri) !== undefined ||
-      files.charts.chartFileOf(uri) !== undefined ||
-      fileAt(uri) !== undefined
-    const file = isValues || (canMatter && isWanted(uri)) ? await files.read(uri, isValues) : undefined
-    const before = fileAt(uri)
+    const isValues = groupsWithValuesFile(uri).length > 0
+    const file = isValues || (canMatter(uri) && isWanted(uri)) ? await files.read(uri, isValues) : undefined
+    const previous = fileAt(uri)
     hasRoles ||= mayHaveRole(file?.text() ?? '')
     if (documents.get(uri)) {
-      // A chart or a definition can need an open file that was left out so far.
-      if (!before) revisions.delete(uri)
+      // The editor's text wins over the saved one. If the open file was left out so far, a chart or a deployment may
+      // need it now, so the next `sync` adds it.
+      if (!previous) syncedRevisions.delete(uri)
       return false
     }
     const isChanged =
-      before?.text() !== file?.text() || before?.bytes !== file?.bytes || before?.unreadReason !== file?.unreadReason
-    put(uri, isChanged ? file : before)
-    // Reading the objects of all files at once would block the first request.
+      previous?.text() !== file?.text() ||
+      previous?.bytes !== file?.bytes ||
+      previous?.unreadReason !== file?.unreadReason
+    put(uri, isChanged ? file : previous)
+    // The objects are parsed now, between pauses. Parsing those of all files at once would block the first request.
     if (!file?.isForHelm) fileAt(uri)?.objects()
     return isChanged
   }
 
-  /** The paths of a file in the folders that list it. */
-  const listedPaths = (uri: string): string[] =>
-    tops
-      .filter(top => uri.startsWith(top))
-      .map(top => uri.slice(top.length))
-      .filter(path => !path.split('/').slice(0, -1).some(isSkippedFolder))
-  const isInFolders = (uri: string): boolean => listedPaths(uri).length > 0
+  /** Returns the path of a file below each open folder whose search would find it. */
+  const pathsInFolders = (uri: string): string[] =>
+    folderPrefixes
+      .filter(prefix => uri.startsWith(prefix))
+      .map(prefix => uri.slice(prefix.length))
+      .filter(isReachedBySearch)
+  const isInFolders = (uri: string): boolean => pathsInFolders(uri).length > 0
 
   /** A template of a chart can have any extension. */
   const isTemplate = (uri: string): boolean => files.charts.isForHelm(uri) && uri.includes('/templates/')
 
   function versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[] {
-    // A whole chart can be deleted.
+    // The other version can have a chart that has since been deleted.
     const charts = findChartFolders([...files.charts.chartUris, ...contents.keys()])
     return [...contents].flatMap(([uri, content]) => {
-      const naming = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
+      const valuesGroups = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
       const isListed =
         isInFolders(uri) && isWanted(uri) && (isManifestFileName(uri) || charts.chartFileOf(uri) !== undefined)
       const homeGroups = isListed || groupOf(uri).fileAt(uri) ? [groupNameOf(uri)] : []
       const file =
-        content === undefined ? undefined : unlessIgnored(toSourceFile(uri, content, charts, naming.length > 0).file)
-      return [...homeGroups, ...naming].map(group => ({ group, uri, file }))
+        content === undefined
+          ? undefined
+          : withoutObjectsIfIgnored(toSourceFile(uri, content, charts, valuesGroups.length > 0).file)
+      return [...homeGroups, ...valuesGroups].map(group => ({ group, uri, file }))
     })
   }
 
   return {
-    ...{ folders, configurationFor, groupNameOf, groupOf, sync, takeUnreadGoFiles, versionsOf },
+    folders,
+    configurationFor,
+    groupNameOf,
+    groupOf,
+    sync,
+    takeUnreadGoFiles,
+    versionsOf,
     read: uri => (isOnlyForMarkers(uri, files.charts) ? readGoFile(uri) : readManifest(uri)),
     markerFiles: () => [...markerFiles],
     files: () => files,
     setFiles(listed) {
       files = listed
       for (const uri of listed.goUris) unreadGoFiles.add(uri)
-      // The open files can belong to other groups now.
-      if (listed.configurationFor) for (const known of [groups, revisions]) known.clear()
+      // The client's configurations are only known now, so the open files can belong to other groups.
+      if (listed.configurationFor) {
+        groups.clear()
+        syncedRevisions.clear()
+      }
     },
-    groupNames: () => [...groups.keys()].filter(name => !standsAlone(name) && !isWalkthroughUri(name)),
+    groupNames: () => [...groups.keys()].filter(name => !hasOwnGroup(name) && !isWalkthroughUri(name)),
     uris: () => [...groups.values()].flatMap(group => group.uris()),
     isChecked: uri => isInFolders(uri) && (isManifestFileName(uri) || isTemplate(uri)),
     valuesFiles: () => [...groups.values()].flatMap(({ values }) => [...values]),

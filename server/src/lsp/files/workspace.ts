@@ -13,19 +13,22 @@ import { createFileStore, type FileStore } from './file-store.ts'
 
 /** The contents of the files related to the open ones. For open files, the editor's content is used. */
 export interface Workspace {
-  /** The current related files; incomplete while files are still being read. */
+  /** Returns the related files without waiting. They are incomplete until `isRead` is true. */
   current(uri: string): { snapshot: Snapshot; isRead: boolean }
-  /** The same, after all files were read. */
+  /** Returns the related files after all of them were read, and their deployments were built. */
   whenRead(uri: string): Promise<Snapshot>
-  /** Builds the changed kustomizations with pauses, which its users cannot make. Returns false if `isStale` stopped it. */
+  /**
+   * Builds the changed deployments with pauses, so that code that cannot pause finds them ready. Returns false if
+   * `isStale` stopped it.
+   */
   whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
   /**
-   * For requests that must not wait: builds the related files if that is quick. Otherwise it returns false, and `lastBuilt` is
-   * what can be used.
+   * Builds the deployments if that is quick, for requests that must not wait. Otherwise it returns false, and the
+   * caller can use `lastBuilt`.
    */
   tryBuild(uri: string): Promise<boolean>
   lastBuilt(uri: string): Snapshot | undefined
-  /** Files were created, changed or deleted. */
+  /** Reads files again that were created, changed or deleted. */
   changed(uris: readonly string[]): Promise<void>
   /** Lists the folders again, and reads all files again. What was built from unchanged files is kept. */
   listAgain(): Promise<void>
@@ -40,8 +43,8 @@ export interface Workspace {
   onListed(listener: (files: ListedFiles) => void): void
   configurationFor: FindConfiguration
   /** The URI that the configuration of a file has, or would have. It is the same for related files. */
-  groupOf(uri: string): string
-  /** The groups of the user's current files, named as by `groupOf`. */
+  groupNameOf(uri: string): string
+  /** The groups of the user's current files, named as by `groupNameOf`. */
   groupsWhenRead(): Promise<string[]>
   /** The saved Go files that have markers. */
   markerFilesWhenRead(): Promise<string[]>
@@ -51,7 +54,7 @@ export interface Workspace {
   versionsOf: FileStore['versionsOf']
   charts(): ListedFiles['charts']
   folders(): readonly string[]
-  /** Everything has to be read again, because of other folders or configurations. */
+  /** Discards all files and reads them again, because the folders or the configurations have changed. */
   restart(folders?: readonly string[]): void
 }
 
@@ -66,7 +69,7 @@ export interface WorkspaceSource {
 /** A hover only waits for the build of a workspace with few files. That takes a few milliseconds, unless they are hostile. */
 const QUICK_BUILD = { files: 100, ms: 1_000 }
 
-/** One reading of the folders. */
+/** One pass that lists and reads the folders. A restart begins a new one, and the old one then stops. */
 interface Reading {
   store: FileStore
   isRead: boolean
@@ -77,149 +80,159 @@ interface Reading {
 }
 
 export function watchWorkspace({ host, list, documents, progress, downloadCache }: WorkspaceSource): Workspace {
-  const listeners: (() => void)[] = []
-  const tell = () => listeners.map(listener => listener())
+  const readListeners: (() => void)[] = []
+  const notifyRead = () => {
+    for (const listener of readListeners) listener()
+  }
   const listListeners: ((files: ListedFiles) => void)[] = []
-  const versions = new Map<string, string | undefined>()
-  const begin = (folders: readonly string[], wasAsked = false): Reading => ({
+  const kubernetesVersions = new Map<string, string | undefined>()
+  const createReading = (folders: readonly string[], wasAsked = false): Reading => ({
     store: createFileStore(folders, host.configurationFor, documents, downloadCache.contains),
     isRead: false,
     wasAsked,
   })
-  let now = begin([])
+  let currentReading = createReading([])
 
-  function snapshotOf(uri: string): Snapshot {
-    const { store } = now
-    const closed = store.sync()
-    if (closed.length > 0) void readAgain(closed)
-    // Each file that is read would start the build again, so they all come in at the end.
-    const isIncluded = (file: string) => now.isRead || documents.get(file) !== undefined
-    const kubernetesVersion = versions.get(store.groupNameOf(uri))
+  function takeSnapshot(uri: string): Snapshot {
+    const { store } = currentReading
+    const closedUris = store.sync()
+    if (closedUris.length > 0) void readAgain(closedUris)
+    // Each file that is read would start the build again, so saved files only join the snapshot after all were read.
+    const isIncluded = (file: string) => currentReading.isRead || documents.get(file) !== undefined
+    const kubernetesVersion = kubernetesVersions.get(store.groupNameOf(uri))
     return store.groupOf(uri).snapshot({ kubernetesVersion, findDownload: downloadCache.findDownload() }, isIncluded)
   }
 
-  /** Files can be edited during each pause. */
+  /** Builds the deployments of a file's group. Files can be edited during each pause, so it repeats until none was. */
   function* build(uri: string): Task<true> {
     for (;;) {
-      const snapshot = snapshotOf(uri)
-      yield* (yield* snapshot.deployments()).cover()
-      // The first hover would otherwise have to read all objects. Later ones find most of them read.
-      if (!now.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
-      if (snapshot !== snapshotOf(uri)) continue
-      if (now.isRead) now.store.groupOf(uri).lastBuilt = snapshot
+      const snapshot = takeSnapshot(uri)
+      const { cover } = yield* snapshot.deployments()
+      yield* cover()
+      // After the first build, all objects are parsed here, with pauses. Otherwise the first hover would have to parse
+      // them.
+      if (!currentReading.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)
+      if (snapshot !== takeSnapshot(uri)) continue
+      if (currentReading.isRead) currentReading.store.groupOf(uri).lastBuilt = snapshot
       return true
     }
   }
 
   async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {
-    return (await progress.ofSharedWork('Building deployments', runCancellable(build(uri), isStale))) ?? false
+    return (await progress.showSharedWork('Building deployments', runCancellable(build(uri), isStale))) ?? false
   }
 
   async function readAgain(uris: readonly string[]): Promise<void> {
-    const at = now
-    await at.listed
-    // The other files of a new chart were never listed.
-    const added = uris.filter(uri => isChartYaml(uri) && !at.store.files().charts.chartUris.has(uri))
-    const files = added.length > 0 ? await list?.(at.store.folders) : undefined
-    if (at === now && added.some(uri => files?.charts.chartUris.has(uri))) return restart(at.store.folders, true)
-    const isChanged = await readFiles(at, uris)
-    if (!at.isRead) return
-    // One of the files can have the first role of the workspace.
-    const hasNewMarkers = await readFiles(at, at.store.takeUnreadGoFiles())
-    if (at === now && (isChanged || hasNewMarkers)) tell()
+    const reading = currentReading
+    await reading.listed
+    const newCharts = uris.filter(uri => isChartYaml(uri) && !reading.store.files().charts.chartUris.has(uri))
+    if (newCharts.length > 0) {
+      // A chart needs all files in its folder, and the last listing left out those that are not manifests.
+      const files = await list?.(reading.store.folders)
+      const hasNewChart = newCharts.some(uri => files?.charts.chartUris.has(uri))
+      if (reading === currentReading && hasNewChart) return restart(reading.store.folders, true)
+    }
+    const isChanged = await readFiles(reading, uris)
+    if (!reading.isRead) return
+    // One of the files can have the first role of the workspace, and only then are the Go files read.
+    const hasNewMarkers = await readFiles(reading, reading.store.takeUnreadGoFiles())
+    if (reading === currentReading && (isChanged || hasNewMarkers)) notifyRead()
   }
 
   async function listAgain(): Promise<void> {
-    const at = now
+    const reading = currentReading
     // The reading that is under way has just listed the folders.
-    if (!at.isRead) return
-    const files = await list?.(at.store.folders)
-    if (files && at === now) await readAgain([...new Set([...at.store.uris(), ...files.uris, ...files.goUris])])
+    if (!reading.isRead) return
+    const files = await list?.(reading.store.folders)
+    if (files && reading === currentReading)
+      await readAgain([...new Set([...reading.store.uris(), ...files.uris, ...files.goUris])])
   }
 
   /** Returns whether a file has changed. It stops if another reading begins. */
-  async function readFiles(at: Reading, uris: readonly string[]): Promise<boolean> {
+  async function readFiles(reading: Reading, uris: readonly string[]): Promise<boolean> {
     let isChanged = false
     const pause = createPause()
     for (const uri of uris) {
-      if (at !== now) break
-      isChanged = (await at.store.read(uri)) || isChanged
+      if (reading !== currentReading) break
+      isChanged = (await reading.store.read(uri)) || isChanged
       await pause()
     }
     return isChanged
   }
 
-  async function readAll(at: Reading): Promise<void> {
-    const { store } = at
-    await at.listed
-    await readFiles(at, store.files().uris)
-    await readFiles(at, store.valuesFiles())
-    await readFiles(at, store.takeUnreadGoFiles())
-    at.isRead = true
-    if (at === now && at.wasAsked) tell()
+  async function readAll(reading: Reading): Promise<void> {
+    const { store } = reading
+    await reading.listed
+    await readFiles(reading, store.files().uris)
+    await readFiles(reading, store.valuesFiles())
+    await readFiles(reading, store.takeUnreadGoFiles())
+    reading.isRead = true
+    if (reading === currentReading && reading.wasAsked) notifyRead()
   }
 
+  /** A restart can replace the reading while it is awaited, so this repeats until the current one is done. */
   async function storeWhenRead(): Promise<FileStore> {
-    for (let at: Reading | undefined; at !== now; ) {
-      at = now
-      await at.done
+    for (let reading: Reading | undefined; reading !== currentReading; ) {
+      reading = currentReading
+      await reading.done
     }
-    return now.store
+    return currentReading.store
   }
 
   function restart(folders: readonly string[], wasAsked = false): void {
     host.setFolders?.(folders)
-    const at = begin(folders, wasAsked)
-    now = at
-    at.listed = list?.(folders).then(files => {
-      at.store.setFiles(files)
-      if (at === now) for (const listener of listListeners) listener(files)
+    const reading = createReading(folders, wasAsked)
+    currentReading = reading
+    reading.listed = list?.(folders).then(files => {
+      reading.store.setFiles(files)
+      if (reading === currentReading) for (const listener of listListeners) listener(files)
     })
-    at.done = progress.ofSharedWork('Reading files', readAll(at))
+    reading.done = progress.showSharedWork('Reading files', readAll(reading))
   }
 
   return {
     current(uri) {
-      now.wasAsked ||= !now.isRead
-      return { snapshot: snapshotOf(uri), isRead: now.isRead }
+      currentReading.wasAsked ||= !currentReading.isRead
+      return { snapshot: takeSnapshot(uri), isRead: currentReading.isRead }
     },
     async whenRead(uri) {
-      for (let at: Reading | undefined; at !== now; ) {
-        at = now
-        await at.done
+      for (let reading: Reading | undefined; reading !== currentReading; ) {
+        reading = currentReading
+        await reading.done
         await whenBuilt(uri)
       }
-      return snapshotOf(uri)
+      return takeSnapshot(uri)
     },
     whenBuilt,
     async tryBuild(uri) {
-      if (now.store.files().uris.length > QUICK_BUILD.files)
-        return now.isRead && snapshotOf(uri) === now.store.groupOf(uri).lastBuilt
+      if (currentReading.store.files().uris.length > QUICK_BUILD.files)
+        return currentReading.isRead && takeSnapshot(uri) === currentReading.store.groupOf(uri).lastBuilt
       const deadline = performance.now() + QUICK_BUILD.ms
       return whenBuilt(uri, () => performance.now() > deadline)
     },
-    lastBuilt: uri => now.store.groupOf(uri).lastBuilt,
+    lastBuilt: uri => currentReading.store.groupOf(uri).lastBuilt,
     changed: readAgain,
     listAgain,
-    hasFilesIn: folder => now.store.uris().some(uri => uri.startsWith(`${folder}/`)),
-    hasTooManyFiles: () => now.store.files().isCut === true,
-    isChecked: uri => now.store.isChecked(uri),
-    onRead: listener => void listeners.push(listener),
+    hasFilesIn: folder => currentReading.store.uris().some(uri => uri.startsWith(`${folder}/`)),
+    hasTooManyFiles: () => currentReading.store.files().isCut === true,
+    isChecked: uri => currentReading.store.isChecked(uri),
+    onRead: listener => void readListeners.push(listener),
     onListed: listener => void listListeners.push(listener),
-    configurationFor: uri => now.store.configurationFor(uri),
-    groupOf: uri => now.store.groupNameOf(uri),
+    configurationFor: uri => currentReading.store.configurationFor(uri),
+    groupNameOf: uri => currentReading.store.groupNameOf(uri),
     groupsWhenRead: async () => (await storeWhenRead()).groupNames(),
     markerFilesWhenRead: async () => (await storeWhenRead()).markerFiles(),
     async addValues(uri, values) {
-      await now.listed
-      const known = now.store.groupOf(uri).values
-      const added = values.filter(value => !known.has(value) && known.add(value))
-      if (added.length > 0) await readAgain(added)
+      await currentReading.listed
+      const groupValues = currentReading.store.groupOf(uri).values
+      const newValues = [...new Set(values)].filter(valuesUri => !groupValues.has(valuesUri))
+      for (const valuesUri of newValues) groupValues.add(valuesUri)
+      if (newValues.length > 0) await readAgain(newValues)
     },
-    setVersion: (uri, version) => void versions.set(now.store.groupNameOf(uri), version),
-    versionsOf: contents => now.store.versionsOf(contents),
-    charts: () => now.store.files().charts,
-    folders: () => now.store.folders,
-    restart: (folders = now.store.folders) => restart(folders),
+    setVersion: (uri, version) => void kubernetesVersions.set(currentReading.store.groupNameOf(uri), version),
+    versionsOf: contents => currentReading.store.versionsOf(contents),
+    charts: () => currentReading.store.files().charts,
+    folders: () => currentReading.store.folders,
+    restart: (folders = currentReading.store.folders) => restart(folders),
   }
 }

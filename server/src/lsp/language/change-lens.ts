@@ -12,57 +12,65 @@ import { diffOfFileGroup } from '../questions/diff.ts'
 import { contentModifiedError } from '../requests.ts'
 import type { OpenText, Session } from '../session.ts'
 
-/** `ranges`: the starts of the document's objects. Each lens has the lines of its object, and needs no diff yet. */
+/**
+ * Creates a lens at the start of each object of a changed document. A lens only records its object's lines. The diff is
+ * computed when the editor resolves it.
+ */
 export function createChangeLenses(
   { baselines }: Session,
   uri: string,
-  at: StreamDocument,
-  ranges: Range[],
+  { document, line: firstLine }: StreamDocument,
+  objectRanges: Range[],
 ): CodeLens[] {
-  // After a syntax error, the rest of the object seems to be gone.
-  if (ranges.length === 0 || at.document.problems.length > 0 || !baselines.isChanged(uri, at.document)) return []
-  const end = at.line + at.document.lineStarts.length - (at.document.text.endsWith('\n') ? 1 : 0)
-  return ranges.map((range, i) => ({
-    range,
-    data: { uri, from: i === 0 ? at.line : range.start.line, to: ranges[i + 1]?.start.line ?? end },
-  }))
+  // After a syntax error, the rest of the object would look deleted, so there is no lens.
+  if (document.problems.length > 0) return []
+  if (objectRanges.length === 0 || !baselines.isChanged(uri, document)) return []
+  const lineCount = document.lineStarts.length - (document.text.endsWith('\n') ? 1 : 0)
+  return objectRanges.map((range, i) => {
+    const from = i === 0 ? firstLine : range.start.line
+    const to = objectRanges[i + 1]?.start.line ?? firstLine + lineCount
+    return { range, data: { uri, from, to } }
+  })
 }
 
-/** undefined for other lenses. */
+/** Adds the title to a lens of `createChangeLenses`. Returns undefined for other lenses. */
 export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<CodeLens>> | undefined {
   const { session, uri } = text
   const { from, to } = isObject(lens.data) ? lens.data : {}
   if (!isNonNegativeInteger(from) || !isNonNegativeInteger(to)) return undefined
-  const isHere = (place: DiffLocation | undefined) =>
+  const isInObject = (place: DiffLocation | undefined) =>
     place?.uri === uri && !place.isRemoved && place.range.start.line >= from && place.range.start.line < to
   const diffAfterPause = async () => {
-    if (!(await hasPaused(text.document))) throw contentModifiedError()
-    return diffOfFileGroup(session, session.workspace.groupOf(uri))
+    if (!(await waitForTypingPause(text.document))) throw contentModifiedError()
+    return diffOfFileGroup(session, session.workspace.groupNameOf(uri))
   }
   return diffAfterPause().then(function* (compare) {
-    const title = titleOf(yield* compare(), isHere)
-    return { ...lens, command: { title, tooltip: SHOW, command: 'whichrule.showDiff' } }
+    const title = formatLensTitle(yield* compare(), isInObject)
+    return { ...lens, command: { title, tooltip: SHOW_CHANGES, command: 'whichrule.showDiff' } }
   })
 }
 
-/** Most people type the next key sooner. */
+/** Most people type the next key sooner than this, so no diff is computed in the middle of a word. */
 const PAUSE_MS = 400
 
 /** Waits until the last edit is a moment ago. Returns false if another one comes first. */
-async function hasPaused(document: OpenDocument): Promise<boolean> {
+async function waitForTypingPause(document: OpenDocument): Promise<boolean> {
   const { revision, editedAt = -Infinity } = document
-  const left = editedAt + PAUSE_MS - performance.now()
-  if (left > 0) await new Promise(resolve => setTimeout(resolve, left))
+  const remainingMs = editedAt + PAUSE_MS - performance.now()
+  if (remainingMs > 0) await new Promise(resolve => setTimeout(resolve, remainingMs))
   return document.revision === revision
 }
 
-const SHOW = 'Show what changed'
+const SHOW_CHANGES = 'Show what changed'
 
-function titleOf(diff: Diff, isHere: (place: DiffLocation | undefined) => boolean): string {
-  const objectDiff = filterDiff(diff, ({ location, relatedLocations }) => [location, ...relatedLocations].some(isHere))
-  const notCompared = diff.notCompared.filter(({ location }) => isHere(location))
+function formatLensTitle(diff: Diff, isInObject: (place: DiffLocation | undefined) => boolean): string {
+  const objectDiff = filterDiff(diff, ({ location, relatedLocations }) =>
+    [location, ...relatedLocations].some(isInObject),
+  )
+  const notCompared = diff.notCompared.filter(({ location }) => isInObject(location))
   const isEmpty = (changes: Diff) => listDiffEntries(changes).length + changes.notCompared.length === 0
   if (!isEmpty({ ...objectDiff, notCompared })) return formatDiffTotals({ ...objectDiff, notCompared })
-  // An entry can be at another object that takes part in it, such as the workload of a new policy.
-  return diff.notes.length === 0 && isEmpty(diff) ? 'No change in effect' : SHOW
+  // The effect of this change can be listed at another object, such as the workload of a new policy. So the lens only
+  // says that there is none if the whole diff is empty.
+  return diff.notes.length === 0 && isEmpty(diff) ? 'No change in effect' : SHOW_CHANGES
 }

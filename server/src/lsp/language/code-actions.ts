@@ -20,16 +20,18 @@ import type { OpenText } from '../session.ts'
 import { collectSafeEdits } from './safe-edits.ts'
 import { createSuppressionEdit } from './suppress.ts'
 
-/** An action before its edits are computed. They are in the lines of the file. */
+/** An action whose edit is only computed when it is needed. It has one of `command`, `edits` and `search`. */
 interface PendingAction {
   title: string
   kind: CodeActionKind
-  problem?: LocatedProblem
+  /** The problem that the action is offered for. */
+  located?: LocatedProblem
   preferred: boolean
-  /** What the client runs instead of edits. */
+  /** The client runs this command instead of applying edits. */
   command?: Command
+  /** Computes edits of this file, in the lines of the file. */
   edits?(): Task<TextEdit[]>
-  /** For an edit of any files, which may not exist. */
+  /** Searches for an edit of any files. The result is an error if there is none. */
   search?(): Task<WorkspaceEdit | Error>
 }
 
@@ -44,46 +46,57 @@ interface ActionData {
 }
 
 export function* handleCodeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
-  const asked = readRangeParam(params)
-  // Editors ask when the cursor has moved.
-  text.session.documents.finish(text.uri, asked.start.line)
-  const offers = yield* offersFor(text, asked, wantedKinds(params))
-  const { session, document } = text
+  const range = readRangeParam(params)
+  // Editors ask for actions whenever the cursor moves, which tells that the user has left the line that was being typed.
+  text.session.documents.finish(text.uri, range.start.line)
   const actions: CodeAction[] = []
-  for (const offer of offers) {
-    const { title, kind, problem, preferred, command } = offer
-    const data: ActionData = { uri: text.uri, revision: document.revision, range: asked, rule: problem?.problem.rule }
-    const edit = command || session.client.codeActions.resolvesEdits ? undefined : yield* editOf(text, offer)
-    if (edit instanceof Error) continue
+  for (const pending of yield* listActions(text, range, readKindFilter(params))) {
+    const { title, kind, located, preferred } = pending
+    const effect = yield* describeEffect(text, pending, range)
+    if (!effect) continue
     actions.push({
       title,
       kind,
-      ...(problem && { diagnostics: [problem.diagnostic] }),
+      ...(located && { diagnostics: [located.diagnostic] }),
       ...(preferred && { isPreferred: true }),
-      ...(command ? { command } : edit ? { edit } : { data }),
+      ...effect,
     })
   }
   return actions
 }
 
-/** The action with its edits. It has none if the file has changed since, or if another server offered it. */
+/** Returns a command, the data with which the client asks for the edit later, or the edit. Without an edit, it is undefined. */
+function* describeEffect(text: OpenText, pending: PendingAction, range: Range): Task<Partial<CodeAction> | undefined> {
+  const { session, uri, document } = text
+  if (pending.command) return { command: pending.command }
+  if (session.client.codeActions.resolvesEdits) {
+    const data: ActionData = { uri, revision: document.revision, range, rule: pending.located?.problem.rule }
+    return { data }
+  }
+  const edit = yield* computeEdit(text, pending)
+  return edit instanceof Error ? undefined : { edit }
+}
+
+/** Adds the edit to an action. It adds none if the file has changed since, or if another server offered the action. */
 export function* resolveCodeAction(text: OpenText, action: CodeAction): Task<CodeAction> {
-  const data = dataOf(action)
+  const data = readActionData(action)
   if (data?.revision !== text.document.revision) return action
-  const offers = yield* offersFor(text, data.range, kind => kind === action.kind)
-  const offer = offers.find(({ title, problem }) => title === action.title && problem?.problem.rule === data.rule)
-  const edit = offer && (yield* editOf(text, offer))
+  const pendingActions = yield* listActions(text, data.range, kind => kind === action.kind)
+  const pending = pendingActions.find(
+    ({ title, located }) => title === action.title && located?.problem.rule === data.rule,
+  )
+  const edit = pending && (yield* computeEdit(text, pending))
   if (edit instanceof Error) throw edit
   return edit ? { ...action, edit } : action
 }
 
-function* editOf(text: OpenText, { search, edits }: PendingAction): Task<WorkspaceEdit | Error> {
-  return search ? yield* search() : workspaceEdit(text, edits ? yield* edits() : [])
+function* computeEdit(text: OpenText, { search, edits }: PendingAction): Task<WorkspaceEdit | Error> {
+  return search ? yield* search() : toWorkspaceEdit(text, edits ? yield* edits() : [])
 }
 
-export const uriOfCodeAction = (action: CodeAction): string | undefined => dataOf(action)?.uri
+export const uriOfCodeAction = (action: CodeAction): string | undefined => readActionData(action)?.uri
 
-function dataOf(action: unknown): ActionData | undefined {
+function readActionData(action: unknown): ActionData | undefined {
   const data: unknown = isObject(action) ? action.data : undefined
   if (!isObject(data) || typeof data.uri !== 'string' || !isNonNegativeInteger(data.revision)) return undefined
   const rule = typeof data.rule === 'string' ? { rule: data.rule } : {}
@@ -92,23 +105,24 @@ function dataOf(action: unknown): ActionData | undefined {
 
 type KindFilter = (kind: CodeActionKind) => boolean
 
-/** Source actions are only offered on request. */
-function wantedKinds({ context }: CodeActionParams): KindFilter {
+/** The action that fixes the whole file is only offered if the client asks for it, as it does on save. */
+function readKindFilter({ context }: CodeActionParams): KindFilter {
   const only: unknown = isObject(context) ? context.only : undefined
   if (!Array.isArray(only)) return kind => kind !== FIX_ALL
-  return kind => only.some(asked => kind === asked || kind.startsWith(`${asked}.`))
+  return kind => only.some(wantedKind => kind === wantedKind || kind.startsWith(`${wantedKind}.`))
 }
 
-function* offersFor(text: OpenText, clientRange: Range, wanted: KindFilter): Task<PendingAction[]> {
+function* listActions(text: OpenText, clientRange: Range, isWanted: KindFilter): Task<PendingAction[]> {
   const serverRange = text.session.converter.range(text.stream, clientRange)
-  const fixes = wanted(CodeActionKind.QuickFix) ? yield* quickFixes(text, serverRange) : []
-  // Next to the fixes of a problem, refactorings look like more of them. They are still offered on request.
-  const isFixable = fixes.some(({ problem }) => problem?.problem.fixes.length)
-  const rewritings = wanted(CodeActionKind.RefactorRewrite) && !isFixable ? refactorings(text, serverRange) : []
-  return [...fixes, ...rewritings, ...(wanted(FIX_ALL) ? [fixAll(text)] : [])]
+  const fixes = isWanted(CodeActionKind.QuickFix) ? yield* listQuickFixes(text, serverRange) : []
+  // Next to the fixes of a problem, refactorings would look like further fixes. They are still offered if the client
+  // only asks for refactorings.
+  const isFixable = fixes.some(({ located }) => located?.problem.fixes.length)
+  const refactorings = isWanted(CodeActionKind.RefactorRewrite) && !isFixable ? listRefactorings(text, serverRange) : []
+  return [...fixes, ...refactorings, ...(isWanted(FIX_ALL) ? [offerFixAll(text)] : [])]
 }
 
-const fixAll = (text: OpenText): PendingAction => ({
+const offerFixAll = (text: OpenText): PendingAction => ({
   title: 'Apply all safe fixes',
   kind: FIX_ALL,
   preferred: false,
@@ -116,7 +130,7 @@ const fixAll = (text: OpenText): PendingAction => ({
 })
 
 /** The refactorings at the start of a range. */
-const refactorings = ({ uri, stream, features }: OpenText, { start }: Range): PendingAction[] =>
+const listRefactorings = ({ uri, stream, features }: OpenText, { start }: Range): PendingAction[] =>
   refactoringsAt(uri, stream, start, features).map(({ title, edits }) => ({
     title,
     kind: CodeActionKind.RefactorRewrite,
@@ -124,87 +138,84 @@ const refactorings = ({ uri, stream, features }: OpenText, { start }: Range): Pe
     edits: () => flatMapTask(edits, edit => [edit]),
   }))
 
-function* quickFixes(text: OpenText, at: Range): Task<PendingAction[]> {
-  const problems = (yield* findProblemsInRange(text, at)).slice(0, DISPLAY_LIMITS.rows)
-  const fixes = problems.flatMap(problem => [
-    ...remedyOf(text, problem),
-    ...fixesOf(problem),
-    ...explanationOf(text, problem),
+function* listQuickFixes(text: OpenText, range: Range): Task<PendingAction[]> {
+  const problems = (yield* findProblemsInRange(text, range)).slice(0, DISPLAY_LIMITS.rows)
+  const fixes = problems.flatMap(located => [
+    ...offerToMeetExpectation(text, located),
+    ...offerRuleFixes(located),
+    ...offerExplanation(text, located),
   ])
-  const first = fixes.findIndex(({ preferred }) => preferred)
-  return [...fixes.map((offer, i) => ({ ...offer, preferred: i === first })), ...suppressions(problems)]
+  // An editor applies the preferred fix with one key, so only the first one keeps that mark.
+  const firstPreferred = fixes.findIndex(({ preferred }) => preferred)
+  return [...fixes.map((fix, i) => ({ ...fix, preferred: i === firstPreferred })), ...offerSuppressions(problems)]
 }
 
-const fixesOf = (problem: LocatedProblem): PendingAction[] =>
-  problem.problem.fixes.map(({ title, preferred, edits }) => ({
-    title,
-    kind: CodeActionKind.QuickFix,
-    problem,
+const createQuickFix = (title: string, located: LocatedProblem): PendingAction => ({
+  title,
+  kind: CodeActionKind.QuickFix,
+  located,
+  preferred: false,
+})
+
+const offerRuleFixes = (located: LocatedProblem): PendingAction[] =>
+  located.problem.fixes.map(({ title, preferred, edits }) => ({
+    ...createQuickFix(title, located),
     preferred,
-    edits: () => flatMapTask(edits, edit => [moved(edit, problem)]),
+    edits: () => flatMapTask(edits, edit => [toFileEdit(edit, located)]),
   }))
 
-/** The command belongs to the client, and most clients do not have it. */
-function explanationOf({ session, uri }: OpenText, problem: LocatedProblem): PendingAction[] {
-  const { request } = problem.problem
+/** Only the extension has the command that shows an explanation. */
+function offerExplanation({ session, uri }: OpenText, located: LocatedProblem): PendingAction[] {
+  const { request } = located.problem
   if (request === undefined || !session.hasCommands) return []
   const title = 'Show why'
-  const command = { title, command: 'whichrule.showWhy', arguments: [uri, request, problem.at.index] }
-  return [{ title, kind: CodeActionKind.QuickFix, problem, preferred: false, command }]
+  const command = { title, command: 'whichrule.showWhy', arguments: [uri, request, located.streamDocument.index] }
+  return [{ ...createQuickFix(title, located), command }]
 }
 
-/** Changes the policies so that an expectation is met. The extension previews the edit, because it can be dangerous. */
-function remedyOf(text: OpenText, problem: LocatedProblem): PendingAction[] {
-  const { request, range } = problem.problem
+/**
+ * Offers to change the policies so that an "expect" comment holds. The extension previews the edit, because it can be
+ * dangerous. Other clients get the best edit directly.
+ */
+function offerToMeetExpectation(text: OpenText, located: LocatedProblem): PendingAction[] {
+  const { problem, streamDocument } = located
+  const { request, range } = problem
   if (request === undefined) return []
-  const expected = streamLineText(text.stream, problem.at.line + range.start.line).slice(
-    range.start.character,
-    range.end.character,
-  )
+  // The problem's range is the comment's expected result, such as "allowed" or "Metadata".
+  const line = streamLineText(text.stream, streamDocument.line + range.start.line)
+  const expected = line.slice(range.start.character, range.end.character)
   const level = AUDIT_LEVELS.find(auditLevel => auditLevel === expected)
   if (!level && expected !== 'allowed' && expected !== 'mounted') return []
   const title = level ? `Log this request at level ${level}` : 'Allow this request'
-  const asked = { uri: text.uri, request, document: problem.at.index }
-  const action = { title, kind: CodeActionKind.QuickFix, problem, preferred: false }
-  return text.session.hasCommands
-    ? [
-        {
-          ...action,
-          command: { title, command: 'whichrule.meetExpectation', arguments: level ? [asked, level] : [asked] },
-        },
-      ]
-    : [{ ...action, search: () => findBestAllowEdit(text, { ...asked, level }) }]
+  const question = { uri: text.uri, request, document: streamDocument.index }
+  const action = createQuickFix(title, located)
+  if (!text.session.hasCommands) return [{ ...action, search: () => findBestAllowEdit(text, { ...question, level }) }]
+  const command = { title, command: 'whichrule.meetExpectation', arguments: level ? [question, level] : [question] }
+  return [{ ...action, command }]
 }
 
-/** From the lines of a problem's document to those of the file. */
-const moved = ({ range, newText }: TextEdit, { at }: LocatedProblem): TextEdit => ({
-  range: moveRange(range, at.line),
+/** Converts an edit from the lines of a problem's document to those of the file. */
+const toFileEdit = ({ range, newText }: TextEdit, { streamDocument }: LocatedProblem): TextEdit => ({
+  range: moveRange(range, streamDocument.line),
   newText,
 })
 
-/** One for each rule and line. */
-function suppressions(problems: readonly LocatedProblem[]): PendingAction[] {
+/** Offers a comment that disables a rule, once for each rule and line. */
+function offerSuppressions(problems: readonly LocatedProblem[]): PendingAction[] {
   const offered = new Set<string>()
-  return problems.flatMap(problem => {
-    const edit = createSuppressionEdit(problem)
-    const { rule, tags } = problem.problem
-    const key = `${rule} ${problem.diagnostic.range.start.line}`
+  return problems.flatMap(located => {
+    const edit = createSuppressionEdit(located)
+    const { rule, tags } = located.problem
+    const key = `${rule} ${located.diagnostic.range.start.line}`
     if (!edit || offered.has(key) || tags?.includes('consequence')) return []
     offered.add(key)
-    return [
-      {
-        title: `Disable ${rule} for this line`,
-        kind: CodeActionKind.QuickFix,
-        problem,
-        preferred: false,
-        edits: () => flatMapTask([edit], edit => [moved(edit, problem)]),
-      },
-    ]
+    const edits = () => flatMapTask([edit], commentEdit => [toFileEdit(commentEdit, located)])
+    return [{ ...createQuickFix(`Disable ${rule} for this line`, located), edits }]
   })
 }
 
-/** Edits of an open file in its current state. */
-function workspaceEdit({ session, document, uri, stream }: OpenText, edits: readonly TextEdit[]): WorkspaceEdit {
+/** The edit names the file's version if the client supports that, so that it is not applied to a changed text. */
+function toWorkspaceEdit({ session, document, uri, stream }: OpenText, edits: readonly TextEdit[]): WorkspaceEdit {
   const clientEdits = edits.map(({ range, newText }) => ({ range: session.converter.toClient(stream, range), newText }))
   return session.client.versionedEdits
     ? { documentChanges: [{ textDocument: { uri, version: document.version }, edits: clientEdits }] }

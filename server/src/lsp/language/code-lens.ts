@@ -1,4 +1,5 @@
 import type { CodeLens } from 'vscode-languageserver'
+import type { Position } from '../../api/text.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import {
   findLensPlaces,
@@ -9,79 +10,81 @@ import {
 import { findPolicyAt } from '../../features/editor/object-at.ts'
 import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
 import { documentAt } from '../../yaml/position.ts'
-import { deploymentWithOtherNames, openChartDeployment } from '../asked.ts'
 import type { Converter } from '../convert.ts'
 import { moveRange } from '../diagnostics/to-diagnostic.ts'
 import { isObject, readRangeParam } from '../params.ts'
 import { cachePerDocumentSettings, type PerDocument } from '../per-document.ts'
+import { deploymentWithOtherNames, openChartDeployment } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 import { createChangeLenses } from './change-lens.ts'
 
 /** The places of lenses in the client's characters. */
-const createLenses = (converter: Converter): PerDocument<LensPlace[]> =>
+const createLensPlaceCache = (converter: Converter): PerDocument<LensPlace[]> =>
   cachePerDocumentSettings(converter, ({ uri, stream, fileContext, toClient }) =>
     findLensPlaces(uri, stream, fileContext).map(place => ({ ...place, range: toClient(place.range) })),
   )
 
-/** Only if the setting is on: the commands belong to the client, and most clients do not have them. */
+/**
+ * Lenses need the setting `codeLens`, because their commands belong to the client, and most clients do not have them.
+ */
 export function* handleCodeLenses({ session, uri, stream, scope, options }: OpenText): Task<CodeLens[]> {
   if (scope.settings.codeLens !== true) return []
-  const lenses = session.memo(createLenses)
-  return yield* flatMapTask(stream.documents, at => {
-    const places = lenses.of(uri, at, options).map(place => ({ ...place, range: moveRange(place.range, at.line) }))
-    const objectLenses = places.flatMap(({ range, summaryLeadsTo }) =>
-      (summaryLeadsTo === 'question' ? ['summary'] : ['explain', summaryLeadsTo]).map(shows => ({
-        range,
-        data: { uri, shows },
-      })),
-    )
-    // A long summary would push the change out of view.
+  const placeCache = session.memo(createLensPlaceCache)
+  return yield* flatMapTask(stream.documents, streamDocument => {
+    const places = placeCache
+      .get(uri, streamDocument, options)
+      .map(place => ({ ...place, range: moveRange(place.range, streamDocument.line) }))
+    const objectRanges = places.map(({ range }) => range)
+    // The change comes first, because a long summary would push it out of view.
     return [
-      ...createChangeLenses(
-        session,
-        uri,
-        at,
-        places.map(({ range }) => range),
-      ),
-      ...objectLenses,
+      ...createChangeLenses(session, uri, streamDocument, objectRanges),
+      ...places.flatMap(place => createObjectLenses(uri, place)),
     ]
   })
+}
+
+/** If a click on the summary already asks a question, the object needs no separate lens "Explain...". */
+function createObjectLenses(uri: string, { range, summaryLeadsTo }: LensPlace): CodeLens[] {
+  const lensKinds = summaryLeadsTo === 'question' ? ['summary'] : ['explain', summaryLeadsTo]
+  return lensKinds.map(shows => ({ range, data: { uri, shows } }))
 }
 
 export const uriOfCodeLens = (lens: unknown): string | undefined =>
   isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
 
-function* deploymentOfLens(text: OpenText): Task<OpenDeployment | undefined> {
-  return (yield* openChartDeployment(text)) ?? (yield* deploymentWithOtherNames(text))
-}
-
 /** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
 export function* resolveCodeLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
-  const { session, uri, stream, scope, fileContext, features } = text
+  const { uri } = text
   const { start } = readRangeParam(lens)
   const { shows } = isObject(lens.data) ? lens.data : {}
   const explain = { title: 'Explain...', command: 'whichrule.explain', arguments: [uri, start] }
   if (shows === 'explain') return { ...lens, command: explain }
-  const position = session.converter.position(stream, start)
-  const settings = {
+  const summary = yield* summarizePolicyAt(text, text.session.converter.position(text.stream, start))
+  if (shows === 'bindings') {
+    const command = { title: summary ?? 'Show bindings', command: 'whichrule.showBindings', arguments: [uri, start] }
+    return { ...lens, command }
+  }
+  const showCoverage = { title: 'Show coverage', command: 'whichrule.showCoverage', arguments: [uri] }
+  const command = shows === 'coverage' ? showCoverage : explain
+  return { ...lens, command: { ...command, title: summary ?? command.title, tooltip: command.title } }
+}
+
+/** A policy that refers to other objects is summarized as it is deployed, because a chart or an overlay can rename them. */
+function* summarizePolicyAt(text: OpenText, position: Position): Task<string | undefined> {
+  const { uri, stream, scope, fileContext, features } = text
+  const policy = findPolicyAt(uri, stream, position, {
     bucketPermission: features.bucketPermission,
     findKustomizeUse: fileContext.snapshot.findKustomizeUse,
-  }
-  const lensObject = findPolicyAt(uri, stream, position, settings)
+  })
+  if (!policy) return undefined
   const options = { ...features, operations: scope.settings.operations }
-  const deployed =
-    lensObject?.analyzer.relations && !lensObject.object.embedding ? yield* deploymentOfLens(text) : undefined
-  const at = documentAt(stream, position)
-  const summary =
-    deployed && at
-      ? summarizeRenderedPolicy(at, position, { ...options, deployed })
-      : lensObject && summarizePolicy(lensObject, options)
-  if (shows === 'bindings')
-    return {
-      ...lens,
-      command: { title: summary ?? 'Show bindings', command: 'whichrule.showBindings', arguments: [uri, start] },
-    }
-  const command =
-    shows === 'coverage' ? { title: 'Show coverage', command: 'whichrule.showCoverage', arguments: [uri] } : explain
-  return { ...lens, command: { ...command, title: summary ?? command.title, tooltip: command.title } }
+  const refersToObjects = policy.analyzer.relations && !policy.object.embedding
+  const deployed = refersToObjects ? yield* findDeploymentForLens(text) : undefined
+  const streamDocument = documentAt(stream, position)
+  if (deployed && streamDocument) return summarizeRenderedPolicy(streamDocument, position, { ...options, deployed })
+  return summarizePolicy(policy, options)
+}
+
+function* findDeploymentForLens(text: OpenText): Task<OpenDeployment | undefined> {
+  return (yield* openChartDeployment(text)) ?? (yield* deploymentWithOtherNames(text))
 }

@@ -34,36 +34,39 @@ export interface CompletionData {
   hasNext?: true
 }
 
-/**
- * While the list is incomplete, the client asks again after each character: for the rest, and because a complete value
- * ends the list.
- */
 export function handleCompletion(text: OpenText, params: unknown): CompletionList {
   const { session, document, uri, stream, features } = text
-  const { client, converter } = session
-  const position = readPositionParam(params)
-  const at = { uri, revision: document.revision, position }
-  const serverPosition = converter.position(stream, position)
-  if (!isAsked(params, stream, serverPosition)) return { isIncomplete: false, items: [] }
-  const completions = completeAtPosition(uri, stream, serverPosition, features)
-  if (completions.length > 0) document.suggestedAt = position.line
-  const isLong = completions.length > DISPLAY_LIMITS.entries
-  const isShown = isLong ? isTyped(streamLineText(stream, serverPosition.line), serverPosition) : () => true
-  const shown = completions
-    .flatMap((completion, index) => (isShown(completion) ? [{ found: completion, index }] : []))
+  const clientPosition = readPositionParam(params)
+  const position = session.converter.position(stream, clientPosition)
+  if (!wantsSuggestions(params, stream, position)) return { isIncomplete: false, items: [] }
+  const completions = completeAtPosition(uri, stream, position, features)
+  if (completions.length > 0) document.suggestedAt = clientPosition.line
+  // The client filters a list itself. One that is too long to send has to be filtered here.
+  const isTooLong = completions.length > DISPLAY_LIMITS.entries
+  const line = streamLineText(stream, position.line)
+  const shown = [...completions.entries()]
+    .filter(([, completion]) => !isTooLong || containsTypedText(completion, line, position))
     .slice(0, DISPLAY_LIMITS.entries)
-  const items = shown.map(({ found: completion, index }) => ({
+  const items = shown.map(([index, completion]) =>
+    toCompletionItem(text, completion, { uri, revision: document.revision, position: clientPosition, index }),
+  )
+  // For an incomplete list, the client asks again after each character. That also closes the list when a value is complete.
+  const hasValues = shown.some(([, completion]) => completion.kind === 'value')
+  return { isIncomplete: isTooLong || hasValues, items }
+}
+
+function toCompletionItem(text: OpenText, completion: Completion, data: CompletionData): CompletionItem {
+  const { client } = text.session
+  const item = {
     label: completion.label,
     kind: KINDS[completion.kind],
     ...(completion.detail !== undefined && { detail: completion.detail }),
     ...(completion.filterText !== undefined && { filterText: completion.filterText }),
-    sortText: String(index).padStart(4, '0'),
-    ...insertion(completion, text),
-    ...(client.completion.resolvesDocumentation
-      ? { data: { ...at, index, ...(completion.hasNext?.() && { hasNext: true }) } satisfies CompletionData }
-      : documentation(completion, client)),
-  }))
-  return { isIncomplete: isLong || shown.some(({ found: completion }) => completion.kind === 'value'), items }
+    sortText: String(data.index).padStart(4, '0'),
+    ...toInsertion(completion, text),
+  }
+  if (!client.completion.resolvesDocumentation) return { ...item, ...toDocumentation(completion, client) }
+  return { ...item, data: { ...data, ...(completion.hasNext?.() && { hasNext: true }) } satisfies CompletionData }
 }
 
 /**
@@ -71,45 +74,40 @@ export function handleCompletion(text: OpenText, params: unknown): CompletionLis
  * one of its items. So suggestions appear after "verbs: " and on the line below "verbs:", but not directly after
  * "verbs:", in indentation, or on any other new line.
  */
-function isAsked(params: unknown, stream: YamlStream, { line, character }: Position): boolean {
+function wantsSuggestions(params: unknown, stream: YamlStream, { line, character }: Position): boolean {
   const context = isObject(params) && isObject(params.context) ? params.context : {}
-  const before = streamLineText(stream, line).slice(0, character)
+  const beforeCursor = streamLineText(stream, line).slice(0, character)
   switch (context.triggerCharacter) {
     case ' ':
-      return before.trim() !== ''
+      return beforeCursor.trim() !== ''
     case ':':
-      return !/^[ -]*\w+:$/.test(before)
-    case '\n':
-      return (
-        line > 0 &&
-        before.trim() === '' &&
-        streamLineText(stream, line - 1)
-          .trimEnd()
-          .endsWith(':')
-      )
+      return !/^[ -]*\w+:$/.test(beforeCursor)
+    case '\n': {
+      const lineAbove = line > 0 ? streamLineText(stream, line - 1) : ''
+      return beforeCursor.trim() === '' && lineAbove.trimEnd().endsWith(':')
+    }
   }
   return true
 }
 
-/** Whether an item contains the text before the cursor. */
-const isTyped =
-  (line: string, { character }: Position) =>
-  ({ range, filterText, label }: Completion): boolean =>
-    (filterText ?? label).toLowerCase().includes(line.slice(range.start.character, character).toLowerCase())
+function containsTypedText({ range, filterText, label }: Completion, line: string, cursor: Position): boolean {
+  const typed = line.slice(range.start.character, cursor.character)
+  return (filterText ?? label).toLowerCase().includes(typed.toLowerCase())
+}
 
 /** The item with its documentation, if the file has not changed since. */
 export function resolveCompletion(text: OpenText, item: CompletionItem): CompletionItem {
   const { session, document, uri, stream, features } = text
-  const data = dataOf(item)
+  const data = readCompletionData(item)
   if (data?.revision !== document.revision) return item
   const position = session.converter.position(stream, data.position)
   const completion = completeAtPosition(uri, stream, position, features)[data.index]
-  return completion?.label === item.label ? { ...item, ...documentation(completion, session.client) } : item
+  return completion?.label === item.label ? { ...item, ...toDocumentation(completion, session.client) } : item
 }
 
-export const uriOfCompletionItem = (item: CompletionItem): string | undefined => dataOf(item)?.uri
+export const uriOfCompletionItem = (item: CompletionItem): string | undefined => readCompletionData(item)?.uri
 
-function dataOf(item: unknown): CompletionData | undefined {
+function readCompletionData(item: unknown): CompletionData | undefined {
   const data: unknown = isObject(item) ? item.data : undefined
   if (
     !isObject(data) ||
@@ -121,32 +119,38 @@ function dataOf(item: unknown): CompletionData | undefined {
   return { uri: data.uri, revision: data.revision, index: data.index, position: readPositionParam(data) }
 }
 
-function insertion(completion: Completion, { session, stream }: OpenText): Partial<CompletionItem> {
+/** Inserts a snippet if the client supports it. For a client that does not indent further lines, the text is indented here. */
+function toInsertion(completion: Completion, { session, stream }: OpenText): Partial<CompletionItem> {
   const { snippets, adjustsIndentation } = session.client.completion
   const range = session.converter.toClient(stream, completion.range)
-  const removed = completion.removes && {
+  const removal = completion.removes && {
     additionalTextEdits: [{ range: session.converter.toClient(stream, completion.removes), newText: '' }],
   }
-  if (snippets && completion.snippet !== undefined && !ENDS_AT_STOP.test(completion.snippet)) {
+  if (snippets && completion.snippet !== undefined && !ONLY_TAB_STOP_AT_END.test(completion.snippet)) {
     const textEdit = { range, newText: completion.snippet }
-    return { ...removed, textEdit, insertTextFormat: InsertTextFormat.Snippet, ...(adjustsIndentation && ADJUSTED) }
+    return {
+      ...removal,
+      textEdit,
+      insertTextFormat: InsertTextFormat.Snippet,
+      ...(adjustsIndentation && ADJUST_INDENTATION),
+    }
   }
-  if (adjustsIndentation) return { ...removed, textEdit: { range, newText: completion.newText }, ...ADJUSTED }
+  if (adjustsIndentation) return { ...removal, textEdit: { range, newText: completion.newText }, ...ADJUST_INDENTATION }
   const { line, character } = completion.range.start
   const indent = /^ */.exec(streamLineText(stream, line).slice(0, character))?.[0] ?? ''
-  return { ...removed, textEdit: { range, newText: completion.newText.replaceAll('\n', `\n${indent}`) } }
+  return { ...removal, textEdit: { range, newText: completion.newText.replaceAll('\n', `\n${indent}`) } }
 }
 
 /**
- * The only tab stop is where the cursor is anyway. In VS Code, Tab and Shift+Tab move between the tab stops of a snippet
- * instead of changing the indentation until the cursor leaves it.
+ * A snippet whose only tab stop is at its end is sent as plain text, because the cursor ends up there anyway. Inside a
+ * snippet, VS Code uses Tab and Shift+Tab to move between tab stops, so they would not change the indentation.
  */
-const ENDS_AT_STOP = /^[^$\\]*\$1$/
+const ONLY_TAB_STOP_AT_END = /^[^$\\]*\$1$/
 
 /** Lines after the first are indented relative to the completed line. */
-const ADJUSTED = { insertTextMode: InsertTextMode.adjustIndentation }
+const ADJUST_INDENTATION = { insertTextMode: InsertTextMode.adjustIndentation }
 
-function documentation(suggestion: Completion, { completion }: Client): Partial<CompletionItem> {
+function toDocumentation(suggestion: Completion, { completion }: Client): Partial<CompletionItem> {
   if (suggestion.documentation === undefined) return {}
   const kind = completion.markdown ? MarkupKind.Markdown : MarkupKind.PlainText
   return { documentation: { kind, value: suggestion.documentation } }

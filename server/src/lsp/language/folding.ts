@@ -6,19 +6,24 @@ import { createObjectInventory } from '../document-info.ts'
 import { cachePerDocumentSettings, type PerDocument } from '../per-document.ts'
 import type { OpenText } from '../session.ts'
 
-const openFolder = (converter: Converter): PerDocument<FoldingRange[]> =>
-  cachePerDocumentSettings(converter, ({ at }) => findDocumentFoldingRanges(at))
+const createFoldingCache = (converter: Converter): PerDocument<FoldingRange[]> =>
+  cachePerDocumentSettings(converter, ({ streamDocument }) => findDocumentFoldingRanges(streamDocument))
 
-/** Whole lines, in files with supported objects. If there is another YAML server, it already folds the whole file. */
+/**
+ * Folds whole lines, but only in files with supported objects. If there is another YAML server, it already folds the
+ * file.
+ */
 export function* handleFoldingRanges({ session, uri, stream, scope, options }: OpenText): Task<FoldingRange[]> {
-  const isSupported = stream.documents.some(at => session.memo(createObjectInventory).of(uri, at, options).length > 0)
+  const isSupported = stream.documents.some(
+    streamDocument => session.memo(createObjectInventory).get(uri, streamDocument, options).length > 0,
+  )
   if (!isSupported || scope.settings.otherYamlServer) return []
-  const folder = session.memo(openFolder)
-  const ranges = yield* flatMapTask(stream.documents, at =>
-    folder.of(uri, at, options).map(range => ({
+  const foldingCache = session.memo(createFoldingCache)
+  const ranges = yield* flatMapTask(stream.documents, streamDocument =>
+    foldingCache.get(uri, streamDocument, options).map(range => ({
       ...range,
-      startLine: range.startLine + at.line,
-      endLine: range.endLine + at.line,
+      startLine: range.startLine + streamDocument.line,
+      endLine: range.endLine + streamDocument.line,
     })),
   )
   return ranges.slice(0, session.client.foldingLimit)

@@ -1,8 +1,8 @@
 import { type Hover, MarkupKind } from 'vscode-languageserver'
 import type { Task } from '../../base/task.ts'
 import { hoverAt } from '../../features/editor/hover.ts'
-import { openChartDeployment } from '../asked.ts'
 import { readPositionParam } from '../params.ts'
+import { openChartDeployment } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 
 export function* handleHover(text: OpenText, params: unknown): Task<Hover | null> {

@@ -1,8 +1,8 @@
 import type { InlayHint } from 'vscode-languageserver'
 import type { Task } from '../../base/task.ts'
 import { findInlayHints } from '../../features/editor/inlay-hints.ts'
-import { openChartDeployment } from '../asked.ts'
 import { readRangeParam } from '../params.ts'
+import { openChartDeployment } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 
 export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHint[]> {
@@ -11,7 +11,7 @@ export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHi
   const range = converter.range(stream, readRangeParam(params))
   if (scope.settings.inlayHints === false) return []
   const deployed = yield* openChartDeployment(text)
-  const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed }, document.writing)
+  const hints = yield* findInlayHints(uri, stream, range, { ...features, deployed }, document.writingLine)
   return hints.map(({ position, label, tooltip }) => ({
     position: converter.toClientPosition(stream, position),
     label,

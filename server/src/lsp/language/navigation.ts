@@ -6,120 +6,153 @@ import {
   type WorkspaceEdit,
 } from 'vscode-languageserver'
 import type { ObjectPlace } from '../../analyzers/reference.ts'
+import type { Position } from '../../api/text.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
-import { navigationAt } from '../../features/editor/navigation.ts'
+import { type Navigation, navigationAt } from '../../features/editor/navigation.ts'
 import { prepareRenaming, renameEdits } from '../../features/editor/rename.ts'
 import { findValuesDefinitions, valuesReferenceAt } from '../../features/editor/values-definition.ts'
 import { markerLinksAtPosition } from '../../features/markers/links.ts'
 import { findAnsweringPlaces } from '../../features/query/comments/definition.ts'
 import { findWrittenPlace, type KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import { openChartDeployment } from '../asked.ts'
+import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
 import { documentAtLine } from '../convert.ts'
 import { createFileContext } from '../diagnostics/checker.ts'
 import { relocateObject } from '../located-object.ts'
 import { readPositionParam, readTextParam } from '../params.ts'
+import { openChartDeployment } from '../query-context.ts'
 import { createResponseError } from '../requests.ts'
 import type { OpenText } from '../session.ts'
 
-type Cursor = ReturnType<typeof navigate> extends Task<infer T> ? T : never
+/** What is at the cursor, and what is needed to convert the places that it leads to. */
+interface Cursor {
+  text: OpenText
+  snapshot: Snapshot
+  /** The position in the lines of the file. */
+  filePosition: Position
+  streamDocument: StreamDocument | undefined
+  /** The position in the lines of `streamDocument`. */
+  position: Position
+  /** It is only set in the files of a chart. */
+  deployed: OpenDeployment | undefined
+  navigation: Navigation | undefined
+}
 
-/** A handler that gets what is at the cursor, after all files were read. */
-const atCursor =
-  <P, R>(answer: (cursor: Cursor, params: P) => R) =>
-  async (text: OpenText, params: P): Promise<Task<R>> => {
-    const { session, uri, scope } = text
-    await session.workspace.whenRead(uri)
-    return (function* () {
-      return answer(
-        yield* navigate({ ...text, fileContext: createFileContext(session, uri, scope.options) }, params),
-        params,
-      )
-    })()
+/** Creates a handler that waits until all files were read, because a name can be defined or used in any of them. */
+function createCursorHandler<P, R>(answer: (cursor: Cursor, params: P) => R) {
+  function* answerAtCursor(text: OpenText, params: P): Task<R> {
+    const fileContext = createFileContext(text.session, text.uri, text.scope.options)
+    return answer(yield* readCursor({ ...text, fileContext }, params), params)
   }
+  return async (text: OpenText, params: P): Promise<Task<R>> => {
+    await text.session.workspace.whenRead(text.uri)
+    return answerAtCursor(text, params)
+  }
+}
 
-/** On a line of a template with a reference and a value, the cursor decides. */
-export const handleDefinition = atCursor(({ navigation, answering, values, markers, toLocations }): Location[] => {
-  if (markers().length > 0) return markers()
-  const objects = navigation?.origin ? navigation.definitions : []
-  const { places = [], isAtCursor = false } = values() ?? {}
-  return toLocations([answering(), isAtCursor ? places : [], objects, places].find(targets => targets.length > 0) ?? [])
+function* readCursor(text: OpenText, params: unknown): Task<Cursor> {
+  const { snapshot } = text.fileContext
+  const stream = text.document.stream()
+  const filePosition = text.session.converter.position(stream, readPositionParam(params))
+  const streamDocument = documentAtLine(stream, filePosition.line)
+  const position = { line: filePosition.line - (streamDocument?.line ?? 0), character: filePosition.character }
+  const deployed = yield* openChartDeployment(text)
+  const navigation = streamDocument && navigationAt(snapshot, streamDocument.document, position, deployed)
+  return { text, snapshot, filePosition, streamDocument, position, deployed, navigation }
+}
+
+export const handleDefinition = createCursorHandler((cursor): Location[] => {
+  const markers = findGoMarkers(cursor)
+  if (markers.length > 0) return markers
+  const decidingRules = findRulesForComment(cursor)
+  if (decidingRules.length > 0) return toLocations(cursor, decidingRules)
+  // A line of a template can both refer to an object and print a value. The value wins if the cursor is on it.
+  const objects = cursor.navigation?.origin ? cursor.navigation.definitions : []
+  const { places: values = [], isAtCursor = false } = findHelmValues(cursor) ?? {}
+  const prefersValues = objects.length === 0 || (isAtCursor && values.length > 0)
+  return toLocations(cursor, prefersValues ? values : objects)
 })
 
-export const handleReferences = atCursor(({ navigation, toLocations }, { context }: ReferenceParams): Location[] =>
-  navigation
-    ? toLocations([...(context?.includeDeclaration ? navigation.definitions : []), ...navigation.references()])
-    : [],
-)
+/** Finds the kubebuilder markers that generate the role's rule at the cursor. */
+function findGoMarkers({ text, snapshot, filePosition }: Cursor): Location[] {
+  const links = markerLinksAtPosition(text.uri, text.document.stream(), filePosition, snapshot)
+  return links.map(({ uri, range }) => ({ uri, range }))
+}
 
-/** null lets the editor highlight equal words, as it does without a server. */
-export const handleDocumentHighlights = atCursor(({ uri, navigation, toLocations }): DocumentHighlight[] | null => {
+/** Finds the rules that decide the request in an "expect" or "explain" comment. */
+function findRulesForComment({ text, snapshot, streamDocument, position }: Cursor): readonly ObjectPlace[] {
+  if (!streamDocument) return []
+  const standalone = { ...streamDocument, offset: 0, line: 0 }
+  return findAnsweringPlaces(text.uri, standalone, position.line, { ...text.options, snapshot })
+}
+
+/** Finds where the value is set that a template's line reads from `.Values`. */
+function findHelmValues({ text, deployed, streamDocument, position }: Cursor) {
+  const reference = deployed && streamDocument && valuesReferenceAt(streamDocument.document, position)
+  return reference && { ...reference, places: findValuesDefinitions(deployed, text.uri, reference.keys) }
+}
+
+export const handleReferences = createCursorHandler((cursor, { context }: ReferenceParams): Location[] => {
+  const { navigation } = cursor
+  if (!navigation) return []
+  const definitions = context?.includeDeclaration ? navigation.definitions : []
+  return toLocations(cursor, [...definitions, ...navigation.references()])
+})
+
+/** The result null lets the editor highlight equal words, as it does without a server. */
+export const handleDocumentHighlights = createCursorHandler((cursor): DocumentHighlight[] | null => {
+  const { navigation } = cursor
+  const { uri } = cursor.text
   if (!navigation?.word) return null
   const isSelector = navigation.word.at.part === 'entry'
   const places = [
     ...navigation.definitions.filter(({ object }) => object.uri === uri),
     ...(isSelector ? [] : navigation.references(uri)),
   ]
-  const ranges = toLocations(places).flatMap(location => (location.uri === uri ? { range: location.range } : []))
-  return ranges.length === 0 ? null : ranges
+  const locations = toLocations(cursor, places).filter(location => location.uri === uri)
+  return locations.length === 0 ? null : locations.map(({ range }) => ({ range }))
 })
 
-export const handlePrepareRename = atCursor(({ navigation, snapshot, toLocations }) => {
-  const [word] = toLocations(navigation?.word ? [navigation.word] : [])
-  return navigation && word
-    ? { range: word.range, placeholder: orReject(prepareRenaming(navigation, snapshot)).name }
-    : null
+export const handlePrepareRename = createCursorHandler(cursor => {
+  const { navigation, snapshot } = cursor
+  if (!navigation?.word) return null
+  const { range } = toLocation(cursor, navigation.word)
+  return { range, placeholder: throwIfProblem(prepareRenaming(navigation, snapshot)).name }
 })
 
-export const handleRename = atCursor(({ navigation, snapshot, placed }, params): WorkspaceEdit | null => {
+export const handleRename = createCursorHandler((cursor, params): WorkspaceEdit | null => {
+  const { navigation, snapshot } = cursor
   if (!navigation) return null
-  const { edits } = orReject(
-    renameEdits(orReject(prepareRenaming(navigation, snapshot)), readTextParam(params, 'newName'), navigation, placed),
-  )
-  const byFile = Array.from(
+  const renaming = throwIfProblem(prepareRenaming(navigation, snapshot))
+  const newName = readTextParam(params, 'newName')
+  const { edits } = throwIfProblem(renameEdits(renaming, newName, navigation, object => relocate(cursor, object)))
+  const editsByFile = Array.from(
     groupBy(edits, ({ uri }) => uri),
     ([uri, fileEdits]) => [uri, fileEdits.map(({ range, newText }) => ({ range, newText }))],
   )
-  return { changes: Object.fromEntries(byFile) }
+  return { changes: Object.fromEntries(editsByFile) }
 })
 
-function orReject<T extends object>(result: T | { problem: string }): T {
+/** The editor shows the message of a failed request to the user. */
+function throwIfProblem<T extends object>(result: T | { problem: string }): T {
   if ('problem' in result) throw createResponseError(LSPErrorCodes.RequestFailed, result.problem)
   return result
 }
 
-function* navigate(text: OpenText, params: unknown) {
-  const { session, uri, document, options } = text
-  const { snapshot } = text.fileContext
-  const { line, character } = session.converter.position(document.stream(), readPositionParam(params))
-  const at = documentAtLine(document.stream(), line)
-  const position = { line: line - (at?.line ?? 0), character }
-  const deployed = yield* openChartDeployment(text)
-  const placed = (object: KubernetesObject) => relocateObject(object, snapshot, session.converter)
-  const toLocation = (place: ObjectPlace): Location => {
-    const { object, at } = findWrittenPlace(place.object, place.at)
-    return { uri: object.uri, range: rangeOfPlace(placed(object), at) }
-  }
-  return {
-    uri,
-    snapshot,
-    placed,
-    navigation: at && navigationAt(snapshot, at.document, position, deployed),
-    answering: () =>
-      at ? findAnsweringPlaces(uri, { ...at, offset: 0, line: 0 }, position.line, { ...options, snapshot }) : [],
-    markers: (): Location[] =>
-      markerLinksAtPosition(uri, document.stream(), { line, character }, snapshot).map(({ uri, range }) => ({
-        uri,
-        range,
-      })),
-    values() {
-      const reference = deployed && at && valuesReferenceAt(at.document, position)
-      return reference && { ...reference, places: findValuesDefinitions(deployed, uri, reference.keys) }
-    },
-    /** A template can print several objects from one line. */
-    toLocations: (places: readonly ObjectPlace[]): Location[] => [
-      ...new Map(places.map(toLocation).map(location => [JSON.stringify(location), location])).values(),
-    ],
-  }
+const relocate = ({ text, snapshot }: Cursor, object: KubernetesObject): KubernetesObject =>
+  relocateObject(object, snapshot, text.session.converter)
+
+function toLocation(cursor: Cursor, place: ObjectPlace): Location {
+  const written = findWrittenPlace(place.object, place.at)
+  return { uri: written.object.uri, range: rangeOfPlace(relocate(cursor, written.object), written.at) }
+}
+
+/** Each location is listed once, because a template can print several objects from one line. */
+function toLocations(cursor: Cursor, places: readonly ObjectPlace[]): Location[] {
+  const locations = places.map(place => toLocation(cursor, place))
+  return distinctBy(locations, location => JSON.stringify(location))
 }

@@ -8,16 +8,16 @@ import type { OpenText } from '../session.ts'
 /** The safe fixes of the whole file. Documents without problems are not checked again. */
 export function* collectSafeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
   const fileEdits: TextEdit[] = []
-  for (const at of stream.documents) {
-    const { problems } = yield* session.checker.asTask(uri, at, fileContext)
+  for (const streamDocument of stream.documents) {
+    const { problems } = yield* session.checker.getTask(uri, streamDocument, fileContext)
     yield
     if (problems.length === 0) continue
-    // The related files include the current version of this one, which would look like another object next to the fixed
-    // one.
-    const edits = yield* fixDocument(at.document, text =>
-      text === at.document.text ? problems : checkSingleDocument(uri, text, fileContext.options),
+    // A fixed text is checked without the related files. These include the current text, whose object would look like a
+    // duplicate of the fixed one.
+    const edits = yield* fixDocument(streamDocument.document, text =>
+      text === streamDocument.document.text ? problems : checkSingleDocument(uri, text, fileContext.options),
     )
-    for (const { range, newText } of edits) fileEdits.push({ range: moveRange(range, at.line), newText })
+    for (const { range, newText } of edits) fileEdits.push({ range: moveRange(range, streamDocument.line), newText })
   }
   return fileEdits
 }

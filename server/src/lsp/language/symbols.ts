@@ -11,7 +11,7 @@ import type { OpenText } from '../session.ts'
 
 const KINDS: Record<DocumentSymbolData['kind'], SymbolKind> = { object: SymbolKind.Object, item: SymbolKind.Key }
 
-const createOutliner = (converter: Converter): PerDocument<DocumentSymbol[]> =>
+const createOutlineCache = (converter: Converter): PerDocument<DocumentSymbol[]> =>
   cachePerDocumentSettings(converter, ({ uri, stream, fileContext, toClient }) =>
     listDocumentSymbols(uri, stream, fileContext).map(symbol => toSymbol(symbol, toClient)),
   )
@@ -28,7 +28,7 @@ function toSymbol(symbol: DocumentSymbolData, toClient: (range: Range) => Range)
   }
 }
 
-/** The item for those that are not shown has the place of the first of them. */
+/** If the outline is too long, one item stands for the symbols that are left out. It leads to the first of them. */
 const OUTLINE: TreeShape<DocumentSymbol> = {
   below: ({ children }) => children,
   withBelow: (symbol, children) => ({ ...symbol, children }),
@@ -45,27 +45,28 @@ export function* handleDocumentSymbols({
   stream,
   options,
 }: OpenText): Task<DocumentSymbol[] | SymbolInformation[]> {
-  const outliner = session.memo(createOutliner)
-  const fullOutline = yield* flatMapTask(stream.documents, at =>
-    outliner.of(uri, at, options).map(symbol => moved(symbol, at.line)),
+  const outlineCache = session.memo(createOutlineCache)
+  const fullOutline = yield* flatMapTask(stream.documents, streamDocument =>
+    outlineCache.get(uri, streamDocument, options).map(symbol => moveSymbol(symbol, streamDocument.line)),
   )
   const symbols = [...shortenTree(fullOutline, DISPLAY_LIMITS.entries, OUTLINE)]
-  return session.client.nestedSymbols ? symbols : symbols.flatMap(flat(uri, undefined))
+  return session.client.nestedSymbols ? symbols : symbols.flatMap(symbol => flattenSymbol(symbol, uri))
 }
 
-function moved(symbol: DocumentSymbol, lines: number): DocumentSymbol {
+function moveSymbol(symbol: DocumentSymbol, lines: number): DocumentSymbol {
   if (lines === 0) return symbol
   return {
     ...symbol,
     range: moveRange(symbol.range, lines),
     selectionRange: moveRange(symbol.selectionRange, lines),
-    children: symbol.children?.map(child => moved(child, lines)),
+    children: symbol.children?.map(child => moveSymbol(child, lines)),
   }
 }
 
-const flat =
-  (uri: string, containerName: string | undefined) =>
-  ({ name, kind, range, children = [] }: DocumentSymbol): SymbolInformation[] => [
+function flattenSymbol(symbol: DocumentSymbol, uri: string, containerName?: string): SymbolInformation[] {
+  const { name, kind, range, children = [] } = symbol
+  return [
     { name, kind, location: { uri, range }, ...(containerName !== undefined && { containerName }) },
-    ...children.flatMap(flat(uri, name)),
+    ...children.flatMap(child => flattenSymbol(child, uri, name)),
   ]
+}

@@ -3,7 +3,7 @@ import { alignKey } from '../../features/editor/align-key.ts'
 import { readPositionParam } from '../params.ts'
 import type { OpenText } from '../session.ts'
 
-/** After ":" was typed. */
+/** After the user has typed the ":" of a key, this indents the key as if it had been accepted as a suggestion. */
 export function handleOnTypeFormatting({ session, uri, stream, features }: OpenText, params: unknown): TextEdit[] {
   const { converter } = session
   const edit = alignKey(uri, stream, converter.position(stream, readPositionParam(params)), features)

@@ -17,7 +17,7 @@ export function createNodeDownloads(folder: string): Downloads {
       const path = pathOfFileUri(uri)
       return path !== undefined && isPathWithin(entries, path)
     },
-    readStamp: () => stampOf(entries),
+    readStamp: () => readFolderStamp(entries),
     open: () => openDownloadCache(folder, toUri),
     async downloadAll({ findMissing, signal, onProgress }) {
       const { downloaded, failed } = await downloadRemoteSources({
@@ -35,8 +35,11 @@ export function createNodeDownloads(folder: string): Downloads {
   }
 }
 
-/** Some file systems only count seconds, but a new entry also changes the number of links or the size. */
-function stampOf(folder: string): string {
+/**
+ * Returns a text that changes with the folder's entries. Some file systems only keep the time in seconds, but a new
+ * entry also changes the number of links or the size.
+ */
+function readFolderStamp(folder: string): string {
   try {
     const { mtimeMs, nlink, size } = statSync(folder)
     return `${mtimeMs} ${nlink} ${size}`

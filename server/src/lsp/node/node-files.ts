@@ -48,15 +48,22 @@ async function searchFolders(folderUris: readonly string[]): Promise<{ manifests
   const manifests: string[] = []
   const otherFiles: string[] = []
   const pause = createPause()
+  // `folders` is a queue, which grows during the loop.
   for (const folder of folders) {
     for (const entry of listFolder(folder)) {
-      const uri = `${folder.uri}/${encodeUriSegment(basename(entry.path))}`
-      if ('isFolder' in entry) (entry.realPath === undefined ? linkedFolders : folders).push({ ...entry, uri })
       // A folder that cannot be listed is returned as its own only entry.
-      else if (entry.path !== folder.path) (isManifestFileName(uri) ? manifests : otherFiles).push(uri)
+      if (entry.path === folder.path) continue
+      const uri = `${folder.uri}/${encodeUriSegment(basename(entry.path))}`
+      if ('isFolder' in entry) {
+        const isLink = entry.realPath === undefined
+        if (isLink) linkedFolders.push({ ...entry, uri })
+        else folders.push({ ...entry, uri })
+      } else if (isManifestFileName(uri)) manifests.push(uri)
+      else otherFiles.push(uri)
     }
     if (manifests.length > INPUT_LIMITS.workspaceFiles) break
-    if (folder === folders.at(-1)) folders.push(...linkedFolders.splice(0, 1))
+    const isQueueEmpty = folder === folders.at(-1)
+    if (isQueueEmpty) folders.push(...linkedFolders.splice(0, 1))
     await pause()
   }
   return { manifests, otherFiles }

@@ -1,6 +1,7 @@
 /** Edits that allow a request, or log it at a level, as edits of the lines that the client has. */
 import { diffArrays } from 'diff'
 import { CreateFile, LSPErrorCodes, type TextEdit, type WorkspaceEdit } from 'vscode-languageserver'
+import { withPeriod } from '../../api/answer-notes.ts'
 import { AUDIT_LEVELS } from '../../api/explanation.ts'
 import type { Task } from '../../base/task.ts'
 import { allowRequests } from '../../features/allow/allow.ts'
@@ -8,75 +9,88 @@ import { logRequest } from '../../features/allow/log.ts'
 import { formatEditTitleComment, formatObjectsToApply, formatSideEffectsComment } from '../../output/edit-comments.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
-import { type Asked, awaitQueryContext, currentQueryContext } from '../asked.ts'
+import type { PositionEncoding } from '../convert.ts'
 import { splitLinesWithBreaks } from '../edited-text.ts'
 import { readOptionalTextParam, readTextParam } from '../params.ts'
 import type { AllowResult, EditedFile } from '../protocol.ts'
+import { awaitQueryContext, currentQueryContext, type QueryContext } from '../query-context.ts'
 import { createResponseError } from '../requests.ts'
 import type { OpenText } from '../session.ts'
 import { listStandaloneObjects } from './explain.ts'
 
 export const handleAllow = async (text: OpenText, params: unknown): Promise<Task<AllowResult>> =>
-  editsFrom(await awaitQueryContext(text), text, params)
+  findAllowEdits(await awaitQueryContext(text), text, params)
 
-function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknown): Task<AllowResult> {
+function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<AllowResult> {
+  const { encoding } = text.session.client
   const files = getOpenRequestFiles(snapshot, options)
   const parsed = parseRequest(readTextParam(params, 'request'), files, options.namespace, options.kubernetesVersion)
   if ('problem' in parsed) return { edits: [], reason: parsed.problem.message }
   const level = AUDIT_LEVELS.find(auditLevel => auditLevel === readOptionalTextParam(params, 'level'))
   const policy = { uri: text.uri, document: listStandaloneObjects(text.uri, text.stream, params)[0]?.object.index ?? 0 }
-  const {
-    edits,
-    remaining,
-    advice = [],
-  } = yield* level
+  const search = level
     ? logRequest(snapshot, policy, parsed.requests, level, options)
     : allowRequests(parsed.requests, snapshot, options)
-  const done = level ? `The request already has level ${level}.` : 'Nothing in the files denies the request.'
-  const reasons = remaining.map(({ request, reason }) => `No edit for ${request}. ${reason.replace(/\.?$/, '.')}`)
+  const { edits, remaining, advice = [] } = yield* search
+  const nothingToDo = level ? `The request already has level ${level}.` : 'Nothing in the files denies the request.'
+  const reasons = remaining.map(({ request, reason }) => `No edit for ${request}. ${withPeriod(reason)}`)
   return {
     edits: edits.map(edit => ({
       title: edit.title,
       objects:
         edit.objects && formatEditTitleComment(edit) + formatSideEffectsComment(edit) + formatObjectsToApply(edit),
-      files: edit.files.map(({ uri, text: after }) => editedFile(uri, snapshot.files.get(uri)?.text(), after, text)),
+      files: edit.files.map(({ uri, text: after }) =>
+        toEditedFile(uri, snapshot.files.get(uri)?.text(), after, encoding),
+      ),
     })),
-    reason: [...reasons, ...advice].join(' ') || (edits.length === 0 ? done : undefined),
+    reason: [...reasons, ...advice].join(' ') || (edits.length === 0 ? nothingToDo : undefined),
   }
 }
 
 /** Editors do not count a byte order mark as text. */
-const withoutMark = (text: string): string => text.replace(/^\uFEFF/, '')
+const withoutByteOrderMark = (text: string): string => text.replace(/^\uFEFF/, '')
 
-function editedFile(uri: string, before: string | undefined, after: string, { session }: OpenText): EditedFile {
-  const lines = splitLinesWithBreaks(withoutMark(before ?? ''))
-  const last = lines.at(-1) ?? ''
-  const character = session.client.encoding === 'utf-8' ? new TextEncoder().encode(last).length : last.length
-  const startOf = (line: number) => (line < lines.length ? { line, character: 0 } : { line: line - 1, character })
-  const edits: TextEdit[] = []
-  let line = 0
-  let open: TextEdit | undefined
-  for (const { added, removed, value } of diffArrays(lines, splitLinesWithBreaks(withoutMark(after)))) {
-    if (!added && !removed) open = undefined
-    else if (!open) {
-      open = { range: { start: startOf(line), end: startOf(line) }, newText: '' }
-      edits.push(open)
-    }
-    if (!added) line += value.length
-    if (open && added) open.newText += value.join('')
-    if (open) open.range.end = startOf(line)
-  }
-  return { uri, before: before && lines.join(''), after: withoutMark(after), edits }
+function toEditedFile(uri: string, before: string | undefined, after: string, encoding: PositionEncoding): EditedFile {
+  const oldText = before && withoutByteOrderMark(before)
+  const newText = withoutByteOrderMark(after)
+  return { uri, before: oldText, after: newText, edits: computeLineEdits(oldText ?? '', newText, encoding) }
 }
 
-/** The best edit, for a client without the extension's commands. If it cannot apply one, the error says why. */
+/** Returns one edit for each run of changed lines, so that the editor keeps the cursor and the folding of the other lines. */
+function computeLineEdits(oldText: string, newText: string, encoding: PositionEncoding): TextEdit[] {
+  const oldLines = splitLinesWithBreaks(oldText)
+  const lastLine = oldLines.at(-1) ?? ''
+  const lastLineLength = encoding === 'utf-8' ? new TextEncoder().encode(lastLine).length : lastLine.length
+  const endOfText = { line: oldLines.length - 1, character: lastLineLength }
+  const startOfLine = (line: number) => (line < oldLines.length ? { line, character: 0 } : endOfText)
+  const edits: TextEdit[] = []
+  let line = 0
+  let currentEdit: TextEdit | undefined
+  for (const { added, removed, value: lines } of diffArrays(oldLines, splitLinesWithBreaks(newText))) {
+    if (!added && !removed) {
+      line += lines.length
+      currentEdit = undefined
+      continue
+    }
+    if (!currentEdit) {
+      currentEdit = { range: { start: startOfLine(line), end: startOfLine(line) }, newText: '' }
+      edits.push(currentEdit)
+    }
+    if (added) currentEdit.newText += lines.join('')
+    else line += lines.length
+    currentEdit.range.end = startOfLine(line)
+  }
+  return edits
+}
+
+/**
+ * Finds the best edit for a client without the extension's commands. If the client cannot apply any, the error says
+ * why.
+ */
 export function* findBestAllowEdit(text: OpenText, params: unknown): Task<WorkspaceEdit | Error> {
   const { client, documents, workspace } = text.session
-  const { edits, reason } = yield* editsFrom(
-    currentQueryContext(text, workspace.current(text.uri).snapshot),
-    text,
-    params,
-  )
+  const context = currentQueryContext(text, workspace.current(text.uri).snapshot)
+  const { edits, reason } = yield* findAllowEdits(context, text, params)
   const canApply = ({ before }: EditedFile) => before !== undefined || client.createsFiles
   const files = edits.find(({ objects, files }) => !objects && files.every(canApply))?.files
   if (!files)

@@ -5,44 +5,55 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { supportedObjects } from '../../workspace/supported-objects.ts'
 import { atEntry } from '../../yaml/path.ts'
-import type { CoverageResult } from '../protocol.ts'
+import type { CoverageResult, CoverageRow, ReachPart } from '../protocol.ts'
 import type { OpenText } from '../session.ts'
 
-/** The first audit policy of an open file. */
-export const findFirstAuditPolicy = (open: OpenText): KubernetesObject | undefined => policiesOf(open)[0]
+export const findFirstAuditPolicy = (text: OpenText): KubernetesObject | undefined => listAuditPolicies(text)[0]
 
-const policiesOf = ({ uri, stream }: OpenText): KubernetesObject[] =>
+const listAuditPolicies = ({ uri, stream }: OpenText): KubernetesObject[] =>
   stream.documents
-    .flatMap(at => supportedObjects(uri, at))
+    .flatMap(streamDocument => supportedObjects(uri, streamDocument))
     .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
 /** Answers whichrule/coverage. */
-export function handleCoverage(open: OpenText): CoverageResult | null {
-  const { uri, stream, options, session, scope } = open
-  const policy = findFirstAuditPolicy(open)
-  const recorded = policy && computeCoverage(policiesOf(open), { ...options, operations: scope.settings.operations })
-  if (!recorded) return null
-  const rangeOf = createRangeFinder(policy)
-  const note = coverageLimitsInWords(recorded)
+export function handleCoverage(text: OpenText): CoverageResult | null {
+  const policies = listAuditPolicies(text)
+  const [policy] = policies
+  const coverage = policy && computeCoverage(policies, { ...text.options, operations: text.scope.settings.operations })
+  if (!coverage) return null
+  const locateRule = createRuleLocator(text, policy)
+  const note = coverageLimitsInWords(coverage)
   return {
-    summary: coverageInWords(recorded),
-    groups: groupCoverageRows(recorded).map(([title, rows]) => ({
-      title,
-      rows: rows.map((row, i) => ({
-        title: rows.findLast((earlierRow, before) => before <= i && earlierRow.title !== '')?.title ?? '',
-        ...{ request: row.request, logged: recordedLevelInWords(row), isLogged: row.level !== 'None' },
-        requests: row.requests,
-        rule: {
-          text: decidingRuleInWords(row),
-          ...(row.rule >= 0 && {
-            place: {
-              uri,
-              range: session.converter.toClient(stream, rangeOf(atEntry([...policy.path, 'rules', row.rule]))),
-            },
-          }),
-        },
-      })),
-    })),
+    summary: coverageInWords(coverage),
+    groups: groupCoverageRows(coverage).map(([title, rows]) => ({ title, rows: toPageRows(rows, locateRule) })),
     ...(note !== undefined && { note }),
   }
+}
+
+type LocateRule = (ruleIndex: number) => ReachPart['place']
+
+function createRuleLocator({ uri, stream, session }: OpenText, policy: KubernetesObject): LocateRule {
+  const findRange = createRangeFinder(policy)
+  return ruleIndex => {
+    const range = findRange(atEntry([...policy.path, 'rules', ruleIndex]))
+    return { uri, range: session.converter.toClient(stream, range) }
+  }
+}
+
+type GroupRows = ReturnType<typeof groupCoverageRows>[number][1]
+
+function toPageRows(rows: GroupRows, locateRule: LocateRule): CoverageRow[] {
+  let title = ''
+  return rows.map(row => {
+    // A row without a title continues the operation of the row above it.
+    if (row.title !== '') title = row.title
+    return {
+      title,
+      request: row.request,
+      logged: recordedLevelInWords(row),
+      isLogged: row.level !== 'None',
+      requests: row.requests,
+      rule: { text: decidingRuleInWords(row), ...(row.rule >= 0 && { place: locateRule(row.rule) }) },
+    }
+  })
 }

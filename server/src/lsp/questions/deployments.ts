@@ -1,14 +1,15 @@
 /** Lets a client show, select and save what answers are about. */
 
+import type { CancellationToken } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { addDeploymentToConfig } from '../../config/add-deployment.ts'
 import { findValuesFiles } from '../../features/editor/values-files.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
 import { relativePath } from '../../workspace/charts/find-charts.ts'
 import { openDeployment } from '../../workspace/choice/open-deployment.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
 import { folderPath, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { type Asked, awaitQueryContext } from '../asked.ts'
 import { mapDeploymentPaths, readDeploymentDefinitions } from '../files/file-groups.ts'
 import { isObject, readObjectParam, readOptionalTextParam, readTextParam, readUriParam } from '../params.ts'
 import {
@@ -20,8 +21,10 @@ import {
   RenderedTextRequest,
   SaveDeploymentRequest,
   SelectDeploymentRequest,
+  type SelectResult,
   ValuesFilesRequest,
 } from '../protocol.ts'
+import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { Requests } from '../requests.ts'
 import type { OpenText, Session } from '../session.ts'
 
@@ -32,42 +35,52 @@ export function registerDeploymentRequests(
   onSelected: () => void,
 ): void {
   const { workspace, selections } = session
-  answerText(CurrentDeploymentRequest, null, async text => describe(text, await awaitQueryContext(text)))
+  answerText(CurrentDeploymentRequest, null, async text =>
+    describeCurrentDeployment(text, await awaitQueryContext(text)),
+  )
   answerText(DeploymentsRequest, [], async (text, params) => {
     const contexts = isObject(params) && params.clusters === true ? await session.host.clusters?.contexts() : undefined
-    return offersFor(text, await workspace.whenRead(text.uri), contexts)
+    return listOffers(text, await workspace.whenRead(text.uri), contexts)
   })
   answer(ValuesFilesRequest, async params => {
     const snapshot = await workspace.whenRead(readUriParam(params))
     return findValuesFiles(snapshot, folderPath(readTextParam(params, 'helm'))).map(({ uri }) => uri)
   })
-  answer(RenderedTextRequest, params => ({ text: selections.of(readUriParam(params))?.cluster?.text ?? '' }))
+  answer(RenderedTextRequest, params => ({ text: selections.selectionFor(readUriParam(params))?.cluster?.text ?? '' }))
   answer(SaveDeploymentRequest, params => {
-    const folder = resolvePath(workspace.groupOf(readUriParam(params)), '..')
-    const { name, ...deployment } = mapDeploymentPaths(choiceIn(params), uri => relativePath(folder, folderPath(uri)))
+    const folder = resolvePath(workspace.groupNameOf(readUriParam(params)), '..')
+    const { name, ...deployment } = mapDeploymentPaths(readChoiceParam(params), uri =>
+      relativePath(folder, folderPath(uri)),
+    )
     const text = addDeploymentToConfig(readTextParam(params, 'text'), name ?? '', deployment)
     return text === undefined ? null : { text }
   })
-  let latest: AbortController | undefined
-  answer(SelectDeploymentRequest, async (params, token) => {
-    const [uri, choice] = [readUriParam(params), params.choice ? choiceIn(params) : undefined]
-    // The last choice counts, even if an earlier one takes longer.
-    latest?.abort()
-    const aborting = new AbortController()
-    latest = aborting
-    token.onCancellationRequested(() => aborting.abort())
-    try {
-      await selections.select(uri, choice, aborting.signal)
-    } catch (error) {
-      return aborting.signal.aborted ? null : { problem: error instanceof Error ? error.message : String(error) }
-    }
-    onSelected()
-    return { unread: selections.of(uri)?.cluster?.unread ?? [] }
-  })
+  answer(SelectDeploymentRequest, createSelectHandler(session, onSelected))
 }
 
-/** The keys are always in the same order, because equal definitions share what is built. */
-function choiceIn(params: unknown): DeploymentChoice {
+function createSelectHandler({ selections }: Session, onSelected: () => void) {
+  let latestSelection: AbortController | undefined
+  return async (params: { choice: unknown }, token: CancellationToken): Promise<SelectResult> => {
+    const uri = readUriParam(params)
+    const choice = params.choice ? readChoiceParam(params) : undefined
+    // The last choice counts, even if an earlier one takes longer.
+    latestSelection?.abort()
+    const selection = new AbortController()
+    latestSelection = selection
+    token.onCancellationRequested(() => selection.abort())
+    try {
+      await selections.select(uri, choice, selection.signal)
+    } catch (error) {
+      if (selection.signal.aborted) return null
+      return { problem: error instanceof Error ? error.message : String(error) }
+    }
+    onSelected()
+    return { unread: selections.selectionFor(uri)?.cluster?.unread ?? [] }
+  }
+}
+
+/** The keys are always in the same order, so that equal choices are recognized and share their build. */
+function readChoiceParam(params: unknown): DeploymentChoice {
   const choice = readObjectParam(readObjectParam(params, 'params').choice, 'choice')
   const text = (key: string) => readOptionalTextParam(choice, key)
   const list = (key: string) => {
@@ -75,66 +88,90 @@ function choiceIn(params: unknown): DeploymentChoice {
     return texts.length > 0 ? texts : undefined
   }
   return {
-    ...{ name: text('name'), kustomize: text('kustomize'), helm: text('helm'), context: text('context') },
-    ...{ values: list('values'), set: list('set'), release: text('release'), namespace: text('namespace') },
+    name: text('name'),
+    kustomize: text('kustomize'),
+    helm: text('helm'),
+    context: text('context'),
+    values: list('values'),
+    set: list('set'),
+    release: text('release'),
+    namespace: text('namespace'),
   }
 }
 
-function* describe({ session, uri }: OpenText, { snapshot, options }: Asked): Task<CurrentDeployment> {
-  const { choice, cluster } = session.selections.of(uri) ?? {}
-  const common = { configuration: session.workspace.groupOf(uri), isSelected: choice !== undefined }
+function* describeCurrentDeployment(
+  { session, uri }: OpenText,
+  { snapshot, options }: QueryContext,
+): Task<CurrentDeployment> {
+  const { choice, cluster } = session.selections.selectionFor(uri) ?? {}
+  const common = { configuration: session.workspace.groupNameOf(uri), isSelected: choice !== undefined }
   if (cluster) {
     const names = [choice?.name ?? `cluster ${choice?.context}`]
     const gaps = [...cluster.unread, ...(cluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
     return { ...common, names, choice, assumptions: [], gaps, objectsUri: cluster.uri }
   }
   const chosen = (yield* openDeployment(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
-  const [only] = chosen.length === 1 ? chosen : []
-  const named = only && snapshot.settings.deployments?.find(({ name }) => name === only.path)
-  const detectedChoice = only && (isChart(only) ? { helm: only.path } : { kustomize: only.path })
+  const isSelected = options.deployment !== undefined
+  const onlyDeployment = chosen.length === 1 ? chosen[0] : undefined
+  const configured = onlyDeployment && snapshot.settings.deployments?.find(({ name }) => name === onlyDeployment.path)
+  const detected = onlyDeployment && toChoice(onlyDeployment)
   return {
     ...common,
-    isSelected: options.deployment !== undefined,
-    names: chosen.map(({ path }) => titleOf(path, snapshot)),
-    choice: named ?? (options.deployment === undefined ? detectedChoice : choice),
+    isSelected,
+    names: chosen.map(({ path }) => formatTitle(path, snapshot)),
+    choice: configured ?? (isSelected ? choice : detected),
     assumptions: [...new Set(chosen.flatMap(({ assumptions }) => assumptions))],
     gaps: [...new Set(chosen.flatMap(({ gaps }) => gaps.map(({ reason }) => reason)))],
   }
 }
 
-/** The folder of the workspace itself has the name "." in answers. */
-function titleOf(path: string, snapshot: Snapshot): string {
+const toChoice = (deployment: Deployment): DeploymentChoice =>
+  isChart(deployment) ? { helm: deployment.path } : { kustomize: deployment.path }
+
+/** Answers call the top folder of the workspace ".", which says nothing in a menu. It gets its real name here. */
+function formatTitle(path: string, snapshot: Snapshot): string {
   const name = snapshot.nameOf(path)
   return name === '.' ? path.slice(path.lastIndexOf('/') + 1) : name
 }
 
-/** What the configuration names does not hide the others here, so that more can be saved. */
-function* offersFor({ session, uri }: OpenText, snapshot: Snapshot, contexts?: string[]): Task<DeploymentOffer[]> {
-  const search = snapshot.settings.deployments ? snapshot.withDefinitions(undefined) : snapshot
-  const { built: deployments, charts } = yield* search.deployments()
-  const named = readDeploymentDefinitions(session.workspace.configurationFor(uri)).filter(
-    definition => contexts || definition.context === undefined,
+/** Lists what the user can select. `contexts` is absent unless the client has asked for live clusters. */
+function* listOffers(text: OpenText, snapshot: Snapshot, contexts?: string[]): Task<DeploymentOffer[]> {
+  const clusters = (contexts ?? []).map(
+    (context): DeploymentOffer => ({ source: 'cluster', title: context, choice: { context } }),
   )
-  const describeNamed = ({ kustomize, helm, context, values = [] }: DeploymentChoice) =>
-    context ?? [kustomize ?? helm ?? '', ...values].map(uri => titleOf(folderPath(uri), snapshot)).join(' + ')
-  const built = yield* flatMapTask(deployments, ({ source, path }): DeploymentOffer[] =>
-    source === 'files' || source === 'output' || search.project().kustomizationAt(path)?.isComponent
-      ? []
-      : [{ source, title: titleOf(path, snapshot), choice: { kustomize: path } }],
-  )
-  return [
-    ...named.map(choice => ({
-      source: 'configuration' as const,
+  const detected = yield* listDetectedOffers(snapshot)
+  return [...listConfiguredOffers(text, snapshot, contexts !== undefined), ...detected, ...clusters]
+}
+
+function listConfiguredOffers(
+  { session, uri }: OpenText,
+  snapshot: Snapshot,
+  withClusters: boolean,
+): DeploymentOffer[] {
+  const describeSources = ({ kustomize, helm, values = [] }: DeploymentChoice) =>
+    [kustomize ?? helm ?? '', ...values].map(source => formatTitle(folderPath(source), snapshot)).join(' + ')
+  return readDeploymentDefinitions(session.workspace.configurationFor(uri))
+    .filter(definition => withClusters || definition.context === undefined)
+    .map(choice => ({
+      source: 'configuration',
       title: choice.name ?? '',
-      description: describeNamed(choice),
+      description: choice.context ?? describeSources(choice),
       choice,
-    })),
-    ...built,
-    ...charts.map(({ path }) => ({
-      source: 'chart' as const,
-      title: titleOf(path, snapshot),
-      choice: { helm: path },
-    })),
-    ...(contexts ?? []).map(context => ({ source: 'cluster' as const, title: context, choice: { context } })),
-  ]
+    }))
+}
+
+/** A configuration that lists deployments usually hides the others. They are offered here, so that the user can save more. */
+function* listDetectedOffers(snapshot: Snapshot): Task<DeploymentOffer[]> {
+  const unconfigured = snapshot.settings.deployments ? snapshot.withDefinitions(undefined) : snapshot
+  const { built, charts } = yield* unconfigured.deployments()
+  const builtOffers = yield* flatMapTask(built, ({ source, path }): DeploymentOffer[] => {
+    if (source === 'files' || source === 'output') return []
+    // A kustomize Component cannot be deployed on its own.
+    if (unconfigured.project().kustomizationAt(path)?.isComponent) return []
+    return [{ source, title: formatTitle(path, snapshot), choice: { kustomize: path } }]
+  })
+  const chartOffers = charts.map(
+    ({ path }): DeploymentOffer => ({ source: 'chart', title: formatTitle(path, snapshot), choice: { helm: path } }),
+  )
+  return [...builtOffers, ...chartOffers]
 }

@@ -8,12 +8,12 @@ import { mapVersions } from '../../objects/changes.ts'
 import type { Locate } from '../../objects/object.ts'
 import { buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
 import { type Snapshot, withAllFiles } from '../../workspace/snapshot.ts'
-import { isSameFile } from '../../workspace/source-file.ts'
+import { isSameFile, type SourceFile } from '../../workspace/source-file.ts'
 import { isWalkthroughUri } from '../files/shared-uris.ts'
 import { relocateObject } from '../located-object.ts'
 import type { DiffResult } from '../protocol.ts'
 import { requestCancelledError } from '../requests.ts'
-import { deploymentOptionForChoice } from '../selection.ts'
+import { deploymentOptionForFiles } from '../selection.ts'
 import type { Session } from '../session.ts'
 import { runCancellable } from '../turn.ts'
 
@@ -22,7 +22,7 @@ export const handleDiff = (session: Session, token: CancellationToken): Promise<
   diffFiles(session, uri => !isWalkthroughUri(uri), token)
 
 /** Answers whichrule/walkthroughDiff. */
-export const diffWalkthrough = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>
+export const handleWalkthroughDiff = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>
   diffFiles(session, isWalkthroughUri, token)
 
 async function diffFiles(
@@ -42,32 +42,32 @@ async function diffFiles(
     () => token.isCancellationRequested,
   )
   if (!diffs) throw requestCancelledError()
-  const mergeLists = <List extends keyof Diff>(list: List) =>
-    diffs.flatMap<Diff[List][number]>(groupDiff => groupDiff[list])
-  const diff: Diff = {
-    ...{ permissions: mergeLists('permissions'), connections: mergeLists('connections'), audit: mergeLists('audit') },
-    ...{
-      drivers: mergeLists('drivers'),
-      notCompared: mergeLists('notCompared'),
-      assumptions: mergeLists('assumptions'),
-      notes: mergeLists('notes'),
-    },
-  }
+  const diff = mergeDiffs(diffs)
   return { totals: formatDiffTotals(diff), blocks: buildDiffBlocks(diff), notes: listDiffNotes(diff) }
 }
 
-const createCache = () => ({ reuse: createReuse(), befores: new Map<string, Snapshot>() })
+const mergeDiffs = (diffs: readonly Diff[]): Diff => ({
+  permissions: diffs.flatMap(diff => diff.permissions),
+  connections: diffs.flatMap(diff => diff.connections),
+  audit: diffs.flatMap(diff => diff.audit),
+  drivers: diffs.flatMap(diff => diff.drivers),
+  notCompared: diffs.flatMap(diff => diff.notCompared),
+  assumptions: diffs.flatMap(diff => diff.assumptions),
+  notes: diffs.flatMap(diff => diff.notes),
+})
+
+const createDiffCache = () => ({ reuse: createReuse(), baselineSnapshots: new Map<string, Snapshot>() })
 
 /** The diff of a group of related files. The page and all lenses share it until something changes. */
 export async function diffOfFileGroup(session: Session, group: string): Promise<() => Task<Diff>> {
   const { workspace, baselines, selections, scopes, converter } = session
-  const { options } = await scopes.of(group)
+  const { options } = await scopes.settingsFor(group)
   const after = await workspace.whenRead(group)
-  const { choice } = selections.of(group) ?? {}
-  return session.memo(createCache).reuse(group, [after, baselines.contents(), options, choice], () =>
+  const { choice } = selections.selectionFor(group) ?? {}
+  return session.memo(createDiffCache).reuse(group, [after, baselines.contents(), options, choice], () =>
     onceTask(function* () {
-      const snapshots = { before: beforeOf(session, group, after), after }
-      const deployment = choice && choice.context === undefined ? deploymentOptionForChoice(choice, after) : undefined
+      const snapshots = { before: getBaselineSnapshot(session, group, after), after }
+      const deployment = deploymentOptionForFiles(choice, after)
       const locate = mapVersions<Locate>(version => object => relocateObject(object, snapshots[version], converter))
       const diff = yield* diffSnapshots(snapshots, { ...options, deployment, locate })
       return deployment === undefined ? diff : { ...diff, notes: [ONLY_SELECTED, ...diff.notes] }
@@ -77,22 +77,30 @@ export async function diffOfFileGroup(session: Session, group: string): Promise<
 
 const ONLY_SELECTED = 'Only the selected deployment is compared.'
 
-/** It is kept while someone types. Otherwise, the problems in a file of 100 policies take five times as long after a key. */
-function beforeOf({ workspace, baselines, memo }: Session, group: string, after: Snapshot): Snapshot {
+/**
+ * Returns the group's files as they are in the baseline. The snapshot is reused while the user types. Otherwise, the
+ * problems in a file of 100 policies take five times as long after each key.
+ */
+function getBaselineSnapshot(session: Session, group: string, after: Snapshot): Snapshot {
+  const files = listBaselineFiles(session, group, after)
+  const { baselineSnapshots } = session.memo(createDiffCache)
+  const cached = baselineSnapshots.get(group)
+  const isCurrent =
+    cached?.settings === after.settings &&
+    cached.files.size === files.length &&
+    files.every(file => isSameFile(file, cached.files.get(file.uri)))
+  const snapshot = isCurrent ? cached : withAllFiles(after, files)
+  baselineSnapshots.set(group, snapshot)
+  return snapshot
+}
+
+/** The client only sends the files that may differ, so all others are taken from the current version. */
+function listBaselineFiles({ workspace, baselines }: Session, group: string, after: Snapshot): SourceFile[] {
   const files = new Map(after.files)
-  for (const version of workspace
-    .versionsOf(baselines.contents() ?? new Map())
-    .filter(version => version.group === group)) {
+  for (const version of workspace.versionsOf(baselines.contents() ?? new Map())) {
+    if (version.group !== group) continue
     if (version.file) files.set(version.uri, version.file)
     else files.delete(version.uri)
   }
-  const { befores } = memo(createCache)
-  const [kept, baselineFiles] = [befores.get(group), [...files.values()]]
-  const isCurrent =
-    kept?.settings === after.settings &&
-    kept.files.size === files.size &&
-    baselineFiles.every(file => isSameFile(file, kept.files.get(file.uri)))
-  const before = isCurrent ? kept : withAllFiles(after, baselineFiles)
-  befores.set(group, before)
-  return before
+  return [...files.values()]
 }

@@ -5,7 +5,7 @@ import { findMissingSources } from '../../features/query/missing-sources.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import type { DownloadResult } from '../protocol.ts'
 import { createResponseError, requestCancelledError } from '../requests.ts'
-import { deploymentOptionForChoice } from '../selection.ts'
+import { deploymentOptionForFiles } from '../selection.ts'
 import type { Session } from '../session.ts'
 import { runCancellable } from '../turn.ts'
 
@@ -17,19 +17,19 @@ export async function handleDownload(
 ): Promise<DownloadResult> {
   const { downloads } = session.host
   if (!downloads) throw createResponseError(LSPErrorCodes.RequestFailed, 'Helm and kubectl cannot run here.')
-  const aborting = new AbortController()
-  token.onCancellationRequested(() => aborting.abort())
+  const controller = new AbortController()
+  token.onCancellationRequested(() => controller.abort())
   const progress = session.progress.attach(params?.workDoneToken)
   progress.begin('Downloading remote charts')
   try {
     const result = await session.downloadCache.fill(() =>
       downloads.downloadAll({
-        findMissing: findDownload => missingInWorkspace(session, findDownload, token),
-        signal: aborting.signal,
+        findMissing: findDownload => findMissingInWorkspace(session, findDownload, token),
+        signal: controller.signal,
         onProgress: message => progress.report(message),
       }),
     )
-    aborting.signal.throwIfAborted()
+    controller.signal.throwIfAborted()
     return result
   } catch (error) {
     throw token.isCancellationRequested ? requestCancelledError() : error
@@ -38,32 +38,32 @@ export async function handleDownload(
   }
 }
 
-async function missingInWorkspace(
+async function findMissingInWorkspace(
   session: Session,
   findDownload: FindDownload,
   token: CancellationToken,
 ): Promise<RemoteSource[]> {
   const missing: RemoteSource[] = []
   for (const group of await session.workspace.groupsWhenRead())
-    missing.push(...(await missingInGroup(session, group, findDownload, token)))
+    missing.push(...(await findMissingInGroup(session, group, findDownload, token)))
   return missing
 }
 
 /** The values that the user has selected for a chart can need further charts. */
-async function missingInGroup(
+async function findMissingInGroup(
   { workspace, scopes, selections }: Session,
   group: string,
   findDownload: FindDownload,
   token: CancellationToken,
 ): Promise<RemoteSource[]> {
-  const { options } = await scopes.of(group)
+  const { options } = await scopes.settingsFor(group)
   const current = await workspace.whenRead(group)
-  const { choice } = selections.of(group) ?? {}
-  const deployment = choice && choice.context === undefined ? deploymentOptionForChoice(choice, current) : undefined
+  const { choice } = selections.selectionFor(group) ?? {}
+  const deployment = deploymentOptionForFiles(choice, current)
   const snapshot = current.withDownloads(findDownload)
   const missing: RemoteSource[] = []
-  for (const asked of new Set([snapshot, snapshotForDeployment(snapshot, { deployment })])) {
-    const sources = await runCancellable(findMissingSources(asked, options), () => token.isCancellationRequested)
+  for (const variant of new Set([snapshot, snapshotForDeployment(snapshot, { deployment })])) {
+    const sources = await runCancellable(findMissingSources(variant, options), () => token.isCancellationRequested)
     missing.push(...(sources ?? []))
   }
   return missing

@@ -17,10 +17,10 @@ import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
-import { type Asked, awaitQueryContext } from '../asked.ts'
 import { relocateObject } from '../located-object.ts'
 import { isNonNegativeInteger, isObject, readOptionalTextParam, readTextParam } from '../params.ts'
 import type { ExplainResult, TitledExplanation } from '../protocol.ts'
+import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 
 /** Answers whichrule/explain for the files as shown in the editor, saved or not, and the files related to them. */
@@ -29,7 +29,7 @@ export async function handleExplain(text: OpenText, params: unknown): Promise<Ta
 }
 
 function* explainFrom(
-  { snapshot, options }: Asked,
+  { snapshot, options }: QueryContext,
   { session, uri, stream }: OpenText,
   params: unknown,
 ): Task<ExplainResult> {
@@ -93,7 +93,11 @@ export const handleRequestExamples = async (text: OpenText, params: unknown): Pr
   examplesFrom(await awaitQueryContext(text), text, params)
 
 /** The objects are those that the deployment makes of the file's, or else others that it has. */
-function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, params: unknown): Task<string[]> {
+function* examplesFrom(
+  { snapshot, options }: QueryContext,
+  { uri, stream }: OpenText,
+  params: unknown,
+): Task<string[]> {
   const documents = documentsAsked(stream, params)
   const written = objectsIn(uri, documents, params)
   const alone = written.filter(({ analyzer }) => !analyzer.relations)

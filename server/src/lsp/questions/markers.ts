@@ -1,4 +1,7 @@
-/** The problems of saved Go files, and their fixes. Their text belongs to another language server, so clients do not send it. */
+/**
+ * The problems of kubebuilder markers in saved Go files, and their fixes. Clients do not send the text of a Go file,
+ * because it belongs to another language server.
+ */
 import { type Connection, type Diagnostic, PublishDiagnosticsNotification } from 'vscode-languageserver'
 import type { Problem } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -15,19 +18,19 @@ import { waitInWorkQueue } from '../turn.ts'
  * diagnostics, because they only ask about the files that they send.
  */
 export function createMarkerPublisher(connection: Connection, session: Session): () => void {
-  let sent = new Map<string, Diagnostic[]>()
+  let sentDiagnostics = new Map<string, Diagnostic[]>()
   let lastCheck = Promise.resolve()
   let isWaiting = false
 
   async function publish(): Promise<void> {
     isWaiting = false
     const current = await diagnosticsOfGoFiles(session)
-    for (const uri of new Set([...sent.keys(), ...current.keys()])) {
+    for (const uri of new Set([...sentDiagnostics.keys(), ...current.keys()])) {
       const diagnostics = current.get(uri) ?? []
-      if (JSON.stringify(diagnostics) === JSON.stringify(sent.get(uri))) continue
+      if (JSON.stringify(diagnostics) === JSON.stringify(sentDiagnostics.get(uri))) continue
       await connection.sendNotification(PublishDiagnosticsNotification.type, { uri, diagnostics })
     }
-    sent = current
+    sentDiagnostics = current
   }
 
   return () => {
@@ -39,21 +42,21 @@ export function createMarkerPublisher(connection: Connection, session: Session):
 
 export async function diagnosticsOfGoFiles(session: Session): Promise<Map<string, Diagnostic[]>> {
   const { workspace, writer } = session
-  const groups = new Set((await workspace.markerFilesWhenRead()).map(workspace.groupOf))
+  const groups = new Set((await workspace.markerFilesWhenRead()).map(workspace.groupNameOf))
   const problems: Problem[] = []
   for (const group of groups) {
     // Requests about the file that is being edited come first.
     await waitInWorkQueue()
-    problems.push(...(await problemsInGroup(session, group)))
+    problems.push(...(await findProblemsInGroup(session, group)))
   }
   // Markers are ASCII, so their ranges are the same in each encoding.
   const convert = (problem: Problem) => toDiagnostic(problem, range => range, writer)
   const byUri = groupBy(problems, ({ uri }) => uri)
-  return new Map(Array.from(byUri, ([uri, inFile]) => [uri, limitDiagnostics(inFile.map(convert))]))
+  return new Map(Array.from(byUri, ([uri, fileProblems]) => [uri, limitDiagnostics(fileProblems.map(convert))]))
 }
 
-async function problemsInGroup({ workspace, scopes }: Session, group: string): Promise<Problem[]> {
-  const { options, settings } = await scopes.of(group)
+async function findProblemsInGroup({ workspace, scopes }: Session, group: string): Promise<Problem[]> {
+  const { options, settings } = await scopes.settingsFor(group)
   return settings.enable === false ? [] : goFileProblems(await workspace.whenRead(group), options)
 }
 

@@ -13,64 +13,70 @@ import { requestProblem } from '../../request/problem.ts'
 import { deploymentWithNames } from '../../workspace/choice/open-deployment.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import { type Asked, awaitQueryContext } from '../asked.ts'
 import { relocateObject } from '../located-object.ts'
 import { isObject, readTextParam } from '../params.ts'
 import type { Limited, SubjectsResult } from '../protocol.ts'
+import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 import { WHO_CAN } from '../who-can.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
 export const handlePermissions = async (text: OpenText, params: unknown) =>
-  permissionsFrom(await awaitQueryContext(text), text, params)
+  answerPermissions(await awaitQueryContext(text), text, params)
 
-function* permissionsFrom(asked: Asked, text: OpenText, params: unknown): Task<Limited<Permissions>> {
+function* answerPermissions(context: QueryContext, text: OpenText, params: unknown): Task<Limited<Permissions>> {
   const user = readTextParam(params, 'user')
-  const groups = groupsIn(params)
+  const groups = readGroupsParam(params)
   const userPermissions = yield* listPermissions(
     { user, ...(groups && { groups }) },
-    asked.snapshot,
-    settingsFor(text, asked),
+    context.snapshot,
+    toQueryOptions(text, context),
   )
   return {
     ...userPermissions,
     permissions: userPermissions.permissions.slice(0, DISPLAY_LIMITS.entries),
-    ...leftOut(userPermissions.permissions),
+    ...countLeftOut(userPermissions.permissions),
   }
 }
 
-const leftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
+const countLeftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
   length > DISPLAY_LIMITS.entries ? { leftOut: length - DISPLAY_LIMITS.entries } : {}
 
 type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem }
 
 /** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
 export const handleHolders = async (text: OpenText, params: unknown) =>
-  holdersFrom(await awaitQueryContext(text), text, params)
+  answerHolders(await awaitQueryContext(text), text, params)
 
-function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<HoldersAnswer> {
-  const { namespace = ANY_NAMESPACE, kubernetesVersion } = asked.options
-  const files = getOpenRequestFiles(asked.snapshot, asked.options)
+function* answerHolders(context: QueryContext, text: OpenText, params: unknown): Task<HoldersAnswer> {
+  const { namespace = ANY_NAMESPACE, kubernetesVersion } = context.options
+  const files = getOpenRequestFiles(context.snapshot, context.options)
   const parsed = parseAccessQuestion(readTextParam(params, 'request'), line =>
     parseRequest(line, files, namespace, kubernetesVersion),
   )
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
-  const holdersResult = yield* listHolders(request, asked.snapshot, settingsFor(text, asked))
-  const holders = holdersResult.holders.slice(0, DISPLAY_LIMITS.entries)
-  const { byOtherVerbs: others = [] } = holdersResult
-  const shown = { holders, byOtherVerbs: others.slice(0, DISPLAY_LIMITS.entries - holders.length) }
+  const holders = yield* listHolders(request, context.snapshot, toQueryOptions(text, context))
+  return { request, title: formatRequestTitle(request), ...limitHolders(holders) }
+}
+
+/** Both lists share one limit, and those who can send the request itself come first. */
+function limitHolders(result: Holders): Limited<Holders> {
+  const { holders, byOtherVerbs = [] } = result
+  const shownHolders = holders.slice(0, DISPLAY_LIMITS.entries)
   return {
-    request,
-    title: formatRequestTitle(request),
-    ...holdersResult,
-    ...shown,
-    ...leftOut([...holdersResult.holders, ...others]),
+    ...result,
+    holders: shownHolders,
+    byOtherVerbs: byOtherVerbs.slice(0, DISPLAY_LIMITS.entries - shownHolders.length),
+    ...countLeftOut([...holders, ...byOtherVerbs]),
   }
 }
 
-/** A request, also as "who can get secrets?". Without a verb, it is about "get", whose answer also lists who can list or watch. */
+/**
+ * Parses a request, which can also be written as "who can get secrets?". Without a verb it assumes "get", because that
+ * answer also lists who can list or watch.
+ */
 function parseAccessQuestion(question: string, parse: (line: string) => ParsedRequest): ParsedRequest {
   // Spaces replace the first words, so that a problem keeps its offset.
   const line = question.replace(WHO_CAN, words => ' '.repeat(words.length)).replace(/\?\s*$/, '')
@@ -81,26 +87,26 @@ function parseAccessQuestion(question: string, parse: (line: string) => ParsedRe
 }
 
 /** Answers whichrule/subjects. */
-export const handleSubjects = async (text: OpenText) => subjectsFrom(await awaitQueryContext(text))
+export const handleSubjects = async (text: OpenText) => listSubjects(await awaitQueryContext(text))
 
-function* subjectsFrom({ snapshot, options }: Asked): Task<SubjectsResult> {
+function* listSubjects({ snapshot, options }: QueryContext): Task<SubjectsResult> {
   const deployed = yield* deploymentWithNames(snapshot, options)
-  const named = (kind: 'User' | 'Group') =>
+  const listSubjectsOfKind = (kind: 'User' | 'Group') =>
     [...new Set(listRequestNames(snapshot, kind, { deployed }))].sort().map(name => {
       const account = kind === 'User' && parseServiceAccountUser(name)
       return account ? { kind: 'ServiceAccount', name: `${account.namespace}/${account.name}` } : { kind, name }
     })
-  const users = named('User').sort((a, b) => a.kind.localeCompare(b.kind))
-  return [...users, ...named('Group')].filter(({ name }) => name !== '' && !hasPlaceholder(name))
+  const users = listSubjectsOfKind('User').sort((a, b) => a.kind.localeCompare(b.kind))
+  return [...users, ...listSubjectsOfKind('Group')].filter(({ name }) => name !== '' && !hasPlaceholder(name))
 }
 
-const settingsFor = ({ session }: OpenText, { snapshot, options }: Asked) => ({
+const toQueryOptions = ({ session }: OpenText, { snapshot, options }: QueryContext) => ({
   ...options,
   locate: (object: KubernetesObject) => relocateObject(object, snapshot, session.converter),
 })
 
-/** Only strings; undefined if there are none. */
-function groupsIn(params: unknown): string[] | undefined {
+/** Skips values that are not strings. Returns undefined if the client has sent no list. */
+function readGroupsParam(params: unknown): string[] | undefined {
   const { groups } = isObject(params) ? params : {}
   return Array.isArray(groups) ? groups.filter(group => typeof group === 'string') : undefined
 }

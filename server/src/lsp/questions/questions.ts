@@ -2,19 +2,19 @@ import type { Task } from '../../base/task.ts'
 import { type Questions, questionsAt } from '../../features/editor/questions/at-position.ts'
 import { completeRequest } from '../../features/editor/questions/complete-request.ts'
 import { deploymentWithNames, openDeployment } from '../../workspace/choice/open-deployment.ts'
-import { type Asked, awaitQueryContext, currentQueryContext } from '../asked.ts'
 import { readOptionalTextParam, readPositionParam, readTextParam } from '../params.ts'
+import { awaitQueryContext, currentQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 
 /** Answers whichrule/questions. Only a template waits for other files, so that the input box usually opens at once. */
 export async function handleQuestions(text: OpenText, params: unknown): Promise<Task<Questions>> {
   const { session, uri, stream } = text
   if (stream.documents.some(({ document }) => document.template)) await session.workspace.whenRead(uri)
-  return questionsIn(currentQueryContext(text, session.workspace.current(uri).snapshot), text, params)
+  return listQuestions(currentQueryContext(text, session.workspace.current(uri).snapshot), text, params)
 }
 
-function* questionsIn(
-  { snapshot, options }: Asked,
+function* listQuestions(
+  { snapshot, options }: QueryContext,
   { session, uri, stream }: OpenText,
   params: unknown,
 ): Task<Questions> {
@@ -25,9 +25,9 @@ function* questionsIn(
 
 /** Answers whichrule/requestCompletions. */
 export const handleRequestCompletions = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
-  completionsIn(await awaitQueryContext(text), params)
+  listRequestCompletions(await awaitQueryContext(text), params)
 
-function* completionsIn({ snapshot, options }: Asked, params: unknown): Task<string[]> {
+function* listRequestCompletions({ snapshot, options }: QueryContext, params: unknown): Task<string[]> {
   const deployed = yield* deploymentWithNames(snapshot, options)
   return completeRequest(
     readTextParam(params, 'request'),

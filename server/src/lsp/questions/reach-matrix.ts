@@ -15,8 +15,11 @@ import { allowedPortsInWords, verdictReasonParts } from '../../output/connection
 import { parseConnectionEnd } from '../../request/connection.ts'
 import type { ReachCell, ReachHeading, ReachMatrix } from '../protocol.ts'
 
-/** Sources by destinations. Each cell has the request that explains it. */
-export function* toMatrix(reach: Reach): Task<ReachMatrix> {
+/**
+ * Builds a table with a row for each source and a column for each destination. Each cell has the request that explains
+ * it.
+ */
+export function* buildReachMatrix(reach: Reach): Task<ReachMatrix> {
   const { sources, destinations, leftOut } = chooseHeadings(reach)
   const nameEnd = memoize(nameInRequest)
   const cells = yield* flatMapTask(sources, source => [
@@ -33,10 +36,11 @@ export function* toMatrix(reach: Reach): Task<ReachMatrix> {
 
 function toHeading({ ends }: Reach, heading: Heading): ReachHeading {
   if (heading === ADDRESSES) return { members: [{ name: ADDRESSES }] }
-  const members = heading.ends.flatMap(number => ends[number] ?? []).map(toMember)
+  const members = heading.ends.flatMap(index => ends[index] ?? []).map(toMember)
   return heading.workload ? { namespace: heading.workload.namespace, members } : { members }
 }
 
+/** The heading already shows the namespace, so it is cut from "shop/web" or "shop/Deployment/web". */
 function toMember(end: ReachEnd): ReachHeading['members'][number] {
   if (end.type === 'others') return { name: end.title }
   const prefix = end.namespace === '' ? '' : `${end.namespace}/`
@@ -57,32 +61,39 @@ function toCell(reach: Reach, connections: readonly CellConnection[], nameEnd: t
   }
 }
 
-/** The first rule or policy of the reason. If there is none, it is the workload that no policy selects. */
+/**
+ * Finds the first rule or policy that the reason names. If it names none, the place is the workload that no policy
+ * selects.
+ */
 function findDecidingPlace(reach: Reach, { from, to, verdict }: CellConnection): Pick<ReachCell, 'place'> {
-  const named = verdictReasonParts(reach, verdict).flatMap(
+  const rulesAndPolicies = verdictReasonParts(reach, verdict).flatMap(
     ({ rule = -1, policy = -1 }) => reach.rules[rule] ?? reach.policies[policy] ?? [],
   )
-  const [deciding] = [...named, ...[from, to].filter(end => 'uri' in end)]
+  const [deciding] = [...rulesAndPolicies, ...[from, to].filter(end => 'uri' in end)]
   return deciding ? { place: { uri: deciding.uri, range: deciding.range } } : {}
 }
 
-/** What every cluster has, by its title in the list of connections. */
+/**
+ * Maps components that every cluster has to their names in a request. A list of connections has no id for them, so the
+ * keys have to match their titles there.
+ */
 const CLUSTER_ENDS: ReadonlyMap<string, string> = new Map([
   ['cluster DNS', 'kube-system/kube-dns'],
   ['kube-apiserver', 'kube-system/kube-apiserver'],
 ])
 
-/** undefined for what a request cannot name, such as the pods of a selector or "*.example.com". */
+/** Returns undefined for an end that a request cannot name, such as the pods of a selector or "*.example.com". */
 function nameInRequest(end: CellEnd): string | undefined {
   if ('uri' in end) return isValidEnd(end.title) ? end.title : undefined
   if ('ranges' in end && end.ranges.length > 0) return chooseAddress(end)
+  // An end without addresses can be a host name of a Cilium policy. A dot in its title is taken as the sign of one.
   const isHostName = 'ranges' in end && end.title.includes('.') && isValidEnd(end.title)
   return isHostName ? end.title : CLUSTER_ENDS.get(end.title)
 }
 
 const isValidEnd = (text: string): boolean => !('problem' in parseConnectionEnd({ text, offset: 0, quoted: false }))
 
-/** It is reserved for documentation, so it stands for the internet and is no pod's address. */
+/** This address is reserved for documentation (RFC 5737), so it can stand for the internet, and no pod has it. */
 const EXAMPLE_ADDRESS = '203.0.113.1'
 
 function chooseAddress({ ranges }: ReachAddresses): string | undefined {

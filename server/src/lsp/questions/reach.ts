@@ -8,27 +8,29 @@ import { formatReachTitle, reachNotes } from '../../output/connections/picture/n
 import { shortenLists } from '../../output/connections/short-lists.ts'
 import { renderReachSvg } from '../../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../../output/connections/words.ts'
-import { type Asked, awaitQueryContext } from '../asked.ts'
 import { relocateObject } from '../located-object.ts'
 import { isObject, readOptionalTextParam } from '../params.ts'
 import type { ReachList, ReachPart, ReachPicture, ReachResult, ReachRow } from '../protocol.ts'
+import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
-import { toMatrix } from './reach-matrix.ts'
+import { buildReachMatrix } from './reach-matrix.ts'
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
 export async function handleReach(text: OpenText, params: unknown): Promise<Task<ReachResult>> {
-  return reachFrom(await awaitQueryContext(text), text, params)
+  return answerReach(await awaitQueryContext(text), text, params)
 }
 
-function* reachFrom({ snapshot, options }: Asked, { session }: OpenText, params: unknown): Task<ReachResult> {
-  const [place, workload] = [readOptionalTextParam(params, 'namespace'), readOptionalTextParam(params, 'workload')]
+function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText, params: unknown): Task<ReachResult> {
+  const namespace = readOptionalTextParam(params, 'namespace')
+  const workloadsOfNamespace = namespace === undefined ? undefined : `${namespace}/*`
+  const workload = readOptionalTextParam(params, 'workload') ?? workloadsOfNamespace
   const reach = yield* listConnections(snapshot, {
     ...options,
-    workload: workload ?? (place === undefined ? undefined : `${place}/*`),
+    workload,
     locate: object => relocateObject(object, snapshot, session.converter),
     mostConnections: READABLE,
   })
-  return needsMatrix(reach) ? yield* toMatrix(reach) : toPicture(reach, params)
+  return needsMatrix(reach) ? yield* buildReachMatrix(reach) : toPicture(reach, params)
 }
 
 function toPicture(reach: Reach, params: unknown): ReachPicture {
@@ -36,14 +38,14 @@ function toPicture(reach: Reach, params: unknown): ReachPicture {
   const notes = [...short.notes, ...reachNotes(reach, { edges: 0, workloads: reach.leftOut })]
   return {
     title: formatReachTitle(reach),
-    svg: pictureOf(reach, params, notes),
+    svg: renderPicture(reach, params, notes),
     lists: short.lists.map(list => toList(reach, list)),
     notes,
   }
 }
 
 /** Lines and boxes link to their places if the client names the command that shows one. */
-function pictureOf(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
+function renderPicture(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
   const { revealCommand, nonce } = isObject(params) ? params : {}
   const pageOptions = typeof nonce === 'string' ? { nonce, pageNotes } : {}
   if (typeof revealCommand !== 'string') return renderReachSvg(reach, pageOptions)
@@ -61,13 +63,13 @@ interface FileRange {
   range: Range
 }
 
-function placeOfRule({ rules }: Reach, number: number): FileRange | undefined {
-  const rule = rules[number]
+function placeOfRule({ rules }: Reach, index: number): FileRange | undefined {
+  const rule = rules[index]
   return rule && { uri: rule.uri, range: rule.range }
 }
 
-function placeOfEnd({ ends }: Reach, number: number): FileRange | undefined {
-  const end = ends[number]
+function placeOfEnd({ ends }: Reach, index: number): FileRange | undefined {
+  const end = ends[index]
   return end?.type === 'workload' ? { uri: end.uri, range: end.range } : undefined
 }
 
@@ -77,14 +79,19 @@ const toList = (reach: Reach, { members, reaches, isReachedBy }: WorkloadConnect
   isReachedBy: toRows(reach, isReachedBy),
 })
 
-/** What is not listed is denied. */
+/** Denied connections get no row, because everything that the page does not list is denied. */
 const toRows = (reach: Reach, groups: readonly EndpointGroup[]): ReachRow[] =>
   groups.flatMap(({ titles, allowed, ports, parts }) =>
     allowed === 'none' ? [] : { allowed, ports, with: titles, because: parts.map(part => toPart(reach, part)) },
   )
 
-function toPart(reach: Reach, { text, rule, policy }: ReasonPart): ReachPart {
-  const range =
-    rule !== undefined ? placeOfRule(reach, rule) : policy !== undefined ? reach.policies[policy] : undefined
-  return range ? { text, place: { uri: range.uri, range: range.range } } : { text }
+function toPart(reach: Reach, part: ReasonPart): ReachPart {
+  const { text } = part
+  const place = placeOfReason(reach, part)
+  return place ? { text, place: { uri: place.uri, range: place.range } } : { text }
+}
+
+function placeOfReason(reach: Reach, { rule, policy }: ReasonPart): FileRange | undefined {
+  if (rule !== undefined) return placeOfRule(reach, rule)
+  return policy === undefined ? undefined : reach.policies[policy]
 }
