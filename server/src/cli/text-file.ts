@@ -1,7 +1,8 @@
 import { createReadStream } from 'node:fs'
 import { mayHaveGoMarkers } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
-import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { ITEMS_LIMIT, listFirstTexts } from '../base/wording.ts'
 import { OutsideError } from '../node/files/boundary.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
 import { describeSystemError, readStream, TooLargeError } from '../node/files/read-file.ts'
@@ -84,9 +85,7 @@ export const reportUnreadFile = (uri: string, error: unknown, { err }: Terminal)
   err(`whichrule: ${uri} was skipped: ${describeSystemError(error)}.`)
 
 function describeSkipped([first, ...others]: readonly string[], reason: string): string {
-  const rest = others.length > DISPLAY_LIMITS.items ? ` and ${others.length - DISPLAY_LIMITS.items} more` : ''
-  const more =
-    others.length > 0 ? ` The same applies to ${others.slice(0, DISPLAY_LIMITS.items).join(', ')}${rest}.` : ''
+  const more = others.length > 0 ? ` The same applies to ${listFirstTexts(others, ITEMS_LIMIT)}.` : ''
   return `${first} was skipped: ${reason}. To read it, pass its path.${more}`
 }
 

@@ -3,7 +3,7 @@ import type { CheckContext } from '../analyzers/context.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { OpenDeployment } from './choice/open-deployment.ts'
-import { resolveVersionRange } from './options.ts'
+import { resolveServerSettings } from './options.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** The options of editor features. For a version range they use its newest version, as explain does. */
@@ -17,12 +17,10 @@ export interface FeatureOptions
 
 /** The context that a kind gets. Other objects are read when it asks for them. */
 export const createCheckContext = (
-  { kubernetesVersion, featureGates, bucketPermission, snapshot, deployed }: FeatureOptions,
+  { snapshot, deployed, ...options }: FeatureOptions,
   analyzer?: Analyzer,
   object?: KubernetesObject,
 ): CheckContext => ({
-  version: resolveVersionRange(kubernetesVersion, object).to,
-  gates: featureGates ?? {},
-  bucketPermission,
+  ...resolveServerSettings(options, object),
   ...(snapshot && analyzer && { deployed: () => (deployed?.cluster ?? snapshot.written)().deployed(analyzer) }),
 })

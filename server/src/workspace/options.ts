@@ -1,3 +1,5 @@
+import type { CheckContext } from '../analyzers/context.ts'
+import type { CheckOptions } from '../api/problem.ts'
 import { formatMinor, type Minor, NEWEST, parseVersionRange, type VersionRange } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 
@@ -28,3 +30,16 @@ export function formatMinors(minors: readonly Minor[]): string {
     .map(([from, to]) => (from === to ? formatMinor(from) : `${formatMinor(from)}-${formatMinor(to)}`))
     .join(', ')
 }
+
+/** The settings of one kube-apiserver, with every default filled in. */
+export type ServerSettings = Pick<CheckContext, 'version' | 'gates' | 'bucketPermission'>
+
+/** For a range of versions, the server has the newest one. Without a setting, it has that of the object's cluster. */
+export const resolveServerSettings = (
+  options: Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission'>,
+  object?: KubernetesObject,
+): ServerSettings => ({
+  version: resolveVersionRange(options.kubernetesVersion, object).to,
+  gates: options.featureGates ?? {},
+  bucketPermission: options.bucketPermission,
+})

@@ -20,11 +20,11 @@ import type { FileNetwork, FileObject, FilePod, RequestFiles } from '../request/
 import { type FindResource, guessResourcePlural } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { findMeantUser } from './account-names.ts'
-import { admittedPolicies, resolveServerSettings } from './choice/admitted.ts'
+import { admittedPolicies } from './choice/admitted.ts'
 import { deploymentWithNames, openDeployment } from './choice/open-deployment.ts'
 import type { Cluster } from './cluster.ts'
 import { policyObjects } from './cluster.ts'
-import { resolveVersionRange } from './options.ts'
+import { resolveServerSettings, resolveVersionRange } from './options.ts'
 import type { Snapshot } from './snapshot.ts'
 import { findStoredCluster, type SourceFile } from './source-file.ts'
 

@@ -13,8 +13,8 @@ import { groupBy } from '../../base/group-by.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
 import { createColumn } from '../../output/columns.ts'
-import { formatRequestTitle } from '../../request/format-request.ts'
-import { ANY_NAMESPACE } from '../../request/normalize.ts'
+import { formatVerbAndTarget } from '../../request/format-request.ts'
+import { ANY_NAMESPACE, normalizeRequest } from '../../request/normalize.ts'
 import { createPaint, type Paint } from '../color.ts'
 import type { View } from '../report.ts'
 
@@ -71,7 +71,7 @@ const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>,
 
 /** Without the user, who is ignored. */
 const grantTitle = (asked: Omit<ApiRequest, 'user' | 'groups'>): string =>
-  formatRequestTitle({ ...asked, user: '' }).split(' · ')[0] ?? ''
+  formatVerbAndTarget(normalizeRequest({ ...asked, user: '' }))
 
 interface TableRow {
   cells: string[]

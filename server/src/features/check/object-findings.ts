@@ -8,9 +8,9 @@ import { groupBy } from '../../base/group-by.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
-import { admittedPolicies, resolveServerSettings } from '../../workspace/choice/admitted.ts'
+import { admittedPolicies } from '../../workspace/choice/admitted.ts'
 import { type Cluster, getClusterPart } from '../../workspace/cluster.ts'
-import { formatMinors, listMinors, resolveVersionRange } from '../../workspace/options.ts'
+import { formatMinors, listMinors, resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import { createTogetherTest } from '../../workspace/together.ts'
@@ -43,14 +43,11 @@ export interface Surroundings {
 /** The problems in every version of the range. */
 export function checkPolicy(
   { object, analyzer }: SupportedObject,
-  {
-    kubernetesVersion,
-    featureGates: gates = {},
-    bucketPermission,
-    snapshot,
-  }: CheckOptions & { snapshot?: Snapshot | undefined },
+  options: CheckOptions & { snapshot?: Snapshot | undefined },
   { cluster, findOld }: Surroundings,
 ): AnalyzerFinding[] {
+  const { kubernetesVersion, snapshot } = options
+  const { gates, bucketPermission } = resolveServerSettings(options)
   if (object.isStored && analyzer.storage?.isDefault?.(object, resolveVersionRange(kubernetesVersion).to)) return []
   const context: Omit<CheckContext, 'version'> = {
     gates,

@@ -3,7 +3,7 @@ import type { CoverageOptions } from '../../api/coverage.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { Position, Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
-import { countInWords } from '../../base/wording.ts'
+import { formatMore } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import type { OpenDeployment } from '../../workspace/choice/open-deployment.ts'
@@ -61,7 +61,7 @@ export function summarizeRenderedPolicy(
   const [first, ...others] = filterPolicies(deployed, findDeployedObjectsAt(deployed, at, position))
   const summary = first && summarizePolicy(first, options)
   if (!summary || others.length === 0) return summary
-  return `${readObjectName(first.object).name}: ${summary} · ${countInWords(others.length, 'more object')}`
+  return `${readObjectName(first.object).name}: ${summary} · ${formatMore(others.length, 'object')}`
 }
 
 /** Links move the text below them, so they do not come and go while a new object gets its kind. */

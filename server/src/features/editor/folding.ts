@@ -3,6 +3,7 @@ import { supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
+import { childrenOf, isCollection } from '../../yaml/tree.ts'
 import { isOwnLine } from '../check/suppression/comment.ts'
 
 /** Whole lines, counted from 0 in the file. The first one stays visible. */
@@ -57,7 +58,7 @@ function spansIn(root: Node | undefined): Span[] {
   const spans: Span[] = []
   const open: Node[] = root ? [root] : []
   for (let node = open.pop(); node; node = open.pop()) {
-    const children = node.type === 'mapping' ? node.entries : node.type === 'sequence' ? node.items : []
+    const children = isCollection(node) ? childrenOf(node) : []
     for (const child of children) {
       const { value } = child
       if (value.type === 'scalar' && value.style === 'plain') continue

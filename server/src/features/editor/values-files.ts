@@ -15,17 +15,21 @@ export function findValuesFiles(snapshot: Snapshot, folder: string): SourceFile[
     ...(charts.at(folder)?.dependencies ?? []),
     'global',
   ])
-  const homeOf = (path: string): string | undefined => {
-    const above = resolvePath(path, '..')
-    return charts.folders.has(above) ? above : above.includes('/') ? homeOf(above) : undefined
+  const findChartAbove = (path: string): string | undefined => {
+    const parent = resolvePath(path, '..')
+    if (charts.folders.has(parent)) return parent
+    return parent.includes('/') ? findChartAbove(parent) : undefined
   }
   return [...snapshot.files.values()].filter(file => {
     const { path } = file
-    const home = /\.ya?ml$/.test(path) && !charts.isOfChart(path) && !isKustomization(path) && homeOf(path)
-    if (home !== folder && home !== undefined) return false
+    if (!/\.ya?ml$/.test(path) || charts.isOfChart(path) || isKustomization(path)) return false
+    const chartAbove = findChartAbove(path)
+    if (chartAbove !== folder && chartAbove !== undefined) return false
     const keys = topKeysOf(file)
-    const count = keys.filter(key => known.has(key)).length
-    return !keys.includes('apiVersion') && count > (home === folder ? 0 : keys.length / 2)
+    if (keys.includes('apiVersion')) return false
+    // This is a heuristic. In the chart's folder, one key of the chart is enough. Elsewhere, most keys must be.
+    const knownCount = keys.filter(key => known.has(key)).length
+    return knownCount > (chartAbove === folder ? 0 : keys.length / 2)
   })
 }
 

@@ -3,7 +3,7 @@ import type { Risk } from '../../analyzers/risk.ts'
 import type { CheckOptions, FixRisk } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import { listMinors, resolveVersionRange } from '../../workspace/options.ts'
+import { listMinors, resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
 import { isForcedAuditPolicy, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFirstDocument } from '../../yaml/open-file.ts'
@@ -61,8 +61,8 @@ function placed(object: KubernetesObject, { would, at }: Risk): LocatedRisk {
 }
 
 function risksOf({ object, analyzer }: SupportedObject, now: SupportedObject, options: CheckOptions): LocatedRisk[] {
-  const { featureGates: gates = {}, bucketPermission } = options
+  const server = resolveServerSettings(options)
   return listMinors(resolveVersionRange(options.kubernetesVersion, object)).flatMap(version =>
-    analyzer.risks(object, now.object, { version, gates, bucketPermission }).map(risk => placed(object, risk)),
+    analyzer.risks(object, now.object, { ...server, version }).map(risk => placed(object, risk)),
   )
 }

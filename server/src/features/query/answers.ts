@@ -16,7 +16,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { isLoopbackConnection } from '../../request/connection.ts'
 import { listQueryTargets } from '../../workspace/choice/targets.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
-import { resolveVersionRange } from '../../workspace/options.ts'
+import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
 import { askSnapshot, type SnapshotAnswer, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
@@ -209,7 +209,8 @@ type Explainer = ReturnType<Analyzer['questions']['explain']>
 
 /** The evaluator is kept with the cluster, so a second request does not read the objects again. */
 function explainIn(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions): Explainer {
-  const { kubernetesVersion, featureGates: gates = {}, bucketPermission, isBrief = false } = options
+  const { kubernetesVersion, isBrief = false } = options
+  const { gates, bucketPermission } = resolveServerSettings(options)
   return cluster.memo(createExplainers)(analyzer)(
     JSON.stringify({ kubernetesVersion, gates, bucketPermission, isBrief }),
   )

@@ -12,7 +12,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { schemaAt } from '../../objects/schema-terms.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
-import { resolveVersionRange } from '../../workspace/options.ts'
+import { resolveServerSettings } from '../../workspace/options.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import { rangeOfSpan } from '../../yaml/lines.ts'
@@ -95,11 +95,9 @@ const split = (results: readonly (ServedObject | Rejection)[]): Served => ({
 })
 
 function createServer(options: CheckOptions): (policy: SupportedObject) => (ServedObject | Rejection)[] {
-  const { to: version } = resolveVersionRange(options.kubernetesVersion)
-  const { featureGates: gates = {}, bucketPermission } = options
+  const server = resolveServerSettings(options)
   const findOld = createBaseline(options.baseline)
-  return policy =>
-    serveObject(policy, { version, gates, bucketPermission, old: findOld(policy.object, policy.analyzer) })
+  return policy => serveObject(policy, { ...server, old: findOld(policy.object, policy.analyzer) })
 }
 
 const rejectionOf = (object: KubernetesObject, at: Place, message: string): Rejection => ({

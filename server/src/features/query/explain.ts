@@ -6,6 +6,7 @@ import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { shortenTree, type TreeShape } from '../../base/shorten.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
+import { formatMore } from '../../base/wording.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
 import { isConnectionEnd } from '../../request/connection.ts'
@@ -86,7 +87,7 @@ const STEPS: TreeShape<StepDraft> = {
   matters: ({ result, near, decides }) => result !== 'no-match' || near === true || decides === true,
   rest: ([first, ...others]) => ({
     role: 'group',
-    label: `${others.length + 1} more`,
+    label: formatMore(others.length + 1),
     result: 'not-reached',
     reason: 'not shown here; "whichrule explain" lists all',
     at: (first as StepDraft).at,

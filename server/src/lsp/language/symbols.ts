@@ -3,6 +3,7 @@ import type { Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { shortenTree, type TreeShape } from '../../base/shorten.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { formatMore } from '../../base/wording.ts'
 import { type DocumentSymbolData, listDocumentSymbols } from '../../features/editor/symbols.ts'
 import type { Converter } from '../convert.ts'
 import { moveRange } from '../diagnostics/to-diagnostic.ts'
@@ -34,7 +35,7 @@ const OUTLINE: TreeShape<DocumentSymbol> = {
   withBelow: (symbol, children) => ({ ...symbol, children }),
   rest: ([first, ...others]) => {
     const { detail: _, ...place } = first as DocumentSymbol
-    return { ...place, name: `${others.length + 1} more, not shown here`, children: [] }
+    return { ...place, name: `${formatMore(others.length + 1)}, not shown here`, children: [] }
   },
 }
 

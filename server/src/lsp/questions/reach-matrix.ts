@@ -93,7 +93,7 @@ function nameInRequest(end: CellEnd): string | undefined {
 
 const isValidEnd = (text: string): boolean => !('problem' in parseConnectionEnd({ text, offset: 0, quoted: false }))
 
-/** This address is reserved for documentation (RFC 5737), so it can stand for the internet, and no pod has it. */
+/** This address is reserved for documentation (RFC 5737), so it represents the internet and is not the address of a pod. */
 const EXAMPLE_ADDRESS = '203.0.113.1'
 
 function chooseAddress({ ranges }: ReachAddresses): string | undefined {

@@ -1,8 +1,6 @@
 /** What kube-apiserver stores of the policies in a cluster. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import type { CheckContext } from '../../analyzers/context.ts'
-import type { CheckOptions } from '../../api/problem.ts'
 import { memoize } from '../../base/memoize.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import { canDifferFromText, createKubernetesObject, type KubernetesObject } from '../../objects/object.ts'
@@ -11,19 +9,7 @@ import { createReader } from '../../objects/struct-reader.ts'
 import { keyName } from '../../yaml/key.ts'
 import { type Cluster, createCluster } from '../cluster.ts'
 import { structAt } from '../gitops/kinds.ts'
-import { resolveVersionRange } from '../options.ts'
-
-export type ServerSettings = Pick<CheckContext, 'version' | 'gates' | 'bucketPermission'>
-
-export const resolveServerSettings = ({
-  kubernetesVersion,
-  featureGates = {},
-  bucketPermission,
-}: Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission'>): ServerSettings => ({
-  version: resolveVersionRange(kubernetesVersion).to,
-  gates: featureGates,
-  bucketPermission,
-})
+import type { ServerSettings } from '../options.ts'
 
 export interface AdmittedPolicies {
   /** With the policies of one analyzer that kube-apiserver accepts, and that no later one replaces. */

@@ -4,6 +4,7 @@ import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import { formatMore } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -93,7 +94,7 @@ function describeUnknowns(
 function summarizeGaps(gaps: readonly Gap[]): string | undefined {
   const [first, ...further] = new Set(gaps.map(({ reason }) => reason))
   if (further.length === 0) return first
-  return `${first} and ${further.length === 1 ? further[0] : `${further.length} more gaps`}`
+  return `${first} and ${further.length === 1 ? further[0] : formatMore(further.length, 'gap')}`
 }
 
 /** Whatever is changed in a Role or a RoleBinding, it only applies in a namespace. */

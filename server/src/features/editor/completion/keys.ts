@@ -69,12 +69,8 @@ function textsOf(
   }
   const written = values.map(value => formatScalar(value, style.json ? 'double' : 'plain', inFlow))
   const [only = ''] = written.length === 1 ? written : []
+  if (only !== '') return { ...typed, newText: head + only, snippet: escapeSnippetText(head + only) }
   const place = style.json ? '"$1"' : '$1'
-  return {
-    ...typed,
-    newText: head + only,
-    snippet:
-      escapeSnippetText(head) +
-      (only !== '' ? escapeSnippetText(only) : written.length > 1 ? snippetChoice(written) : place),
-  }
+  const valueSnippet = written.length > 1 ? snippetChoice(written) : place
+  return { ...typed, newText: head, snippet: escapeSnippetText(head) + valueSnippet }
 }
