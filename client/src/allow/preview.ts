@@ -2,13 +2,18 @@ import { commands, type ExtensionContext, l10n, type QuickPickItem, Uri, window,
 import { type AllowResult, PREVIEW_SCHEME } from '../../../server/src/lsp/protocol.ts'
 import { serializeRuns } from '../serially.ts'
 
-/** A row cuts off long text, so the side effects and the danger have their own line. */
-export function toEditQuickPickItem(title: string): QuickPickItem {
-  const [label = '', ...rest] = title.split('. ')
-  return { label, detail: rest.toReversed().join('. ') }
-}
-
 type Edit = AllowResult['edits'][number]
+
+/**
+ * A row cuts off long text, and the titles of two edits often differ only at their ends. So the second line begins with the
+ * files, and goes on with the danger and the side effects.
+ */
+function toEditQuickPickItem({ title, files, objects }: Edit): QuickPickItem {
+  const [label = '', ...sentences] = title.split('. ')
+  const fileNames = files.map(({ uri }) => Uri.parse(uri).path.split('/').at(-1))
+  const places = objects === undefined ? fileNames : [...fileNames, l10n.t('New objects')]
+  return { label, detail: [places.join(', '), ...sentences.toReversed()].join(' · ') }
+}
 
 /**
  * Lists the edits, and shows the changes of the one that is active. Returns the one to apply. In VS Code's refactor preview,
@@ -54,7 +59,7 @@ const NEW_OBJECTS = 'untitled:/New objects.yaml'
 
 async function pickEdit(edits: readonly Edit[], showChanges: (edit: Edit) => Promise<void>): Promise<Edit | undefined> {
   const picker = window.createQuickPick<QuickPickItem & { edit: Edit }>()
-  picker.items = edits.map(edit => ({ ...toEditQuickPickItem(edit.title), edit }))
+  picker.items = edits.map(edit => ({ ...toEditQuickPickItem(edit), edit }))
   picker.placeholder =
     edits.length > 1
       ? l10n.t('Press Enter to apply this edit, or the arrow keys to see another')

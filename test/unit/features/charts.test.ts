@@ -120,6 +120,45 @@ describe('A policy that the values switch off', () => {
   })
 })
 
+describe('A chart next to plain files with the same workloads', () => {
+  const plainWorkloads = (...names: string[]) =>
+    names
+      .map(
+        name => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: shop-${name}, namespace: eu }
+spec: { template: { metadata: { labels: { app: ${name} } } } }
+`,
+      )
+      .join('---\n')
+  const DENY_ALL = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: deny, namespace: eu }
+spec: { podSelector: {} }
+`
+  const open = (files: Record<string, string>) =>
+    openWorkspace([
+      ...Object.entries(SHOP).map(([path, text]) => ({ uri: `shop/${path}`, text })),
+      ...Object.entries(files).map(([uri, text]) => ({ uri, text })),
+    ])
+  const allowedIn = (workspace: ReturnType<typeof open>, request: string, options: ExplainOptions = {}) =>
+    workspace.explain(request, options).map(({ outcome }) => 'allowed' in outcome && outcome.allowed)
+
+  it('is installed into their namespace, so that their policies apply', () => {
+    const workspace = open({ 'plain/workloads.yaml': plainWorkloads('web', 'db'), 'policies/deny.yaml': DENY_ALL })
+    assert.deepEqual(allowedIn(workspace, 'shop-web -> shop-db 5432'), [false])
+  })
+
+  it('is asked while its values are open, although they switch the workloads off', () => {
+    const workspace = open({
+      'shop/templates/ui.yaml': `{{- if .Values.ui }}\n${['ui', 'api'].map(workload).join('---\n')}{{- end }}\n`,
+      'install/all.yaml': plainWorkloads('web', 'db', 'jobs', 'ui', 'api'),
+    })
+    assert.deepEqual(allowedIn(workspace, 'shop-ui -> shop-api 80'), [true])
+    assert.deepEqual(allowedIn(workspace, 'shop-ui -> shop-api 80', { openFile: 'shop/values.yaml' }), ['depends'])
+  })
+})
+
 describe('A value leads back', () => {
   it('to the definition that prints it', () => {
     assert.ok(linesOf(ask('shop-web -> shop-db 5432', ISOLATED).trace).includes('shop/templates/_helpers.tpl:5'))

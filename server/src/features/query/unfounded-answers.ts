@@ -96,8 +96,8 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
   ]
   const reason = (): Reason => {
     if (draft.outcome.allowed === false) return withRemarks(draft.reason(), ...notes)
-    const { text, remarks = [] } = draft.reason()
-    return { text: `${words.source} shows it, and ${words.open}`, remarks: [text, ...remarks, ...notes] }
+    const { text, remarks = [], suggestion } = draft.reason()
+    return { text: `${words.source} shows it, and ${words.open}`, remarks: [text, ...remarks, ...notes], suggestion }
   }
   const denied = { allowed: false, dependsOn: [] }
   if (draft.kind === 'rbac') return { ...draft, reason, outcome: { ...draft.outcome, ...denied } }

@@ -6,10 +6,13 @@ import { RBAC_KINDS } from './alternatives.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, hasKindForAnalyzer } from './contents.ts'
 import type { ListedDeployments } from './list.ts'
 import { canSelectEnd, describeEnd, isInNamespace, listNetworkPolicies } from './policies.ts'
-import { type ClusterQuestion, hasAnyTarget, isAboutEverything, mayHaveTarget } from './question.ts'
+import { type ClusterQuestion, hasAnyTarget, isAboutEverything, isProgramTarget, mayHaveTarget } from './question.ts'
 import { listQueryTargets } from './targets.ts'
 
-/** The first line that finds any counts. If none does, there is no verdict. */
+/**
+ * Returns the deployments that the user has selected, or else those that have what the question names, or else those with
+ * a role or policy that can decide it. If there are none, the question gets no verdict.
+ */
 export function chooseDeployments(listed: ListedDeployments, question: ClusterQuestion): readonly Deployment[] {
   if (listed.selected.length > 0) return listed.selected
   const deployments = listed.deployments.filter(isSwitchedOn)
@@ -17,17 +20,31 @@ export function chooseDeployments(listed: ListedDeployments, question: ClusterQu
     deployment =>
       hasAnyTarget(deployment, question) || question.targets.some(target => mayHaveTarget(deployment, target)),
   )
-  if (having.length > 0) return having
-  const deciding = deployments.filter(deployment => canDecide(deployment, question))
   const isOpen = ({ files }: Deployment) => files.has(listed.openFile ?? '')
-  const nearby = deciding.filter(deployment => isOpen(deployment) || !isOnlyElsewhere(deployment, question))
+  const openCharts = deployments.filter(deployment => isOpen(deployment) && mayHaveSwitchedOff(deployment, question))
+  if (having.length > 0) return [...new Set([...having, ...openCharts])]
+  const deciding = deployments.filter(deployment => canDecide(deployment, question))
+  const nearby = deciding.filter(deployment => isOpen(deployment) || !isOnlyInOtherNamespaces(deployment, question))
   return nearby.length > 0 ? nearby : deciding
 }
 
-/** Roles and bindings of other namespaces cannot change the answer to a request, and a platform has thousands. */
-function isOnlyElsewhere(deployment: Deployment, { request }: ClusterQuestion): boolean {
-  if (!request || !('verb' in request) || !request.namespace || deployment.gaps.length > 0 || isChart(deployment))
-    return false
+/**
+ * Whether a chart may have a workload or account of the question in a template that its values switch off. This is a
+ * heuristic: charts name their objects after the release. Whoever edits such a chart means it, and not a rendered copy of it.
+ */
+function mayHaveSwitchedOff(deployment: Deployment, { targets }: ClusterQuestion): boolean {
+  if (!isChart(deployment) || deployment.silent.length === 0) return false
+  return targets.some(target => isProgramTarget(target) && target.name?.startsWith(`${deployment.release}-`))
+}
+
+/**
+ * Whether all roles and bindings of a deployment are in namespaces that a request does not name. They cannot change its
+ * answer, and a platform has thousands.
+ */
+function isOnlyInOtherNamespaces(deployment: Deployment, { request }: ClusterQuestion): boolean {
+  if (!request || !('verb' in request) || !request.namespace) return false
+  // A gap can contain a binding for any namespace, and a chart can be installed into any.
+  if (deployment.gaps.length > 0 || isChart(deployment)) return false
   const places = listQueryTargets(request).map(({ namespace }) => namespace)
   return appliedObjects(deployment)
     .filter(({ kind = '' }) => RBAC_KINDS.includes(kind))

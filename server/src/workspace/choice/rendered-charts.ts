@@ -2,6 +2,7 @@
  * Decides which charts are rendered for a question. A repository can have a hundred, and only rendering shows what one has.
  * So this is a heuristic: a search of their texts comes first, and all are only rendered if that leaves the question open.
  */
+
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { CLUSTER_WIDE_KINDS, NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
@@ -21,7 +22,7 @@ import {
   mayHaveTarget,
 } from './question.ts'
 import { canBeNamedAfterRelease, chooseRelease, chooseReleases, deployForTargets } from './releases.ts'
-import { listTargetGroups, type QueryTarget } from './targets.ts'
+import { findTargetMembers, listTargetGroups, type QueryTarget } from './targets.ts'
 
 export interface ChartSearch {
   charts: readonly InstallableChart[]
@@ -40,8 +41,8 @@ export function* renderChartsFor(
 ): Task<ChartDeployment[]> {
   const { charts, needed } = search
   if (charts.length === 0) return []
-  const { targets } = question
   const built = search.built.filter(isSwitchedOn)
+  const targets = question.targets.map(target => withKnownNamespace(target, built))
   const isKnown = (target: QueryTarget) =>
     built.some(
       deployment => hasTarget(deployment, target) || (isEntryPoint(deployment) && mayHaveTarget(deployment, target)),
@@ -66,6 +67,17 @@ export function* renderChartsFor(
   const canJoin = createJoinerSearch([...built, ...first], question)
   const joiners = others.filter(chart => !named.includes(chart) && canJoin(chart))
   return [...first, ...(yield* mapTask(joiners, chart => deployForTargets(chart, targets, choice)))]
+}
+
+/**
+ * A chart has no namespace of its own. If the question names none either, and the other files have the workload in exactly
+ * one, the chart is installed there. In "default", its copy of the workload would escape the policies of those files.
+ */
+function withKnownNamespace(target: QueryTarget, built: readonly Deployment[]): QueryTarget {
+  if (target.namespace !== undefined || target.name === undefined || !isProgramTarget(target)) return target
+  const members = built.flatMap(deployment => findTargetMembers(target, deployment))
+  const [namespace, ...further] = new Set(members.map(member => member.namespace).filter(name => name !== ''))
+  return further.length === 0 ? { ...target, namespace } : target
 }
 
 /** Whether any chart can have what the question is about. */
