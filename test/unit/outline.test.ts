@@ -57,8 +57,42 @@ test('Without a near miss, no single rule is shown as the cause', () =>
   assert.deepEqual(printTree(grant('app', MANY), 'get secrets -n shop --as ada'), [
     '✗ RoleBinding shop/app',
     '✗ Role shop/app',
-    '– 20 other rules',
+    '– 20 rules',
   ]))
+
+test('An allowed request also folds a single rule or binding that does not match', () => {
+  const text = grant('app', [rule('events'), rule('pods')]) + grant('logs', [rule('leases')])
+  assert.deepEqual(printTree(text, 'get pods -n shop --as ada'), [
+    '✓ RoleBinding shop/app',
+    '✓ Role shop/app',
+    '✓ rule 2',
+    '– 1 other rule',
+    '– 1 more',
+  ])
+})
+
+const grantClusterWide = (name: string, rules: readonly string[]) =>
+  manifest(RBAC, 'ClusterRole', name, `rules: [${rules}]`) +
+  manifest(
+    RBAC,
+    'ClusterRoleBinding',
+    name,
+    `roleRef: { kind: ClusterRole, name: ${name} }\nsubjects: [{ kind: User, name: ada }]`,
+  )
+
+test.each([
+  ['the largest role', 'nodes', ['manager', 'auth']],
+  ['a role that only lacks the verb', 'configmaps', ['auth', 'manager']],
+])('A denied cluster-wide request starts at %s, and the RoleBinding follows', (_, resource, names) => {
+  const text =
+    grant('election', [rule('configmaps', 'list')]) +
+    grantClusterWide('auth', [rule(resource)]) +
+    grantClusterWide('manager', MANY)
+  assert.deepEqual(
+    printTree(text, 'list configmaps -A --as ada').filter(row => row.includes('Binding')),
+    [...names.map(name => `✗ ClusterRoleBinding ${name}`), '✗ RoleBinding shop/election'],
+  )
+})
 
 const policy = (name: string, app: string) =>
   manifest(
@@ -75,3 +109,33 @@ test.each([
 ])('A policy that %s', (_, app, isShown) =>
   assert.equal(printTree(SHOP + policy('allow', app), 'shop/web -> shop/db 80').includes('✗ shop/allow'), isShown),
 )
+
+const selecting = (name: string, labels: string, ingress = '[]') =>
+  manifest(
+    'networking.k8s.io/v1',
+    'NetworkPolicy',
+    `shop/${name}`,
+    `spec: { podSelector: { matchLabels: { ${labels} } }, ingress: ${ingress} }`,
+  )
+const UNRELATED = Array.from({ length: 15 }, (_, i) => selecting(`a${i}`, `team: t${i}`)).join('')
+const CARTS = workload('shop/web') + workload('shop/carts') + UNRELATED
+const TYPO = selecting('typo', 'app: cart', '[{}]')
+const isolatedExcept = (port: number) => selecting('base', '', `[{ ports: [{ port: ${port} }] }]`)
+
+test.each([
+  ['is shown after many other policies', selecting('base', ''), true],
+  ['is shown next to a rule that nearly matches', isolatedExcept(81), true],
+  ['stays folded if it selects another workload', isolatedExcept(81) + workload('shop/cart'), false],
+  ['stays folded if the connection is allowed', isolatedExcept(80), false],
+])('A policy for a similar label %s', (_, text, isShown) =>
+  assert.equal(printTree(CARTS + text + TYPO, 'shop/web -> shop/carts 80').includes('✗ shop/typo'), isShown),
+)
+
+test.each([
+  ['app: cart', 'selects app=cart, but the pod has app=carts (near miss)'],
+  ['apps: carts', 'selects apps=carts, but the pod has app=carts (near miss)'],
+])('A policy for %s names both spellings', (labels, reason) => {
+  const text = CARTS + selecting('base', '') + selecting('typo', labels)
+  const [answer] = explain([{ uri: 'a.yaml', text }], 'shop/web -> shop/carts 80')
+  assert.equal(answer?.trace[0]?.steps?.at(-1)?.steps?.[0]?.reason, reason)
+})

@@ -51,15 +51,29 @@ function outlineSteps(
   const steps = given.filter(step => !step.repeats)
   const deciding = findDecidingSteps(steps, result)
   const others = steps.filter(step => !deciding.includes(step))
-  const nearMisses = showsNearMisses && !deciding.some(containsNearMiss) ? others.filter(containsNearMiss) : []
+  const nearMisses = showsNearMisses ? findNearMisses(others, deciding) : []
   const notes = others.filter(step => step.role === 'note' && !nearMisses.includes(step))
   const rest = others.filter(step => step.role !== 'note' && !nearMisses.includes(step))
-  return [
+  const shown = [
     ...deciding.map(step => openStep(step, 'decides', showsNearMisses)),
     ...nearMisses.map(step => openStep(step, 'near miss', showsNearMisses)),
     ...notes.map(closeStep),
-    ...foldSteps(rest),
   ]
+  // A single step takes no more room than a folded row, but a mismatch looks like a problem where there is nothing to repair.
+  const isFolded = rest.length > 1 || (!showsNearMisses && rest[0]?.result === 'no-match')
+  if (!isFolded) return [...shown, ...rest.map(closeStep)]
+  const followsRule = shown.some(({ step }) => step.role === 'rule')
+  return [...shown, foldSteps(rest, followsRule)]
+}
+
+/**
+ * A near miss in the steps that decide hides those in their alternatives. It does not hide a policy that nearly applies,
+ * because that policy can be the cause even if a rule of another is close.
+ */
+function findNearMisses(others: readonly TraceStep[], deciding: readonly TraceStep[]): TraceStep[] {
+  const nearMisses = others.filter(containsNearMiss)
+  if (!deciding.some(containsNearMiss)) return nearMisses
+  return nearMisses.filter(({ role, result }) => role === 'group' && result === 'not-reached')
 }
 
 function findDecidingSteps(steps: readonly TraceStep[], result: TraceStep['result']): TraceStep[] {
@@ -98,16 +112,17 @@ function listStep(step: TraceStep, result: TraceStep['result']): StepRow {
   return { step, importance, isOpen: true, children: (step.steps ?? []).map(inner => listStep(inner, result)) }
 }
 
-/** A single step takes no more room than a folded row. */
-function foldSteps(steps: readonly TraceStep[]): OutlineRow[] {
+/** Rules are only "other" rules if the list shows a rule before them. */
+function foldSteps(steps: readonly TraceStep[], followsRule: boolean): FoldedRow {
   const children = steps.map(closeStep)
-  if (children.length < 2) return children
   const misses = steps.filter(({ role, result }) => role === 'rule' && result === 'no-match')
   const further = steps.filter(step => !misses.includes(step))
-  if (misses.length === 0) return [{ label: `${steps.length} more`, reason: 'do not decide', children }]
-  const label = misses.length === 1 ? '1 other rule' : `${misses.length} other rules`
+  if (misses.length === 0)
+    return { label: `${steps.length} more`, reason: steps.length === 1 ? 'does not decide' : 'do not decide', children }
+  const noun = misses.length === 1 ? 'rule' : 'rules'
+  const label = followsRule ? `${misses.length} other ${noun}` : `${misses.length} ${noun}`
   const clauses = [misses.length === 1 ? 'does not match' : 'do not match', ...describeFurtherSteps(further)]
-  return [{ label, reason: clauses.join('; '), children }]
+  return { label, reason: clauses.join('; '), children }
 }
 
 function describeFurtherSteps(steps: readonly TraceStep[]): string[] {

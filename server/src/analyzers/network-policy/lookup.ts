@@ -41,7 +41,7 @@ export const createPodLookup = (cluster: ManifestCluster, index: PolicyIndex): P
   policiesIn: name => index.inNamespace(name),
 })
 
-function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
+export function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
   const namespaces = [...new Set(cluster.workloads.map(({ namespace }) => namespace))]
   const incomplete = new Set(cluster.workloads.flatMap(workload => (workload.incomplete ? [workload.namespace] : [])))
   return {

@@ -37,9 +37,13 @@ function* labelsIn(namespaces: readonly string[], { workloadsIn }: PolicyContext
   for (const name of namespaces) for (const { labels } of workloadsIn(name)) yield labels
 }
 
+export type Label = readonly [key: string, value: string]
+
 /** The one label that keeps a selector from matching, and the label that was probably meant. */
-interface NearLabel {
+export interface NearLabel {
   at: Path
+  written: Label
+  meant: Label
   /** "app: web" */
   suggestion: string
   change: Change
@@ -59,10 +63,11 @@ export function findLabelTypo(selector: LabelSelector, candidates: Iterable<Labe
 
 function slipIn(path: Path, key: string, value: string, labels: Labels): NearLabel | undefined {
   const at = [...path, 'matchLabels', key]
+  const written: Label = [key, value]
   const had = labels.get(key)
   if (had !== undefined) {
     if (!isLabelValue(had) || isVariant(value, had) || findNearestWord(value, [had]) === undefined) return undefined
-    return { at, suggestion: `${key}: ${had}`, change: { op: 'set', path: at, value: had } }
+    return { at, written, meant: [key, had], suggestion: `${key}: ${had}`, change: { op: 'set', path: at, value: had } }
   }
   const keys = [...labels]
     .filter(([labelKey, its]) => its === value && isLabelKey(labelKey))
@@ -70,7 +75,13 @@ function slipIn(path: Path, key: string, value: string, labels: Labels): NearLab
   const suggestion = findNearestWord(key, keys)
   return suggestion === undefined
     ? undefined
-    : { at, suggestion: `${suggestion}: ${value}`, change: { op: 'rename', path: at, to: suggestion } }
+    : {
+        at,
+        written,
+        meant: [suggestion, value],
+        suggestion: `${suggestion}: ${value}`,
+        change: { op: 'rename', path: at, to: suggestion },
+      }
 }
 
 /** "team-a" and "team-b", "db1" and "db2": similar names that differ on purpose. */

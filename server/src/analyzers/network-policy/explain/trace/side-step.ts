@@ -12,6 +12,7 @@ import { TIERS } from '../../model.ts'
 import { findRequirementUnmetByPod, findUnmetRequirement } from '../peer-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
+import { buildMisspelledPolicyStep, findMisspelledPolicies } from './misspelled-policies.ts'
 import { unmetRequirementInWords } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS, findClosestNetworkRule } from './rule-step.ts'
 import { policyAllows, policyRankInWords, sideInWords } from './side-words.ts'
@@ -130,7 +131,10 @@ function otherSteps(
 ): StepDraft[] {
   const [first] = others
   if (!first || subject.type !== 'pod') return []
-  const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title, api }): StepDraft => {
+  const misspelled = verdict === 'denied' ? findMisspelledPolicies(others, subject, cluster) : []
+  const remaining = others.filter(indexed => !misspelled.some(candidate => candidate.indexed === indexed))
+  const listed = remaining.slice(0, DISPLAY_LIMITS.items - misspelled.length)
+  const steps = listed.map(({ policy, object, title, api }): StepDraft => {
     const unmet = findRequirementUnmetByPod(subject, policy.podSelector, api)
     const { namespaceSelector } = policy.extension ?? {}
     const elsewhere = namespaceSelector && findUnmetRequirement(subject.namespaceLabels, namespaceSelector)
@@ -163,7 +167,7 @@ function otherSteps(
       reason: others.length === 1 ? 'selects other pods' : 'select other pods',
       at: atEntry(first.policy.podSelector.path),
       object: first.object,
-      steps,
+      steps: [...misspelled.map(buildMisspelledPolicyStep), ...steps],
     },
   ]
 }

@@ -25,13 +25,13 @@ export function buildRbacTrace(
     return [{ label: byDefault.role, result: 'match', reason, at, object: fallback }]
   }
   const orderedBindings = allowed ? grantingFirst(bindings) : bindings
-  const first = allowed ? undefined : findClosestBinding(decision, request)
-  const results = [...new Set([...(first ? [first] : []), ...orderedBindings, ...outside.filter(({ rule }) => rule)])]
+  const deciding = allowed ? [] : findDecidingBindings(decision, request)
+  const results = [...new Set([...deciding, ...orderedBindings, ...outside.filter(({ rule }) => rule)])]
   return [
     ...results
       .slice(0, DISPLAY_LIMITS.items)
       .map(result =>
-        (result.scope === false ? buildOutOfScopeStep : buildBindingStep)(result, request, result === first),
+        (result.scope === false ? buildOutOfScopeStep : buildBindingStep)(result, request, deciding.includes(result)),
       ),
     ...rest(results, 'also for this user'),
     ...unbound.slice(0, DISPLAY_LIMITS.items).map(
@@ -50,6 +50,30 @@ export function buildRbacTrace(
       (reason): StepDraft => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
     ),
   ]
+}
+
+/**
+ * The bindings that the reason of a denial is about. No RoleBinding can allow a cluster-wide request, so the user's
+ * ClusterRoleBindings come before one that nearly does.
+ */
+function findDecidingBindings(decision: RbacDecision, request: RequestAttributes): BindingResult[] {
+  const closest = findClosestBinding(decision, request)
+  if (!closest) return []
+  if (request.namespace !== '' || closest.scope !== false) return [closest]
+  const clusterWide = decision.bindings.filter(({ answer }) => answer === false)
+  return [...nearestFirst(clusterWide).slice(0, DISPLAY_LIMITS.names), closest]
+}
+
+/** Without a rule that nearly matches, the largest role that is not shared with a group is the most likely place for a new rule. */
+function nearestFirst(bindings: readonly BindingResult[]): BindingResult[] {
+  const hasNearRule = ({ nearest }: BindingResult) => nearest() !== undefined
+  const isForGroup = ({ subject }: BindingResult) => subject?.kind === 'Group'
+  return bindings.toSorted(
+    (a, b) =>
+      Number(hasNearRule(b)) - Number(hasNearRule(a)) ||
+      Number(isForGroup(a)) - Number(isForGroup(b)) ||
+      b.given.rules.length - a.given.rules.length,
+  )
 }
 
 /** Puts the bindings that allow the request first. */

@@ -1,0 +1,46 @@
+/** Policies that were probably written for a pod, but select no pods because of a typo. */
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import type { StepDraft } from '../../../explanation.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import type { PodEndpoint } from '../../evaluate/endpoint.ts'
+import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { findLabelTypo, type Label, type NearLabel } from '../../lint/unmatched-selector.ts'
+import { lookupInCluster } from '../../lookup.ts'
+
+interface MisspelledPolicy {
+  indexed: IndexedPolicy
+  typo: NearLabel
+}
+
+/** The first few of `policies`, none of which selects the pod. */
+export function findMisspelledPolicies(
+  policies: readonly IndexedPolicy[],
+  pod: PodEndpoint,
+  cluster: ManifestCluster,
+): MisspelledPolicy[] {
+  const misspelled: MisspelledPolicy[] = []
+  for (const indexed of policies) {
+    const { podSelector } = indexed.policy
+    if (indexed.namespace !== pod.namespace || podSelector.incomplete) continue
+    // A namespace can have thousands of policies, so workloads are only looked up for those with a similar label.
+    const typo = findLabelTypo(podSelector, [pod.labels])
+    if (!typo || cluster.memo(lookupInCluster).workloads(pod.namespace, podSelector).length > 0) continue
+    misspelled.push({ indexed, typo })
+    if (misspelled.length === DISPLAY_LIMITS.names) break
+  }
+  return misspelled
+}
+
+export const buildMisspelledPolicyStep = ({ indexed, typo }: MisspelledPolicy): StepDraft => ({
+  role: 'policy',
+  label: indexed.title,
+  result: 'no-match',
+  reason: `selects ${formatLabel(typo.written)}, but the pod has ${formatLabel(typo.meant)} (near miss)`,
+  at: atValue(typo.at),
+  near: true,
+  object: indexed.object,
+})
+
+const formatLabel = ([key, value]: Label): string => `${quoteIfNeeded(key)}=${quoteIfNeeded(value)}`
