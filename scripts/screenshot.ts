@@ -1,17 +1,18 @@
-/** Takes the pictures of README and docs in a real VS Code: docs/images. An argument names one. */
+/** Takes the pictures of README and docs in a real VS Code: docs/images. Arguments select pictures by name. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { eventually, startVsCode, type VsCode, withWindow } from '../test/editor/vscode/index.ts'
 import { findPrograms } from '../test/install/programs.ts'
 import { command } from './install/command.ts'
 import { root } from './paths.ts'
 
 interface Picture {
-  /** Relative to examples. */
-  folder: string
+  /** The path of the folder to open. */
+  prepareFolder(): string | Promise<string>
   file: string
+  /** A multiple of 4, so that the scaled picture has no partial row of pixels. */
   height: number
   /** Several frames make an animation. */
   take(code: VsCode, addFrame: (seconds?: number) => Promise<void>): Promise<void>
@@ -20,13 +21,41 @@ interface Picture {
 const FORBIDDEN =
   'configmaps is forbidden: User "system:serviceaccount:shop:web" cannot list resource "configmaps" in API group "" in the namespace "shop"'
 
+const FORBIDDEN_FOR_OPERATOR =
+  'User "system:serviceaccount:backup-system:controller" cannot delete resource "jobs" in API group "batch" in the namespace "shop"'
+
+const RELEASE = `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: backup, namespace: backup}
+spec:
+  chart:
+    spec:
+      chart: backup-operator
+      version: 0.1.0
+      sourceRef: {kind: HelmRepository, name: charts}
+---
+apiVersion: source.toolkit.fluxcd.io/v1
+kind: HelmRepository
+metadata: {name: charts, namespace: backup}
+spec:
+  url: https://charts.example.com
+`
+
+const findExample = (name: string): string => join(root, 'examples', name)
+
 const PICTURES: Readonly<Record<string, Picture>> = {
   'allow.gif': {
-    folder: 'forbidden',
+    prepareFolder: () => findExample('forbidden'),
     file: 'access.yaml',
-    height: 530,
+    height: 512,
     async take(code, addFrame) {
-      await explain(code, FORBIDDEN)
+      await printInTerminal(code, FORBIDDEN)
+      await waitForLens(code)
+      await hoverOverLink(code)
+      await addFrame(3)
+      await code.page.locator('.xterm-screen').click({ position: IN_LINK, modifiers: ['Control'] })
+      await code.page.locator('.part.panel', { hasText: 'Denied' }).waitFor()
+      await moveMouseAway(code)
       await addFrame(4)
       await code.clickViewAction('Allow This')
       await eventually(async () => {
@@ -34,6 +63,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
         assert.match(placeholder, /^Press Enter to apply/)
       })
       await code.page.locator('.multiDiffEntry .line-insert').first().waitFor()
+      await moveMouseAway(code)
       await addFrame(4)
       await code.page.keyboard.press('Enter')
       await code.page.locator('.part.panel', { hasText: 'Allowed' }).waitFor()
@@ -42,30 +72,47 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     },
   },
   'chart.png': {
-    folder: 'charts',
+    prepareFolder: () => findExample('charts'),
     file: 'shop/templates/network-policy.yaml',
-    height: 640,
+    height: 620,
     async take(code, addFrame) {
+      await waitForLens(code)
       await explain(code, 'shop-reports -> shop-db 5432')
       await addFrame()
     },
   },
   'diff.png': {
-    folder: 'bookstore',
+    prepareFolder: () => findExample('bookstore'),
     file: 'access.yaml',
     height: 420,
     async take(code, addFrame) {
-      const author = ['-c', 'user.name=Alice', '-c', 'user.email=alice@example.com', '-c', 'commit.gpgsign=false']
-      for (const words of ['init', 'add .', 'commit -m Start'])
-        await command('git', [...author, ...words.split(' ')], { cwd: code.folder })
+      await waitForLens(code)
+      await commitFolder(code.folder)
       await code.replace('resourceNames', '# resourceNames')
-      await code.run('Whichrule: Show What Changed')
-      await code.page
-        .frameLocator('iframe.webview.ready')
-        .frameLocator('#active-frame')
-        .locator('.danger')
-        .first()
-        .waitFor()
+      await showWhatChanged(code)
+      await addFrame()
+    },
+  },
+  'operator.png': {
+    prepareFolder: () => findExample('operator'),
+    file: 'internal/controller/backup.go',
+    height: 556,
+    async take(code, addFrame) {
+      await explain(code, FORBIDDEN_FOR_OPERATOR)
+      await code.clickTree('Whichrule', 'Marker')
+      await moveMouseAway(code)
+      await addFrame()
+    },
+  },
+  'chart-update.png': {
+    prepareFolder: createChartUpdate,
+    file: 'release.yaml',
+    height: 480,
+    async take(code, addFrame) {
+      await code.page.locator('.dirty-diff-glyph').first().waitFor()
+      await code.page.locator('[aria-label^="Open Changes"]:visible').first().click()
+      await code.page.locator('.monaco-diff-editor .line-insert').first().waitFor()
+      await showWhatChanged(code)
       await addFrame()
     },
   },
@@ -74,17 +121,26 @@ const PICTURES: Readonly<Record<string, Picture>> = {
 /** More pixels than the page's default, so that text is sharp. The extension contains the pictures, so they have few colors. */
 const WIDTH = 1000
 const SCALE = 1.25
-const PANEL_HEIGHT = 270
+const PANEL_HEIGHT = 250
+
+/** A point in the error, which is the terminal's second line. */
+const IN_LINK = { x: 420, y: 24 }
 
 /** Only the editor and the view below it. */
 const settings = {
   'breadcrumbs.enabled': false,
+  'diffEditor.renderSideBySide': false,
   'editor.bracketPairColorization.enabled': false,
   'editor.minimap.enabled': false,
   'editor.occurrencesHighlight': 'off',
   'editor.renderLineHighlight': 'none',
   'editor.stickyScroll.enabled': false,
   'git.enabled': true,
+  // With a scaled page, the other renderer draws the text in the wrong place.
+  'terminal.integrated.gpuAcceleration': 'off',
+  // The usual prompt has the names of the user, the host and the folder.
+  'terminal.integrated.defaultProfile.linux': 'plain',
+  'terminal.integrated.profiles.linux': { plain: { path: 'sh', env: { PS1: '$ ' } } },
   'window.commandCenter': false,
   'window.title': '${activeEditorMedium}',
   'workbench.activityBar.location': 'hidden',
@@ -95,13 +151,17 @@ const settings = {
   'workbench.statusBar.visible': false,
 }
 
+const selectedNames = process.argv.slice(2)
 const { imagemagick } = await findPrograms(['imagemagick'])
 const temporary = mkdtempSync(join(tmpdir(), 'whichrule-pictures-'))
+// The command line and the language server inherit it, so they share the downloads.
+process.env.WHICHRULE_CACHE = join(temporary, 'cache')
 const { address, stop } = await startVsCode({ version: '1.139', settings })
 try {
-  for (const [name, picture] of Object.entries(PICTURES).filter(([name]) => name.startsWith(process.argv[2] ?? ''))) {
+  for (const [name, picture] of Object.entries(PICTURES)) {
+    if (selectedNames.length > 0 && !selectedNames.includes(name)) continue
     const size = { width: WIDTH, height: picture.height, scale: SCALE }
-    const folder = join(root, 'examples', picture.folder)
+    const folder = await picture.prepareFolder()
     await withWindow(address, { folder, file: picture.file, size }, code => save(code, name, picture))
   }
 } finally {
@@ -113,10 +173,8 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
   const frames: string[] = []
   await code.page.keyboard.press('Control+B')
   await code.page.locator('.part.sidebar').waitFor({ state: 'hidden' })
-  await code.page.locator('.codelens-decoration a').first().waitFor({ timeout: 180_000 })
   await take(code, async (seconds = 0) => {
     const path = join(temporary, `${frames.length}.png`)
-    await code.page.mouse.move(4, 4)
     await code.page.waitForTimeout(2_000)
     await code.page.screenshot({
       path,
@@ -133,25 +191,107 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
     '+dither',
     '-strip',
     '-colors',
-    '128',
+    '64',
     ...animation,
     `${root}/docs/images/${name}`,
   ])
 }
 
-/** Leaves the answer in a panel that is high enough for its tree. */
+async function waitForLens(code: VsCode): Promise<void> {
+  await code.page.locator('.codelens-decoration a').first().waitFor({ timeout: 180_000 })
+}
+
+/** Otherwise a tooltip appears in the picture. */
+async function moveMouseAway(code: VsCode): Promise<void> {
+  await code.page.mouse.move(4, 4)
+}
+
 async function explain(code: VsCode, request: string): Promise<void> {
-  const { keyboard, mouse } = code.page
+  const { keyboard } = code.page
   await code.run('Whichrule: Explain...')
   await eventually(async () => assert.doesNotMatch((await code.input.read()).value, /^>/))
   await keyboard.insertText(request)
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
   await keyboard.press('Enter')
-  const panel = await code.page.locator('.part.panel', { hasText: 'Denied' }).boundingBox()
+  await code.page.locator('.part.panel', { hasText: 'Denied' }).waitFor()
+  await enlargePanel(code)
+  await code.goTo(1, 1)
+}
+
+async function showWhatChanged(code: VsCode): Promise<void> {
+  await code.run('Whichrule: Show What Changed')
+  await code.page
+    .frameLocator('iframe.webview.ready')
+    .frameLocator('#active-frame')
+    .locator('.danger')
+    .first()
+    .waitFor()
+  await moveMouseAway(code)
+}
+
+/** Makes the panel high enough for the tree of an answer. */
+async function enlargePanel(code: VsCode): Promise<void> {
+  const { mouse } = code.page
+  const panel = await code.page.locator('.part.panel').boundingBox()
   assert.ok(panel)
   await mouse.move(WIDTH / 2, panel.y - 1)
   await mouse.down()
   await mouse.move(WIDTH / 2, panel.y + panel.height - PANEL_HEIGHT)
   await mouse.up()
-  await code.goTo(1, 1)
+  await moveMouseAway(code)
+}
+
+async function printInTerminal(code: VsCode, line: string): Promise<void> {
+  writeFileSync(join(code.folder, 'web.log'), `${line}\n`)
+  await code.run('Terminal: Create New Terminal')
+  await code.page.locator('.xterm.focus').waitFor()
+  await enlargePanel(code)
+  await code.page.locator('.xterm-screen').click()
+  // The shell repeats what is typed before its first prompt.
+  await code.page.waitForTimeout(2_000)
+  await code.page.keyboard.type('cat web.log\n')
+}
+
+/** VS Code only looks for links when the mouse enters a line. */
+async function hoverOverLink(code: VsCode): Promise<void> {
+  const screen = code.page.locator('.xterm-screen')
+  await eventually(async () => {
+    await screen.hover({ position: { x: 400, y: 120 } })
+    await screen.hover({ position: IN_LINK })
+    await code.page.getByText('Explain with Whichrule').waitFor({ timeout: 2_000 })
+  })
+}
+
+async function commitFolder(folder: string): Promise<void> {
+  const author = ['-c', 'user.name=Alice', '-c', 'user.email=alice@example.com', '-c', 'commit.gpgsign=false']
+  for (const words of ['init', 'add .', 'commit -m Start'])
+    await command('git', [...author, ...words.split(' ')], { cwd: folder })
+}
+
+/** A repository in which a HelmRelease moves to a new version of the example operator's chart. Both versions are downloaded. */
+async function createChartUpdate(): Promise<string> {
+  const repository = join(temporary, 'cluster')
+  const chart = join(temporary, 'backup-operator')
+  // The tests' stand-in for Helm downloads the charts that are next to its folder.
+  cpSync(join(root, 'test/editor/remote-chart/bin'), join(temporary, 'bin'), { recursive: true })
+  cpSync(findExample('operator/chart'), chart, { recursive: true })
+  mkdirSync(repository)
+  writeFileSync(join(repository, 'release.yaml'), RELEASE)
+  await commitFolder(repository)
+  await downloadCharts(repository)
+
+  replaceInFile(join(chart, 'Chart.yaml'), '0.1.0', '0.2.0')
+  replaceInFile(join(chart, 'templates/rbac.yaml'), '[persistentvolumeclaims]', '[persistentvolumeclaims, secrets]')
+  replaceInFile(join(repository, 'release.yaml'), '0.1.0', '0.2.0')
+  await downloadCharts(repository)
+  return repository
+}
+
+async function downloadCharts(repository: string): Promise<void> {
+  const env = { PATH: join(temporary, 'bin') + delimiter + process.env.PATH }
+  await command(process.execPath, [join(root, 'server/bin/whichrule.mjs'), 'download'], { cwd: repository, env })
+}
+
+function replaceInFile(path: string, before: string, after: string): void {
+  writeFileSync(path, readFileSync(path, 'utf8').replace(before, after))
 }
