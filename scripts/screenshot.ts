@@ -272,7 +272,7 @@ async function commitFolder(folder: string): Promise<void> {
 async function createChartUpdate(): Promise<string> {
   const repository = join(temporary, 'cluster')
   const chart = join(temporary, 'backup-operator')
-  // The tests' stand-in for Helm downloads the charts that are next to its folder.
+  // The tests' substitute for Helm downloads the charts that are next to its folder.
   cpSync(join(root, 'test/editor/remote-chart/bin'), join(temporary, 'bin'), { recursive: true })
   cpSync(findExample('operator/chart'), chart, { recursive: true })
   mkdirSync(repository)
