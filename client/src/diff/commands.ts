@@ -9,6 +9,7 @@ import {
   workspace,
 } from 'vscode'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
+import { withoutDownloadCache } from '../../../server/src/output/diff/blocks.ts'
 import { isBaselineEnabled, type LastCommit } from '../baseline/last-commit.ts'
 import { createPagePanel } from '../page/panel.ts'
 import type { Server } from '../server.ts'
@@ -33,7 +34,7 @@ export function registerDiffCommand(context: ExtensionContext, server: Server, l
       if (!diff) return undefined
       commands.executeCommand('setContext', 'whichrule.compared', true)
       return renderDiffPage(title, diff, nonce, place => ({
-        text: `${workspace.asRelativePath(Uri.parse(place.uri))}:${place.range.start.line + 1}`,
+        text: `${withoutDownloadCache(workspace.asRelativePath(Uri.parse(place.uri)))}:${place.range.start.line + 1}`,
         place: { uri: place.isRemoved ? lastCommit.uriOf(place.uri) : place.uri, range: place.range },
       }))
     },

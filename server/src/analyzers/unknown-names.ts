@@ -45,7 +45,7 @@ export const listNameMistakeReasons = (names: readonly UnknownName[]): string[] 
 /** "web is not in these files. Did you mean shop/prod-web?" */
 export function unknownNamesInWords(names: readonly UnknownName[], remark = ''): string {
   const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in ${names[0]?.isStored ? 'the cluster' : 'these files'}`
-  const suggestions = names.flatMap(({ suggestion }) => suggestion ?? [])
+  const suggestions = [...new Set(names.flatMap(({ suggestion }) => suggestion ?? []))]
   return `${absent}${remark}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
 }
 

@@ -9,7 +9,7 @@ export interface AllowOptions extends ExplainOptions {
 
 /** The edits that allow some requests. */
 export interface Allowance {
-  /** The one that a maintainer would merge comes first. Each allows all requests that an edit can allow. */
+  /** The one that is closest to how the files are written comes first. Each allows all requests that an edit can allow. */
   edits: AllowEdit[]
   /** Whether all requests are allowed without an edit. */
   isAllowed: boolean

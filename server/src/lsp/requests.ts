@@ -123,6 +123,8 @@ async function prepareOpenText(
     ? createFileContext(session, uri, scope.options)
     : fileContextWithoutBuild(session, uri, scope.options)
   const { options } = fileContext
+  // Features must not conclude that something is missing from files that are only partly read. While a build is still
+  // running, they get the previous one, so that a hover does not wait.
   const completeSnapshot = fileContext.isIncomplete ? undefined : fileContext.snapshot
   const features = { ...options, snapshot: isBuilt ? completeSnapshot : session.workspace.lastBuilt(uri) }
   return { session, document, uri, stream: document.stream(), scope, options, fileContext, features }

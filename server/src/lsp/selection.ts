@@ -100,6 +100,7 @@ export function snapshotWithDeployment(
   snapshot: Snapshot,
   uri: string,
 ): Snapshot {
+  // A deployment with a name comes from .whichrule.yaml, so the snapshot already has it.
   if (choice?.helm === undefined || choice.name !== undefined) return snapshot
   const withSelectedChart = snapshot.withDefinitions([choice])
   const { charts } = runSync(withSelectedChart.deployments())

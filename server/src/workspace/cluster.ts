@@ -34,6 +34,7 @@ export interface Cluster {
   memo<T>(work: (cluster: Cluster) => T): T
 }
 
+/** Everything that is derived from the objects is computed on first use, and kept as long as the cluster. */
 export function createCluster(
   policies: readonly SupportedObject[],
   manifests: ManifestCluster,
@@ -45,7 +46,8 @@ export function createCluster(
     manifests,
     anyPolicy,
     deployed: memoize(analyzer => createAnalyzerView(cluster, analyzer)),
-    // A file of requests can name any number of namespaces.
+    // A file of requests can name any number of namespaces, and each needs a copy of the cluster. So only as many copies
+    // are kept as have `builtObjects` objects together.
     appliedTo: memoizeLast(
       namespace =>
         createCluster(
@@ -61,7 +63,7 @@ export function createCluster(
   return cluster
 }
 
-/** Scenarios have most of their objects in common, and so share what is read from them. */
+/** Puts an object into a namespace. The copy is kept, because the clusters of a repository have most objects in common. */
 const createObjectPlacer = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
   dependsOnTargetNamespace(object) ? memoizeLast(name => applyToNamespace(object, name)) : () => object
 

@@ -213,7 +213,7 @@ const literalKustomization = memoizeByObject((written: Kustomization) => {
   return object === written.object ? written : toKustomization(object)
 })
 
-/** The files as Flux and Argo CD read them. */
+/** The files as Flux and Argo CD read them: "${port}" and "{{path}}" are plain text there, and not unknown values. */
 export const toLiteralProject = (project: Project): Project => ({
   ...project,
   read: literalDocument,

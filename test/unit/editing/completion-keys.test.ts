@@ -118,14 +118,14 @@ const comments: Choice[] = [
   {
     it: 'a request in the place of another one',
     text: `# explain: ge|t x\n${policy('- level: None')}`,
-    choose: 'kubectl logs web-0 -n shop',
-    after: `# explain: kubectl logs web-0 -n shop\n${policy('- level: None')}`,
+    choose: 'get pods web-0 -n shop --as alice',
+    after: `# explain: get pods web-0 -n shop --as alice\n${policy('- level: None')}`,
   },
   {
     it: 'a request with an expected answer',
     text: `# expect: | => None\n${policy('- level: None')}`,
-    choose: 'kubectl logs web-0 -n shop',
-    after: `# expect: kubectl logs web-0 -n shop => None\n${policy('- level: None')}`,
+    choose: 'get pods web-0 -n shop --as alice',
+    after: `# expect: get pods web-0 -n shop --as alice => None\n${policy('- level: None')}`,
   },
   {
     it: 'an expected answer',

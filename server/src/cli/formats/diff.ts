@@ -3,6 +3,7 @@ import type { Diff } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { inlineCode } from '../../base/markdown.ts'
 import { toPrintableLine } from '../../base/printable.ts'
+import { withoutDownloadCache } from '../../output/diff/blocks.ts'
 import type { Line } from '../../output/diff/lines.ts'
 import { type Block, buildDiffBlocks, formatDiffTotals, listDiffNotes } from '../../output/diff/plan.ts'
 import { createPaint, type Paint } from '../color.ts'
@@ -36,7 +37,7 @@ export function formatDiff(
 const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends', '=': 'match' } as const
 
 function linesOf({ location, deployments, lines }: Block, paint: Paint): string[] {
-  const file = location && `${location.uri}:${location.range.start.line + 1}`
+  const file = location && `${withoutDownloadCache(location.uri)}:${location.range.start.line + 1}`
   const place = location && `${location.isRemoved ? 'removed ' : ''}${location.object} at ${file}`
   // The name of a file already shows the folder or chart that it is in.
   const isEvident =

@@ -1,5 +1,5 @@
 /**
- * The edits that allow requests, the one that a maintainer would merge first. An analyzer proposes remedies for what denies.
+ * The edits that allow requests, the most natural one first. An analyzer proposes remedies for what denies.
  * Each is applied to a snapshot, asked again, and compared with the files as they are.
  */
 

@@ -61,7 +61,7 @@ interface ShortenedText {
   addedCount: number
 }
 
-/** Template actions stand for the text that can still follow, so that rules do not report it as missing. */
+/** Template actions represent the text that can still follow, so that rules do not report it as missing. */
 function removeBlock(lines: readonly string[], block: Lines, openColumn: number): ShortenedText {
   const added = createContinuationLines(lines, block.from, openColumn)
   const emptied = lines.slice(0, block.to).map((line, i) => (isLineIn(i, block) ? '' : line))

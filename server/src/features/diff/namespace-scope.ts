@@ -34,7 +34,7 @@ export function* withoutOtherNamespaces(
   const folders = new Set(changed.map(({ path }) => resolvePath(path, '..')))
   const { after } = snapshots
   const isLeftOut = (file: SourceFile) =>
-    after.project().isPlain(file.path) && !folders.has(resolvePath(file.path, '..')) && !canMatter(scope, file)
+    after.project().isPlain(file.path) && !folders.has(resolvePath(file.path, '..')) && !canAffectScope(scope, file)
   return withoutFiles(snapshots, yield* flatMapTask(after.files.values(), file => (isLeftOut(file) ? [file] : [])))
 }
 
@@ -73,12 +73,16 @@ const roleNameOf = (object: KubernetesObject): string =>
     ? readObjectName(object).name
     : structAt(createReader(object.root, object.path), 'roleRef').text('name')
 
-/** A search of the text that errs on the side of "yes". */
-function canMatter({ namespaces, roleNames }: Scope, file: SourceFile): boolean {
+/**
+ * Whether an unchanged file can take part in what the changed roles and bindings grant: it can have objects in their
+ * namespaces, or define a role that they use. This is a search of the text that errs on the side of "yes".
+ */
+function canAffectScope({ namespaces, roleNames }: Scope, file: SourceFile): boolean {
   const text = file.text()
   if (file.unreadReason !== undefined || mayHaveDeployer(text)) return true
   if (namespaces.some(namespace => text.includes(namespace)) || VARIABLE_NAMESPACE.test(text)) return true
   if (!text.includes('Role')) return false
+  // A binding only refers to a role, so the kind in its roleRef must not count as a definition.
   const definitions = text.replace(ROLE_REF, '')
   if (definitions.includes('ClusterRole')) return true
   return /\bRole\b/.test(definitions) && roleNames.some(name => text.includes(name))

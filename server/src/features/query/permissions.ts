@@ -141,7 +141,7 @@ function createListQuestion<R extends Row, Default>(
     *ask(cluster) {
       yield
       const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests })
-      return toCompared(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
+      return withFingerprints(list ?? { rows: [], byDefault: [], dependsOn: [] }, cluster.manifests.namespace)
     },
     // The same files give other texts in another namespace, but they are not an alternative.
     isSame: (a, b) => a.grants() === b.grants() || (a.namespace !== b.namespace && a.places() === b.places()),
@@ -180,7 +180,11 @@ interface Compared<R extends Row, Default> extends List<R, Default> {
   places(): string
 }
 
-function toCompared<R extends Row, Default>(list: List<R, Default>, namespace: string): Compared<R, Default> {
+/**
+ * Adds two fingerprints to the list of one cluster, so that alternatives with the same result can be shown once. The
+ * remark that the files name no namespace does not make a list different, so it is left out.
+ */
+function withFingerprints<R extends Row, Default>(list: List<R, Default>, namespace: string): Compared<R, Default> {
   const { rows, dependsOn } = list
   const unknown = dependsOn.filter(reason => reason !== FILES_NAMESPACE_REASON)
   return {

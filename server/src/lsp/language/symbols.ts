@@ -29,7 +29,7 @@ function toSymbol(symbol: DocumentSymbolData, toClient: (range: Range) => Range)
   }
 }
 
-/** If the outline is too long, one item stands for the symbols that are left out. It leads to the first of them. */
+/** If the outline is too long, one item represents the symbols that are left out. It leads to the first of them. */
 const OUTLINE: TreeShape<DocumentSymbol> = {
   below: ({ children }) => children,
   withBelow: (symbol, children) => ({ ...symbol, children }),

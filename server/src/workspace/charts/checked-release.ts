@@ -20,7 +20,8 @@ export interface CheckedRelease {
 
 /**
  * The releases in which the file at `path` is checked: the default one, and one for each template with a policy that the
- * values switch off. For a template that is only the template itself. Values and helpers can reach any template.
+ * values switch off. If the file is a template, only that one is switched on. Values and helpers can affect any template,
+ * so for them each is switched on in turn.
  */
 export function* listCheckedReleases(
   chart: InstallableChart,
@@ -29,14 +30,15 @@ export function* listCheckedReleases(
 ): Task<CheckedRelease[]> {
   const release = yield* chart.deploy(choice)
   const { namespace = choice.namespace, values = [], set = [] } = chart.definition
-  const isShared =
+  const affectsAllTemplates =
     /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(valuesFile => resolvePath(valuesFile) === path)
-  const templates = release.silent.filter(
-    file => (isShared || file.path === path) && mayContainSupportedObject(file.text(), analyzers),
+  const switchedOffTemplates = release.silent.filter(
+    file => (affectsAllTemplates || file.path === path) && mayContainSupportedObject(file.text(), analyzers),
   )
-  const switched = yield* mapTask(templates, release.withTemplate)
+  const switchedOnReleases = yield* mapTask(switchedOffTemplates, release.withTemplate)
   const switchesByRelease = new Map([[release, [] as readonly string[]]])
-  for (const switchedOn of switched) if (switchedOn) switchesByRelease.set(switchedOn.deployment, switchedOn.set)
+  for (const switchedOn of switchedOnReleases)
+    if (switchedOn) switchesByRelease.set(switchedOn.deployment, switchedOn.set)
   return Array.from(switchesByRelease, ([deployment, switches]) => ({
     deployment: namespace === undefined ? inAnyNamespace(deployment) : deployment,
     switches,

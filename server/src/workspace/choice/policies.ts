@@ -95,6 +95,7 @@ export function canSelectEnd(policy: KubernetesObject, end: EndPods, deployment:
 const ADDED_LABEL =
   /^(?:reserved:|io\.kubernetes\.|io\.cilium\.|(?:batch|statefulset|apps)\.kubernetes\.io\/|job-name$|controller-|pod-template-)/
 
+/** What a policy's selector requires of the labels of a pod. If that is not known, it requires nothing, and selects any pod. */
 function podRequirements(policy: KubernetesObject) {
   const spec = readSpec(policy)
   const selector = spec.struct('podSelector') ?? structAt(spec, 'endpointSelector')

@@ -34,16 +34,21 @@ export interface EntrySettings {
   structure: object
 }
 
+/**
+ * Finds the clusters that Flux or Argo CD make of the repository. A start is a file, folder or chart with a Kustomization or
+ * Application. Following it to everything that it applies gives an entry, and the entries that can run together are one
+ * entry point. `written` has the files before variables are substituted, and `reuse` keeps the results of the last edit.
+ */
 export function* findEntryPoints(written: Project, settings: EntrySettings, reuse: Reuse): Task<EntryPoints> {
   const { definitions, kubernetesVersion, structure } = settings
   yield
   const chartStarts = definitions ? [] : yield* findChartStarts(written, kubernetesVersion, structure, reuse)
-  const printed = chartStarts.flatMap(start => start.printed)
+  const renderedApplications = chartStarts.flatMap(start => start.printed)
   const project = toLiteralProject(written)
   const getTools = once(
     (): Tools => ({
       project,
-      repository: findRepository(written, printed, reuse),
+      repository: findRepository(written, renderedApplications, reuse),
       kubernetesVersion,
       build: createKustomizeBuilder(project, kubernetesVersion, reuse('literal', [], createReuse)),
       budget: createRenderBudget(),

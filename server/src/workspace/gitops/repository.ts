@@ -268,13 +268,17 @@ function findUrlsOfRoot(
   return provedUrls.length > 0 || bestUrls.length === 1 ? bestUrls : []
 }
 
-/** Many repositories have a folder such as "deploy". So half of the paths must exist here, or one with several steps. */
-function collectVotes(uses: readonly PathUse[], isProved: () => boolean): Map<string, string[]> | undefined {
+/**
+ * Guesses which local folder is the root of a Git source. Each path that is used with the source is one vote for each
+ * folder in which it exists, and the result has one item for each vote. Returns undefined if the source seems to be another
+ * repository: many have a folder such as "deploy", so half of the paths must exist here, or one with several steps.
+ */
+function collectVotes(uses: readonly PathUse[], isKnownToBeLocal: () => boolean): Map<string, string[]> | undefined {
   const distinctUses = distinctBy(uses, ({ path, roots }) => `${path} ${roots}`)
   const existing = distinctUses.filter(({ roots }) => roots.length > 0)
   const isLikely = existing.length * 2 >= distinctUses.length || existing.some(({ path }) => path.includes('/'))
   const roots = existing.flatMap(use => use.roots)
-  return isLikely || isProved() ? groupBy(roots, root => root) : undefined
+  return isLikely || isKnownToBeLocal() ? groupBy(roots, root => root) : undefined
 }
 
 /** Sources are looked up without their namespace, which a kustomization may only set later. */

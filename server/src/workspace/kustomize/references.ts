@@ -109,7 +109,7 @@ function findTargets(
   return findClosestTargets(referrer, inNamespace).map(target => target.object)
 }
 
-/** Stands for the namespace of cluster-scoped objects. */
+/** Represents the namespace of cluster-scoped objects. */
 const CLUSTER = '/'
 
 const findNamespace = ({ object, names }: Resource, at = -1): string =>

@@ -12,6 +12,7 @@ export function isPatchTarget(
 ): boolean | undefined {
   if (matchesPattern(target.text('kind'), [object.kind ?? '']) === false) return false
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
+  // kustomize compares a target with the original and the current name, and not with those in between.
   const selectable = byAnyName ? names : [...names.slice(0, 1), ...names.slice(-1)]
   const metadata = createReader(object.root, []).struct('metadata')
   const answers = [
