@@ -31,7 +31,7 @@ import { listConnections } from './query/reach.ts'
  * workspace.withFile('policies.yaml', edited).check() // the problems after an edit
  */
 export const openWorkspace = (files: readonly SourceText[], options: WorkspaceOptions = {}): Workspace =>
-  workspaceOf(
+  createWorkspaceApi(
     createSnapshot(
       files.map(file => fileOfText(file, options)),
       options,
@@ -39,11 +39,12 @@ export const openWorkspace = (files: readonly SourceText[], options: WorkspaceOp
     options,
   )
 
-function workspaceOf(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace {
+/** The library's API for one snapshot. The options of each call are added to `defaults`. */
+function createWorkspaceApi(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace {
   return {
     withFile(uri, text) {
       const file = text === undefined ? undefined : fileOfText({ uri, text }, defaults)
-      return workspaceOf(snapshot.withFiles([[uri, file]]), defaults)
+      return createWorkspaceApi(snapshot.withFiles([[uri, file]]), defaults)
     },
     deployments: () => runSync(listDeployments(snapshot, defaults)),
     check: options => checkSnapshot(snapshot, { ...defaults, ...options }),

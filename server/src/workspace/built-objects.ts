@@ -118,6 +118,11 @@ interface DeploymentClusters {
   withCharts(choice: ReleaseChoice): Task<Cluster>
 }
 
+/**
+ * For a deployment, finds the clusters in which its objects are checked: the deployment alone, together with the others
+ * that can share its cluster (its companions), and together with the charts as well. Rules that report something as
+ * missing need the wider ones.
+ */
 function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => DeploymentClusters {
   const { built, charts, cover } = runSync(snapshot.deployments())
   const { groups, layout } = runSync(cover())
@@ -158,6 +163,10 @@ function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => De
   })
 }
 
+/**
+ * For a document, finds what is really applied: one object for each overlay, entry point or chart release that builds
+ * it. A plain file is also applied as it is written.
+ */
 function createBuiltObjectFinder(snapshot: Snapshot) {
   const { built } = runSync(snapshot.deployments())
   const findClusters = createClusterFinder(snapshot)
@@ -196,6 +205,10 @@ const findResources = (deployment: Deployment, document: YamlDocument): Resource
     .map(({ resource }) => resource)
     .filter(({ object, optional }) => optional === undefined || object.outer === document)
 
+/**
+ * Joins an object with the clusters to check it in. If its kustomization leaves it out, they are clusters that include
+ * it.
+ */
 function toBuiltObject(
   { object, optional }: Pick<Resource, 'object' | 'optional'>,
   { source, path }: Deployment,

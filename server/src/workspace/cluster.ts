@@ -99,6 +99,10 @@ export interface ClusterReader {
   read(objects: readonly KubernetesObject[], key: string, reuse: Reuse, gaps?: readonly Gap[]): Cluster
 }
 
+/**
+ * Splits objects into policies and the manifests that they are about. If neither changed in an edit, the previous
+ * cluster is returned, with everything that was computed for it.
+ */
 export function createClusterReader(settings: DetectionSettings): ClusterReader {
   const policyOf = memoizeByObject((object: KubernetesObject) => {
     const analyzer = findAnalyzer(object, analyzers, settings)

@@ -76,6 +76,10 @@ export function* findDeployments(
   }
 }
 
+/**
+ * The charts that are deployments of their own: those that the user names, or else all top-level charts that no
+ * kustomization or application installs.
+ */
 function* listCharts(
   project: Project,
   definitions: readonly DeploymentDefinition[] | undefined,
@@ -146,6 +150,7 @@ const createUnknownDeployment = (path: string): Deployment => ({
   assumptions: [],
 })
 
+/** Makes deployments of the files that no kustomization, chart or application reaches. Files are grouped by folder. */
 function* readPlainFiles(project: Project, isReached: (path: string) => boolean, structure: object, reuse: Reuse) {
   const paths = project.plainFiles.filter(path => !isReached(path))
   const group = () =>

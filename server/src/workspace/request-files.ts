@@ -43,6 +43,10 @@ export function getOpenRequestFiles(snapshot: Snapshot, options: ExplainOptions)
   return { ...files, resource: (word, group) => resource(word, group) ?? files.resource(word, group) }
 }
 
+/**
+ * What the parser of requests can look up in the files: the manifest of "kubectl apply -f", custom resources, pods,
+ * Services and accounts.
+ */
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
   const objectsIn = (file: SourceFile) =>
@@ -85,6 +89,10 @@ const selectsWorkload = ({ namespace, selector }: Service, workload: Workload): 
   selector.size > 0 &&
   [...selector].every(([key, value]) => workload.labels.get(key) === value)
 
+/**
+ * The Services of a cluster and a test for connections. The parser needs them to guess the ends that an error such as
+ * "dial tcp" leaves open.
+ */
 function describeNetwork(cluster: Cluster): FileNetwork {
   const { manifests } = cluster
   const analyzer = analyzerById('network-policy')

@@ -88,6 +88,10 @@ const sourcesByDocument = memoizeByObject(
   (file: SourceFile) => new Map(file.documents().map(source => [source.document.document, source])),
 )
 
+/**
+ * Makes the immutable view of a set of files. Nothing is read or built before it is asked for. `lineage` is shared with
+ * the snapshots of earlier edits, so that unchanged results are reused.
+ */
 function assembleSnapshot(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse, findRevision } = lineage
   const overlays = settings.deployments?.flatMap(({ kustomize }) => kustomize ?? [])
@@ -157,6 +161,7 @@ function createWrittenView(
   }
 }
 
+/** The snapshot after an edit. A file that maps to undefined is deleted. */
 function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']>[0], lineage: Lineage): Snapshot {
   const files = new Map(snapshot.files)
   let { revisions } = snapshot

@@ -48,6 +48,10 @@ export function asDeployed(object: KubernetesObject, { namespace, findKustomizeU
   return namespace === undefined ? built : applyToNamespace(built, namespace)
 }
 
+/**
+ * The objects of a document that an analyzer supports, before any build. The option `as` makes any document an audit
+ * policy.
+ */
 function supportedAsWritten(
   uri: string,
   document: StreamDocument,

@@ -24,6 +24,11 @@ interface AllowSettings extends AllowOptions {
   isLog?: boolean
 }
 
+/**
+ * Finds the edits that allow the requests. A request that we refuse to allow is reported with the reason, unless it is
+ * already allowed. A single audit event that was authorized asks for something else: an edit of the audit policy that
+ * logs it less.
+ */
 export function* allowRequests(
   requests: readonly Request[],
   given: Snapshot,
@@ -51,6 +56,10 @@ export function* allowRequests(
   return { ...allowance, isAllowed: false, remaining: [...refused, ...allowance.remaining] }
 }
 
+/**
+ * Searches the edits for the first deployment that denies. If other copies of the objects deny too, edits for them
+ * follow.
+ */
 function* findEdits(requests: readonly Request[], common: Omit<Search, 'questions'>): Task<Allowance> {
   const { start, options } = common
   const [questions = [], ...forOtherCopies] = yield* questionsForEachCopy(requests, start.snapshot, options)

@@ -48,6 +48,10 @@ export const createFirstAttempt = (snapshot: Snapshot): ProvedAttempt => ({
   alsoOpens: joinDiffs([]),
 })
 
+/**
+ * Applies one more remedy to an attempt. The changed lines and the edits of shared bases are counted, to rank the
+ * attempts.
+ */
 export function withFileEdits(attempt: Attempt, remedy: AppliedRemedy, { edits, isInBase }: Placement): Attempt {
   const { snapshot } = attempt
   const texts = applyFileEdits(edits, snapshot)

@@ -27,7 +27,7 @@ export function writeChanges(built: KubernetesObject, given: readonly Change[], 
   const changes = given.map(change =>
     'value' in change ? { ...change, value: withoutAddedLabels(change.value, built) } : change,
   )
-  if (!built.rendered) return whereWritten(built, changes, snapshot)
+  if (!built.rendered) return editWhereWritten(built, changes, snapshot)
   if (changes.some(change => widensLogic(built, change, snapshot))) return []
   const byPlace = groupBy(changes, change => [...change.path, change.op === 'append' && change.index].join())
   const edits = Array.from(byPlace.values(), samePlace => inChart(built, samePlace, snapshot))
@@ -50,7 +50,11 @@ export const withoutAddedLabels = (value: Json, built: KubernetesObject): Json =
     keys.at(-3) === 'podSelector' && labelsAddedToSelectors(built).get(String(keys.at(-1))) === text ? undefined : text,
   )
 
-function whereWritten(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
+/**
+ * Translates changes of a built object into edits of the files that its fields come from. Returns none unless every
+ * change has a place.
+ */
+function editWhereWritten(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const written = changes.flatMap(change => {
     const place = writtenAt(built, change.path)
     if (!place) return []
@@ -80,7 +84,7 @@ function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: 
   const neighbor =
     first.op === 'append' && first.index ? findItemInTemplate(built, [...path, first.index - 1], snapshot) : undefined
   const source = writtenAt(built, path)?.object
-  if (!neighbor && source && !isFromTemplate(source, built)) return whereWritten(built, changes, snapshot)
+  if (!neighbor && source && !isFromTemplate(source, built)) return editWhereWritten(built, changes, snapshot)
   const key = neighbor ?? findKeyInTemplate(built, path, snapshot)
   if (!key || isInRangeLoop(key)) return []
   const { hide, reveal } = createReleaseNameMask([built], key, snapshot)
@@ -88,7 +92,7 @@ function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: 
   const { root, text } = built.document
   const list = nodeAt(root, path)
   if (list?.type !== 'sequence' || list.flow || changes.some(({ op }) => op !== 'append'))
-    return whereWritten(built, hidden, snapshot).map(reveal)
+    return editWhereWritten(built, hidden, snapshot).map(reveal)
 
   const style = detectStyleAround(built.document, list, String(path.at(-1)), [built.root])
   const lines = hidden.flatMap(change =>

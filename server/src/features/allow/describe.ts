@@ -15,6 +15,7 @@ import { findUnstatedEffects } from './attempt.ts'
 import { findOtherDenyingDeployments } from './question.ts'
 import type { Search } from './remove-obstacle.ts'
 
+/** Puts a proved edit into words: what it does, where it applies, what else it allows, and the dangers of that. */
 export function* describeEdit(attempt: ProvedAttempt, { questions, options }: Search): Task<AllowEdit> {
   const { texts, printed, remedies, alsoOpens } = attempt
   const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]

@@ -40,6 +40,10 @@ export function findPlacements(edits: readonly ObjectEdit[], snapshot: Snapshot,
   }))
 }
 
+/**
+ * Makes the file edits for the changes of one object. For a role that controller-gen generates, the Go markers are
+ * edited too.
+ */
 function placeChanges(
   object: KubernetesObject,
   ofObject: readonly ChangedObject[],

@@ -113,6 +113,7 @@ function* provePlan(plan: FixPlan, policy: EditedPolicy, request: ApiRequest, go
   return [{ text, object, titles: [...policy.titles, plan.title], alsoOpens }]
 }
 
+/** Puts an edit of an audit policy into words, with other requests whose level it changes. */
 function describeLevelEdit({ text, titles, alsoOpens }: EditedPolicy, uri: string): Allowance['edits'][number] {
   const otherRequests = alsoOpens.audit.map(({ request }) => formatRequest(request))
   const sideEffects =

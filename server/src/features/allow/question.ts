@@ -66,10 +66,12 @@ export interface AskedCluster {
   hasAlternatives: boolean
 }
 
+/** The clusters that `explain` would ask about the first request, each with what an edit needs to know about it. */
 function* listClusters(snapshot: Snapshot, question: Question, options: ExplainOptions) {
   const [request] = question.requests
   const targets = listQueryTargets(request)
-  const given = options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
+  const givenNamespace =
+    options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
   const choice = yield* chooseClusters(
     snapshot,
     { analyzer: findQuestionAnalyzer(question).id, targets, request },
@@ -77,7 +79,8 @@ function* listClusters(snapshot: Snapshot, question: Question, options: ExplainO
   )
   const toAsked = (candidate: ClusterCandidate): AskedCluster => ({
     candidate,
-    namespace: given ?? (findTargetNamespaces(candidate, targets, listRequestNamespaces(request))[0] as string),
+    namespace:
+      givenNamespace ?? (findTargetNamespaces(candidate, targets, listRequestNamespaces(request))[0] as string),
     selected: choice.selected,
     hasAlternatives: choice.clusters.length > 1,
     hasPlace: !choice.isEmpty && targets.every(target => target.type !== 'account' || isAccountOf(candidate, target)),

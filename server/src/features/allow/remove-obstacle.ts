@@ -93,6 +93,10 @@ const isExact = ({ attempt }: Removal, current: ProvedAttempt): boolean =>
 const isUnbeatable = (removal: Removal, current: ProvedAttempt): boolean =>
   removal.preference !== 'unusual' || (isExact(removal, current) && removal.attempt.inBases === current.inBases)
 
+/**
+ * The ways to remove one obstacle, the preferred one first: by a chart's values, by editing an object, or by a new
+ * object. With `exact`, only the remedies that open nothing else remain, and none is preferred.
+ */
 function* listCandidates(
   { obstacle, cluster, question }: Denial,
   current: Attempt,

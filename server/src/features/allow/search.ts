@@ -17,6 +17,10 @@ export interface SearchResult {
   denied: Map<Request, string>
 }
 
+/**
+ * Searches edits for all requests, and checks the result with `explain`. If an edited request is still denied, the
+ * search starts again without it.
+ */
 export function* searchEdits(search: Search): Task<SearchResult> {
   const { attempts, reasons, edited } = yield* removeAllObstacles(search)
   const denied = new Map([
@@ -43,6 +47,10 @@ interface Progress {
   edited: Set<Request>
 }
 
+/**
+ * Removes what denies the requests, one obstacle at a time, each on top of the best attempt so far. Alternatives are
+ * only kept for the first obstacle. A request whose obstacle cannot be removed is given up, with the reason.
+ */
 function* removeAllObstacles(search: Search): Task<Progress & { attempts: ProvedAttempt[] }> {
   const { start, questions, options } = search
   const progress: Progress = { reasons: new Map(), edited: new Set() }
@@ -96,6 +104,10 @@ function* deniedByExplain(attempt: Attempt, { questions, options }: Search, { re
   return denied
 }
 
+/**
+ * Returns the verdict of `explain` if the request is not allowed, and otherwise undefined. After an edit, "depends"
+ * counts as allowed, because no edit can remove a gap.
+ */
 export function* verdictUnlessAllowed(
   request: Request,
   snapshot: Snapshot,

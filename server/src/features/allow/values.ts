@@ -41,6 +41,10 @@ export function* proposeValuesEdits(
   return byChart.flat()
 }
 
+/**
+ * The edits of a chart's values that can remove an obstacle: a switch that turns on a template, or items in a list of
+ * further rules. The chart's own values.yaml gets no items that name one release.
+ */
 function* editsForChart(
   installed: InstalledChart,
   { remedies, isPromising = () => true }: Obstacle,

@@ -123,6 +123,10 @@ function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settin
   })
 }
 
+/**
+ * Moves a finding from a built object to the file, patch or template in which the field is written. Only fixes that lie
+ * in that file are kept.
+ */
 function toSourceFinding(report: AnalyzerFinding, built: KubernetesObject): SourceFinding {
   const { finding } = report
   const isMoved = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
@@ -148,6 +152,10 @@ function isInFile({ changes }: FixPlan, { patches = [], path: objectPath }: Kube
 
 type OverlayFinding = SourceFinding & { build: BuiltObject }
 
+/**
+ * Reports a problem once, although several overlays build the object. The message names the overlays if not all have
+ * the problem, and a fix is only kept if it is the same in each.
+ */
 function mergeOverlayFindings(
   reports: readonly OverlayFinding[],
   builds: readonly BuiltObject[],
@@ -155,11 +163,11 @@ function mergeOverlayFindings(
 ): SourceFinding[] {
   const overlays = new Set(builds.map(({ overlay }) => overlay))
   return [...groupBy(reports, report => `${identifyFindingPlace(report)} ${report.finding.severity}`).values()].flatMap(
-    same => {
-      const byBuild = [...groupBy(same, ({ build }) => build).values()]
-      const names = [...new Set(same.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
+    sameReports => {
+      const byBuild = [...groupBy(sameReports, ({ build }) => build).values()]
+      const names = [...new Set(sameReports.map(({ build }) => snapshot.nameOf(build.overlay ?? '')))]
       const note = names.length < overlays.size ? ` Only in ${joinShortList(names, 'and', name => name)}.` : ''
-      const isUnknown = same.every(({ build }) => build.object.changedBy !== undefined)
+      const isUnknown = sameReports.every(({ build }) => build.object.changedBy !== undefined)
       return (byBuild[0] ?? []).map(({ build, ...report }, i) => {
         const isCommon = (fix: FixPlan) =>
           byBuild.every(others =>

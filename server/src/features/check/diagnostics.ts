@@ -117,6 +117,10 @@ export function* checkDocumentTask(uri: string, document: StreamDocument, settin
 export const checkDocument = (...asked: Parameters<typeof checkDocumentTask>): Problem[] =>
   runSync(checkDocumentTask(...asked))
 
+/**
+ * All findings of one document: syntax errors, the problems of its objects and of embedded ones, and, in the first
+ * document, those of the whole file.
+ */
 function* collectFindings(
   uri: string,
   document: StreamDocument,
@@ -124,12 +128,12 @@ function* collectFindings(
   settings: CheckSettings,
 ): Task<LocatedFinding[]> {
   const host = supported.find(({ object }) => object.outerPath.length === 0)
-  const unreadable = textFindings(document, settings, host?.analyzer)
+  const syntaxProblems = textFindings(document, settings, host?.analyzer)
   const syntaxErrors = host
-    ? locateFindings(host.object, host.analyzer.id, unreadable)
-    : locateTextFindings(uri, document, 'yaml', unreadable)
+    ? locateFindings(host.object, host.analyzer.id, syntaxProblems)
+    : locateTextFindings(uri, document, 'yaml', syntaxProblems)
   // With a repeated key, the object is a mixture of several. Its problems would only follow from that.
-  if (unreadable.some(({ rule }) => rule === 'yaml/duplicate-key')) return syntaxErrors
+  if (syntaxProblems.some(({ rule }) => rule === 'yaml/duplicate-key')) return syntaxErrors
   const embeddedErrors = supported.flatMap(({ object, analyzer }) =>
     object.outerPath.length > 0 ? locateFindings(object, analyzer.id, syntaxFindings(object.document)) : [],
   )

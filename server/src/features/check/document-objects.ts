@@ -36,6 +36,10 @@ interface DocumentCheck {
   writtenCluster: (() => Cluster) | undefined
 }
 
+/**
+ * Checks the objects of a document twice: as they are written, and as overlays and charts build them. A problem that
+ * both checks find is reported once.
+ */
 export function* checkObjectsOfDocument(
   uri: string,
   document: StreamDocument,

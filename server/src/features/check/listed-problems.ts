@@ -34,6 +34,7 @@ export interface ProblemLimit {
   add(policy: SupportedObject, findings: AnalyzerFinding[]): AnalyzerFinding[]
 }
 
+/** Counts the problems of one document. At the limit it adds a last one, which says that checking stops. */
 export function createProblemLimit(options: CheckOptions): ProblemLimit {
   let count = 0
   const isReached = () => count > INPUT_LIMITS.documentProblems

@@ -20,7 +20,7 @@ export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   return objects.flatMap((keys, i) => {
     const [first] = keys
     return first && i > 0 && areTogether(branchOf(keys), branchOf(objects[i - 1]))
-      ? [toFinding(document, ...first)]
+      ? [toMissingSeparatorFinding(document, ...first)]
       : []
   })
 }
@@ -36,7 +36,8 @@ function splitAtRepeatedKey(entries: readonly Entry[]): Map<string, Entry>[] {
   return groups
 }
 
-function toFinding({ text, lineStarts }: YamlDocument, name: string, { key }: Entry): Finding {
+/** The finding for a key that starts a second object in the same document, with a fix that inserts "---". */
+function toMissingSeparatorFinding({ text, lineStarts }: YamlDocument, name: string, { key }: Entry): Finding {
   // The comments directly above an object are about it.
   let line = lineAt(lineStarts, key.start)
   while (text[lineStarts[line - 1] ?? -1] === '#') line--

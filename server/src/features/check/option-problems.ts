@@ -57,6 +57,7 @@ function ruleProblem(uri: string, id: string, setting: string): Problem[] {
 
 const START = { line: 0, character: 0 }
 
+/** A problem of the options has no place in a file, so it is shown at the start. */
 const toProblem = (uri: string, message: string, rule = 'config/invalid-value'): Problem => ({
   rule,
   severity: ruleById(rule)?.severity ?? 'error',

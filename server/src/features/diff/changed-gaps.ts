@@ -65,6 +65,10 @@ interface Comparison {
   changes: ObjectChanges
 }
 
+/**
+ * Describes a gap that a change touches, so that the diff can say what it did not compare, and whether a download would
+ * help.
+ */
 function describeGap(
   version: Version,
   { first: gap, deployment }: SameGaps,
@@ -119,6 +123,10 @@ function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison):
 const keyOfGap = ({ reason, dependency }: Gap): string =>
   dependency === undefined ? reason.replace(/:\d+\b/g, '') : reason.replace(/ \(.*/s, '')
 
+/**
+ * Groups the gaps of one version by a key that is the same in the other version. Their inputs then show whether they
+ * changed.
+ */
 function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<string, SameGaps> {
   const gaps = deployments.flatMap(deployment =>
     [...new Set([...deployment.gaps, ...listAllGaps(deployment, snapshot)])].map(gap => ({ gap, deployment })),

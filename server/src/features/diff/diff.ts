@@ -98,6 +98,7 @@ export function* diffClusters(
   return joinDiffs(yield* mapTask(changed, pair => diffCluster(snapshots, pair, settings)))
 }
 
+/** Combines the diffs of several clusters. Identical entries are listed once, and dangerous ones come first. */
 export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   const joined = <List extends keyof Diff>(list: List) =>
     removeDuplicates<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(diff => diff[list] ?? []))
@@ -126,12 +127,16 @@ const dangerFirst = <T extends DiffEntry>(entries: readonly T[]): T[] =>
 /** With the number of policies that kube-apiserver rejects after the change. */
 type ClusterDiff = Partial<Diff> & { rejectedCount: number }
 
+/**
+ * Compares one cluster before and after, with each analyzer whose objects changed. Changes inside gaps are listed as
+ * not compared, and a changed object that kube-apiserver rejects gets a note.
+ */
 function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<ClusterDiff> {
   const candidates = mapVersions(version => createClusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
-  const given =
+  const givenNamespace =
     pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
-  const namespace = given ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
+  const namespace = givenNamespace ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
   const objects = mapVersions(version =>
     Array.from(candidates[version].sources.keys(), object => placeInNamespace(object, namespace)),
   )
@@ -200,6 +205,10 @@ function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Sna
   return analyzers.filter(analyzer => changed.some(object => canAffect(analyzer, object)))
 }
 
+/**
+ * Runs one analyzer's diff on the policies that kube-apiserver accepts in each version. Also returns those that it now
+ * rejects.
+ */
 function* compareWithAnalyzer(
   analyzer: Analyzer,
   candidates: Versions<ClusterCandidate>,
@@ -271,6 +280,9 @@ function keepNewEntries(diff: Diff, known: Diff, { condition }: SwitchedPair): P
   }
 }
 
+/**
+ * Compares two versions of a policy that is not applied to a cluster, such as an audit policy. Either can be missing.
+ */
 export function* diffStandalone(
   { analyzer, deployment, ...pair }: StandalonePair,
   settings: DiffSettings,
@@ -311,6 +323,7 @@ function createPlacer(snapshots: Versions<Snapshot>, candidates: Versions<Cluste
   return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
 }
 
+/** Turns the causes of a change into places in files. A removed object is located in the old version of its file. */
 function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = findWrittenPlace(cause.object, cause.at)

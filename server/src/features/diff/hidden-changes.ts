@@ -34,6 +34,10 @@ export interface HiddenChanges {
   notCompared: NotCompared[]
 }
 
+/**
+ * Finds changes that the default build does not show: in templates that a chart's values switch off, and in optional
+ * parts of kustomizations. They are returned as further clusters to compare, with those parts switched on.
+ */
 export function* findHiddenChanges(snapshots: Versions<Snapshot>, pair: ClusterPair): Task<HiddenChanges> {
   const ofCharts = yield* mapTask(pair.after.filter(isChart), after =>
     findChangesBehindValues(snapshots, {

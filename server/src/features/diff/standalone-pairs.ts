@@ -27,6 +27,10 @@ const PAIRING_KEYS: readonly ((policy: Standalone) => string)[] = [
   () => '',
 ]
 
+/**
+ * Finds the old version of each policy that is not applied to a cluster. Such policies have no name, so the keys in
+ * `PAIRING_KEYS` are tried in turn. What stays without a partner was added or removed.
+ */
 export function pairStandalonePolicies(
   snapshots: Versions<Snapshot>,
   clusters: readonly Versions<readonly Deployment[]>[],

@@ -21,6 +21,9 @@ export function completeAtPosition(
   return place ? completeInDocument(uri, place, position, options) : []
 }
 
+/**
+ * The completions at a position. Half-typed YAML can be read in several ways, so each reading (a cursor) adds its own.
+ */
 export function completeInDocument(
   uri: string,
   place: StreamDocument,

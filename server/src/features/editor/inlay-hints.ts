@@ -48,6 +48,10 @@ export function* findInlayHints(
   return hints
 }
 
+/**
+ * The inlay hints of a document. For a chart's template they come from the rendered objects, and are shown at the lines
+ * that print them.
+ */
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
   const { deployed } = options
   const context = createCheckContext(options)
@@ -59,12 +63,14 @@ function objectHints(uri: string, document: StreamDocument, options: FeatureOpti
       return { position: { line: line + lines, character }, label, ...(tooltip !== undefined && { tooltip }) }
     })
   const rendered = deployed ? filterPolicies(deployed, findObjectsFromDocument(deployed, document.document)) : []
-  const printed = rendered.filter(({ object }) => object.rendered).flatMap(policy => hintsOf(policy, document.line))
+  const renderedHints = rendered
+    .filter(({ object }) => object.rendered)
+    .flatMap(policy => hintsOf(policy, document.line))
   const isPrinted = ({ object }: SupportedObject) =>
     !object.embedding && rendered.some(policy => policy.object.rendered && policy.object.outer === object.outer)
   return [
     ...supportedObjects(uri, document).flatMap(policy => (isPrinted(policy) ? [] : hintsOf(policy, 0))),
-    ...new Map(printed.map(hint => [JSON.stringify(hint), hint])).values(),
+    ...new Map(renderedHints.map(hint => [JSON.stringify(hint), hint])).values(),
   ]
 }
 

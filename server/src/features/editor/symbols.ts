@@ -31,30 +31,39 @@ export function listDocumentSymbols(
   options: FeatureOptions = {},
 ): DocumentSymbolData[] {
   const context = createCheckContext(options)
-  return stream.documents.flatMap(document => symbolsIn(document, supportedObjects(uri, document), context))
+  return stream.documents.flatMap(document => outlineDocument(document, supportedObjects(uri, document), context))
 }
 
-function symbolsIn(
+/**
+ * The outline of one document. Policies that are embedded in another object, such as a ConfigMap or a List, are its
+ * children.
+ */
+function outlineDocument(
   document: StreamDocument,
   supported: readonly SupportedObject[],
   context: CheckContext,
 ): DocumentSymbolData[] {
   if (supported.length === 0) return []
   const whole = supported.find(({ object }) => isWhole(object))
-  const held = supported.filter(({ object }) => !isWhole(object)).map(policy => heldSymbol(document, policy, context))
+  const embedded = supported
+    .filter(({ object }) => !isWhole(object))
+    .map(policy => heldSymbol(document, policy, context))
   if (whole) {
     const symbol = objectSymbol(whole, context)
-    return [{ ...symbol, children: [...symbol.children, ...held] }]
+    return [{ ...symbol, children: [...symbol.children, ...embedded] }]
   }
   const host = deref(document.document.root)
   const name = host?.type === 'mapping' ? nameOf(host) : ''
-  if (!host || name === '') return held
+  if (!host || name === '') return embedded
   const range = rangeOfSpan(document, host)
-  return [{ name, kind: 'object', range, selectionRange: { start: range.start, end: range.start }, children: held }]
+  return [{ name, kind: 'object', range, selectionRange: { start: range.start, end: range.start }, children: embedded }]
 }
 
 const isWhole = ({ path, outerPath }: KubernetesObject): boolean => path.length + outerPath.length === 0
 
+/**
+ * The outline item for a policy. A click on it selects the kind. LSP requires that selection to be inside the range.
+ */
 function objectSymbol({ object, analyzer }: SupportedObject, context: CheckContext): DocumentSymbolData {
   const range = object.toRange(object.root)
   const title = rangeOfPlace(object, atEntry([...object.path, 'kind']))
@@ -86,6 +95,7 @@ function heldSymbol(document: StreamDocument, policy: SupportedObject, context: 
 const symbolsInObject = ({ object, analyzer }: SupportedObject, context: CheckContext): DocumentSymbolData[] =>
   analyzer.editing.outline(object, context).map(part => partSymbol(object, part))
 
+/** The outline item for a part of a policy, such as a rule. LSP requires its selection to be inside its range. */
 function partSymbol(object: KubernetesObject, { name, detail, at, selection, children }: Outline): DocumentSymbolData {
   const range = rangeOfPlace(object, at)
   const selected = rangeOfPlace(object, selection)

@@ -21,6 +21,10 @@ export interface EditedText {
 /** The new position of an old offset: before and after text that was inserted exactly there. */
 export type MapOffset = (offset: number) => number[]
 
+/**
+ * Collects the edits of several fixes for one text. `fits` tells whether further edits would overlap those that are
+ * taken.
+ */
 export function createEditedText(text: string): EditedText {
   const lineStarts = lineStartsOf(text)
   const taken: OffsetEdit[] = []

@@ -22,6 +22,10 @@ export function createRiskFinder(
   })
 }
 
+/**
+ * Adds `safe` and `risk` to a fix. They are getters, because finding risks means applying the fix and comparing the
+ * result.
+ */
 export function withFixSafety({ title, preferred, edits }: ProposedFix, findRisks: FindFixRisks): Fix {
   return {
     title,

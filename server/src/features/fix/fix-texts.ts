@@ -75,6 +75,10 @@ interface Pass {
   isChanged: boolean
 }
 
+/**
+ * Applies one round of fixes and checks the result. If a file gets worse, half of its fixes are left out, until none
+ * does.
+ */
 function* fixOnce(state: FixedTexts, fixes: readonly Fix[], check: Check): Task<Pass> {
   const before = textsByUri(state.texts)
   let tried = fixes

@@ -18,6 +18,10 @@ export interface PendingFixes {
   next(fixed: readonly Problem[], moves: ReadonlyMap<string, MapOffset>): void
 }
 
+/**
+ * Tracks which of the original problems are still to be fixed, while fixes move the text. Problems that a fix creates
+ * are left alone.
+ */
 export function createPendingFixes(): PendingFixes {
   let items: ProblemToFix[] | undefined
   let pending = new Map<Problem, ProblemToFix>()

@@ -8,7 +8,7 @@ import { toHostFileEdits } from '../../yaml/embedded.ts'
 
 /** The edits of a plan and of the object that it adds; [] if they cannot be made safely. */
 export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes' | 'beside' | 'outer'>): TextEdit[] {
-  const objectEdits = ownEdits(object, plan)
+  const objectEdits = editObjectFile(object, plan)
   const { embedding } = object
   if (!embedding || !plan.outer?.length || (objectEdits.length === 0 && plan.changes.length > 0)) return objectEdits
   return [
@@ -20,7 +20,14 @@ export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes
   ]
 }
 
-function ownEdits(object: KubernetesObject, { changes, beside }: Pick<FixPlan, 'changes' | 'beside'>): TextEdit[] {
+/**
+ * The text edits for a fix in the object's own file. `beside` is a new object, which goes into the next list item or
+ * the next document. Returns none if a part of the fix cannot be written.
+ */
+function editObjectFile(
+  object: KubernetesObject,
+  { changes, beside }: Pick<FixPlan, 'changes' | 'beside'>,
+): TextEdit[] {
   const { document, path } = object
   const editsOf = (changes: readonly Change[]) => {
     const edits = editsForChanges(document, changes)

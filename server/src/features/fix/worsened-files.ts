@@ -12,8 +12,8 @@ interface Errors {
 
 /** The URIs of files that fixes have made worse. Their old version is kept. */
 export function findWorsenedFiles(before: readonly Problem[], after: readonly Problem[]): Set<string> {
-  const were = errorsOf(before)
-  const broken = [...errorsOf(after)].filter(([key, errors]) => isWorse(were.get(key), errors))
+  const were = countErrorsByDocument(before)
+  const broken = [...countErrorsByDocument(after)].filter(([key, errors]) => isWorse(were.get(key), errors))
   return new Set(broken.map(([, { uri }]) => uri))
 }
 
@@ -27,7 +27,8 @@ function isWorse(before: Errors | undefined, after: Errors): boolean {
   return grown.length > 0 && !before?.server
 }
 
-function errorsOf(problems: readonly Problem[]): Map<string, Errors> {
+/** Counts the errors of each document, so that the counts before and after a fix can be compared. */
+function countErrorsByDocument(problems: readonly Problem[]): Map<string, Errors> {
   const errorsByDocument = new Map<string, Errors>()
   for (const problem of problems) {
     if (problem.severity !== 'error') continue

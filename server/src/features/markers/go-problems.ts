@@ -79,6 +79,10 @@ interface LocatedMistake {
   mistake: MarkerMistake
 }
 
+/**
+ * The mistakes in RBAC markers: wrong arguments, markers that controller-gen ignores, and entries that match no
+ * request.
+ */
 function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake[] {
   const markers = snapshot.memo(listMarkers)
   const effective = markers.filter(({ marker }) => isEffectiveMarker(marker))
@@ -149,6 +153,9 @@ function asFixOfMarker({ fixes = [] }: Finding, marker: Marker): MarkerMistake['
   return plan && { title: plan.title, edits: plan.changes.flatMap(toEdit) }
 }
 
+/**
+ * Reports the markers whose permissions the generated role lacks. Each permission is only reported at its first marker.
+ */
 function findOutdated(
   { role, markers }: GeneratedRole,
   isCorrect: (located: LocatedMarker) => boolean,

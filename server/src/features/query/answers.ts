@@ -51,6 +51,9 @@ export function findAnsweringAnalyzers(request: Request): AnalyzerId[] {
   return 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
 }
 
+/**
+ * Asks each analyzer that can answer the request. Audit policies answer on their own, and the others for a deployment.
+ */
 export function* answerRequest(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(
     ({ id }) => findAnsweringAnalyzers(request).includes(id) && !snapshot.memo(findStoredCluster)?.lacks.includes(id),
@@ -66,6 +69,11 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
   )
 }
 
+/**
+ * One analyzer's answer from the deployments that the request is about. A pasted denial is evidence that overrides
+ * gaps. Without any such deployment there is no verdict. Otherwise gaps and disagreeing alternatives turn it into
+ * "depends".
+ */
 function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
@@ -104,6 +112,10 @@ function* answerWithoutObjects(
   return snapshot.project().charts.folders.size > 0 ? written.flatMap(withoutPolicies) : written
 }
 
+/**
+ * Describes a request for `askSnapshot`: how to ask one cluster, when two answers are the same, and which to show. An
+ * answer that differs from what holds without any policy weighs most, because it has a rule to point to.
+ */
 function createQuestion(
   request: Request,
   analyzer: Analyzer,
@@ -216,6 +228,7 @@ function explainIn(cluster: Cluster, analyzer: Analyzer, options: AnswerOptions)
   )
 }
 
+/** Prepares an evaluator for a cluster, once for each analyzer and each JSON of settings. */
 const createExplainers = (cluster: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string): Explainer => {

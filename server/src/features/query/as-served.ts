@@ -169,22 +169,26 @@ function differencesOf({ object, analyzer }: SupportedObject, stored: unknown, v
     if (parent === 'metadata') return `a ${object.kind} has no ${key}`
     return `the feature gate ${field['x-gate']} is off`
   }
-  return compare(nodeToValue(object.root), stored, [], whyRemoved)
+  return listServedDifferences(nodeToValue(object.root), stored, [], whyRemoved)
 }
 
-function compare(
+/**
+ * Lists how the object that kube-apiserver stores differs from the written one: defaults that it adds, and fields that
+ * it drops.
+ */
+function listServedDifferences(
   written: unknown,
   stored: unknown,
   path: Path,
   whyRemoved: (path: Path, value: unknown) => string,
 ): ServedDifference[] {
   if (Array.isArray(written) && Array.isArray(stored) && written.length === stored.length) {
-    return stored.flatMap((item, i) => compare(written[i], item, [...path, i], whyRemoved))
+    return stored.flatMap((item, i) => listServedDifferences(written[i], item, [...path, i], whyRemoved))
   }
   if (isMap(written) && isMap(stored)) {
     const kept = Object.entries(stored).flatMap(([key, value]) =>
       Object.hasOwn(written, key)
-        ? compare(written[key], value, [...path, key], whyRemoved)
+        ? listServedDifferences(written[key], value, [...path, key], whyRemoved)
         : { path: [...path, key], change: 'added' as const, reason: 'default' },
     )
     const removed = Object.entries(written).flatMap(([key, value]) =>

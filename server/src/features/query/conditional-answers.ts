@@ -24,6 +24,10 @@ export const listDependsOn = (assumptions: readonly Assumption[], ofEvaluator: r
   ...new Set([...assumptions.map(({ reason }) => reason), ...ofEvaluator]),
 ]
 
+/**
+ * Turns an answer into "depends" if something unknown can change it. The answer from the files alone is kept as the
+ * likely one.
+ */
 export function withAssumptions(answer: ExplanationDraft, assumptions: readonly Assumption[]): ExplanationDraft {
   if (assumptions.length === 0 || answer.kind === 'audit-policy') return answer
   const dependsOn = listDependsOn(assumptions, answer.outcome.dependsOn)

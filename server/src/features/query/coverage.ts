@@ -58,10 +58,14 @@ export function computeCoverage(
   const policy = readAcceptedAuditPolicy(object, version)
   if (!policy) return undefined
   const dependsOn = [...templateGap(object, version), ...(others.length > 0 ? [GAPS.otherPolicies] : [])]
-  return { ...recordedBy(policy, version, customOperations), dependsOn, deployments: [] }
+  return { ...evaluateCoverage(policy, version, customOperations), dependsOn, deployments: [] }
 }
 
-function recordedBy(
+/**
+ * Evaluates an audit policy for the typical requests of each operation. Requests by other users or in other namespaces
+ * are exceptions if they get another level.
+ */
+function evaluateCoverage(
   policy: AuditPolicy,
   version: Minor,
   customOperations: OwnOperations,
@@ -81,13 +85,13 @@ function recordedBy(
     .flatMap(operation => listOperationVariations(operation).map(request => record(operation, request)))
     .filter(({ id, level }) => !typical.some(request => request.id === id && request.level === level))
   const shown = new Set([...typical, ...varied].map(({ id, rule }) => `${id} ${rule}`))
-  const named = findDroppedInScopes(policy, version)
+  const droppedInScopes = findDroppedInScopes(policy, version)
     .flatMap(({ dropped }) => dropped.map(({ operation, request }) => record(operation, request)))
     .filter(({ id, rule }) => !shown.has(`${id} ${rule}`))
   const further = requestsOf(customOperations).map(({ title, text, request }) =>
     record({ id: title, title, group: OWN }, { text, request: normalizeRequest(request) }),
   )
-  return { operations: [...typical, ...further], exceptions: [...varied, ...named] }
+  return { operations: [...typical, ...further], exceptions: [...varied, ...droppedInScopes] }
 }
 
 type OwnOperations = NonNullable<CoverageOptions['operations']>

@@ -33,6 +33,7 @@ export function listAllGaps({ gaps, resources }: Deployment, { reader, project }
   return [...new Map([...gaps, ...changes].map(gap => [gap.reason, gap])).values()]
 }
 
+/** The rows of "whichrule deployments". Folders without Kubernetes objects are left out. */
 export function* listDeployments(snapshot: Snapshot, options: ExplainOptions): Task<DeploymentSummary[]> {
   return (yield* loadAllDeployments(snapshot, options)).flatMap(deployment => {
     const { source, path, resources, assumptions } = deployment

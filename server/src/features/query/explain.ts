@@ -98,6 +98,7 @@ const STEPS: TreeShape<StepDraft> = {
 /** The steps below a step whose places are not in a YAML document. */
 type FurtherSteps = (object: KubernetesObject, step: StepDraft) => TraceStep[]
 
+/** Turns an answer into its public form, in which objects and paths are replaced by files and ranges. */
 function toExplanation(
   answer: DeployedAnswer,
   about: AboutDeployments,
@@ -130,6 +131,9 @@ interface ObjectWithRanges {
   rangeOf(place: Place): Range
 }
 
+/**
+ * Turns a step into its public form, with the place where its field is written. A step about a whole object is a note.
+ */
 function toStep(
   around: KubernetesObject,
   step: StepDraft,

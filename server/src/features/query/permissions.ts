@@ -127,6 +127,9 @@ function* findWidestList<R extends Row, Default>(
   }
 }
 
+/**
+ * Describes a list of permissions or holders for `askSnapshot`. Of alternatives that differ, the longest list is shown.
+ */
 function createListQuestion<R extends Row, Default>(
   targets: readonly QueryTarget[],
   askList: AskList<R, Default>,

@@ -32,6 +32,7 @@ export function answerInWords(answer: ExplanationDraft): string {
   return [word.toLowerCase(), extent ?? []].flat().join(' ')
 }
 
+/** The texts of an answer: its headline, its reason and remarks, and all of these in one line as `verdict`. */
 export function formatVerdict(
   answer: ExplanationDraft,
 ): Pick<Explanation, 'word' | 'extent' | 'reason' | 'remarks' | 'verdict' | 'suggestion'> {

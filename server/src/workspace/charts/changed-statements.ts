@@ -96,6 +96,10 @@ function statementsReadingFile(file: ChartFile, counterpart: string, graph: Call
   return graph.statements.filter(readsFiles)
 }
 
+/**
+ * The template statements on the lines that differ from `counterpart`, the other version of the file. YAML comments do
+ * not count.
+ */
 function statementsOnChangedLines(file: ChartFile, graph: CallGraph, counterpart: string): PlacedStatement[] {
   const statements = graph.statementsIn(file)
   if (statements.length === 0) return []

@@ -105,6 +105,7 @@ interface ChartInputs extends Omit<InstallableChart, 'deploy' | 'files'> {
   files: ReadonlyMap<string, ReturnType<Project['fileAt']>>
 }
 
+/** A chart that is rendered on demand. A release name or namespace in its definition wins over that of the question. */
 function createInstallable(inputs: ChartInputs): InstallableChart {
   const { chart, definition, isNamed, path, files } = inputs
   const releases = memoizeLast(

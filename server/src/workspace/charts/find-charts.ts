@@ -49,6 +49,10 @@ export function chartFoldersAround(path: string): string[] {
   })
 }
 
+/**
+ * Indexes the folders with a Chart.yaml. A chart is loaded on first use, and stays the same object until one of its
+ * files changes, so that its renderings can be kept.
+ */
 export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Downloads, reuse: Reuse): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
   const paths = chartFiles.length > 0 ? [...files.keys()] : []
@@ -64,8 +68,8 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
     downloaded: downloads.folderOf,
   }
   const load = memoize((folder: string) => {
-    const before = loaded.get(folder)
-    if (before?.budget === budget && before.files.every(file => source.at(file.path) === file)) return before
+    const previous = loaded.get(folder)
+    if (previous?.budget === budget && previous.files.every(file => source.at(file.path) === file)) return previous
     const fresh = loadHelmChart(folder, source)
     const chart = fresh && reuse(`chart ${folder}`, [budget, ...fresh.files], () => fresh)
     loaded.set(folder, chart)

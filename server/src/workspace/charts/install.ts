@@ -60,6 +60,11 @@ interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   base?: Installation | undefined
 }
 
+/**
+ * Renders a chart and parses its output, like "helm template". What cannot be rendered or parsed becomes a gap.
+ * Templates that only print kinds without effect on an answer, such as dashboards, are taken from `base`, an earlier
+ * rendering, and are skipped in downloaded charts.
+ */
 export function* installRelease(
   chart: Chart,
   release: Release,
@@ -72,12 +77,12 @@ export function* installRelease(
     skips: file => (base !== undefined || file.download !== undefined) && printsOnlyIrrelevantKinds(file),
   })
   const installed = { chart, release, inlineValues }
-  const reused = [...(base?.printed ?? [])].flatMap(([file, outputs]) =>
+  const reusedOutputs = [...(base?.printed ?? [])].flatMap(([file, outputs]) =>
     printsOnlyIrrelevantKinds(file) ? outputs : [],
   )
   const printed = [
-    ...reused,
-    ...(yield* flatMapTask(rendering.outputs, output => [readOutput(output, installed, fileAt, settings)])),
+    ...reusedOutputs,
+    ...(yield* flatMapTask(rendering.outputs, output => [parseOutput(output, installed, fileAt, settings)])),
   ]
   const unparsed = printed.find(output => !output.objects)
   const renderingGaps = [...rendering.gaps]
@@ -96,7 +101,11 @@ export function* installRelease(
   }
 }
 
-function readOutput(
+/**
+ * Parses what one template printed, unless the earlier rendering printed the same text. Invalid YAML gives no
+ * resources.
+ */
+function parseOutput(
   output: Output,
   installed: InstalledChart,
   fileAt: FileAt,
@@ -132,6 +141,7 @@ function findSyntaxGap(
   }
 }
 
+/** What the rendering took for granted, in the words that an answer lists under "Assumes". */
 function listRenderingAssumptions({ borrowed, ranges, asked, gaps }: Rendering): string[] {
   const missingDependencies = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
   // A template can ask whether an add-on such as Cilium is installed. That is only worth a note if it prints a policy.
@@ -198,6 +208,7 @@ const toPathInChart = (path: string, { folder }: Chart): string =>
 const formatOrigin = ({ file, start }: Origin, chart: Chart): string =>
   `${toPathInChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
 
+/** Describes a part of a chart that is unknown: a dependency that is missing, or a template that fails. */
 function toGap(
   { origin, reason, template, dependency, remote, printsNothing }: RenderingGap,
   chart: Chart,
@@ -217,8 +228,8 @@ function toGap(
       ],
     }
   const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
-  const written = template === undefined ? undefined : findTemplateKinds(template)
-  const kinds = printsNothing ? [] : written
+  const templateKinds = template === undefined ? undefined : findTemplateKinds(template)
+  const kinds = printsNothing ? [] : templateKinds
   return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true }
 }
 

@@ -28,6 +28,11 @@ export const admittedPolicies = (
   { version, gates, bucketPermission }: ServerSettings,
 ): AdmittedPolicies => cluster.memo(createStore)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))
 
+/**
+ * Works out which policies kube-apiserver would store, once for each analyzer and each JSON of server settings. Of
+ * objects with the same name the last valid one stays, and a rejected one has no effect. `asIfAccepted` lets an answer
+ * tell whether a rejection matters.
+ */
 const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string): AdmittedPolicies => {
@@ -124,6 +129,9 @@ export const validatePolicies = (
   { version, gates, bucketPermission }: ServerSettings,
 ): Task<void> => cluster.memo(createValidation)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))()
 
+/**
+ * Fills the cache of `createStore` with pauses, because validating thousands of objects at once would block the editor.
+ */
 const createValidation = (cluster: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string) =>

@@ -46,6 +46,7 @@ export interface ClusterChoice {
   isUnreached: boolean
 }
 
+/** Runs the five steps that the top of this file describes. Each `yield` is a pause for the language server. */
 export function* chooseClusters(
   snapshot: Snapshot,
   asked: ClusterQuestion,

@@ -16,6 +16,10 @@ export interface Grouping {
   isComplete: boolean
 }
 
+/**
+ * Combines the winners into clusters. An entry point of Flux or Argo CD is a cluster of its own. The others are joined
+ * by the bystanders that add something to the answer, in every combination that defines no object twice.
+ */
 export function* groupDeployments(
   { winners, bystanders, required }: Ranking,
   question: ClusterQuestion,

@@ -53,28 +53,32 @@ function createObjectTest(deployments: readonly Deployment[], question: ClusterQ
 
 export const STORAGE_KINDS = ['CSIDriver', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim']
 
+/**
+ * Tests whether another deployment adds something to an RBAC answer about `deployments`: a binding for the subject, a
+ * role that is bound or aggregated, or the object that the request writes.
+ */
 function createRbacTest(deployments: readonly Deployment[], question: ClusterQuestion): Test {
   const { request } = question
-  const applies = createBindingTest(question)
+  const isBindingForSubject = createBindingTest(question)
   const roles = findReferredRoles(deployments, question)
   const aggregationLabels = aggregationLabelsOf(roles, deployments)
-  const written = request && 'verb' in request ? [request.name, request.body?.name] : []
-  const adds = (object: KubernetesObject): boolean => {
+  const namesInRequest = request && 'verb' in request ? [request.name, request.body?.name] : []
+  const addsToAnswer = (object: KubernetesObject): boolean => {
     const { name } = readObjectName(object)
     // Writing a role, or an object that the label-permission webhook guards, is checked against the stored one.
     if (
       name !== '' &&
-      written.includes(name) &&
+      namesInRequest.includes(name) &&
       (RBAC_KINDS.includes(object.kind ?? '') || object.apiVersion?.includes('.'))
     )
       return true
-    if (!isRole(object)) return applies(object)
+    if (!isRole(object)) return isBindingForSubject(object)
     return (
       [...roles].some(role => canBecomeText(name, role) || canBecomeText(role, name)) ||
       labelKeysOf(object).some(key => aggregationLabels.has(key))
     )
   }
-  return deployment => appliedObjects(deployment).some(adds)
+  return deployment => appliedObjects(deployment).some(addsToAnswer)
 }
 
 const isRole = ({ kind = '' }: KubernetesObject): boolean =>
@@ -146,12 +150,16 @@ const labelKeysOf = memoizeByObject(({ root, path }: KubernetesObject): string[]
   ...structAt(createReader(root, path), 'metadata').textMap('labels').keys(),
 ])
 
+/**
+ * Tests whether another deployment adds something to an answer about a connection: a policy that can select an end, the
+ * pods behind a Service that is an end, or an object that the policies refer to, such as a Namespace with labels.
+ */
 function createConnectionTest(deployments: readonly Deployment[], targets: readonly QueryTarget[]): Test {
   const ends = targets.map(target => describeEnd(target, deployments))
-  const selects = memoize((deployment: Deployment) =>
+  const listSelectingPolicies = memoize((deployment: Deployment) =>
     listNetworkPolicies(deployment).filter(policy => ends.some(end => canSelectEnd(policy, end, deployment))),
   )
-  const policies = deployments.flatMap(deployment => selects(deployment))
+  const policies = deployments.flatMap(deployment => listSelectingPolicies(deployment))
   const services = ends.flatMap(({ members }) => members)
   const pods = new Set(services.flatMap(service => podsOfService(service, deployments)))
   const referredKinds = Object.entries(KINDS_BY_FIELD).flatMap(([field, kind]) =>
@@ -163,7 +171,7 @@ function createConnectionTest(deployments: readonly Deployment[], targets: reado
         ends.some(({ namespaces }) => namespaces.some(name => canBeSameNamespace(name, readObjectName(object).name)))
       : referredKinds.includes(object.kind ?? '')
   return deployment =>
-    selects(deployment).length > 0 ||
+    listSelectingPolicies(deployment).length > 0 ||
     (pods.size > 0 && listDeploymentMembers(deployment).some(member => pods.has(member))) ||
     appliedObjects(deployment).some(isReferred)
 }

@@ -21,6 +21,10 @@ export interface ListedDeployments {
   openFile: string | undefined
 }
 
+/**
+ * Lists what a question can be about. Kustomizations and plain files are always built, but only the charts that can
+ * matter are rendered. The open file is switched on if its kustomization or the values leave it out.
+ */
 export function* listDeploymentsFor(
   snapshot: Snapshot,
   question: ClusterQuestion,
@@ -48,6 +52,10 @@ export function* listDeploymentsFor(
 
 type SelectionTest = (deployment: Pick<Deployment, 'source' | 'path' | 'files'>) => boolean
 
+/**
+ * Tests whether the user has selected a deployment: by its name, by options such as --helm, by passing the output of a
+ * build, or by giving a single file.
+ */
 function createSelectionTest(snapshot: Snapshot, { deployment }: ExplainOptions): SelectionTest {
   const name =
     typeof deployment === 'object' ? (deployment.name ?? deployment.helm ?? deployment.kustomize) : deployment

@@ -41,6 +41,10 @@ export function* deploymentWithNames(snapshot: Snapshot, options: ExplainOptions
   return { ...toOpenDeployment(snapshot, choice, options), chosen: open.chosen }
 }
 
+/**
+ * Merges the chosen clusters into one view for hovers and completion. The selected deployment comes first, or else
+ * those with the open file.
+ */
 function toOpenDeployment(
   snapshot: Snapshot,
   { clusters, selected }: ClusterChoice,

@@ -29,6 +29,10 @@ export interface EndPods {
   members: readonly Member[]
 }
 
+/**
+ * Collects the namespaces and labels that one end of a connection can have. A Service is represented by the pods that
+ * it selects.
+ */
 export function describeEnd(target: QueryTarget, deployments: readonly Deployment[]): EndPods {
   const homes = deployments.filter(deployment => hasMember(deployment, target))
   const members = homes.flatMap(deployment => findTargetMembers(target, deployment))

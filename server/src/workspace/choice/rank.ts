@@ -21,19 +21,27 @@ export interface Ranking {
   required: readonly Deployment[]
 }
 
+/**
+ * Sorts out the chosen deployments that must not change the verdict: what no entry point applies, plain copies of a
+ * built source, and older versions of a chart. A deployment with the open file never loses.
+ */
 export function rankDeployments(
   listed: ListedDeployments,
   chosen: readonly Deployment[],
   question: ClusterQuestion,
 ): Ranking {
-  const rest = listed.deployments.filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment))
+  const nonEntryPoints = listed.deployments.filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment))
   if (listed.selected.length > 0)
-    return { winners: chosen, losers: [], bystanders: without(rest, chosen), required: [] }
+    return { winners: chosen, losers: [], bystanders: without(nonEntryPoints, chosen), required: [] }
 
   const hasOpenFile = ({ files }: Deployment) => files.has(listed.openFile ?? '')
   // Plain files only lose to another source, so among themselves the joiners only matter if one has the open file.
-  const canJoinersMatter = rest.some(({ source }) => source !== 'files') || without(rest, chosen).some(hasOpenFile)
-  const concerned = [...chosen, ...(canJoinersMatter ? findJoiners(chosen, without(rest, chosen), question) : [])]
+  const canJoinersMatter =
+    nonEntryPoints.some(({ source }) => source !== 'files') || without(nonEntryPoints, chosen).some(hasOpenFile)
+  const concerned = [
+    ...chosen,
+    ...(canJoinersMatter ? findJoiners(chosen, without(nonEntryPoints, chosen), question) : []),
+  ]
   const required = concerned.filter(hasOpenFile)
   const lost = new Set([
     ...outrankedBySource(chosen, required, question),
@@ -44,7 +52,7 @@ export function rankDeployments(
   return {
     winners: chosen.filter(deployment => !hasLost(deployment)),
     losers: chosen.filter(hasLost),
-    bystanders: without(rest, chosen).filter(deployment => !hasLost(deployment)),
+    bystanders: without(nonEntryPoints, chosen).filter(deployment => !hasLost(deployment)),
     required,
   }
 }

@@ -34,6 +34,10 @@ export interface ChartSearch {
   isNarrowed: boolean
 }
 
+/**
+ * Returns one release of each chart that can matter: the selected and open charts, those whose text mentions what the
+ * question names, and those that can add a role or policy to them.
+ */
 export function* renderChartsFor(
   question: ClusterQuestion,
   choice: ReleaseChoice,
@@ -48,25 +52,25 @@ export function* renderChartsFor(
       deployment => hasTarget(deployment, target) || (isEntryPoint(deployment) && mayHaveTarget(deployment, target)),
     )
 
-  const ofNeeded = yield* mapTask(
+  const neededReleases = yield* mapTask(
     charts.filter(chart => needed.includes(chart)),
     chart => chooseRelease(chart, targets, choice),
   )
-  const isInNeeded = (target: QueryTarget) => ofNeeded.some(release => hasTarget(release, target))
+  const isInNeeded = (target: QueryTarget) => neededReleases.some(release => hasTarget(release, target))
   const others = question.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
   const render = function* (wantedCharts: readonly InstallableChart[]) {
     return [
-      ...ofNeeded,
+      ...neededReleases,
       ...(yield* chooseReleases(wantedCharts, targets, choice, target => isKnown(target) || isInNeeded(target))),
     ]
   }
 
-  const named = others.filter(chart => chart.isNamed || mentionsTarget(chart, targets))
-  const first = yield* render(named)
-  if (isOpen(question, [...built, ...first], search)) return yield* render(others)
-  const canJoin = createJoinerSearch([...built, ...first], question)
-  const joiners = others.filter(chart => !named.includes(chart) && canJoin(chart))
-  return [...first, ...(yield* mapTask(joiners, chart => deployForTargets(chart, targets, choice)))]
+  const mentioning = others.filter(chart => chart.isNamed || mentionsTarget(chart, targets))
+  const likelyReleases = yield* render(mentioning)
+  if (needsAllCharts(question, [...built, ...likelyReleases], search)) return yield* render(others)
+  const canJoin = createJoinerSearch([...built, ...likelyReleases], question)
+  const joiners = others.filter(chart => !mentioning.includes(chart) && canJoin(chart))
+  return [...likelyReleases, ...(yield* mapTask(joiners, chart => deployForTargets(chart, targets, choice)))]
 }
 
 /**
@@ -81,7 +85,7 @@ function withKnownNamespace(target: QueryTarget, built: readonly Deployment[]): 
 }
 
 /** Whether any chart can have what the question is about. */
-function isOpen(
+function needsAllCharts(
   question: ClusterQuestion,
   deployments: readonly Deployment[],
   { needed, isNarrowed }: ChartSearch,

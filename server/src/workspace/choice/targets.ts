@@ -96,6 +96,10 @@ export interface Member {
 export const isBindingObject = ({ kind }: KubernetesObject): boolean =>
   kind === 'RoleBinding' || kind === 'ClusterRoleBinding'
 
+/**
+ * What a question could name in an object: the subjects of a binding, an account, a Service, or a workload and its
+ * account.
+ */
 export function readObjectMembers(object: KubernetesObject): Member[] {
   const { name } = readObjectName(object)
   const namespace = readObjectName(object).namespace

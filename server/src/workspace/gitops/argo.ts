@@ -108,6 +108,7 @@ interface KnownSource {
   downloaded?: Chart
 }
 
+/** Builds each source of an Application, and puts objects without a namespace into its destination, as Argo CD does. */
 function* applySources(sources: readonly KnownSource[], application: ArgoApplication, context: Context): Task<Applied> {
   const parts = yield* mapTask(sources.entries(), ([i, { source, folder, downloaded }]) => {
     const ofSource = { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }
@@ -130,6 +131,9 @@ function* applySources(sources: readonly KnownSource[], application: ArgoApplica
 const listSources = (spec: StructReader): StructReader[] =>
   spec.items('sources').length > 0 ? spec.structs('sources') : [structAt(spec, 'source')]
 
+/**
+ * Finds the local folder or downloaded chart for one source of an Application. If there is none, the source is a gap.
+ */
 function findSourceContent(
   source: StructReader,
   application: ArgoApplication,
@@ -155,6 +159,10 @@ function readRemoteChart(source: StructReader): RemoteChart | undefined {
   return parseRemoteChart(url.includes('://') ? url : `oci://${url}`, name, version)
 }
 
+/**
+ * Finds the local folder that a Git source points to. It is a gap if it is missing, or is built by a tool that we
+ * cannot run.
+ */
 function findSourceFolder(
   source: StructReader,
   { object, name }: ArgoApplication,

@@ -28,6 +28,10 @@ export interface ChartSource {
   template: StructReader
 }
 
+/**
+ * Follows the references of a HelmRelease to where its chart is published. `template` is the spec that names the chart
+ * and its values files, and `remote` is undefined unless the chart comes from a Helm or OCI repository.
+ */
 export function findChartSource(release: KubernetesObject, find: FindSource): ChartSource {
   const source = find(titleOfChartSource(release))
   const template = source?.kind === 'HelmChart' ? readSpec(source) : structAt(readSpec(release), 'chart', 'spec')

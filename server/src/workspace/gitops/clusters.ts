@@ -39,6 +39,10 @@ interface Grouping {
   unused: Group[]
 }
 
+/**
+ * Decides which entries run in the same cluster. Entries are only combined within one repository, because a workspace
+ * can contain several. Those that an Application excludes are returned as unused.
+ */
 export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
   const excluded = new Set(entries.flatMap(({ parts }) => parts.flatMap(({ applied }) => applied.excluded ?? [])))
   // The first Application often excludes its own file from the folder that it applies, so only a leaf counts as retired.

@@ -45,6 +45,10 @@ export function readFluxInstance(object: KubernetesObject, repository: Repositor
   return sync.given('path') ? [readKustomizationSpec(object, sync, sync.text('url'), repository)] : []
 }
 
+/**
+ * Reads a Flux Kustomization as an application that builds its folder and then substitutes variables. If the folder is
+ * not in these files, the application is only a gap. `needs` names the ConfigMaps and Secrets with its variables.
+ */
 function readKustomizationSpec(
   object: KubernetesObject,
   spec: StructReader,

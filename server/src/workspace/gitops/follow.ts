@@ -166,6 +166,10 @@ export function findGeneratedObject({ generated = [] }: Build, title: string): K
 const hasRoom = ({ depth }: PendingApplication, { room }: Tools): boolean =>
   room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
 
+/**
+ * Builds the objects of one application, and counts them against the limits. If it cannot be built, or the limits are
+ * used up, the result is a gap.
+ */
 function* applyApplication(pending: PendingApplication, context: Context, tools: Tools): Task<Applied> {
   const { object, title, gap, apply } = pending.application.resolve?.(context) ?? pending.application
   const onlyGap = (gap: Gap, near: string[]) =>

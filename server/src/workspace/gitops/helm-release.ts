@@ -42,7 +42,7 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
   const root = repository.rootOf(object, source, path)
   const chart = root === undefined ? undefined : project.charts.at(joinPath(root, path))
   if (root === undefined || !chart) return readRemoteRelease(object, project)
-  return { ...withChart(object, { chart, root, template }, project), folder: chart.folder }
+  return { ...toChartApplication(object, { chart, root, template }, project), folder: chart.folder }
 }
 
 /** Its source is another object, which a cluster can patch. So the chart is only known once that is applied. */
@@ -51,7 +51,7 @@ function readRemoteRelease(object: KubernetesObject, project: Project): Applicat
     const { remote, template } = findChartSource(object, title => find(title) ?? repository.chartSourceFor(title))
     const chart = project.charts.downloaded(remote)
     if (!chart) return withoutChart(object, { remote, inputs: inputsOfRelease(object, remote, { find, repository }) })
-    return { ...withChart(object, { chart, root: chart.folder, template }, project), isDownloaded: true }
+    return { ...toChartApplication(object, { chart, root: chart.folder, template }, project), isDownloaded: true }
   }
   return { ...withoutChart(object), needs: [titleOfChartSource(object), ...listValuesSources(object)], resolve }
 }
@@ -124,7 +124,11 @@ interface ReleaseChart {
   template: StructReader
 }
 
-function withChart(object: KubernetesObject, releaseChart: ReleaseChart, project: Project): Application {
+/**
+ * Makes the application for a HelmRelease whose chart was found. As in Flux, the release is named "TARGETNAMESPACE-
+ * NAME" by default, and post-renderers patch the output.
+ */
+function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart, project: Project): Application {
   const spec = readSpec(object)
   const common = describeReleaseObject(object)
   const defaultName = [spec.text('targetNamespace'), readObjectName(object).name].filter(Boolean).join('-')

@@ -26,7 +26,7 @@ const hasApplications = (object: KubernetesObject): boolean =>
 
 /** What controllers apply because an object is in a cluster. */
 export function readApplications(object: KubernetesObject, reading: Reading): Application[] {
-  const applications = readByKind(object, reading)
+  const applications = readApplicationsByKind(object, reading)
   if (!object.document.template) return applications
   const reason = `the objects of ${formatDeployerTitle(object)} (a template that is not rendered)`
   return applications.map(({ title, cluster, ...application }) =>
@@ -34,7 +34,8 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
   )
 }
 
-function readByKind(object: KubernetesObject, reading: Reading): Application[] {
+/** Reads the applications in an object that makes a controller create other objects. Any other object has none. */
+function readApplicationsByKind(object: KubernetesObject, reading: Reading): Application[] {
   switch (deployerKindOf(object)) {
     case 'HelmRelease':
       return [readHelmRelease(object, reading)]

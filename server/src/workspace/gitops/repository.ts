@@ -153,6 +153,10 @@ interface PathUse {
 
 type FindRoots = (file: string, path: string) => string[]
 
+/**
+ * Works out which Git sources of Flux and Argo CD are this repository, and which folder is their root. Nothing in the
+ * files states that, so it is a heuristic: the paths that applications use vote for the folders in which they exist.
+ */
 function readRepository(paths: readonly string[], objects: readonly KubernetesObject[]): Repository {
   const folders = listFolders(paths)
   const findRoots: FindRoots = (file, path) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
@@ -205,6 +209,7 @@ function createSourceIdentifier(objects: readonly KubernetesObject[]): (source: 
   }
 }
 
+/** For each path that an application uses with a Git source, lists the local folders below which that path exists. */
 function listPathUses(
   object: KubernetesObject,
   identifySource: (source: Source) => string,

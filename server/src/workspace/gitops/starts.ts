@@ -39,7 +39,7 @@ export function findStarts(tools: Tools, definitions: readonly DeploymentDefinit
     path,
     files: taken.flatMap(takenPath => listIncludedPaths(takenPath, project)).filter(file => candidates.has(file)),
     isLeftOut: project.isLeftOut(path),
-    build: reuse => buildAll(taken, tools, reuse),
+    build: reuse => buildStartPaths(taken, tools, reuse),
   })
   if (definitions)
     return definitions.flatMap(definition => {
@@ -103,7 +103,8 @@ function listIncludedPaths(path: string, project: Project): string[] {
   return [...paths]
 }
 
-function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: Reuse): Task<Applied> {
+/** Builds the kustomizations and plain files with which a cluster is bootstrapped, as one set of objects. */
+function* buildStartPaths(paths: readonly string[], { project, build }: Tools, reuse: Reuse): Task<Applied> {
   const inputs = paths.flatMap(path => {
     const kustomization = project.kustomizationAt(path)
     return kustomization ? project.filesFor(kustomization) : (project.fileAt(path) ?? path)

@@ -74,6 +74,10 @@ function* listPatches(kustomization: Kustomization, key: string, project: Projec
     yield* readPatches(kustomization.edit, key, project, kustomization.edit.patches)
 }
 
+/**
+ * Turns a kustomization's patches and renamings into steps in kustomize's order. They form two stages, because
+ * replacements run between them and need all resources at once.
+ */
 function readChanges(kustomization: Kustomization, project: Project): Changes {
   let hasUnreadPatch = false
   const stepsOf = (changes: Record<string, typeof applyPatch>) =>
@@ -316,6 +320,10 @@ function includeRemote(gap: Gap, project: Project): Build {
   return { resources: files.flatMap(({ path }) => project.resourcesAt(path)).map(asKustomizeReads), gaps: [] }
 }
 
+/**
+ * Applies a kustomization's own changes to the resources that it includes. A patch without a target to match fails the
+ * build, unless this is a component that is built alone.
+ */
 function* applyChanges(
   before: Build,
   kustomization: Kustomization,

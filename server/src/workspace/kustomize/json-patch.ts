@@ -41,6 +41,10 @@ function changeNode(node: Node | undefined, steps: readonly string[], operation:
   return node?.type === 'sequence' ? changeList(node, steps, operation) : undefined
 }
 
+/**
+ * Applies a JSON patch operation (RFC 6902) below a mapping, and returns a copy. Returns undefined if the path does not
+ * exist. The steps are recorded in `operation.written`, so that a problem can point to the patch.
+ */
 function changeMapping(
   mapping: MappingNode,
   [step = '', ...rest]: readonly string[],
@@ -56,6 +60,10 @@ function changeMapping(
   return { ...mapping, entries }
 }
 
+/**
+ * Applies a JSON patch operation (RFC 6902) below a list, and returns a copy. Returns undefined if the path does not
+ * exist. Items that shift are recorded in `operation.moved`, so that they can still be found in their file.
+ */
 function changeList(
   list: SequenceNode,
   [step = '', ...rest]: readonly string[],

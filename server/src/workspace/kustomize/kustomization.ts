@@ -67,6 +67,10 @@ export function readKustomization({ uri, document }: SourceDocument): Kustomizat
   return object ? [toKustomization(object)] : []
 }
 
+/**
+ * Reads a kustomization.yaml. List items that are commented out are kept too, because they show which files are
+ * switched off.
+ */
 export function toKustomization(object: KubernetesObject): Kustomization {
   const { uri, document } = object
   const written = asRecord(nodeToValue(object.root))
@@ -100,6 +104,10 @@ const readLocalPaths = (list: unknown, uri: string): string[] =>
     return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [resolvePath(uri, `../${path}`)]
   })
 
+/**
+ * The gaps for what a kustomization gets from outside the files: remote resources, remote components and generator
+ * plugins.
+ */
 function listRemoteGaps(field: (key: string) => unknown, generators: unknown, object: KubernetesObject): Gap[] {
   const listUrls = (key: string) =>
     asList(field(key))

@@ -17,6 +17,10 @@ const LABELS = [
 /** Each level includes those before it: labels for selectors are also added to pod templates and to objects. */
 const LEVELS = ['objects', 'templates', 'selectors']
 
+/**
+ * Adds a kustomization's labels to an object: to its metadata, and, as far as each set asks for it, to pod templates
+ * and selectors.
+ */
 export function withAddedLabels(
   root: MappingNode,
   kind: string | undefined,

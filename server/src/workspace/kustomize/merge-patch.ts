@@ -40,6 +40,10 @@ function mergeNodes(old: Node | undefined, patch: Node, path: Path, merge: Merge
   return patch
 }
 
+/**
+ * Merges a mapping of a strategic merge patch into the old one. null and "$patch: delete" remove a field, and "$patch:
+ * replace" drops the old mapping. The fields that identify the object are not changed.
+ */
 function mergeMappings(old: Node | undefined, patch: MappingNode, path: Path, merge: Merge): MappingNode {
   const isMerged = old?.type === 'mapping' && (path.length === 0 || readPatchDirective(patch) !== 'replace')
   if (!isMerged) merge.written.push(path)

@@ -61,6 +61,7 @@ function listEarlierNames(target: Resource): { target: Resource; key: string }[]
   )
 }
 
+/** Updates the names by which an object refers to renamed ones, such as the subjects and the role of a binding. */
 function updateReferences(referrer: Resource, renamings: Renamings): Resource {
   const { object } = referrer
   const subjects = createReader(object.root, []).items('subjects')

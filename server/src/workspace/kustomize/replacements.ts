@@ -106,6 +106,10 @@ interface Origin {
   folder: string
 }
 
+/**
+ * Writes the value of a kustomize replacement into the fields of a resource that it targets. If the value or the
+ * selection is not known, and the field can matter to an answer, the resource is marked as changed in an unknown way.
+ */
 function replaceTargets(
   resource: Resource,
   replacement: StructReader,

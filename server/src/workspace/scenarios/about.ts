@@ -21,6 +21,10 @@ interface AskedCase {
   namespaces: readonly string[]
 }
 
+/**
+ * The "Deployments" and "Assumes" lines of an answer. If there are only plain files in one cluster, no deployment is
+ * named.
+ */
 export function* describeDeployments(
   snapshot: Snapshot,
   cases: readonly AskedCase[],
@@ -54,6 +58,10 @@ function findConcernedDeployments({ candidate, deciding }: AskedCase, targets: r
   return [built, deployments].find(({ length }) => length === 1)?.slice() ?? []
 }
 
+/**
+ * What was assumed to ask one cluster: optional parts are applied, templates count as written, and objects without a
+ * namespace are in that of the question. The last is only said if such an object took part.
+ */
 function listCaseAssumptions(
   { candidate, deciding, namespaces }: AskedCase,
   targets: readonly QueryTarget[],
@@ -63,10 +71,10 @@ function listCaseAssumptions(
   const members = targets.flatMap(target =>
     candidate.deployments.flatMap(deployment => findTargetMembers(target, deployment)),
   )
-  const isUsed =
+  const usesAssumedNamespace =
     members.some(member => member.namespace === '' && ['account', 'pods'].includes(member.type)) ||
     findOriginObjects(deciding, candidate).some(dependsOnTargetNamespace)
-  const isToldByQuestion = namespace !== FILES_NAMESPACE && others.length === 0 && isUsed
+  const isToldByQuestion = namespace !== FILES_NAMESPACE && others.length === 0 && usesAssumedNamespace
   return [
     ...candidate.parts.map(part => `${nameOf(part)} is applied`),
     ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(resolvePath(uri))} as written` : [])),

@@ -74,6 +74,11 @@ interface Asking<T> {
   ask(asked: readonly ClusterCandidate[], clusterOf?: (candidate: ClusterCandidate) => Cluster): Task<Answer<T>>
 }
 
+/**
+ * Answers a question from all files. It chooses the clusters that the question is about, asks each, and adds what makes
+ * the answer uncertain: alternatives that disagree, conditions of templates, and gaps. The notes are only computed on
+ * request, because they need further evaluations.
+ */
 export function* askSnapshot<T>(
   given: Snapshot,
   question: SnapshotQuestion<T>,
@@ -126,6 +131,10 @@ function describeAbsence<T>({ snapshot, question }: Asking<T>, gaps: readonly Ga
   return { ...withoutDeployments(), notes, ...(gaps.some(({ remote }) => remote) && { needsDownload: true }) }
 }
 
+/**
+ * The lines that accompany a verdict: the deployments that were asked, the assumptions, and what would change the
+ * answer.
+ */
 function* describeResult<T>(
   asking: Asking<T>,
   result: AskedResult<T>,
@@ -201,13 +210,19 @@ function* notesOnOutranked<T>(
   )
 }
 
+/**
+ * Binds a question to a function that asks it in a list of alternative clusters. Only policies that kube-apiserver
+ * accepts count, and objects without a namespace are tried in each namespace that can matter.
+ */
 function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, options: ExplainOptions): Asking<T> {
   const { deployment } = options
   const server = resolveServerSettings(options)
   const admittedIn = (candidate: ClusterCandidate) => admittedPolicies(candidate.cluster(), question.analyzer, server)
-  const given = options.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
+  const givenNamespace = options.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespacesFor = (candidate: ClusterCandidate) =>
-    given === undefined ? findTargetNamespaces(candidate, question.targets, question.namespaces) : [given]
+    givenNamespace === undefined
+      ? findTargetNamespaces(candidate, question.targets, question.namespaces)
+      : [givenNamespace]
   const ask: Asking<T>['ask'] = function* (asked, clusterOf = candidate => admittedIn(candidate).accepted) {
     for (const candidate of asked) {
       yield

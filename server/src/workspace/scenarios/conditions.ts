@@ -25,9 +25,13 @@ export interface Unconditional {
 
 /** The cluster as it is if no condition of a template is true. undefined if no policy has a condition, or is in one. */
 export const withoutConditions = (cluster: Cluster, snapshot: Snapshot): Unconditional | undefined =>
-  cluster.memo(createRemover)(snapshot)
+  cluster.memo(createConditionRemover)(snapshot)
 
-const createRemover = ({ policies, manifests }: Cluster) =>
+/**
+ * Makes a copy of a cluster without the parts of policies that are under a condition of an unrendered template. If the
+ * answer differs there, it depends on those conditions. Returns undefined if there are none.
+ */
+const createConditionRemover = ({ policies, manifests }: Cluster) =>
   memoizeByObject(({ files }: Snapshot): Unconditional | undefined => {
     const keepBranches = (object: KubernetesObject, isTaken: (branch: Branch) => boolean) => {
       const file = object.rendered ? undefined : files.get(object.uri)

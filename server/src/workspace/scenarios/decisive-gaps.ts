@@ -34,13 +34,17 @@ export function findDecisiveGaps(deployments: readonly Deployment[], kinds: read
   const candidates = findNearbyGaps(deployments, targets).filter(
     gap => canGapHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, targets, deployments)),
   )
-  const gaps = filterByQuestion(candidates, deployments, asked)
+  const gaps = filterGapsByQuestion(candidates, deployments, asked)
   const isLikely = ({ object }: Gap) =>
     object && targets.some(({ name }) => name?.includes(readObjectName(object).name || '/'))
   return [...gaps.filter(isLikely), ...gaps.filter(gap => !isLikely(gap))]
 }
 
-function filterByQuestion(gaps: readonly Gap[], deployments: readonly Deployment[], asked: Asked): readonly Gap[] {
+/**
+ * Keeps the gaps that can change the answer: those that can grant the request, or that can have objects where the pods
+ * are.
+ */
+function filterGapsByQuestion(gaps: readonly Gap[], deployments: readonly Deployment[], asked: Asked): readonly Gap[] {
   const { analyzer, targets, request, connection } = asked
   if (analyzer === 'rbac') return gaps.filter(gap => canGrant(gap, asked))
   if (request && 'from' in request) return findConnectionGaps(gaps, request, connection, deployments)

@@ -78,6 +78,10 @@ function isAligned({ cursor, token }: CursorContext, mapping: MappingNode): bool
   return otherEntry === undefined || findColumnInDocument(document, otherEntry.start) === token.column
 }
 
+/**
+ * The completions for the value at a path: the fields of a mapping, the first item of a list, or the values of a
+ * scalar.
+ */
 function suggestValuesAt(place: CursorContext, path: Path): Completion[] {
   const { cursor, token, style, options } = place
   const schema = place.schema(path)

@@ -68,6 +68,7 @@ function textCompletions({ comment, toRange }: Here, from: number, texts: readon
   }))
 }
 
+/** The rule names for a comment that disables rules. `before` is the text of the comment up to the cursor. */
 function ruleCompletions({ comment, offset, toRange }: Here, before: string): Completion[] {
   const word = before.split(/[\s,]/).at(-1) ?? ''
   const after = /^[^\s,]*/.exec(comment.text.slice(before.length))?.[0] ?? ''

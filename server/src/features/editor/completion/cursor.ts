@@ -41,7 +41,7 @@ export function findCursors(uri: string, place: StreamDocument, position: Positi
   if (isBeforeComment(document.text, at)) return []
   const lineStart = document.text.lastIndexOf('\n', at - 1) + 1
   const before = document.text.slice(lineStart, at)
-  const asWritten = cursorWith(uri, place, position, {
+  const asWritten = findCursorWithInsertion(uri, place, position, {
     lead: { text: lacksBlank(before) ? ' ' : '', outdent: 0 },
     before: at,
   })
@@ -52,7 +52,7 @@ export function findCursors(uri: string, place: StreamDocument, position: Positi
   const isNew = wordStart < at && !before.endsWith(':') && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
   return findIndentCandidates(document, wordStart, { dash, isNew }, listOffset).flatMap(lead => {
     const isHere = lead.text === '' && lead.outdent === 0
-    return (isHere ? asWritten : cursorWith(uri, place, position, { lead, before: wordStart })) ?? []
+    return (isHere ? asWritten : findCursorWithInsertion(uri, place, position, { lead, before: wordStart })) ?? []
   })
 }
 
@@ -72,7 +72,12 @@ interface Insertion {
   before: number
 }
 
-function cursorWith(
+/**
+ * Finds out where the cursor is in the YAML tree under one reading of half-typed text. It inserts a mark, and the text
+ * that the reading assumes, such as a dash, and parses the document again. Returns undefined if nothing can be written
+ * there.
+ */
+function findCursorWithInsertion(
   uri: string,
   place: StreamDocument,
   position: Position,

@@ -35,7 +35,7 @@ export function fieldCompletions(
     .filter(([name, { readOnly }]) => !readOnly && !there.has(name) && !isForeign(cursor, [...target.path, name]))
     .flatMap(([name, field]) => {
       const label = cursor.lead.endsWith('- ') ? `- ${name}` : name
-      const texts = textsOf(name, field, cursor, token, target, style)
+      const texts = createFieldTexts(name, field, cursor, token, target, style)
       const item: Completion = {
         label,
         kind: 'field',
@@ -73,7 +73,8 @@ function hasNext(cursor: Cursor, path: Path, field: Schema, options: FeatureOpti
 const isForeign = ({ analyzer, object }: Cursor, path: Path): boolean =>
   analyzer.storage?.clusterScopedKinds.includes(object.kind ?? '') === true && path.join('.') === 'metadata.namespace'
 
-function textsOf(
+/** The text and snippet that insert a field. If the key already has a colon, only its name is replaced. */
+function createFieldTexts(
   name: string,
   field: Schema,
   { lead, analyzer, object }: Cursor,

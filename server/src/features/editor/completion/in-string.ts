@@ -19,12 +19,16 @@ export function stringCompletions(cursor: Cursor, options: FeatureOptions): Comp
   const scalar = mapScalarText(object.document, node)
   if (!scalar) return []
   return language.completions(scalar.text, MARK).map(completion => ({
-    ...itemOf(completion, node.style),
+    ...toStringCompletionItem(completion, node.style),
     range: cursor.toRange(hostSpan(scalar, completion.span)),
   }))
 }
 
-function itemOf(completion: StringCompletion, style: ScalarStyle): Omit<Completion, 'range'> {
+/**
+ * Makes a completion for a text inside a YAML string, escaped for the string's style. Its documentation is computed on
+ * demand.
+ */
+function toStringCompletionItem(completion: StringCompletion, style: ScalarStyle): Omit<Completion, 'range'> {
   const { label, detail, documentation, newText, snippet } = completion
   return {
     label,

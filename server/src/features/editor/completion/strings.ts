@@ -60,6 +60,10 @@ const emptyInQuotes = ({ quote, whole }: TypedWord): Partial<Completion> | undef
 
 const BOOLEANS: readonly ValueSuggestion[] = [{ value: 'true' }, { value: 'false' }]
 
+/**
+ * The values for a scalar: those for kind and apiVersion, the schema's enumeration, or what the analyzer knows, such as
+ * resources.
+ */
 export function suggestValues(
   { analyzer, object }: Cursor,
   path: Path,

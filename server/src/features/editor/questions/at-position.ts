@@ -56,6 +56,7 @@ export function questionsAt(
   return { kind: 'network-policy', document: at.index, questions: workloadQuestions(workload, line) }
 }
 
+/** The questions to offer for a workload. The volume or port on the line of the cursor is preferred. */
 function workloadQuestions(workload: Workload, line: number): Question[] {
   const { name, namespace, object } = workload
   const reach = { page: 'reach', about: formatWorkloadAddress(workload) } as const

@@ -27,7 +27,7 @@ export function completeRequest(typed: string, snapshot: Snapshot, options: Feat
     const isSource = kind === 'network-policy' && !text.includes(' ')
     return isSource || ARROW.test(text)
       ? connections(text, cluster)
-      : [...verbsAndResources(text, cluster), ...apiRequests(text, snapshot, options)]
+      : [...verbsAndResources(text, cluster), ...completeApiRequest(text, snapshot, options)]
   }
   return text === ''
     ? []
@@ -94,18 +94,22 @@ const PARTS = new Map<string, RequestPart>([
   ['--namespace', 'Namespace'],
 ])
 
-function apiRequests(text: string, snapshot: Snapshot, options: FeatureOptions): string[] {
+/**
+ * Completes a half-typed API request: with a name for the flag before the cursor, with a user if there is none yet, or
+ * with a label that can change the answer. Each result is the whole line.
+ */
+function completeApiRequest(text: string, snapshot: Snapshot, options: FeatureOptions): string[] {
   const [word = '', flag = ''] = text.split(/[ =]/).reverse()
   const [verb = '', ...words] = text.trim().split(' ')
   const lacksUser =
     resourceVerbs.has(verb) && words.length > 0 && word === '' && !flag.startsWith('-') && !/ (?:--)?as\b/.test(text)
   const part = PARTS.get(flag)
-  const known = part ? listRequestNames(snapshot, part, options) : []
-  const names = (known.includes(word) ? [] : known)
+  const knownNames = part ? listRequestNames(snapshot, part, options) : []
+  const names = (knownNames.includes(word) ? [] : knownNames)
     .filter(name => name !== '' && name.includes(word) && !hasPlaceholder(name))
     .map(name => `${text.slice(0, text.length - word.length)}${quoteShellWord(name)} `)
   const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)
   const labeled = suggestLabeledRequests(unlabeled, snapshot, options).map(({ request }) => request)
-  const users = lacksUser && !part ? apiRequests(`${text}--as `, snapshot, options) : []
+  const users = lacksUser && !part ? completeApiRequest(`${text}--as `, snapshot, options) : []
   return [...names, ...users, ...labeled.filter(line => line.includes(label.trim(), unlabeled.length))]
 }

@@ -71,6 +71,10 @@ const isWellFormed = ({ request, expected }: RequestComment): boolean =>
   Object.values(ANSWER_WORDS).some(words => words.includes(expected?.text ?? '')) &&
   !('problem' in parseRequest(request.text))
 
+/**
+ * Checks one "# expect: REQUEST => ANSWER" comment. It is a finding if the comment cannot be read, or the answer is
+ * another one.
+ */
 function* checkExpectation(comment: RequestComment, ask: (request: string) => Task<CommentAnswer>): Task<Finding[]> {
   const { keyword, request, expected } = comment
   if (request.text === '')
@@ -83,9 +87,9 @@ function* checkExpectation(comment: RequestComment, ask: (request: string) => Ta
   const summaries = summarizeAnswers(answer)
   const [first] = summaries
   if (!first) return [invalidExpectation(request, 'The policies in this document do not answer such requests.')]
-  const same = summaries.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
-  if (!expected || same.length === 0) return [invalidAnswer(comment, summaries, first)]
-  const otherSummary = same.find(({ word }) => word !== expected.text)
+  const comparable = summaries.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
+  if (!expected || comparable.length === 0) return [invalidAnswer(comment, summaries, first)]
+  const otherSummary = comparable.find(({ word }) => word !== expected.text)
   return otherSummary ? [unmetExpectation(request.text, expected, otherSummary, answer.answers.length > 1)] : []
 }
 
@@ -96,6 +100,10 @@ const invalidExpectation = (span: Span, message: string): Finding => ({
   at: { path: [], part: 'value', span },
 })
 
+/**
+ * The finding for an expected answer that is missing or misspelled. The fix inserts the nearest word, or the current
+ * answer.
+ */
 function invalidAnswer(
   { request, expected }: RequestComment,
   summaries: readonly AnswerSummary[],
@@ -120,6 +128,10 @@ function invalidAnswer(
 
 const editFix = (title: string, edit: SpanEdit) => ({ title, changes: [], edits: [edit] })
 
+/**
+ * The finding for an answer that differs from the expected one. A kubectl command can send several requests, so it
+ * names which.
+ */
 function unmetExpectation(
   text: string,
   expected: Span & { text: string },

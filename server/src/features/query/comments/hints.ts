@@ -49,6 +49,10 @@ export function* answerComments(
 
 const TOO_MANY = `→ not answered, because the lines above have ${formatCount(INPUT_LIMITS.requestComments)} requests`
 
+/**
+ * The inlay hint after a request in a comment: its answer, a check mark if that is the expected one, or why it cannot
+ * be read.
+ */
 function hintFor({ expected }: RequestComment, answer: CommentAnswer): Pick<AnsweredComment, 'label' | 'tooltip'> {
   if ('problem' in answer)
     return {

@@ -70,6 +70,10 @@ export const listExpectedRequests = (document: YamlDocument): string =>
     .flatMap(({ keyword, request }) => (keyword.text === 'expect' ? [request.text] : []))
     .join('\n')
 
+/**
+ * Splits "# explain: REQUEST" or "# expect: REQUEST => ANSWER" into its parts, with their offsets. Other comments give
+ * nothing.
+ */
 function readComment(comment: Comment): RequestComment[] {
   const { text } = comment
   const [head = '', marks = '', word = ''] = KEYWORD.exec(text) ?? SIMILAR.exec(text) ?? []
