@@ -38,6 +38,7 @@ interface CompletionFeatures {
   adjustsIndentation: boolean
 }
 
+/** Reads which optional LSP features the client supports. A feature that it does not declare counts as unsupported. */
 export function readClientCapabilities({ capabilities }: Pick<InitializeParams, 'capabilities'>): Client {
   const { workspace, textDocument, general } = capabilities
   return {
@@ -70,7 +71,10 @@ const chooseEncoding = (offered: readonly string[] = []): PositionEncoding =>
 
 type TextDocument = NonNullable<ClientCapabilities['textDocument']>
 
-/** Clients that pull diagnostics declare these capabilities in the publish section, in the pull section, or in both. */
+/**
+ * Reads which optional parts of a diagnostic the client supports. Clients that pull diagnostics declare these
+ * capabilities in the publish section, in the pull section, or in both.
+ */
 function readDiagnosticFeatures(textDocument: TextDocument | undefined): Client['diagnostics'] {
   const sections = [textDocument?.publishDiagnostics, textDocument?.diagnostic]
   return {

@@ -23,6 +23,10 @@ export interface Converter {
   units(line: string, character: number): number
 }
 
+/**
+ * Creates the converter between the client's positions, which count characters in `encoding`, and the engine's, which
+ * count UTF-16 units.
+ */
 export function createPositionConverter(encoding: PositionEncoding): Converter {
   const units =
     encoding === 'utf-8' ? bytesToUnits : (line: string, character: number) => Math.min(character, line.length)
@@ -88,7 +92,10 @@ function measureCodePoint(line: string, index: number): { bytes: number; units: 
   return { bytes: code > 0x7f ? 2 : 1, units: 1 }
 }
 
-/** A byte in the middle of a character counts as the start of that character. */
+/**
+ * Converts an offset in a line from UTF-8 bytes to UTF-16 units. A byte in the middle of a character counts as the
+ * start of that character.
+ */
 function bytesToUnits(line: string, bytes: number): number {
   let index = 0
   let byteCount = 0

@@ -48,6 +48,7 @@ export function handleNotifications(connection: Connection, session: Session): P
   return updates
 }
 
+/** Creates the functions that bring the client's diagnostics, lenses, hints and answers up to date. */
 function createUpdates(connection: Connection, session: Session): Updates {
   const publisher = session.client.pullsDiagnostics ? undefined : createDiagnosticsPublisher(connection, session)
   const checkGoFiles = createMarkerPublisher(connection, session)
@@ -61,6 +62,10 @@ function createUpdates(connection: Connection, session: Session): Updates {
   return { publisher, checkGoFiles, refreshAll }
 }
 
+/**
+ * Registers the handlers for files that are opened, edited, saved or closed in the editor. Go files are only read as
+ * saved, so opening one is ignored.
+ */
 function handleOpenFileChanges(connection: Connection, session: Session, updates: Updates): void {
   const { documents, scopes, reports, workspace, workspaceProblems } = session
   const { publisher, checkGoFiles } = updates
@@ -79,6 +84,8 @@ function handleOpenFileChanges(connection: Connection, session: Session, updates
     if (!documents.change(uri, readVersion(version), changes)) return
     publisher?.changed(uri)
     checkGoFiles()
+    // While the user is typing on a line, the workspace's problems are not updated. `documents.onFinished` does that
+    // later.
     if (documents.get(uri)?.writingLine === undefined) workspaceProblems.update()
     // An edit can change what the chart's other files render, and editors do not ask for their lenses again.
     if (isOtherFileOfChartOpen(session, uri)) refreshDiagnosticsAndHints(connection, session)
@@ -108,6 +115,7 @@ function isOtherFileOfChartOpen({ workspace, documents }: Session, uri: string):
   return chart !== undefined && documents.all().some(open => open.uri !== uri && chartFileOf(open.uri) === chart)
 }
 
+/** Registers the handlers for changes of the baseline, the settings, the saved files and the workspace folders. */
 function handleWorkspaceChanges(connection: Connection, session: Session, updates: Updates): void {
   const { scopes, workspace, baselines, workspaceProblems } = session
   connection.onNotification(BaselineNotification, params => {
@@ -134,7 +142,10 @@ function handleWorkspaceChanges(connection: Connection, session: Session, update
   })
 }
 
-/** A configuration decides which files are ignored and which are related, so all files are read again. */
+/**
+ * Discards the cached configurations and settings. A configuration decides which files are ignored and which are
+ * related, so all files are read again.
+ */
 function reloadConfigurations({ host, workspace, scopes }: Session, { refreshAll }: Updates): void {
   host.forgetConfigurations()
   workspace.restart()
@@ -224,7 +235,7 @@ function refreshDiagnosticsAndHints(connection: Connection, session: Session): v
   refreshHints(connection, session)
 }
 
-/** Lenses and inlay hints can depend on other files. */
+/** Asks the client to request its lenses and inlay hints again. Lenses and inlay hints can depend on other files. */
 function refreshHints(connection: Connection, { client: { refreshes } }: Session): void {
   if (refreshes.codeLens) ignoreRejection(connection.sendRequest(CodeLensRefreshRequest.type))
   if (refreshes.inlayHints) ignoreRejection(connection.sendRequest(InlayHintRefreshRequest.type))

@@ -41,6 +41,10 @@ export interface CacheKey {
 const isSameKey = (a: CacheKey | undefined, b: CacheKey): boolean =>
   a?.options === b.options && a.old === b.old && a.layout === b.layout
 
+/**
+ * Creates a cache with one result of `compute` for each YAML document. A result is reused while the `CacheKey` is the
+ * same and `isValid` accepts it.
+ */
 export function cachePerDocument<T, Context extends CacheKey>(
   converter: Converter,
   compute: (standalone: StandaloneDocument<Context, T>) => Task<T>,

@@ -47,19 +47,23 @@ const REQUEST_TITLES: ReadonlyMap<string, string> = new Map([
   [HoldersRequest.method, 'Listing permissions'],
 ])
 
+/**
+ * Creates the progress display of a connection. Requests and shared work only appear after a delay, so quick ones show
+ * nothing.
+ */
 export function createProgressReporter(window: ProgressWindow): Progress {
-  const running = new Map<string, { count: number; end(): void }>()
+  const sharedWorkByTitle = new Map<string, { count: number; end(): void }>()
   return {
     async showSharedWork(title, work) {
-      const shared = running.get(title) ?? { count: 0, end: showAfterDelay(window, title) }
-      running.set(title, shared)
+      const shared = sharedWorkByTitle.get(title) ?? { count: 0, end: showAfterDelay(window, title) }
+      sharedWorkByTitle.set(title, shared)
       shared.count++
       try {
         return await work
       } finally {
         shared.count--
         if (shared.count === 0) {
-          running.delete(title)
+          sharedWorkByTitle.delete(title)
           shared.end()
         }
       }
@@ -72,7 +76,10 @@ export function createProgressReporter(window: ProgressWindow): Progress {
   }
 }
 
-/** If the user cancels the progress, the request ends at once, also while it waits for shared work. */
+/**
+ * Runs `answer`, and shows a progress that the user can cancel. If the user cancels the progress, the request ends at
+ * once, also while it waits for shared work.
+ */
 async function answerWithProgress<T>(
   window: ProgressWindow,
   title: string,
@@ -96,7 +103,10 @@ async function answerWithProgress<T>(
   }
 }
 
-/** Returns the function that ends the progress. With `cancel`, the client offers to cancel it. */
+/**
+ * Shows a progress after a delay, unless it has ended by then. Returns the function that ends the progress. With
+ * `cancel`, the client offers to cancel it.
+ */
 function showAfterDelay(window: ProgressWindow, title: string, cancel?: () => void): () => void {
   let reporter: Promise<WorkDoneProgressServerReporter> | undefined
   const begin = async () => {

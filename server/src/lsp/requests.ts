@@ -56,6 +56,10 @@ export interface Requests {
   ): void
 }
 
+/**
+ * Creates the functions that register request handlers. They reject a request that is canceled or arrives after
+ * shutdown, and show the progress of slow questions.
+ */
 export function createRequestRouter(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
   const answer: Requests['answer'] = (type, handler) => {
     // A request without parameters adds no argument before the token.
@@ -131,8 +135,8 @@ async function prepareOpenText(
 }
 
 /**
- * A question can also be asked in a Go file, which clients do not send, and in a configuration that is not open. Both
- * get an empty document.
+ * Returns the open file that a request is about. A question can also be asked in a Go file, which clients do not send,
+ * and in a configuration that is not open. Both get an empty document.
  */
 function findDocument({ documents }: Session, uri: string): OpenDocument | undefined {
   const emptyDocument = { uri, version: 0, revision: 0, writingLine: undefined, stream: () => ({ documents: [] }) }

@@ -32,6 +32,10 @@ export interface SettingsSource {
   ask: ((uri: string) => Promise<unknown>) | undefined
 }
 
+/**
+ * Creates the cache of each file's settings. They combine the editor's settings, the initialization options and the
+ * file's .whichrule.yaml.
+ */
 export function createSettingsScopes({ workspace, downloadCache, initial, ask }: SettingsSource): Scopes {
   const settingsByUri = new Map<string, Promise<FileSettings>>()
   const initialSettings = readEditorSettings(initial)
@@ -42,6 +46,7 @@ export function createSettingsScopes({ workspace, downloadCache, initial, ask }:
     const configuration = workspace.configurationFor(uri)
     const settings = combineSettings(editorSettings, initialSettings, configuration?.config)
     const isDisabled = settings.enable === false || configuration?.ignores(uri) === true || downloadCache.contains(uri)
+    // The workspace needs the Kubernetes version for the snapshot of the file's group.
     workspace.setVersion(uri, settings.kubernetesVersion)
     return { settings, options: toCheckOptions(settings), isDisabled }
   }

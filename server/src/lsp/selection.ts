@@ -33,6 +33,10 @@ export interface Selections {
   select(uri: string, choice: DeploymentChoice | undefined, signal: AbortSignal): Promise<void>
 }
 
+/**
+ * Creates the store for the deployment that the user has selected. There is only one selection, so a new one replaces
+ * the previous one.
+ */
 export function createDeploymentSelections(host: Environment, workspace: Workspace): Selections {
   let selected: (Selected & { uri: string }) | undefined
   // The workspace forgets the selected values files whenever it is read again.
@@ -40,6 +44,7 @@ export function createDeploymentSelections(host: Environment, workspace: Workspa
   return {
     selectionFor(uri) {
       const isRelated = selected && workspace.groupNameOf(selected.uri) === workspace.groupNameOf(uri)
+      // The text with a live cluster's objects is in a group of its own, but the selection also applies to it.
       return isRelated || selected?.cluster?.uri === uri ? selected : undefined
     },
     async select(uri, choice, signal) {
@@ -52,6 +57,10 @@ export function createDeploymentSelections(host: Environment, workspace: Workspa
   }
 }
 
+/**
+ * Reads the objects of a kubectl context, and returns them as a snapshot with one virtual file. Rejects if kubectl
+ * cannot run or fails, or if the objects exceed the size limit.
+ */
 async function readCluster(
   { clusters }: Environment,
   context: string,
@@ -94,7 +103,10 @@ export function deploymentOptionForFiles(
   return deployments.some(deployment => deployment.path === path) ? choice : undefined
 }
 
-/** The files of a selected chart are also checked with its values and release name. Others keep their own deployments. */
+/**
+ * Returns the snapshot in which the file at `uri` is checked. The files of a selected chart are also checked with its
+ * values and release name. Others keep their own deployments.
+ */
 export function snapshotWithDeployment(
   choice: DeploymentDefinition | undefined,
   snapshot: Snapshot,

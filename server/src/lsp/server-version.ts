@@ -19,7 +19,10 @@ export function optionsWithApiServerVersion(uri: string, snapshot: Snapshot, opt
 /** This text search is only a heuristic, which saves reading the objects of most other files. */
 const MAY_BE_AUDIT_POLICY = /audit\.k8s\.io|\blevel\b/
 
-/** It returns the same object for the same version, because cached results are compared by it. */
+/**
+ * Sets kubernetesVersion in a copy of the options. It returns the same object for the same version, because cached
+ * results are compared by identity.
+ */
 const withVersion = memoizeByObject((options: CheckOptions) =>
   memoize((version: Minor): CheckOptions => ({ ...options, kubernetesVersion: formatMinor(version) })),
 )

@@ -64,6 +64,10 @@ export interface OpenText {
 
 export const SECTION = 'whichrule'
 
+/**
+ * Creates all state for one client from its initialize request. The files of the workspace are only read later, after
+ * the notification "initialized".
+ */
 export function createServerSession(connection: Connection, host: Environment, params: InitializeParams): Session {
   const initial: unknown = params.initializationOptions
   const client = readClientCapabilities(params)

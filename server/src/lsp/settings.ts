@@ -48,8 +48,9 @@ const withDefaults = (settings: EditorSettings, defaults: EditorSettings): Edito
 })
 
 /**
- * The editor's settings override the project's configuration, but the presets of both apply. The preset "tidy" is the
- * editor's default, because an editor only fades the needless text that it finds.
+ * Merges the settings that apply to a file. The editor's settings override the project's configuration, but the presets
+ * of both apply. The preset "tidy" is the editor's default, because an editor only fades the needless text that it
+ * finds.
  */
 export function combineSettings(
   editorSettings: EditorSettings,

@@ -8,7 +8,7 @@ import { formatCount } from '../../base/wording.ts'
 import { listDeployments } from '../../features/query/deployments.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import type { CheckWorkspaceResult } from '../protocol.ts'
-import { diagnosticsOfGoFiles } from '../questions/markers.ts'
+import { findGoFileDiagnostics } from '../questions/markers.ts'
 import { requestCancelledError } from '../requests.ts'
 import type { Session } from '../session.ts'
 import { runCancellable } from '../turn.ts'
@@ -30,7 +30,7 @@ export async function handleCheckWorkspace(
     const uris = files.filter(({ unreadReason }) => unreadReason === undefined).map(({ uri }) => uri)
     const manifestDiagnostics = await checkFiles(session, uris, token, message => progress.report(message))
     // The problems of Go files are always sent, so they are only counted here.
-    const goDiagnostics = [...(await diagnosticsOfGoFiles(session)).values()]
+    const goDiagnostics = [...(await findGoFileDiagnostics(session)).values()]
     return {
       files: uris.length + (await workspace.markerFilesWhenRead()).length,
       ...countProblems([...manifestDiagnostics, ...goDiagnostics]),
@@ -43,6 +43,10 @@ export async function handleCheckWorkspace(
   }
 }
 
+/**
+ * Lists the groups' manifests and templates in the workspace folders, except the disabled ones. Rejects if the request
+ * is canceled.
+ */
 async function listFilesToCheck(
   { workspace, scopes }: Session,
   groups: readonly string[],
@@ -61,7 +65,7 @@ async function listFilesToCheck(
   return files
 }
 
-/** Returns the diagnostics of each file. */
+/** Checks the files one after another, sends their problems to the client, and returns the diagnostics of each file. */
 async function checkFiles(
   { workspaceProblems }: Session,
   uris: readonly string[],

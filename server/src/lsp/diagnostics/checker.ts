@@ -61,6 +61,10 @@ export type Checker = DocumentCache<Checked, FileContext>
 export const createChecker = (converter: Converter, writer: DiagnosticWriter): Checker =>
   cachePerDocument(converter, standalone => checkDocument(standalone, writer), isStillValid)
 
+/**
+ * Checks one YAML document, and returns its problems with what `isStillValid` needs to decide whether they can be
+ * reused. Problems that only come from the line being typed are left out.
+ */
 function* checkDocument(
   { uri, streamDocument, fileContext, toClient, previousResult }: StandaloneDocument<FileContext, Checked>,
   writer: DiagnosticWriter,
@@ -82,6 +86,10 @@ function* checkDocument(
   return { problems, diagnostics, relatedDocuments: documentsOfProblems(problems), revision, writingLine }
 }
 
+/**
+ * Whether a cached result still applies. It does not if the line being typed, a document that it depends on, or a
+ * document that its problems refer to has changed.
+ */
 function isStillValid(
   checked: Checked,
   { snapshot, revisionOf, writingIn }: FileContext,
@@ -123,6 +131,10 @@ const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): 
 export const checkSingleDocument = (uri: string, text: string, options: CheckOptions): Problem[] =>
   parseStream(text).documents.flatMap(streamDocument => runSync(findProblems(uri, streamDocument, { options })))
 
+/**
+ * Returns the problems of a manifest's or a configuration's document. Only the first document of a configuration is
+ * checked.
+ */
 function* findProblems(
   uri: string,
   streamDocument: StreamDocument,

@@ -42,7 +42,10 @@ export const moveDiagnostics = (
     return diagnostic ? [moveDiagnostic(diagnostic, problem, lines, locate)] : []
   })
 
-/** A place in the same document moves with the problem. A place in another one is dropped if that document is gone. */
+/**
+ * Converts a diagnostic's related place to the lines of its file. A place in the same document moves with the problem.
+ * A place in another one is dropped if that document is gone.
+ */
 function moveRelatedInformation(
   { location, message }: DiagnosticRelatedInformation,
   related: Related | undefined,

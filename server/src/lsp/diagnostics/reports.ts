@@ -39,10 +39,17 @@ export interface Reports {
   forget(uri: string): void
 }
 
-/** A client that cannot be notified of further problems has to wait for all of them. */
+/**
+ * Whether the server can update the diagnostics after it has answered. A client that cannot be notified of further
+ * problems has to wait for all of them.
+ */
 const acceptsLaterProblems = ({ pullsDiagnostics, refreshes }: Client): boolean =>
   !pullsDiagnostics || refreshes.diagnostics
 
+/**
+ * Creates the reports on the problems of open files. If the client accepts later updates, a report can put off checks
+ * of unchanged documents, and hold back problems of the line being typed.
+ */
 export function createDiagnosticReports(
   client: Client,
   checker: Checker,
@@ -142,13 +149,20 @@ function createDiagnosticMover(): (document: CheckedDocument, fileContext: FileC
   }
 }
 
+/**
+ * Returns a function that finds the line being typed, counted from its document's first line. For the file's other
+ * documents, that function returns undefined.
+ */
 function createWritingLineFinder({ writingLine, stream }: OpenDocument): FileContext['writingIn'] {
   if (writingLine === undefined) return () => undefined
   const edited = documentAtLine(stream(), writingLine)
   return document => (edited?.document === document ? writingLine - edited.line : undefined)
 }
 
-/** An edited document usually has the same problems as before, and then the client needs no new report. */
+/**
+ * Compares the diagnostics of two reports, document by document. An edited document usually has the same problems as
+ * before, and then the client needs no new report.
+ */
 const areSameDiagnostics = (a: readonly Diagnostic[][], b: readonly Diagnostic[][]): boolean =>
   a.length === b.length &&
   a.every((diagnostics, i) => diagnostics === b[i] || JSON.stringify(diagnostics) === JSON.stringify(b[i]))

@@ -34,13 +34,17 @@ interface Sources extends LookupSources {
   checker: Checker
 }
 
+/**
+ * Creates the queue that checks files for whichrule/checkWorkspace. It only sends a file's diagnostics if they differ
+ * from those that it sent last.
+ */
 export function createWorkspaceProblems(connection: Connection, sources: Sources): WorkspaceProblems {
   const { documents, workspace } = sources
   /**
    * The last diagnostics of each file. A file stays here after its problems are fixed, because the edit can be
    * discarded.
    */
-  const sentJson = new Map<string, string>()
+  const sentJsonByUri = new Map<string, string>()
   const pause = createPause()
   let lastCheck: Promise<unknown> | undefined
   let isUpdateWaiting = false
@@ -51,14 +55,17 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
     const diagnostics = isStale() ? undefined : await findDiagnostics(sources, uri, isStale)
     if (!diagnostics) return undefined
     const json = JSON.stringify(diagnostics)
-    if (json === (sentJson.get(uri) ?? NO_DIAGNOSTICS)) return diagnostics
-    sentJson.set(uri, json)
+    if (json === (sentJsonByUri.get(uri) ?? NO_DIAGNOSTICS)) return diagnostics
+    sentJsonByUri.set(uri, json)
     const params = { uri, diagnostics: limitDiagnostics(diagnostics) }
     await connection.sendNotification(PublishDiagnosticsNotification.type, params)
     return diagnostics
   }
 
-  /** Files are checked one at a time, so that a slow check cannot replace the result of a later one. */
+  /**
+   * Queues a file's check, and returns its diagnostics. Files are checked one at a time, so that a slow check cannot
+   * replace the result of a later one.
+   */
   function check(uri: string, isStale: () => boolean): Promise<Diagnostic[] | undefined> {
     const checking = Promise.resolve(lastCheck).then(() => publish(uri, isStale))
     lastCheck = checking.catch(() => undefined)
@@ -67,7 +74,7 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
 
   async function checkAgain(): Promise<void> {
     isUpdateWaiting = false
-    for (const uri of [...sentJson.keys()]) await check(uri, () => isUpdateWaiting)
+    for (const uri of [...sentJsonByUri.keys()]) await check(uri, () => isUpdateWaiting)
   }
 
   return {
@@ -75,7 +82,7 @@ export function createWorkspaceProblems(connection: Connection, sources: Sources
     update() {
       if (!lastCheck) return
       for (const { uri } of documents.all())
-        if (!sentJson.has(uri) && workspace.isChecked(uri)) sentJson.set(uri, NO_DIAGNOSTICS)
+        if (!sentJsonByUri.has(uri) && workspace.isChecked(uri)) sentJsonByUri.set(uri, NO_DIAGNOSTICS)
       if (isUpdateWaiting) return
       isUpdateWaiting = true
       lastUpdate = lastUpdate.then(checkAgain).catch(error => connection.console.error(String(error)))
@@ -107,6 +114,9 @@ async function findDiagnostics(
   return diagnosticsPerDocument?.flat().filter(({ severity }) => severity !== DiagnosticSeverity.Hint)
 }
 
-/** A large file without objects is not parsed, because it was not counted for the limit on the size of manifests. */
+/**
+ * Whether a file is large and cannot be a manifest. A large file without objects is not parsed, because it was not
+ * counted for the limit on the size of manifests.
+ */
 const isLargeData = ({ uri, text }: SourceFile): boolean =>
   text().length > INPUT_LIMITS.smallFileBytes && !mayBeManifest({ uri, text: text() })

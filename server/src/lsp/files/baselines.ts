@@ -21,16 +21,20 @@ export interface Baselines {
   find(uri: string, options: CheckOptions): FindOld | undefined
 }
 
+/**
+ * Creates the store for the files' earlier versions. A version is parsed on first use, and not again if the client
+ * sends the same text.
+ */
 export function createBaselines(): Baselines {
   let contents: Map<string, Content> | undefined
   let parsedFiles = new Map<string, ReturnType<typeof parseLazily>>()
   return {
     set(files) {
       const sent = Object.entries(files).map(([uri, sentContent]) => [uri, readSentContent(sentContent)] as const)
-      const findUnchanged = (uri: string, content: Content) =>
+      const findParsedIfUnchanged = (uri: string, content: Content) =>
         contents?.get(uri) === content ? parsedFiles.get(uri) : undefined
       parsedFiles = new Map(
-        sent.map(([uri, content]) => [uri, findUnchanged(uri, content) ?? parseLazily(uri, content)]),
+        sent.map(([uri, content]) => [uri, findParsedIfUnchanged(uri, content) ?? parseLazily(uri, content)]),
       )
       contents = new Map(sent)
     },
@@ -57,5 +61,8 @@ function parseLazily(uri: string, content: Content) {
   }
 }
 
-/** Git can change line breaks, and a document that moves can gain or lose its separator. */
+/**
+ * Returns a document's text without carriage returns, separators and surrounding whitespace. Git can change line
+ * breaks, and a document that moves can gain or lose its separator.
+ */
 const comparableText = memoizeByObject(({ text }: YamlDocument) => text.replaceAll(/\r|^---$/gm, '').trim())

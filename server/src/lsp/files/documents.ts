@@ -39,19 +39,24 @@ export interface OpenDocuments {
 }
 
 interface EditableDocument extends OpenDocument {
-  lines: WrittenLines | undefined
+  lines: TypingLines | undefined
   edit(change: TextChange): void
 }
 
 /**
+ * The lines that the user has not finished typing.
  * `line` was typed on last. `from` and `to` enclose the accepted suggestion that it belongs to, or else only that line.
  */
-interface WrittenLines {
+interface TypingLines {
   line: number
   from: number
   to: number
 }
 
+/**
+ * Creates the store for the files that are open in the editor. It applies the client's edits, and tracks the line that
+ * the user is typing on.
+ */
 export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
   const open = new Map<string, EditableDocument>()
   const listeners: ((uri: string) => void)[] = []
@@ -61,8 +66,8 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
     all: () => [...open.values()],
     open(uri, version, text) {
       // VS Code starts the server while the first line of a new file is being written.
-      const isNew = version > 1 && !/[\r\n]/.test(text)
-      const lines = isNew ? { line: 0, from: 0, to: 0 } : undefined
+      const isTypingFirstLine = version > 1 && !/[\r\n]/.test(text)
+      const lines = isTypingFirstLine ? { line: 0, from: 0, to: 0 } : undefined
       open.set(uri, {
         uri,
         version,
@@ -81,12 +86,12 @@ export function createOpenDocuments({ units }: Pick<Converter, 'units'>): OpenDo
       document.version = version
       document.editedAt = performance.now()
       document.revision = ++lastRevision
-      document.lines = findWrittenLines(changes, document)
+      document.lines = findTypingLines(changes, document)
       return true
     },
     finish(uri, line) {
       const document = open.get(uri)
-      if (!document?.lines || (line !== undefined && isWrittenLine(line, document.lines))) return
+      if (!document?.lines || (line !== undefined && isTypingLine(line, document.lines))) return
       document.lines = undefined
       for (const listener of listeners) listener(uri)
     },
@@ -102,10 +107,10 @@ const TYPED = /^[^\r\n]*$|^(?:\r\n|\r|\n)[ \t]*(?:- )?$/
  * Finds the lines that the user is still writing. This is a heuristic, because editors do not say where a change comes
  * from. Typed text and accepted suggestions count as unfinished, and pasted or generated text as finished.
  */
-function findWrittenLines(
+function findTypingLines(
   changes: readonly unknown[],
   { lines: previous, suggestedAt }: EditableDocument,
-): WrittenLines | undefined {
+): TypingLines | undefined {
   // Editors send the lowest change first. The other changes of the same key press only remove spaces.
   const [change] = changes
   if (!isTextChange(change) || !change.range) return undefined
@@ -113,21 +118,21 @@ function findWrittenLines(
   if (TYPED.test(change.text)) {
     const line = start.line + (/^[\r\n]/.test(change.text) ? 1 : 0)
     // A suggestion can have several places to fill in, and the user goes from one to the next.
-    return previous && line === start.line && isWrittenLine(line, previous)
+    return previous && line === start.line && isTypingLine(line, previous)
       ? { ...previous, line }
       : { line, from: line, to: line }
   }
   // A suggestion replaces the word that was typed for it.
-  const isAccepted =
+  const isAcceptedSuggestion =
     previous !== undefined &&
     start.line === end.line &&
-    isWrittenLine(start.line, previous) &&
+    isTypingLine(start.line, previous) &&
     (start.character < end.character || start.line === suggestedAt)
   const addedLines = change.text.split('\n').length - 1
-  return isAccepted ? { line: start.line, from: previous.from, to: previous.to + addedLines } : undefined
+  return isAcceptedSuggestion ? { line: start.line, from: previous.from, to: previous.to + addedLines } : undefined
 }
 
-const isWrittenLine = (line: number, { from, to }: WrittenLines): boolean => from <= line && line <= to
+const isTypingLine = (line: number, { from, to }: TypingLines): boolean => from <= line && line <= to
 
 function isTextChange(change: unknown): change is TextChange {
   if (!isObject(change) || typeof change.text !== 'string') return false

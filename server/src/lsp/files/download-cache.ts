@@ -19,6 +19,10 @@ export interface DownloadCache {
 /** The folder may not exist yet and is outside of the workspace, so no watcher of an editor reports it. */
 const CACHE_POLL_MS = 1_000
 
+/**
+ * Opens the download cache and polls it for changes, because other processes can also fill it. Without `downloads`, as
+ * in a browser, nothing is polled.
+ */
 export function watchDownloadCache(downloads: Downloads | undefined): DownloadCache {
   const listeners: (() => void)[] = []
   let openedStamp = downloads?.readStamp()
@@ -36,8 +40,8 @@ export function watchDownloadCache(downloads: Downloads | undefined): DownloadCa
   }
 
   /**
-   * Each change builds all deployments again. So while another process downloads, this waits until two polls see the
-   * same state.
+   * Reopens the cache if it has changed. Each change builds all deployments again. So while another process downloads,
+   * this waits until two polls see the same state.
    */
   function poll(): void {
     const previousStamp = polledStamp

@@ -28,7 +28,10 @@ export interface FileGroup {
   lastBuilt?: Snapshot
 }
 
-/** `configurationUri` is where the configuration is, or would be. */
+/**
+ * Creates the group for the files that share a configuration. `configurationUri` is where the configuration is, or
+ * would be.
+ */
 export function createFileGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
   const definitions = readDeploymentDefinitions(configuration).filter(({ context }) => context === undefined)
   const settings = {
@@ -79,6 +82,7 @@ export function readDeploymentDefinitions(
   }))
 }
 
+/** Returns a copy of a definition in which `mapPath` has converted the paths in "kustomize", "helm" and "values". */
 export function mapDeploymentPaths<T extends DeploymentDefinition>(
   definition: T,
   mapPath: (path: string) => string,

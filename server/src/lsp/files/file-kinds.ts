@@ -11,7 +11,10 @@ export const isChartYaml = (uri: string): boolean => uri.endsWith('/Chart.yaml')
 export const maxBytesForFile = (uri: string): number =>
   isArchive(uri) ? INPUT_LIMITS.charts.archiveBytes : INPUT_LIMITS.foundFileBytes
 
-/** This text search is a heuristic. Go files are only read for kubebuilder markers if a workspace has a role. */
+/**
+ * Whether a text appears to contain a Role or a ClusterRole. This text search is a heuristic. Go files are only read
+ * for kubebuilder markers if a workspace has a role.
+ */
 export const mayHaveRole = (text: string): boolean => /\bkind["']?: *["']?(?:Cluster)?Role\b/.test(text)
 
 export interface ChartFolders {
@@ -23,6 +26,7 @@ export interface ChartFolders {
   isForHelm(uri: string): boolean
 }
 
+/** Finds the Helm charts among the URIs by their Chart.yaml, and returns lookups for the files in their folders. */
 export function findChartFolders(uris: readonly string[]): ChartFolders {
   const chartUris = new Set(uris.filter(isChartYaml))
   const enclosingChartFolders = (uri: string): string[] =>

@@ -94,7 +94,11 @@ const createNotices = (connection: Connection): Notices => ({
   },
 })
 
-/** Manifests and data have separate limits, because a parsed manifest takes much more memory than a text. */
+/**
+ * Returns a function that reads a saved file. A file that cannot be read, or exceeds a limit on the total size, is
+ * returned without content. Manifests and data have separate limits, because a parsed manifest takes much more memory
+ * than a text.
+ */
 function createLimitedReader(source: FileSource, charts: ChartFolders, notices: Notices): ListedFiles['read'] {
   const hasRoomForManifest = createManifestRoom()
   const hasRoomForData = createDataRoom()
@@ -115,7 +119,10 @@ function createLimitedReader(source: FileSource, charts: ChartFolders, notices: 
   }
 }
 
-/** A Go file in a chart is read like its other files, because a template can print it. */
+/**
+ * Whether a file is only read for its kubebuilder markers. A Go file in a chart is read like its other files, because a
+ * template can print it.
+ */
 export const isOnlyForMarkers = (uri: string, charts: ChartFolders): boolean =>
   isGoFile(uri) && charts.chartFileOf(uri) === undefined
 
@@ -148,6 +155,10 @@ export function toSourceFile(
  */
 const MAY_HAVE_OBJECT = /\b(?:apiVersion|kind)["']?:/
 
+/**
+ * Returns a function that reserves a file's length within the limit for data files, and says whether it fits. A file
+ * that is read again only counts once.
+ */
 function createDataRoom(): (uri: string, length: number) => boolean {
   const lengths = new Map<string, number>()
   let sum = 0

@@ -45,7 +45,7 @@ export interface FileStore {
    * Puts the current text of the open files into their groups. Returns the files that were closed since the last call.
    */
   sync(): string[]
-  /** Reads the saved file if it can matter. Returns whether it has changed. */
+  /** Reads the saved file if it can affect any result. Returns whether it has changed. */
   read(uri: string): Promise<boolean>
   /** Makes files of other contents, such as those of the last commit, for each group that would have them. */
   versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[]
@@ -65,18 +65,25 @@ const NOT_LISTED: ListedFiles = {
 }
 
 /**
- * A live cluster, a commit and a preview show other states of the user's objects, so they must not be mixed with the
- * files.
+ * Whether a URI is that of a live cluster, a commit or a preview. These show other states of the user's objects, so
+ * they must not be mixed with the files.
  */
-const isOtherState = (uri: string): boolean =>
+const showsOtherState = (uri: string): boolean =>
   [RENDERED_SCHEME, PREVIEW_SCHEME, 'git'].some(scheme => uri.startsWith(`${scheme}:`))
 
-/** A client can send a URI with "..", which starts like an open folder but leads out of it. */
+/**
+ * Whether the search of a folder would reach this path below it. A client can send a URI with "..", which starts like
+ * an open folder but leads out of it.
+ */
 function isReachedBySearch(relativePath: string): boolean {
   const folderNames = relativePath.split('/').slice(0, -1)
   return !folderNames.some(name => name === '..' || isSkippedFolder(name))
 }
 
+/**
+ * Creates an empty store that sorts the files of these folders into groups of related files. `read` adds a saved file,
+ * and `sync` adds the open ones.
+ */
 export function createFileStore(
   folders: readonly string[],
   findLocalConfiguration: FindConfiguration,
@@ -95,15 +102,18 @@ export function createFileStore(
   const configurationFor = (uri: string) =>
     isDownloaded(uri) ? undefined : (findLocalConfiguration(uri) ?? files.configurationFor?.(uri))
   const isIgnored = (uri: string): boolean => configurationFor(uri)?.ignores(uri) === true
-  /** A chart needs all of its files, also those that are not checked. */
+  /**
+   * Whether a file is not ignored, or is in a chart that is not ignored. A chart needs all of its files, also those
+   * that are not checked.
+   */
   const isNeeded = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
   /**
-   * A downloaded file can be open, and the cache can be inside a folder. Still, such a file only counts through the
-   * deployments that name it.
+   * Whether a file is kept in `groupOf(uri)`. A downloaded file can be open, and the cache can be inside a folder.
+   * Still, such a file only counts through the deployments that name it.
    */
-  const isWanted = (uri: string): boolean => !isDownloaded(uri) && isNeeded(uri)
+  const belongsInGroup = (uri: string): boolean => !isDownloaded(uri) && isNeeded(uri)
 
-  const hasOwnGroup = (uri: string): boolean => isOtherState(uri) || isDownloaded(uri)
+  const hasOwnGroup = (uri: string): boolean => showsOtherState(uri) || isDownloaded(uri)
 
   function groupNameOf(uri: string): string {
     if (hasOwnGroup(uri)) return uri
@@ -128,9 +138,13 @@ export function createFileStore(
 
   const withoutObjectsIfIgnored = (file: SourceFile) => (isIgnored(file.uri) ? { ...file, objects: () => [] } : file)
 
-  function put(uri: string, file: SourceFile | undefined): void {
+  /**
+   * Stores a file in `groupOf(uri)` and in each group that uses it as Helm values. Without `file`, it removes the file
+   * from them.
+   */
+  function putInGroups(uri: string, file: SourceFile | undefined): void {
     const kept = file && withoutObjectsIfIgnored(file)
-    groupOf(uri).put(uri, isWanted(uri) ? kept : undefined)
+    groupOf(uri).put(uri, belongsInGroup(uri) ? kept : undefined)
     for (const group of groupsWithValuesFile(uri)) group.put(uri, kept)
     if (file && isGoFile(uri) && mayHaveGoMarkers(file.text())) markerFiles.add(uri)
     else markerFiles.delete(uri)
@@ -141,15 +155,19 @@ export function createFileStore(
       const { uri, revision } = document
       if (syncedRevisions.get(uri) === revision) continue
       syncedRevisions.set(uri, revision)
-      put(uri, editedFile(uri, document.stream(fileAt(uri)?.stream())))
+      putInGroups(uri, editedFile(uri, document.stream(fileAt(uri)?.stream())))
     }
     const closedUris = [...syncedRevisions.keys()].filter(uri => !documents.get(uri))
     for (const uri of closedUris) syncedRevisions.delete(uri)
     return closedUris
   }
 
+  /**
+   * Reads a saved Go file, keeps it if it may have kubebuilder markers, and returns whether the kept text has changed.
+   * Before any role was read, it only remembers the URI for later.
+   */
   async function readGoFile(uri: string): Promise<boolean> {
-    if (!pathsInFolders(uri).some(isGoSource) || !isWanted(uri)) return false
+    if (!pathsInFolders(uri).some(isGoSource) || !belongsInGroup(uri)) return false
     if (!hasRoles) {
       unreadGoFiles.add(uri)
       return false
@@ -157,7 +175,7 @@ export function createFileStore(
     const saved = await files.read(uri, false)
     const file = saved && mayHaveGoMarkers(saved.text()) ? saved : undefined
     if (file?.text() === fileAt(uri)?.text()) return false
-    put(uri, file)
+    putInGroups(uri, file)
     return true
   }
 
@@ -168,15 +186,21 @@ export function createFileStore(
     return uris
   }
 
-  const canMatter = (uri: string): boolean =>
+  /**
+   * Whether a file is worth reading: it is named like a manifest or like another tool's file, is in a chart, or is
+   * already stored.
+   */
+  const canAffectResults = (uri: string): boolean =>
     isManifestFileName(uri) ||
     findOtherToolByFileName(uri) !== undefined ||
     files.charts.chartFileOf(uri) !== undefined ||
     fileAt(uri) !== undefined
 
+  /** Reads a saved manifest, values file or file of a chart into its groups, and returns whether it has changed. */
   async function readManifest(uri: string): Promise<boolean> {
     const isValues = groupsWithValuesFile(uri).length > 0
-    const file = isValues || (canMatter(uri) && isWanted(uri)) ? await files.read(uri, isValues) : undefined
+    const file =
+      isValues || (canAffectResults(uri) && belongsInGroup(uri)) ? await files.read(uri, isValues) : undefined
     const previous = fileAt(uri)
     hasRoles ||= mayHaveRole(file?.text() ?? '')
     if (documents.get(uri)) {
@@ -189,7 +213,7 @@ export function createFileStore(
       previous?.text() !== file?.text() ||
       previous?.bytes !== file?.bytes ||
       previous?.unreadReason !== file?.unreadReason
-    put(uri, isChanged ? file : previous)
+    putInGroups(uri, isChanged ? file : previous)
     // The objects are parsed now, between pauses. Parsing those of all files at once would block the first request.
     if (!file?.isForHelm) fileAt(uri)?.objects()
     return isChanged
@@ -203,7 +227,7 @@ export function createFileStore(
       .filter(isReachedBySearch)
   const isInFolders = (uri: string): boolean => pathsInFolders(uri).length > 0
 
-  /** A template of a chart can have any extension. */
+  /** Whether a file is a Helm template. A template of a chart can have any extension. */
   const isTemplate = (uri: string): boolean => files.charts.isForHelm(uri) && uri.includes('/templates/')
 
   function versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[] {
@@ -212,7 +236,7 @@ export function createFileStore(
     return [...contents].flatMap(([uri, content]) => {
       const valuesGroups = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
       const isListed =
-        isInFolders(uri) && isWanted(uri) && (isManifestFileName(uri) || charts.chartFileOf(uri) !== undefined)
+        isInFolders(uri) && belongsInGroup(uri) && (isManifestFileName(uri) || charts.chartFileOf(uri) !== undefined)
       const homeGroups = isListed || groupOf(uri).fileAt(uri) ? [groupNameOf(uri)] : []
       const file =
         content === undefined

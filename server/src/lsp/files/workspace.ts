@@ -74,11 +74,15 @@ interface Reading {
   store: FileStore
   isRead: boolean
   /** A request had to be answered before all files were read. */
-  wasAsked: boolean
+  hasAnsweredEarly: boolean
   listed?: Promise<void>
   done?: Promise<void>
 }
 
+/**
+ * Creates the workspace, which reads the folders' files in the background and builds their deployments on demand. It
+ * has no folders until the first `restart`.
+ */
 export function watchWorkspace({ host, list, documents, progress, downloadCache }: WorkspaceSource): Workspace {
   const readListeners: (() => void)[] = []
   const notifyRead = () => {
@@ -86,13 +90,14 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   }
   const listListeners: ((files: ListedFiles) => void)[] = []
   const kubernetesVersions = new Map<string, string | undefined>()
-  const createReading = (folders: readonly string[], wasAsked = false): Reading => ({
+  const createReading = (folders: readonly string[], hasAnsweredEarly = false): Reading => ({
     store: createFileStore(folders, host.configurationFor, documents, downloadCache.contains),
     isRead: false,
-    wasAsked,
+    hasAnsweredEarly,
   })
   let currentReading = createReading([])
 
+  /** Returns the current snapshot of a file's group, with the editor's text for open files. */
   function takeSnapshot(uri: string): Snapshot {
     const { store } = currentReading
     const closedUris = store.sync()
@@ -122,6 +127,9 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     return (await progress.showSharedWork('Building deployments', runCancellable(build(uri), isStale))) ?? false
   }
 
+  /**
+   * Reads changed files again, and notifies the listeners if a content differs. A new chart restarts the whole reading.
+   */
   async function readAgain(uris: readonly string[]): Promise<void> {
     const reading = currentReading
     await reading.listed
@@ -148,7 +156,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       await readAgain([...new Set([...reading.store.uris(), ...files.uris, ...files.goUris])])
   }
 
-  /** Returns whether a file has changed. It stops if another reading begins. */
+  /** Reads the files into the store, and returns whether one has changed. It stops if another reading begins. */
   async function readFiles(reading: Reading, uris: readonly string[]): Promise<boolean> {
     let isChanged = false
     const pause = createPause()
@@ -167,10 +175,13 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     await readFiles(reading, store.valuesFiles())
     await readFiles(reading, store.takeUnreadGoFiles())
     reading.isRead = true
-    if (reading === currentReading && reading.wasAsked) notifyRead()
+    if (reading === currentReading && reading.hasAnsweredEarly) notifyRead()
   }
 
-  /** A restart can replace the reading while it is awaited, so this repeats until the current one is done. */
+  /**
+   * Returns the store after all files were read. A restart can replace the reading while it is awaited, so this repeats
+   * until the current one is done.
+   */
   async function storeWhenRead(): Promise<FileStore> {
     for (let reading: Reading | undefined; reading !== currentReading; ) {
       reading = currentReading
@@ -179,9 +190,9 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     return currentReading.store
   }
 
-  function restart(folders: readonly string[], wasAsked = false): void {
+  function restart(folders: readonly string[], hasAnsweredEarly = false): void {
     host.setFolders?.(folders)
-    const reading = createReading(folders, wasAsked)
+    const reading = createReading(folders, hasAnsweredEarly)
     currentReading = reading
     reading.listed = list?.(folders).then(files => {
       reading.store.setFiles(files)
@@ -192,7 +203,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
 
   return {
     current(uri) {
-      currentReading.wasAsked ||= !currentReading.isRead
+      currentReading.hasAnsweredEarly ||= !currentReading.isRead
       return { snapshot: takeSnapshot(uri), isRead: currentReading.isRead }
     },
     async whenRead(uri) {
@@ -205,6 +216,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     },
     whenBuilt,
     async tryBuild(uri) {
+      // A large workspace is not built here. It only counts as built if nothing has changed since its last build.
       if (currentReading.store.files().uris.length > QUICK_BUILD.files)
         return currentReading.isRead && takeSnapshot(uri) === currentReading.store.groupOf(uri).lastBuilt
       const deadline = performance.now() + QUICK_BUILD.ms

@@ -45,6 +45,10 @@ interface ActionData {
   rule?: string
 }
 
+/**
+ * Answers textDocument/codeAction with the fixes and refactorings for a range. Their edits are only computed now if the
+ * client cannot request them later.
+ */
 export function* handleCodeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
   const range = readRangeParam(params)
   // Editors ask for actions whenever the cursor moves, which tells that the user has left the line that was being typed.
@@ -105,7 +109,10 @@ function readActionData(action: unknown): ActionData | undefined {
 
 type KindFilter = (kind: CodeActionKind) => boolean
 
-/** The action that fixes the whole file is only offered if the client asks for it, as it does on save. */
+/**
+ * Returns a test for the kinds of actions that the client asks for. The action that fixes the whole file is only
+ * offered if the client asks for it, as it does on save.
+ */
 function readKindFilter({ context }: CodeActionParams): KindFilter {
   const only: unknown = isObject(context) ? context.only : undefined
   if (!Array.isArray(only)) return kind => kind !== FIX_ALL
@@ -164,7 +171,10 @@ const offerRuleFixes = (located: LocatedProblem): PendingAction[] =>
     edits: () => flatMapTask(edits, edit => [toFileEdit(edit, located)]),
   }))
 
-/** Only the extension has the command that shows an explanation. */
+/**
+ * Offers "Show why" for a problem that is about a request. Only the extension has the command that shows an
+ * explanation.
+ */
 function offerExplanation({ session, uri }: OpenText, located: LocatedProblem): PendingAction[] {
   const { request } = located.problem
   if (request === undefined || !session.hasCommands) return []
@@ -214,7 +224,10 @@ function offerSuppressions(problems: readonly LocatedProblem[]): PendingAction[]
   })
 }
 
-/** The edit names the file's version if the client supports that, so that it is not applied to a changed text. */
+/**
+ * Converts edits of this file to a workspace edit in the client's characters. The edit names the file's version if the
+ * client supports that, so that it is not applied to a changed text.
+ */
 function toWorkspaceEdit({ session, document, uri, stream }: OpenText, edits: readonly TextEdit[]): WorkspaceEdit {
   const clientEdits = edits.map(({ range, newText }) => ({ range: session.converter.toClient(stream, range), newText }))
   return session.client.versionedEdits

@@ -25,7 +25,8 @@ const createLensPlaceCache = (converter: Converter): PerDocument<LensPlace[]> =>
   )
 
 /**
- * Lenses need the setting `codeLens`, because their commands belong to the client, and most clients do not have them.
+ * Answers textDocument/codeLens with lenses that have no titles yet. Lenses need the setting `codeLens`, because their
+ * commands belong to the client, and most clients do not have them.
  */
 export function* handleCodeLenses({ session, uri, stream, scope, options }: OpenText): Task<CodeLens[]> {
   if (scope.settings.codeLens !== true) return []
@@ -43,7 +44,10 @@ export function* handleCodeLenses({ session, uri, stream, scope, options }: Open
   })
 }
 
-/** If a click on the summary already asks a question, the object needs no separate lens "Explain...". */
+/**
+ * Creates an object's lenses. If a click on the summary already asks a question, the object needs no separate lens
+ * "Explain...".
+ */
 function createObjectLenses(uri: string, { range, summaryLeadsTo }: LensPlace): CodeLens[] {
   const lensKinds = summaryLeadsTo === 'question' ? ['summary'] : ['explain', summaryLeadsTo]
   return lensKinds.map(shows => ({ range, data: { uri, shows } }))
@@ -52,7 +56,10 @@ function createObjectLenses(uri: string, { range, summaryLeadsTo }: LensPlace): 
 export const uriOfCodeLens = (lens: unknown): string | undefined =>
   isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
 
-/** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
+/**
+ * Adds the title and the command to a lens. Editors only resolve the lenses in view, so a keystroke costs the same for
+ * any number of objects.
+ */
 export function* resolveCodeLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const { uri } = text
   const { start } = readRangeParam(lens)
@@ -69,7 +76,10 @@ export function* resolveCodeLens(text: OpenText, lens: CodeLens): Task<CodeLens>
   return { ...lens, command: { ...command, title: summary ?? command.title, tooltip: command.title } }
 }
 
-/** A policy that refers to other objects is summarized as it is deployed, because a chart or an overlay can rename them. */
+/**
+ * Returns the summary that a lens shows for the policy at a position. A policy that refers to other objects is
+ * summarized as it is deployed, because a chart or an overlay can rename them.
+ */
 function* summarizePolicyAt(text: OpenText, position: Position): Task<string | undefined> {
   const { uri, stream, scope, fileContext, features } = text
   const policy = findPolicyAt(uri, stream, position, {

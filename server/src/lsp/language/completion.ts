@@ -34,12 +34,14 @@ export interface CompletionData {
   hasNext?: true
 }
 
+/** Answers textDocument/completion with the suggestions at the cursor, up to the display limit. */
 export function handleCompletion(text: OpenText, params: unknown): CompletionList {
   const { session, document, uri, stream, features } = text
   const clientPosition = readPositionParam(params)
   const position = session.converter.position(stream, clientPosition)
   if (!wantsSuggestions(params, stream, position)) return { isIncomplete: false, items: [] }
   const completions = completeAtPosition(uri, stream, position, features)
+  // The line is remembered, so that the next edit on it can be recognized as an accepted suggestion.
   if (completions.length > 0) document.suggestedAt = clientPosition.line
   // The client filters a list itself. One that is too long to send has to be filtered here.
   const isTooLong = completions.length > DISPLAY_LIMITS.entries
@@ -55,6 +57,10 @@ export function handleCompletion(text: OpenText, params: unknown): CompletionLis
   return { isIncomplete: isTooLong || hasValues, items }
 }
 
+/**
+ * Converts a suggestion to an LSP item that keeps its place in the list. A client that requests documentation later
+ * gets `data` in place of the documentation.
+ */
 function toCompletionItem(text: OpenText, completion: Completion, data: CompletionData): CompletionItem {
   const { client } = text.session
   const item = {

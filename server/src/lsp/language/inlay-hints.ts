@@ -5,6 +5,7 @@ import { readRangeParam } from '../params.ts'
 import { openChartDeployment } from '../query-context.ts'
 import type { OpenText } from '../session.ts'
 
+/** Answers textDocument/inlayHint with the hints in a range. There are none if the setting inlayHints is false. */
 export function* handleInlayHints(text: OpenText, params: unknown): Task<InlayHint[]> {
   const { session, document, uri, stream, scope, features } = text
   const { converter } = session

@@ -65,6 +65,10 @@ function* readCursor(text: OpenText, params: unknown): Task<Cursor> {
   return { text, snapshot, filePosition, streamDocument, position, deployed, navigation }
 }
 
+/**
+ * Answers textDocument/definition with the first of these that exist: the Go markers that generate a rule, the rules
+ * that decide a comment's request, or the referenced objects or Helm values.
+ */
 export const handleDefinition = createCursorHandler((cursor): Location[] => {
   const markers = findGoMarkers(cursor)
   if (markers.length > 0) return markers
@@ -103,7 +107,10 @@ export const handleReferences = createCursorHandler((cursor, { context }: Refere
   return toLocations(cursor, [...definitions, ...navigation.references()])
 })
 
-/** The result null lets the editor highlight equal words, as it does without a server. */
+/**
+ * Answers textDocument/documentHighlight with the places in this file that define or use the word at the cursor. The
+ * result null lets the editor highlight equal words, as it does without a server.
+ */
 export const handleDocumentHighlights = createCursorHandler((cursor): DocumentHighlight[] | null => {
   const { navigation } = cursor
   const { uri } = cursor.text
@@ -137,7 +144,10 @@ export const handleRename = createCursorHandler((cursor, params): WorkspaceEdit 
   return { changes: Object.fromEntries(editsByFile) }
 })
 
-/** The editor shows the message of a failed request to the user. */
+/**
+ * Returns the result, or fails the request with its problem. The editor shows the message of a failed request to the
+ * user.
+ */
 function throwIfProblem<T extends object>(result: T | { problem: string }): T {
   if ('problem' in result) throw createResponseError(LSPErrorCodes.RequestFailed, result.problem)
   return result
@@ -151,7 +161,10 @@ function toLocation(cursor: Cursor, place: ObjectPlace): Location {
   return { uri: written.object.uri, range: rangeOfPlace(relocate(cursor, written.object), written.at) }
 }
 
-/** Each location is listed once, because a template can print several objects from one line. */
+/**
+ * Converts places in objects to LSP locations. Each location is listed once, because a template can print several
+ * objects from one line.
+ */
 function toLocations(cursor: Cursor, places: readonly ObjectPlace[]): Location[] {
   const locations = places.map(place => toLocation(cursor, place))
   return distinctBy(locations, location => JSON.stringify(location))

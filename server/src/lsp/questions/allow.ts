@@ -21,15 +21,22 @@ import { listStandaloneObjects } from './explain.ts'
 export const handleAllow = async (text: OpenText, params: unknown): Promise<Task<AllowResult>> =>
   findAllowEdits(await awaitQueryContext(text), text, params)
 
+/**
+ * Finds the edits that allow a request or, with the parameter `level`, make the file's audit policy log it at that
+ * level. `reason` has advice, and says why an edit is missing or not needed.
+ */
 function* findAllowEdits({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<AllowResult> {
   const { encoding } = text.session.client
   const files = getOpenRequestFiles(snapshot, options)
   const parsed = parseRequest(readTextParam(params, 'request'), files, options.namespace, options.kubernetesVersion)
   if ('problem' in parsed) return { edits: [], reason: parsed.problem.message }
   const level = AUDIT_LEVELS.find(auditLevel => auditLevel === readOptionalTextParam(params, 'level'))
-  const policy = { uri: text.uri, document: listStandaloneObjects(text.uri, text.stream, params)[0]?.object.index ?? 0 }
+  const auditPolicy = {
+    uri: text.uri,
+    document: listStandaloneObjects(text.uri, text.stream, params)[0]?.object.index ?? 0,
+  }
   const search = level
-    ? logRequest(snapshot, policy, parsed.requests, level, options)
+    ? logRequest(snapshot, auditPolicy, parsed.requests, level, options)
     : allowRequests(parsed.requests, snapshot, options)
   const { edits, remaining, advice = [] } = yield* search
   const nothingToDo = level ? `The request already has level ${level}.` : 'Nothing in the files denies the request.'

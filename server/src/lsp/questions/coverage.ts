@@ -42,6 +42,10 @@ function createRuleLocator({ uri, stream, session }: OpenText, policy: Kubernete
 
 type GroupRows = ReturnType<typeof groupCoverageRows>[number][1]
 
+/**
+ * Converts a group's rows to those of the coverage page. Each gets its operation's title and, if a rule decides it,
+ * that rule's place.
+ */
 function toPageRows(rows: GroupRows, locateRule: LocateRule): CoverageRow[] {
   let title = ''
   return rows.map(row => {

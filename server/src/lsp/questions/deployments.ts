@@ -28,7 +28,10 @@ import { awaitQueryContext, type QueryContext } from '../query-context.ts'
 import type { Requests } from '../requests.ts'
 import type { OpenText, Session } from '../session.ts'
 
-/** `onSelected` is called when problems and hints can be different. */
+/**
+ * Registers the requests that list, describe, select and save deployments. `onSelected` is called when problems and
+ * hints can be different.
+ */
 export function registerDeploymentRequests(
   { answer, answerText }: Requests,
   session: Session,
@@ -58,6 +61,10 @@ export function registerDeploymentRequests(
   answer(SelectDeploymentRequest, createSelectHandler(session, onSelected))
 }
 
+/**
+ * Creates the handler of whichrule/selectDeployment. It answers null if the request is canceled, or if a later
+ * selection overtakes it.
+ */
 function createSelectHandler({ selections }: Session, onSelected: () => void) {
   let latestSelection: AbortController | undefined
   return async (params: { choice: unknown }, token: CancellationToken): Promise<SelectResult> => {
@@ -79,7 +86,10 @@ function createSelectHandler({ selections }: Session, onSelected: () => void) {
   }
 }
 
-/** The keys are always in the same order, so that equal choices are recognized and share their build. */
+/**
+ * Reads `params.choice`. The keys are always in the same order, so that equal choices are recognized and share their
+ * build.
+ */
 function readChoiceParam(params: unknown): DeploymentChoice {
   const choice = readObjectParam(readObjectParam(params, 'params').choice, 'choice')
   const text = (key: string) => readOptionalTextParam(choice, key)
@@ -99,6 +109,10 @@ function readChoiceParam(params: unknown): DeploymentChoice {
   }
 }
 
+/**
+ * Describes what the answers in a file are about: the selected live cluster or deployment, or else the file's own
+ * deployments. Plain files are not listed as a deployment.
+ */
 function* describeCurrentDeployment(
   { session, uri }: OpenText,
   { snapshot, options }: QueryContext,
@@ -111,6 +125,7 @@ function* describeCurrentDeployment(
     return { ...common, names, choice, assumptions: [], gaps, objectsUri: cluster.uri }
   }
   const chosen = (yield* openDeployment(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
+  // A choice only counts as selected while the files still have its deployment.
   const isSelected = options.deployment !== undefined
   const onlyDeployment = chosen.length === 1 ? chosen[0] : undefined
   const configured = onlyDeployment && snapshot.settings.deployments?.find(({ name }) => name === onlyDeployment.path)
@@ -128,7 +143,10 @@ function* describeCurrentDeployment(
 const toChoice = (deployment: Deployment): DeploymentChoice =>
   isChart(deployment) ? { helm: deployment.path } : { kustomize: deployment.path }
 
-/** Answers call the top folder of the workspace ".", which says nothing in a menu. It gets its real name here. */
+/**
+ * Returns the name of a path for a menu. Answers call the top folder of the workspace ".", so it gets its real name
+ * here.
+ */
 function formatTitle(path: string, snapshot: Snapshot): string {
   const name = snapshot.nameOf(path)
   return name === '.' ? path.slice(path.lastIndexOf('/') + 1) : name
@@ -143,6 +161,10 @@ function* listOffers(text: OpenText, snapshot: Snapshot, contexts?: string[]): T
   return [...listConfiguredOffers(text, snapshot, contexts !== undefined), ...detected, ...clusters]
 }
 
+/**
+ * Lists the deployments of the file's .whichrule.yaml for the user to select. Live clusters are only included if
+ * `withClusters` is true.
+ */
 function listConfiguredOffers(
   { session, uri }: OpenText,
   snapshot: Snapshot,
@@ -160,7 +182,10 @@ function listConfiguredOffers(
     }))
 }
 
-/** A configuration that lists deployments usually hides the others. They are offered here, so that the user can save more. */
+/**
+ * Lists the entry points, kustomizations and charts that are found in the files. A configuration that lists deployments
+ * usually hides them, but they are offered here, so that the user can save more.
+ */
 function* listDetectedOffers(snapshot: Snapshot): Task<DeploymentOffer[]> {
   const unconfigured = snapshot.settings.deployments ? snapshot.withDefinitions(undefined) : snapshot
   const { built, charts } = yield* unconfigured.deployments()

@@ -25,6 +25,10 @@ export const handleDiff = (session: Session, token: CancellationToken): Promise<
 export const handleWalkthroughDiff = (session: Session, token: CancellationToken): Promise<DiffResult | null> =>
   diffFiles(session, isWalkthroughUri, token)
 
+/**
+ * Compares each group with its baseline if `isCompared` accepts one of its baseline files, and merges the results.
+ * Returns null if the client has sent no baseline.
+ */
 async function diffFiles(
   session: Session,
   isCompared: (uri: string) => boolean,
@@ -94,7 +98,10 @@ function getBaselineSnapshot(session: Session, group: string, after: Snapshot): 
   return snapshot
 }
 
-/** The client only sends the files that may differ, so all others are taken from the current version. */
+/**
+ * Lists a group's files as they are in the baseline. The client only sends the files that may differ, so all others are
+ * taken from the current version.
+ */
 function listBaselineFiles({ workspace, baselines }: Session, group: string, after: Snapshot): SourceFile[] {
   const files = new Map(after.files)
   for (const version of workspace.versionsOf(baselines.contents() ?? new Map())) {

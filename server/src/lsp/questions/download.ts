@@ -49,7 +49,10 @@ async function findMissingInWorkspace(
   return missing
 }
 
-/** The values that the user has selected for a chart can need further charts. */
+/**
+ * Lists the remote sources that a group still has to download, with and without the selected deployment. The values
+ * that the user has selected for a chart can need further charts.
+ */
 async function findMissingInGroup(
   { workspace, scopes, selections }: Session,
   group: string,

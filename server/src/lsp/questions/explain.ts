@@ -12,9 +12,10 @@ import { summarizeCommand } from '../../features/query/overall.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
 import { parseRequest } from '../../request/parse-request.ts'
-import { deploymentWithNames } from '../../workspace/choice/open-deployment.ts'
+import { deploymentWithNames, type OpenDeployment } from '../../workspace/choice/open-deployment.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { getOpenRequestFiles } from '../../workspace/request-files.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { relocateObject } from '../located-object.ts'
@@ -25,15 +26,19 @@ import type { OpenText } from '../session.ts'
 
 /** Answers whichrule/explain for the files as shown in the editor, saved or not, and the files related to them. */
 export async function handleExplain(text: OpenText, params: unknown): Promise<Task<ExplainResult>> {
-  return explainFrom(await awaitQueryContext(text), text, params)
+  return answerExplain(await awaitQueryContext(text), text, params)
 }
 
-function* explainFrom(
+/**
+ * Explains the request in `params`, or each request that a kubectl command sends, and suggests follow-up questions
+ * about the main one. Returns a problem if the text cannot be parsed.
+ */
+function* answerExplain(
   { snapshot, options }: QueryContext,
   { session, uri, stream }: OpenText,
   params: unknown,
 ): Task<ExplainResult> {
-  const shown = session.documents.get(uri)?.stream() ?? stream
+  const editorStream = session.documents.get(uri)?.stream() ?? stream
   const text = readTextParam(params, 'request')
   const parsed = parseRequest(
     text,
@@ -44,19 +49,23 @@ function* explainFrom(
   if ('problem' in parsed) return parsed
   const settings = {
     ...options,
-    asked: analyzers.filter(analyzer => isAsked(params)({ analyzer })),
-    auditPolicies: listStandaloneObjects(uri, shown, params),
+    asked: analyzers.filter(analyzer => isRequestedKind({ analyzer }, params)),
+    auditPolicies: listStandaloneObjects(uri, editorStream, params),
     locate: (object: KubernetesObject) => relocateObject(object, snapshot, session.converter),
     mostSteps: DISPLAY_LIMITS.steps,
   }
-  const asked = once(
-    () => new Set(objectsIn(uri, documentsAsked(shown, params), params).map(({ analyzer }) => analyzer.id)),
-  )
+  const getRequestedKinds = once(() => {
+    const objects = listRequestedObjects(uri, selectRequestedDocuments(editorStream, params), params)
+    return new Set(objects.map(({ analyzer }) => analyzer.id))
+  })
   const answeredRequests = yield* mapTask(parsed.requests, function* (request) {
     return { request, explanations: yield* explainInSnapshot(request, snapshot, settings) }
   })
   const command = moveAuditToSentRequests(answeredRequests, parsed.main)
-  const answers = command.answers.map(({ request, explanations }) => ({ request, ...partsOf(explanations, asked) }))
+  const answers = command.answers.map(({ request, explanations }) => ({
+    request,
+    ...splitByRequestedKind(explanations, getRequestedKinds),
+  }))
   const main = answers[command.main]
   const followUps = main
     ? [
@@ -67,78 +76,120 @@ function* explainFrom(
   return {
     ...summarizeCommand(answers, command.main),
     request: answers.map(({ request }) => request),
-    answers: answers.map(({ request, ...parts }) => ({ title: formatRequestTitle(request), ...parts })),
+    answers: answers.map(({ request, ...split }) => ({ title: formatRequestTitle(request), ...split })),
     ...(followUps.length > 0 && { followUps }),
   }
 }
 
-interface Parts {
+interface SplitExplanations {
   explanations: TitledExplanation[]
   others?: TitledExplanation[]
 }
 
-/** If a kind that was asked answers, the other kinds are set aside. */
-function partsOf(explanations: readonly Explanation[], asked: () => ReadonlySet<string>): Parts {
-  const titledExplanations = explanations.map(explanation => ({
-    ...explanation,
-    engine: titleOfAnalyzer(explanation.kind),
-  }))
-  const others = titledExplanations.length > 1 ? titledExplanations.filter(({ kind }) => !asked().has(kind)) : []
-  if (others.length === 0 || others.length === titledExplanations.length) return { explanations: titledExplanations }
-  return { explanations: titledExplanations.filter(({ kind }) => asked().has(kind)), others }
+/**
+ * Adds a title to each explanation, and moves those of kinds that were not requested to `others`. If no requested kind
+ * answers, all stay in `explanations`.
+ */
+function splitByRequestedKind(
+  explanations: readonly Explanation[],
+  getRequestedKinds: () => ReadonlySet<string>,
+): SplitExplanations {
+  const titled = explanations.map(explanation => ({ ...explanation, engine: titleOfAnalyzer(explanation.kind) }))
+  const others = titled.length > 1 ? titled.filter(({ kind }) => !getRequestedKinds().has(kind)) : []
+  if (others.length === 0 || others.length === titled.length) return { explanations: titled }
+  return { explanations: titled.filter(({ kind }) => getRequestedKinds().has(kind)), others }
 }
 
-/** Example requests for users who want to ask and do not know the form. */
+/** Answers whichrule/requestExamples, for users who do not know how to write a request. */
 export const handleRequestExamples = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
-  examplesFrom(await awaitQueryContext(text), text, params)
+  listExampleRequests(await awaitQueryContext(text), text, params)
 
-/** The objects are those that the deployment makes of the file's, or else others that it has. */
-function* examplesFrom(
+/**
+ * Lists example requests that the file's objects decide. It prefers the deployed policies, because a chart or an
+ * overlay can change the names in the file.
+ */
+function* listExampleRequests(
   { snapshot, options }: QueryContext,
   { uri, stream }: OpenText,
   params: unknown,
 ): Task<string[]> {
-  const documents = documentsAsked(stream, params)
-  const written = objectsIn(uri, documents, params)
-  const alone = written.filter(({ analyzer }) => !analyzer.relations)
-  if (alone.length > 0 && alone.length === written.length)
-    return yield* requestExamplesTask(alone, { ...options, snapshot })
+  const documents = selectRequestedDocuments(stream, params)
+  const fileObjects = listRequestedObjects(uri, documents, params)
+  const standaloneObjects = fileObjects.filter(isStandalone)
+  // If no object depends on others, the deployment is not needed.
+  if (standaloneObjects.length > 0 && standaloneObjects.length === fileObjects.length)
+    return yield* requestExamplesTask(standaloneObjects, { ...options, snapshot })
   const deployed = yield* deploymentWithNames(snapshot, options)
-  const fileObjects = documents.flatMap(({ document }) => findObjectsFromDocument(deployed, document))
-  const isBuilt =
-    !snapshot.project().isPlain(resolvePath(uri)) || deployed.chosen.some(({ source }) => source !== 'files')
-  const isSameKind = ({ analyzer }: SupportedObject) =>
-    written.length === 0 || written.some(writtenPolicy => writtenPolicy.analyzer === analyzer)
-  const [built = []] = (isBuilt ? [fileObjects, deployed.objects()] : [])
-    .map(objects =>
-      filterPolicies(deployed, objects).filter(
-        policy => policy.analyzer.relations && isAsked(params)(policy) && isSameKind(policy),
-      ),
-    )
-    .filter(policies => policies.length > 0)
-  const objects = built.length > 0 ? [...alone, ...built] : written
-  // The general examples would not be of the kind that is asked.
+  const deployedPolicies = canDifferWhenDeployed(uri, snapshot, deployed)
+    ? findDeployedPolicies(deployed, documents, policy => canReplaceFileObjects(policy, fileObjects, params))
+    : []
+  const objects = deployedPolicies.length > 0 ? [...standaloneObjects, ...deployedPolicies] : fileObjects
+  // Without an object of the requested kind, there are no examples.
   if (objects.length === 0 && readOptionalTextParam(params, 'kind') !== undefined) return []
   return yield* requestExamplesTask(objects, { ...options, snapshot, deployed })
 }
 
-/** Each is evaluated alone, whatever other files contain. The ranges count from its document's first line. */
-export const listStandaloneObjects = (uri: string, stream: YamlStream, params: unknown): SupportedObject[] =>
-  objectsIn(
-    uri,
-    documentsAsked(stream, params).map(at => ({ ...at, offset: 0, line: 0 })),
-    params,
-  ).filter(({ analyzer }) => !analyzer.relations)
+/**
+ * Whether the deployed objects can differ from the file's text. They cannot if the file and all chosen deployments are
+ * plain files, without kustomize or Helm.
+ */
+const canDifferWhenDeployed = (uri: string, snapshot: Snapshot, deployed: OpenDeployment): boolean =>
+  !snapshot.project().isPlain(resolvePath(uri)) || deployed.chosen.some(({ source }) => source !== 'files')
 
-function documentsAsked({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
+/**
+ * Returns the deployed policies that come from these documents and that `isWanted` accepts. If there are none, it
+ * returns all of the deployment's policies that `isWanted` accepts.
+ */
+function findDeployedPolicies(
+  deployed: OpenDeployment,
+  documents: readonly StreamDocument[],
+  isWanted: (policy: SupportedObject) => boolean,
+): SupportedObject[] {
+  const objectsFromDocuments = documents.flatMap(({ document }) => findObjectsFromDocument(deployed, document))
+  const ownPolicies = filterPolicies(deployed, objectsFromDocuments).filter(isWanted)
+  return ownPolicies.length > 0 ? ownPolicies : filterPolicies(deployed, deployed.objects()).filter(isWanted)
+}
+
+/**
+ * Whether a deployed policy can provide examples in place of the file's objects. It must not be standalone, must have
+ * the requested kind and, if the file has objects, the kind of one of them.
+ */
+function canReplaceFileObjects(
+  policy: SupportedObject,
+  fileObjects: readonly SupportedObject[],
+  params: unknown,
+): boolean {
+  if (isStandalone(policy) || !isRequestedKind(policy, params)) return false
+  return fileObjects.length === 0 || fileObjects.some(({ analyzer }) => analyzer === policy.analyzer)
+}
+
+/**
+ * Lists the requested objects that are evaluated without other objects, such as audit policies. Their ranges count from
+ * their document's first line.
+ */
+export const listStandaloneObjects = (uri: string, stream: YamlStream, params: unknown): SupportedObject[] =>
+  listRequestedObjects(
+    uri,
+    selectRequestedDocuments(stream, params).map(streamDocument => ({ ...streamDocument, offset: 0, line: 0 })),
+    params,
+  ).filter(isStandalone)
+
+/** Whether an object is independent of all others, as an audit policy is. */
+const isStandalone = ({ analyzer }: SupportedObject): boolean => !analyzer.relations
+
+/** Returns the document with the index `params.document`, or all documents if there is no such parameter. */
+function selectRequestedDocuments({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
   const { document } = isObject(params) ? params : {}
   return isNonNegativeInteger(document) ? documents.slice(document, document + 1) : documents
 }
 
-const objectsIn = (uri: string, documents: readonly StreamDocument[], params: unknown): SupportedObject[] =>
-  documents.flatMap(at => supportedObjects(uri, at)).filter(isAsked(params))
+const listRequestedObjects = (uri: string, documents: readonly StreamDocument[], params: unknown): SupportedObject[] =>
+  documents
+    .flatMap(streamDocument => supportedObjects(uri, streamDocument))
+    .filter(object => isRequestedKind(object, params))
 
-const isAsked = (params: unknown): ((object: Pick<SupportedObject, 'analyzer'>) => boolean) => {
+/** Whether an object has the kind `params.kind`. Without that parameter, every kind counts as requested. */
+function isRequestedKind({ analyzer }: Pick<SupportedObject, 'analyzer'>, params: unknown): boolean {
   const { kind } = isObject(params) ? params : {}
-  return object => typeof kind !== 'string' || object.analyzer.id === kind
+  return typeof kind !== 'string' || analyzer.id === kind
 }

@@ -24,7 +24,7 @@ export function createMarkerPublisher(connection: Connection, session: Session):
 
   async function publish(): Promise<void> {
     isWaiting = false
-    const current = await diagnosticsOfGoFiles(session)
+    const current = await findGoFileDiagnostics(session)
     for (const uri of new Set([...sentDiagnostics.keys(), ...current.keys()])) {
       const diagnostics = current.get(uri) ?? []
       if (JSON.stringify(diagnostics) === JSON.stringify(sentDiagnostics.get(uri))) continue
@@ -40,7 +40,11 @@ export function createMarkerPublisher(connection: Connection, session: Session):
   }
 }
 
-export async function diagnosticsOfGoFiles(session: Session): Promise<Map<string, Diagnostic[]>> {
+/**
+ * Checks the kubebuilder markers in the saved Go files, and returns the diagnostics by URI. Files without problems have
+ * no entry.
+ */
+export async function findGoFileDiagnostics(session: Session): Promise<Map<string, Diagnostic[]>> {
   const { workspace, writer } = session
   const groups = new Set((await workspace.markerFilesWhenRead()).map(workspace.groupNameOf))
   const problems: Problem[] = []

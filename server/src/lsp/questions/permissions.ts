@@ -24,6 +24,7 @@ import { WHO_CAN } from '../who-can.ts'
 export const handlePermissions = async (text: OpenText, params: unknown) =>
   answerPermissions(await awaitQueryContext(text), text, params)
 
+/** Lists the permissions of the user and groups in `params`, up to the display limit. `leftOut` counts the others. */
 function* answerPermissions(context: QueryContext, text: OpenText, params: unknown): Task<Limited<Permissions>> {
   const user = readTextParam(params, 'user')
   const groups = readGroupsParam(params)
@@ -48,6 +49,10 @@ type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | 
 export const handleHolders = async (text: OpenText, params: unknown) =>
   answerHolders(await awaitQueryContext(text), text, params)
 
+/**
+ * Lists who can send the request in `params`, up to the display limit. Returns a problem if the text cannot be parsed,
+ * or is not a request to kube-apiserver.
+ */
 function* answerHolders(context: QueryContext, text: OpenText, params: unknown): Task<HoldersAnswer> {
   const { namespace = ANY_NAMESPACE, kubernetesVersion } = context.options
   const files = getOpenRequestFiles(context.snapshot, context.options)
@@ -61,7 +66,10 @@ function* answerHolders(context: QueryContext, text: OpenText, params: unknown):
   return { request, title: formatRequestTitle(request), ...limitHolders(holders) }
 }
 
-/** Both lists share one limit, and those who can send the request itself come first. */
+/**
+ * Shortens `holders` and `byOtherVerbs` to the display limit. Both lists share one limit, and those who can send the
+ * request itself come first.
+ */
 function limitHolders(result: Holders): Limited<Holders> {
   const { holders, byOtherVerbs = [] } = result
   const shownHolders = holders.slice(0, DISPLAY_LIMITS.entries)
@@ -105,7 +113,7 @@ const toQueryOptions = ({ session }: OpenText, { snapshot, options }: QueryConte
   locate: (object: KubernetesObject) => relocateObject(object, snapshot, session.converter),
 })
 
-/** Skips values that are not strings. Returns undefined if the client has sent no list. */
+/** Reads `params.groups`. Skips values that are not strings. Returns undefined if the client has sent no list. */
 function readGroupsParam(params: unknown): string[] | undefined {
   const { groups } = isObject(params) ? params : {}
   return Array.isArray(groups) ? groups.filter(group => typeof group === 'string') : undefined

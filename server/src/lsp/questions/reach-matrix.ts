@@ -47,6 +47,10 @@ function toMember(end: ReachEnd): ReachHeading['members'][number] {
   return { name: end.title.slice(prefix.length), workload: `${prefix}${end.kind}/${end.name}` }
 }
 
+/**
+ * Summarizes the connections from one source to one destination by the first, which is the most open. Returns null if
+ * there are none.
+ */
 function toCell(reach: Reach, connections: readonly CellConnection[], nameEnd: typeof nameInRequest): ReachCell | null {
   const [mostOpen] = connections
   if (!mostOpen) return null
@@ -57,6 +61,7 @@ function toCell(reach: Reach, connections: readonly CellConnection[], nameEnd: t
     ports: abbreviatePorts(connections),
     ...(isPartial && { isPartial }),
     description: describeConnections(reach, connections),
+    // If a request cannot name both ends, the cell links to the deciding place in the files instead.
     ...(from && to ? { request: `${from} -> ${to}` } : findDecidingPlace(reach, mostOpen)),
   }
 }
@@ -82,7 +87,10 @@ const CLUSTER_ENDS: ReadonlyMap<string, string> = new Map([
   ['kube-apiserver', 'kube-system/kube-apiserver'],
 ])
 
-/** Returns undefined for an end that a request cannot name, such as the pods of a selector or "*.example.com". */
+/**
+ * Returns how a request names one end of a connection. Returns undefined for an end that a request cannot name, such as
+ * the pods of a selector or "*.example.com".
+ */
 function nameInRequest(end: CellEnd): string | undefined {
   if ('uri' in end) return isValidEnd(end.title) ? end.title : undefined
   if ('ranges' in end && end.ranges.length > 0) return chooseAddress(end)

@@ -20,6 +20,10 @@ export async function handleReach(text: OpenText, params: unknown): Promise<Task
   return answerReach(await awaitQueryContext(text), text, params)
 }
 
+/**
+ * Lists the connections of the workload or namespace in `params`, or else of all workloads. Returns them as a picture,
+ * or as a matrix if `needsMatrix` says so.
+ */
 function* answerReach({ snapshot, options }: QueryContext, { session }: OpenText, params: unknown): Task<ReachResult> {
   const namespace = readOptionalTextParam(params, 'namespace')
   const workloadsOfNamespace = namespace === undefined ? undefined : `${namespace}/*`
@@ -44,7 +48,9 @@ function toPicture(reach: Reach, params: unknown): ReachPicture {
   }
 }
 
-/** Lines and boxes link to their places if the client names the command that shows one. */
+/**
+ * Renders the connections as SVG. Lines and boxes link to their places if the client names the command that shows one.
+ */
 function renderPicture(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
   const { revealCommand, nonce } = isObject(params) ? params : {}
   const pageOptions = typeof nonce === 'string' ? { nonce, pageNotes } : {}
@@ -79,7 +85,10 @@ const toList = (reach: Reach, { members, reaches, isReachedBy }: WorkloadConnect
   isReachedBy: toRows(reach, isReachedBy),
 })
 
-/** Denied connections get no row, because everything that the page does not list is denied. */
+/**
+ * Converts a workload's peers to rows of the page. Denied connections get no row, because everything that the page does
+ * not list is denied.
+ */
 const toRows = (reach: Reach, groups: readonly EndpointGroup[]): ReachRow[] =>
   groups.flatMap(({ titles, allowed, ports, parts }) =>
     allowed === 'none' ? [] : { allowed, ports, with: titles, because: parts.map(part => toPart(reach, part)) },

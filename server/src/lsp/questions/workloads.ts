@@ -18,28 +18,36 @@ import type { OpenText } from '../session.ts'
 export const handleWorkloads = async (text: OpenText, params: unknown): Promise<Task<WorkloadsResult>> =>
   listWorkloads(await awaitQueryContext(text), text, params)
 
+/**
+ * Lists the deployed workloads and their namespaces, as scopes for whichrule/reach. `here` has the workload and
+ * namespace at the cursor, if they are in these lists.
+ */
 function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, params: unknown): Task<WorkloadsResult> {
   const deployed = yield* deploymentWithNames(snapshot, options)
   const workloads = deployed.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+  // Only real names are offered. FILES_NAMESPACE is the substitute for a namespace that the files do not name.
   const namespaces = [...new Set(workloads.map(({ namespace }) => namespace))]
     .filter(namespace => namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace))
     .sort()
   const object = findObjectAtCursor(text, deployed, params)
   const { namespace, workload } = findWorkloadScopes(object, options.namespace)
-  const titles = workloads.map(formatWorkloadAddress).sort()
+  const addresses = workloads.map(formatWorkloadAddress).sort()
   const needsDownload = deployed.chosen.some(({ gaps }) => gaps.some(({ remote }) => remote !== undefined))
   return {
     namespaces,
-    workloads: titles,
+    workloads: addresses,
     ...(needsDownload && { needsDownload }),
     here: {
       ...(namespace !== undefined && namespaces.includes(namespace) && { namespace }),
-      ...(workload !== undefined && titles.includes(workload) && { workload }),
+      ...(workload !== undefined && addresses.includes(workload) && { workload }),
     },
   }
 }
 
-/** The deployed object comes first, because a chart or an overlay can change the name and namespace that the text has. */
+/**
+ * Returns the object at `params.position`, if the client has sent one. The deployed object comes first, because a chart
+ * or an overlay can change the name and namespace that the text has.
+ */
 function findObjectAtCursor({ session, uri, stream }: OpenText, deployed: OpenDeployment, params: unknown) {
   if (!isObject(params) || !params.position) return undefined
   const position = session.converter.position(stream, readPositionParam(params))
