@@ -17,8 +17,8 @@ import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 
 /**
- * A short name means a service account, unless a binding or an audit policy has a user of exactly this name. `likely` is the
- * namespace of the question.
+ * Resolves the name after --as to a full user name. A short name means a service account, unless a binding or an audit
+ * policy has a user of exactly this name. `likely` is the namespace of the question.
  */
 export function findMeantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
   const parts = user.split('/')

@@ -39,7 +39,10 @@ export function createBaseline(texts: readonly SourceText[] = []): FindOld {
   return Object.assign(find, { ofOtherKind: createOtherKindFinder(texts) })
 }
 
-/** Read on demand, because most rules only need the old object. */
+/**
+ * Looks up objects of other kinds in the baseline. They are read on demand, because most rules only need the old
+ * object.
+ */
 function createOtherKindFinder(texts: readonly SourceText[]): NonNullable<FindOld['ofOtherKind']> {
   const known = once(() => {
     const objects = texts.flatMap(({ uri, text }) =>
@@ -79,8 +82,8 @@ export function createAcceptedBaseline(texts: readonly SourceText[], options: Fe
 }
 
 /**
- * Uses the names in the file, because a deployment can give an object another namespace. undefined without a name: such an
- * object is always new.
+ * The key by which a policy is found in the baseline. It uses the names in the file, because a deployment can give an
+ * object another namespace. undefined without a name: such an object is always new.
  */
 function identifyPolicy({ document, path, kind: written }: KubernetesObject, analyzer: Analyzer): string | undefined {
   const root = nodeAt(document.root, path)

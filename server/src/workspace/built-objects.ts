@@ -83,7 +83,10 @@ const hasPlace = ({ namespace, near, isClusterWide = false }: Gap): boolean =>
 /** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
 type ReadCluster = (deployments: readonly Deployment[], switchedOn?: SwitchedOn, isWide?: boolean) => Cluster
 
-/** Equal requests get the same cluster, so that rules share what they have computed for it. */
+/**
+ * Reads the cluster of some deployments. Equal requests get the same cluster, so that rules share what they have
+ * computed for it.
+ */
 function createClusterCache(snapshot: Snapshot, built: readonly Deployment[], layout: Reuse): ReadCluster {
   const numbers = new Map(built.map((deployment, i) => [deployment, i]))
   const numberOf = (deployment: Deployment) => numbers.get(deployment) ?? numbers.set(deployment, numbers.size).size - 1

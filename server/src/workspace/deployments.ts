@@ -49,7 +49,10 @@ export interface DeploymentSettings {
   kubernetesVersion?: string | undefined
 }
 
-/** `structure` is a token that stays the same as long as no object is added, removed or renamed. */
+/**
+ * Finds everything that can be applied: entry points, overlays, charts and plain files. `structure` is a token that
+ * stays the same as long as no object is added, removed or renamed.
+ */
 export function* findDeployments(
   project: Project,
   settings: DeploymentSettings,
@@ -98,7 +101,10 @@ function* listCharts(
   return charts.filter(({ chart, isNamed }) => isNamed || !chart.files.every(({ path }) => isIncluded(path)))
 }
 
-/** An entry point is a cluster of its own. Edits within objects do not change the groups. */
+/**
+ * Groups the deployments into clusters so that each is in at least one, as `check` and `diff` need it. An entry point
+ * is a cluster of its own. Edits within objects do not change the groups.
+ */
 function* coverDeployments(built: readonly Deployment[], structure: object, reuse: Reuse): Task<Cover> {
   const rest = built.filter(deployment => !isEntryPoint(deployment))
   yield* preloadObjects(built)

@@ -54,7 +54,10 @@ const isSameValues = (a: readonly (Node | string)[] = [], b: readonly (Node | st
 const isSameValue = (a: Node | string, b: Node | string | undefined): boolean =>
   typeof a === 'object' && typeof b === 'object' ? isSameNode(a, b) : a === b
 
-/** Several inputs can have the same key, so each key has a list. */
+/**
+ * Flattens the inputs of a gap into values by their path, for comparing them. Several inputs can have the same key, so
+ * each key has a list.
+ */
 function collectValuesByPath(inputs: readonly GapInput[]): Map<string, (Node | string)[]> {
   const leaves = inputs.flatMap(input =>
     leavesOfInput(input).filter(({ path }) => input.only?.some(step => path.split('.').includes(step)) ?? true),
@@ -79,7 +82,7 @@ function leavesOfInput(input: GapInput): Leaf[] {
   return problems.length > 0 ? [{ path: input.name || 'values', value: input.yaml }] : listLeaves(input.name, root)
 }
 
-/** An alias is a leaf, because aliases of aliases can multiply. */
+/** The scalars of a tree with their paths. An alias is a leaf, because aliases of aliases can multiply. */
 function listLeaves(name: string, root: Node | undefined): Leaf[] {
   const nodes = root ? [{ path: name, value: root }] : []
   for (const { path, value } of nodes) {

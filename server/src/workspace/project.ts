@@ -86,7 +86,10 @@ export function* searchFiles(files: Iterable<SourceFile>): Task<void> {
   }
 }
 
-/** `chosen` are the folders of the overlays. By default, these are the kustomizations that no other one includes. */
+/**
+ * Sorts the files into kustomizations, charts and plain files. `chosen` are the folders of the overlays. By default,
+ * these are the kustomizations that no other one includes.
+ */
 export function readProject(
   sourceFiles: readonly SourceFile[],
   downloads: Downloads,
@@ -134,7 +137,10 @@ interface KustomizationIndex {
   commented: ReadonlySet<string>
 }
 
-/** If a folder has several kustomizations, the first one counts. */
+/**
+ * Indexes the kustomizations by folder, and records what they include. If a folder has several kustomizations, the
+ * first one counts.
+ */
 function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
   const reversed = files.flatMap(readKustomizationFile).toReversed()
   const byFolder = new Map(reversed.map(kustomization => [kustomization.folder, kustomization]))
@@ -148,7 +154,10 @@ function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
   }
 }
 
-/** A file that nothing includes is a plain file. But next to a kustomization, or in one of its comments, it is switched off. */
+/**
+ * Decides for each file whether it is applied by itself. A file that nothing includes is a plain file. But next to a
+ * kustomization, or in one of its comments, it is switched off.
+ */
 function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {
   const { byFolder, included, patches, commented } = index
   const assertions = findAssertionFiles(files)
@@ -175,7 +184,10 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
   }
 }
 
-/** The overlay can be one that Flux or Argo CD has edited or generated, so it replaces the one in its folder. */
+/**
+ * The files that the build of an overlay reads. The overlay can be one that Flux or Argo CD has edited or generated, so
+ * it replaces the one in its folder.
+ */
 function listBuildInputs(
   overlay: Kustomization,
   { byFolder }: KustomizationIndex,

@@ -178,7 +178,10 @@ function decoded(uri: string): string {
   }
 }
 
-/** undefined for objects that the API server rejects, and for embedded texts. */
+/**
+ * An object as "kubectl apply -f" would send it. Returns undefined for objects that the API server rejects, and for
+ * embedded texts.
+ */
 function toFileObject(object: KubernetesObject): FileObject | undefined {
   const { apiVersion, kind, root, path, outerPath } = object
   if (apiVersion === undefined || kind === undefined || outerPath.length > 0) return undefined

@@ -66,7 +66,7 @@ export function withFileEdits(attempt: Attempt, remedy: AppliedRemedy, { edits, 
   }
 }
 
-/** The remedy only has new objects. */
+/** Applies a remedy that only has new objects by printing them, instead of editing a file. */
 export function withPrintedObjects(attempt: Attempt, remedy: AppliedRemedy): Attempt {
   const values = remedy.edits.flatMap(edit => ('values' in edit ? edit.values : []))
   const printed = values.map(value => printDocument(createPrintableDocument(withoutUnknownValues(value)), {}))

@@ -22,7 +22,7 @@ import {
   isInRangeLoop,
 } from './template.ts'
 
-/** [] if one of the changes has no place. */
+/** The file edits for the changes of an object. Returns [] if one of the changes has no place. */
 export function writeChanges(built: KubernetesObject, given: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const changes = given.map(change =>
     'value' in change ? { ...change, value: withoutAddedLabels(change.value, built) } : change,
@@ -76,7 +76,10 @@ function editWhereWritten(built: KubernetesObject, changes: readonly Change[], s
   return written.length === changes.length && edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
-/** The changes have the same place. The text in a "range" is also that of other objects. */
+/**
+ * Translates changes of a rendered object into edits of its chart. The changes have the same place. The text in a
+ * "range" is also that of other objects.
+ */
 function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const [first] = changes
   if (!first) return []
@@ -106,7 +109,7 @@ function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: 
   return [reveal(insertAfterTemplateKey(key, column, indentedTo(column + dashIndent)))]
 }
 
-/** The first scalar of a value leads to the place where it is written. */
+/** Finds where a value of a built object is written. Its first scalar leads there. */
 function writtenAt(built: KubernetesObject, path: Path): { object: KubernetesObject; path: Path } | undefined {
   const below = firstScalarIn(built, path)
   const { object, at } = findWrittenPlace(built, atValue([...path, ...below]))

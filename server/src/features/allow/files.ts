@@ -60,7 +60,10 @@ function placeChanges(
   return edits.length > 0 ? [{ edits, isInBase: edits.some(createBaseTest(object, overlays, snapshot)) }] : []
 }
 
-/** They go into the outermost overlay. But if several overlays have the request, their common base serves all of them. */
+/**
+ * Finds the files for new objects. They go into the outermost overlay. But if several overlays have the request, their
+ * common base serves all of them.
+ */
 function placeNewObjects(edit: NewObjects, snapshot: Snapshot, cluster: AskedCluster): Placement[] {
   return neighborsFor(edit, cluster, snapshot).flatMap(near => {
     const [neighbor] = near
@@ -122,7 +125,10 @@ function neighborsFor({ near, account }: NewObjects, cluster: AskedCluster, snap
   ]
 }
 
-/** Charts name an account after their release. So of the applications in its namespace, the name tells which one it is from. */
+/**
+ * Finds the application that installs an account. Charts name an account after their release. So of the applications in
+ * its namespace, the name tells which one it is from.
+ */
 function installerOfAccount(
   { namespace, name }: { namespace: string; name: string },
   deployments: readonly Deployment[],
@@ -136,7 +142,7 @@ function installerOfAccount(
   return longest ?? (installers.length === 1 ? installers[0] : undefined)
 }
 
-/** The innermost first. */
+/** The kustomizations that include an object's file. The innermost comes first. */
 function kustomizationsAbove(
   object: KubernetesObject,
   snapshot: Snapshot,

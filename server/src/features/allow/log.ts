@@ -40,7 +40,10 @@ interface LogGoal {
   requests: readonly ApiRequest[]
 }
 
-/** `isAllowed` means that all requests already have this level. There is at most one edit. */
+/**
+ * Finds the edit of an audit policy that logs requests at a level. `isAllowed` means that all requests already have
+ * this level. There is at most one edit.
+ */
 export function* logRequest(
   snapshot: Snapshot,
   { uri, document }: Pick<Explanation, 'uri' | 'document'>,

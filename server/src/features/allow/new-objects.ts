@@ -24,7 +24,10 @@ import { findEnclosingBlocks, findKeyInTemplate, insertAfterTemplateKey, isInRan
 
 type Value = { [key: string]: Json }
 
-/** After a neighbor in its file or template; or in a new file of a kustomization that takes the neighbor in, or of its folder. */
+/**
+ * The places for new objects: after a neighbor in its file or template; or in a new file of a kustomization that takes
+ * the neighbor in, or of its folder.
+ */
 export function findPlacesForObjects(
   { values, near }: NewObjects,
   overlays: readonly Kustomization[],
@@ -66,7 +69,10 @@ export function findPlacesForObjects(
   return [beside.find(({ length }) => length > 0) ?? [], ...inNewFile]
 }
 
-/** They get the condition of a neighbor, if possible of the same API group: a chart can have a switch for all roles. */
+/**
+ * Adds new objects to a chart's template. They get the condition of a neighbor, if possible of the same API group: a
+ * chart can have a switch for all roles.
+ */
 function inTemplate(values: readonly NewObject[], near: readonly KubernetesObject[], snapshot: Snapshot): FileEdit[] {
   const installed = installedChartOf(near[0] as KubernetesObject)
   if (!installed || values.some(value => isForOneCustomer(value, near, installed))) return []
@@ -89,7 +95,10 @@ function inTemplate(values: readonly NewObject[], near: readonly KubernetesObjec
   return []
 }
 
-/** A chart that no application of these files installs is for many users. A namespace of one of them does not belong into it. */
+/**
+ * Whether new objects name a namespace that does not belong into a chart. A chart that no application of these files
+ * installs is for many users. A namespace of one of them does not belong into it.
+ */
 function isForOneCustomer(
   { metadata }: NewObject,
   near: readonly KubernetesObject[],
@@ -138,7 +147,10 @@ function asWrittenNextTo(neighbor: KubernetesObject, value: NewObject): Value {
   return isSame && written === '' ? withoutNamespace(value) : withoutUnknownValues(value)
 }
 
-/** kustomize only renames and moves a subject if it is written like its account. So a new binding repeats that of its neighbor. */
+/**
+ * Rewrites the subjects of a new binding for a kustomization. kustomize only renames and moves a subject if it is
+ * written like its account. So a new binding repeats that of its neighbor.
+ */
 function withSubjectsAsWritten(value: Value, neighbor: KubernetesObject): Value {
   const subjectsIn = (root: Node | undefined) =>
     createReader(root, [])

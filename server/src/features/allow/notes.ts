@@ -35,7 +35,10 @@ function nameOtherCopies(otherCopies: readonly string[]): string[] {
   return [`Other copies still deny it: ${formatShortList(otherCopies, unquoted)}. To edit one, use --deployment.`]
 }
 
-/** Without the chart, neither its role nor its values are known, so the edit can only be new objects. */
+/**
+ * Advises to download a chart that is missing. Without the chart, neither its role nor its values are known, so the
+ * edit can only be new objects.
+ */
 function* adviseDownload({ remedies }: Attempt, { start, questions, options }: Search): Task<string[]> {
   const accounts = remedies.flatMap(({ edits }) =>
     edits.flatMap(edit => ('values' in edit ? (edit.account ?? []) : [])),

@@ -171,7 +171,10 @@ function copyOf({ candidate }: AskedCluster, { remedies }: Obstacle, { nameOf }:
   return { name: nameOf(home), paths: new Set(paths), hasObjectAtFault }
 }
 
-/** Past releases, examples and tests usually lie deeper than what they are copies of. */
+/**
+ * Sorts the copies of a deployment, the most likely one first. Past releases, examples and tests usually lie deeper
+ * than what they are copies of.
+ */
 function rankCopies(copies: readonly Copy[]): Copy[] {
   const depthOf = ({ name }: Copy) => name.split('/').length
   return distinctBy(copies, ({ name }) => name).sort(

@@ -10,7 +10,10 @@ import type { Path } from '../../yaml/path.ts'
 import { type FileEdit, mapStrings } from './file-edit.ts'
 import { findEnclosingBlocks, findKeyInTemplate, type TemplateKey } from './template.ts'
 
-/** Template parts are not YAML. So `hide` puts a word in their place, and `reveal` replaces it in the printed text. */
+/**
+ * Lets new objects contain template actions such as the release name. Template parts are not YAML. So `hide` puts a
+ * word in their place, and `reveal` replaces it in the printed text.
+ */
 export function createReleaseNameMask(neighbors: readonly KubernetesObject[], at: TemplateKey, snapshot: Snapshot) {
   const installed = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
   const parts: string[] = []

@@ -150,7 +150,9 @@ function preferenceAfterProof({ preference }: Candidate, { alsoOpens }: ProvedAt
   return preference === 'switch' && isSweeping ? 'unusual' : preference
 }
 
-/** undefined unless the attempt removes the obstacle, breaks nothing, and closes nothing. */
+/**
+ * Evaluates an attempt. Returns undefined unless the attempt removes the obstacle, breaks nothing, and closes nothing.
+ */
 function* prove(attempt: Attempt, denial: Denial, search: Search): Task<ProvedAttempt | undefined> {
   const { start, questions, options, isPasted } = search
   const { obstacle, question } = denial
@@ -186,7 +188,10 @@ export function countOpenings({ permissions, connections }: Diff): number {
   return effects.reduce((sum, { danger }) => sum + (danger ? 2 : 1), 0)
 }
 
-/** The usual remedies for the object at fault are meant to open more, so only what their titles do not say counts against them. */
+/**
+ * Orders two attempts, the better one first. The usual remedies for the object at fault are meant to open more, so only
+ * what their titles do not say counts against them.
+ */
 function compareRemovals(a: Removal, b: Removal): number {
   if (a.preference !== b.preference) return rankOf(a) - rankOf(b)
   if (a.preference === 'object at fault')

@@ -76,7 +76,10 @@ function* removeAllObstacles(search: Search): Task<Progress & { attempts: Proved
   return { ...progress, attempts: yield* asCompleteAsFirst(attempts, search) }
 }
 
-/** The best edit can remove further obstacles that another one leaves, as a ClusterRole does for other namespaces. */
+/**
+ * Keeps the alternatives that allow as much as the best attempt. The best edit can remove further obstacles that
+ * another one leaves, as a ClusterRole does for other namespaces.
+ */
 function* asCompleteAsFirst(attempts: readonly ProvedAttempt[], { questions, options }: Search): Task<ProvedAttempt[]> {
   if (attempts.length < 2) return [...attempts]
   const obstaclesLeft = yield* mapTask(attempts, function* (attempt) {
@@ -88,7 +91,10 @@ function* asCompleteAsFirst(attempts: readonly ProvedAttempt[], { questions, opt
   return attempts.filter((_, i) => obstaclesLeft[i] === obstaclesLeft[0])
 }
 
-/** The last word is that of `explain`. What depends on a gap counts as allowed if an edit has removed what denied it. */
+/**
+ * The requests that are still denied after an attempt. The last word is that of `explain`. What depends on a gap counts
+ * as allowed if an edit has removed what denied it.
+ */
 function* deniedByExplain(attempt: Attempt, { questions, options }: Search, { reasons, edited }: Progress) {
   const denied = new Map<Request, string>()
   for (const question of questions) {

@@ -27,7 +27,10 @@ export interface ValuesPlace {
   isDefault: boolean
 }
 
-/** The values with the last word, if they are the user's. Otherwise the chart's values.yaml, or new values for a downloaded chart. */
+/**
+ * Finds where to write a chart's values: the values with the last word, if they are the user's. Otherwise the chart's
+ * values.yaml, or new values for a downloaded chart.
+ */
 export function findValuesPlace(installed: InstalledChart, snapshot: Snapshot): ValuesPlace | undefined {
   const { chart, release, inlineValues } = installed
   const inFile = (path: string | undefined, isDefault: boolean): ValuesPlace | undefined => {
@@ -54,7 +57,7 @@ function inlinePlace({ object, path }: InlineValues, { files }: Snapshot): Value
   return { file, path, document: object.index, isDefault: false }
 }
 
-/** [] if the text cannot be edited. */
+/** The edits that set values in their place. Returns [] if the text cannot be edited. */
 export function writeValues({ file, path, document: index }: ValuesPlace, values: readonly ValueChange[]): FileEdit[] {
   const { document, offset } = file.stream().documents[index] ?? {}
   if (!document?.root || !isCollection(document.root)) return path.length === 0 ? [appendValues(file, values)] : []
@@ -69,7 +72,7 @@ export function writeValues({ file, path, document: index }: ValuesPlace, values
     : []
 }
 
-/** The file is empty, or only has comments. */
+/** Writes values at the end of a file that is empty, or only has comments. */
 function appendValues(file: SourceFile, values: readonly ValueChange[]): FileEdit {
   const text = file.text()
   const printed = printDocument(createPrintableDocument(nestValues(values)), {}).replaceAll(
@@ -80,7 +83,10 @@ function appendValues(file: SourceFile, values: readonly ValueChange[]): FileEdi
   return { uri: file.uri, span: { start: text.length, end: text.length }, newText: separator + printed }
 }
 
-/** Each value goes into the deepest mapping that the document has on its way. */
+/**
+ * The changes that set values in an existing document. Each value goes into the deepest mapping that the document has
+ * on its way.
+ */
 function changesAt(root: Node, start: Path, values: readonly ValueChange[]): Change[] {
   const hasEntries = (path: Path) => {
     const node = nodeAt(root, path)

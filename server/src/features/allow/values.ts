@@ -26,7 +26,10 @@ export interface ValuesEdit {
   isDefault: boolean
 }
 
-/** They are only candidates. `kinds` are those of the objects that decide. */
+/**
+ * Proposes edits of chart values that may remove an obstacle. They are only candidates. `kinds` are those of the
+ * objects that decide.
+ */
 export function* proposeValuesEdits(
   obstacle: Obstacle,
   kinds: readonly string[],
@@ -82,7 +85,10 @@ function* editsForChart(
   return edits.filter(edit => edit.edits.length > 0)
 }
 
-/** A list can belong to an object that is switched off, so it is also searched for with each switch. */
+/**
+ * Searches the values for a list that would print these items. A list can belong to an object that is switched off, so
+ * it is also searched for with each switch.
+ */
 function* listsFor(
   search: ValueSearch,
   items: readonly Json[],

@@ -70,7 +70,10 @@ export function* checkBuiltObjects(
   return findings
 }
 
-/** Only the object's own deployment can contradict it, and only what all that can share its cluster lack is missing. */
+/**
+ * Checks one built object. Only the object's own deployment can contradict it, and only what all that can share its
+ * cluster lack is missing.
+ */
 function* checkBuild(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
   const { snapshot, lookUp, namespace } = settings
   const object = placeInNamespace(build.object, namespace)
@@ -109,7 +112,10 @@ function withAdmitted(cluster: Cluster, object: KubernetesObject, analyzer: Anal
   return leftOut.size === 0 || leftOut.has(object) ? cluster : accepted
 }
 
-/** If kustomize renames objects, messages and fixes still need the names in the files. */
+/**
+ * Puts the names from the files back into findings. If kustomize renames objects, messages and fixes still need the
+ * names in the files.
+ */
 function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
   const written = build.overlay === undefined || build.object.rendered ? undefined : settings.writtenOf(build.object)
   if (!written || readObjectName(written.object).name === readObjectName(build.object).name) return reports

@@ -71,7 +71,10 @@ function problemsInGoFiles(files: readonly SourceFile[], snapshot: Snapshot, opt
   return goFiles.flatMap(({ uri }) => byUri.get(uri) ?? [])
 }
 
-/** With `as`, the first document is read literally, like kube-apiserver's file. The other documents are still checked. */
+/**
+ * The documents of a file to check. With `as`, the first document is read literally, like kube-apiserver's file. The
+ * other documents are still checked.
+ */
 function listCheckedDocuments(file: SourceFile, { as }: CheckOptions): readonly StreamDocument[] {
   const text = file.text()
   // A large file that cannot matter has not counted for the limit on what is parsed.
@@ -162,7 +165,10 @@ function* collectFindings(
   ]
 }
 
-/** An entry of a generated role that grants nothing is reported at its marker, because a fix here would not last. */
+/**
+ * Adds the findings that come from Go markers. An entry of a generated role that grants nothing is reported at its
+ * marker, because a fix here would not last.
+ */
 function* withMarkers(
   findings: readonly LocatedFinding[],
   uri: string,

@@ -115,7 +115,10 @@ const indexBuilds = (built: readonly BuiltObject[], { document }: StreamDocument
       .map(build => [build.object.path.join(), build]),
   )
 
-/** `superseded` has the places at which these reports replace those of the built objects. */
+/**
+ * Checks the objects of a document without building them. `superseded` has the places at which these reports replace
+ * those of the built objects.
+ */
 function* checkAsWritten(policies: readonly SupportedObject[], check: DocumentCheck) {
   const { settings, findOld, limit, buildsByPath, writtenCluster } = check
   const superseded = new Set<string>()
@@ -139,7 +142,10 @@ function* checkAsWritten(policies: readonly SupportedObject[], check: DocumentCh
   return { reports, superseded }
 }
 
-/** The baseline is not built with kustomize. So the findings that it adds and removes are taken from the text. */
+/**
+ * Which findings the baseline adds and removes. The baseline is not built with kustomize. So the findings
+ * that it adds and removes are taken from the text.
+ */
 function compareWithBaseline(policy: SupportedObject, { settings, findOld, writtenCluster: cluster }: DocumentCheck) {
   const withBaseline = checkPolicy(policy, settings, { cluster, findOld })
   const placesWith = new Set(withBaseline.map(identifyFindingPlace))

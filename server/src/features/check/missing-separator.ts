@@ -6,7 +6,10 @@ import { lineAt } from '../../yaml/lines.ts'
 import { type Branch, createBranchFinder } from '../../yaml/template/branches.ts'
 import type { Entry } from '../../yaml/tree.ts'
 
-/** A document with several objects is one mapping for YAML, in which the keys of the last object overwrite the others. */
+/**
+ * Finds where "---" is missing. A document with several objects is one mapping for YAML, in which the keys of the last
+ * object overwrite the others.
+ */
 export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   const root = deref(document.root)
   if (root?.type !== 'mapping' || root.flow) return []

@@ -16,7 +16,10 @@ const nameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
 const isEmpty = ({ document }: StreamDocument): boolean => isUnsetNode(deref(document.root))
 
-/** For the first document of a file. Other files are only read if it has no policy that kube-apiserver can find. */
+/**
+ * Reports a file that a kube-apiserver names as its audit policy, but that has none. It is called for the first
+ * document of a file. Other files are only read if it has no policy that kube-apiserver can find.
+ */
 export function namedPolicyFindings(
   uri: string,
   supported: readonly SupportedObject[],

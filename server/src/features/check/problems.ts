@@ -27,7 +27,10 @@ export interface LocatedFinding {
 /** Selects the fixes to offer. */
 export type ChooseFixes = (fixes: readonly ProposedFix[]) => readonly ProposedFix[]
 
-/** A problem underlines one line, unless it fades its whole range. Fixes are computed on first use. */
+/**
+ * Turns a finding into its public form. A problem underlines one line, unless it fades its whole range. Fixes are
+ * computed on first use.
+ */
 export function toProblem(
   { object, kind, finding, toRange, versions }: LocatedFinding,
   findRisks: FindFixRisks,
@@ -73,7 +76,7 @@ function toRelated(
   return relatedInDocument(object.outer, { uri: object.uri, range: rangeOfPlace(object, at), message })
 }
 
-/** [] if the change cannot be made safely. */
+/** Turns a planned fix into text edits. Returns [] if the change cannot be made safely. */
 export function toFix(object: KubernetesObject, plan: FixPlan): ProposedFix[] {
   const edits = plan.edits ? toHostFileEdits(object, plan.edits) : planEdits(object, plan)
   if (edits.length === 0) return []

@@ -4,7 +4,10 @@ import type { YamlDocument } from '../../yaml/document.ts'
 import { doubleQuoted } from '../../yaml/edit/quote.ts'
 import type { Span } from '../../yaml/tree.ts'
 
-/** Only the first error, because kubectl and kube-apiserver stop there and later errors often follow from it. */
+/**
+ * Reports only the first syntax error, because kubectl and kube-apiserver stop there and later errors often follow from
+ * it.
+ */
 export function syntaxFindings(document: YamlDocument): Finding[] {
   const { problems, unread } = document
   const [first] = problems
@@ -30,7 +33,10 @@ const starAt = ({ text }: YamlDocument, at: number): string | undefined =>
 const listed = (word: string, before: string): string =>
   before.trimEnd().endsWith(':') ? `[${doubleQuoted(word)}]` : doubleQuoted(word)
 
-/** Each of them is an error, so one fix is for all. Only the first fix that the API server accepts is offered. */
+/**
+ * The fix that quotes each bare "*". Each of them is an error, so one fix is for all. Only the first fix that the API
+ * server accepts is offered.
+ */
 function quoteStars(document: YamlDocument, write: (word: string, before: string) => string): FixPlan {
   const starts = new Set(document.problems.map(({ start }) => start))
   const edits = [...starts].flatMap(start => {
@@ -52,7 +58,7 @@ const unreadFinding = (span: Span): Finding => ({
   at: { path: [], part: 'entry', span },
 })
 
-/** An empty file, or one that contains a list or a single value. */
+/** Reports an empty file, or one that contains a list or a single value. */
 export function reportNotAMapping({ root }: YamlDocument): Finding {
   const empty = root === undefined || (root.type === 'scalar' && root.value === null)
   return {

@@ -9,7 +9,10 @@ import type { StreamDocument } from '../../yaml/document.ts'
 import { missingSeparatorFindings } from './missing-separator.ts'
 import { reportNotAMapping, syntaxFindings } from './syntax.ts'
 
-/** `analyzer` is that of the document's object. Documents that have nothing to do with supported objects have none. */
+/**
+ * The findings about the text of a document, such as syntax errors. `analyzer` is that of the document's object.
+ * Documents that have nothing to do with supported objects have none.
+ */
 export function textFindings(place: StreamDocument, options: CheckOptions, analyzer: Analyzer | undefined): Finding[] {
   const hasSupported = analyzer !== undefined
   const forced = isForcedAuditPolicy(place, options)

@@ -29,7 +29,10 @@ export const describeUnread = ({ uri, reason }: UnreadChange): NotCompared => ({
   reason: `${uri}, which ${reason}`,
 })
 
-/** `compared` are the deployments of all clusters that were compared. With `isSelection`, the user has asked for no others. */
+/**
+ * Finds the changed files that no comparison has covered, so that "No change" is never said about them. `compared` are
+ * the deployments of all clusters that were compared. With `isSelection`, the user has asked for no others.
+ */
 export function findUnaccountedFiles(
   snapshots: Versions<Snapshot>,
   compared: Versions<readonly Deployment[]>,
@@ -66,7 +69,10 @@ function isInvalidManifest(file: SourceFile, { before, after }: Versions<Snapsho
   )
 }
 
-/** A test of Chainsaw only compares objects with its files, and never applies them. */
+/**
+ * Whether a file changes an object that can be applied. A test of Chainsaw only compares objects with its files, and
+ * never applies them.
+ */
 function hasChangedObject(file: SourceFile, version: Version, snapshots: Versions<Snapshot>): boolean {
   if (snapshots[version].project().isAssertion(file.path)) return false
   const counterparts = snapshots[otherVersion(version)].files.get(file.uri)?.objects() ?? []
@@ -79,7 +85,9 @@ function hasChangedObject(file: SourceFile, version: Version, snapshots: Version
     )
 }
 
-/** An audit policy is not among them, because it is compared wherever it is. */
+/**
+ * Whether answers read objects of this kind. An audit policy is not among them, because it is compared wherever it is.
+ */
 export function isReadByAnswers(object: KubernetesObject, { reader }: Snapshot): boolean {
   if (reader.policyOf(object)?.analyzer.storage || deployerKindOf(object)) return true
   return (

@@ -101,7 +101,10 @@ function describeOneSidedGap(version: Version, same: SameGaps, comparison: Compa
   }
 }
 
-/** A gap that both versions have is compared by its inputs, or else by the text of its source. */
+/**
+ * Describes how a gap has changed. A gap that both versions have is compared by its inputs, or else by the text of its
+ * source.
+ */
 function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison): ChangedGap[] {
   const { snapshots, changes } = comparison
   if (!before.inputs || !after.inputs) {
@@ -202,7 +205,10 @@ export function isOfHalfDownloadedChart(
   )
 }
 
-/** An object that only one version has may be in the part of the other one that cannot be built. */
+/**
+ * Marks an entry as uncertain if a build fails. An object that only one version has may be in the part of the other one
+ * that cannot be built.
+ */
 export function withBuildFailures<Entry extends DiffEntry>(
   entry: Entry,
   cause: Cause,

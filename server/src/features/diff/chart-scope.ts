@@ -14,7 +14,10 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { findChangedFiles, withoutFiles } from './changed-files.ts'
 
-/** The same snapshots if a change is outside of the charts, or if anything can install a chart next to other objects. */
+/**
+ * Leaves out the charts without a change, to save work. Returns the same snapshots if a change is outside of the
+ * charts, or if anything can install a chart next to other objects.
+ */
 export function withoutOtherCharts(snapshots: Versions<Snapshot>): Versions<Snapshot> {
   const files = VERSIONS.flatMap(version => [...snapshots[version].files.values()])
   const chartFiles = [...new Set(files.filter(({ path }) => isChartFile(path)))]

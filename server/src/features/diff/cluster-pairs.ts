@@ -23,7 +23,10 @@ export interface ClusterPair extends Versions<readonly Deployment[]>, Partial<Pi
 
 type Sets = readonly (readonly Deployment[])[]
 
-/** Each pair is one cluster before and after the change. Every deployment that is asked is in at least one pair. */
+/**
+ * Matches the clusters of both versions. Each pair is one cluster before and after the change. Every deployment that is
+ * asked is in at least one pair.
+ */
 export function* pairClusters(
   snapshots: Versions<Snapshot>,
   options: ExplainOptions,
@@ -84,7 +87,10 @@ function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deploymen
   return sets[scores.indexOf(Math.max(1, ...scores))] ?? []
 }
 
-/** A chart that the user has not named is a cluster of its own, and is only rendered if one of its files has changed. */
+/**
+ * The clusters of one version. A chart that the user has not named is a cluster of its own, and is only rendered if one
+ * of its files has changed.
+ */
 function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
   const snapshot = snapshots[version]
   const { charts, cover } = yield* snapshot.deployments()

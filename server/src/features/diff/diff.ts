@@ -54,7 +54,10 @@ export interface DiffSettings extends DiffOptions {
   unreadChanges?: readonly UnreadChange[]
 }
 
-/** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
+/**
+ * What a change opens and closes. It is fastest if `before` is made from `after`, or the other way around, because they
+ * then share all that is unchanged.
+ */
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = mapVersions(version => snapshotForDeployment(given[version], settings))
   const notCompared = (settings.unreadChanges ?? []).map(describeUnread)
@@ -184,7 +187,10 @@ const toNotCompared = (
   ...(needsDownload && { needsDownload: true }),
 })
 
-/** A changed binding cannot change a connection, and comparing all connections of a large cluster takes seconds. */
+/**
+ * The analyzers whose answers can have changed. A changed binding cannot change a connection, and comparing all
+ * connections of a large cluster takes seconds.
+ */
 function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Snapshot): readonly Analyzer[] {
   const gaps = mapVersions(version =>
     clusters[version].deployments.flatMap(deployment => deployment.gaps.map(({ reason }) => reason)).join(),
@@ -228,7 +234,9 @@ function* compareWithAnalyzer(
   return { draft: yield* analyzer.questions.diff({ ...versions, ...common }), rejected: stored.after.rejected }
 }
 
-/** With what the change opens once the values or the files that hide it are switched on. */
+/**
+ * Compares a cluster, together with what the change opens once the values or the files that hide it are switched on.
+ */
 function* diffWithHidden(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<Diff> {
   const plain = yield* diffCluster(snapshots, pair, settings)
   const diffs: Partial<Diff>[] = [plain]

@@ -106,8 +106,8 @@ function findFirstLine(text: string, { start, end }: Span): number {
 }
 
 /**
- * A dependency that the values switch off is not a gap. But whoever switches it on gets the new version, so it is not
- * compared.
+ * Lists the switched-off dependencies of a chart whose version has changed. A dependency that the values switch off is
+ * not a gap. But whoever switches it on gets the new version, so it is not compared.
  */
 function describeChangedDependencies({
   before,
@@ -127,7 +127,10 @@ function describeChangedDependencies({
     )
 }
 
-/** A file next to a kustomization can be applied by hand, and a component or a comment can be taken in later. */
+/**
+ * The further clusters to compare, with changed optional parts switched on. A file next to a kustomization can be
+ * applied by hand, and a component or a comment can be taken in later.
+ */
 function withOptionalParts(snapshots: Versions<Snapshot>, pair: ClusterPair): SwitchedPair[] {
   const resources = [...pair.before, ...pair.after].flatMap(deployment => deployment.resources)
   const changed = resources.flatMap(({ object, optional }) =>

@@ -15,7 +15,10 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { findChangedFiles, withoutFiles } from './changed-files.ts'
 
-/** The same snapshots if the change can reach beyond some namespaces. */
+/**
+ * Leaves out the files of namespaces without a change, to save work. Returns the same snapshots if the change can reach
+ * beyond some namespaces.
+ */
 export function* withoutOtherNamespaces(
   snapshots: Versions<Snapshot>,
   { namespace }: DiffOptions,
@@ -44,7 +47,10 @@ interface Scope {
   roleNames: string[]
 }
 
-/** undefined unless all changed documents are Roles and RoleBindings in plain files, and name their namespace. */
+/**
+ * The namespaces and role names that a change is confined to. Returns undefined unless all changed documents are Roles
+ * and RoleBindings in plain files, and name their namespace.
+ */
 function scopeOfChange(snapshots: Versions<Snapshot>): Scope | undefined {
   const objects: KubernetesObject[] = []
   for (const version of VERSIONS) {

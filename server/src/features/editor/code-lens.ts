@@ -22,7 +22,10 @@ export interface LensPlace {
   summaryLeadsTo: 'question' | 'coverage' | 'bindings'
 }
 
-/** One for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
+/**
+ * The places of the code lenses. There is one for each object that answers requests. Their places do not depend on
+ * other objects, unlike their titles.
+ */
 export const findLensPlaces = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
   stream.documents.flatMap(document =>
     supportedObjects(uri, document, options).flatMap(({ object, analyzer }) =>

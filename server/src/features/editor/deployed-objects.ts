@@ -14,7 +14,10 @@ export const findObjectsFromDocument = ({ objects }: OpenDeployment, document: Y
 export const filterPolicies = ({ snapshot }: OpenDeployment, objects: readonly KubernetesObject[]): SupportedObject[] =>
   objects.flatMap(object => snapshot.reader.policyOf(object) ?? [])
 
-/** Those that start last before a position. A loop in a template prints several from the same lines. */
+/**
+ * The deployed objects at a position: those that start last before it. A loop in a template prints several from the
+ * same lines.
+ */
 export function findDeployedObjectsAt(
   deployment: OpenDeployment,
   at: StreamDocument,

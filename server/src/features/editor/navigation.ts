@@ -25,7 +25,10 @@ export interface Navigation {
   objects: readonly KubernetesObject[]
 }
 
-/** `position` counts from the first line of the document. With `deployed`, the places are those of its objects. */
+/**
+ * The definitions and references for a position. `position` counts from the first line of the document. With
+ * `deployed`, the places are those of its objects.
+ */
 export function navigationAt(
   snapshot: Snapshot,
   outer: YamlDocument,

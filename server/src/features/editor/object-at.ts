@@ -11,7 +11,7 @@ export interface ObjectAt extends SupportedObject {
   offset: number
 }
 
-/** undefined outside of supported objects. */
+/** The policy at a position. Returns undefined outside of supported objects. */
 export function findPolicyAt(
   uri: string,
   stream: YamlStream,

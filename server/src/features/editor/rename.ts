@@ -23,7 +23,10 @@ export interface Renaming {
 
 const RENAMABLE_KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
 
-/** A binding that is left behind silently grants nothing, so there is only a renaming if all places are certain. */
+/**
+ * Finds all places of the name at a position. A binding that is left behind silently grants nothing, so there is only a
+ * renaming if all places are certain.
+ */
 export function prepareRenaming(
   { word, definitions, references, objects }: Navigation,
   snapshot: Snapshot,
@@ -90,7 +93,9 @@ function countNamesOfOtherKinds(node: Node | undefined, object: KubernetesObject
 const isUserOf = (word: string, account: string): boolean =>
   word.startsWith('system:serviceaccount:') && word.endsWith(`:${account}`)
 
-/** The text of the name is also used for something else: through an anchor, or for other resources of a rule. */
+/**
+ * Whether the text of the name is also used for something else: through an anchor, or for other resources of a rule.
+ */
 function isShared({ object: { document }, at: { path } }: ObjectPlace): boolean {
   const resources =
     path.at(-2) === 'resourceNames' ? nodeAt(document.root, [...path.slice(0, -2), 'resources']) : undefined
@@ -103,7 +108,7 @@ function isShared({ object: { document }, at: { path } }: ObjectPlace): boolean 
 
 const fileName = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
 
-/** `placed` returns an object at its current place. */
+/** The edits that give an object and its references a new name. `placed` returns an object at its current place. */
 export function renameEdits(
   { object, places }: Renaming,
   name: string,

@@ -77,7 +77,9 @@ function objectSymbol({ object, analyzer }: SupportedObject, context: CheckConte
   }
 }
 
-/** Named after the key that contains it: "data['policy.yaml'] · Policy". */
+/**
+ * The outline item for an embedded policy. It is named after the key that contains it: "data['policy.yaml'] · Policy".
+ */
 function heldSymbol(document: StreamDocument, policy: SupportedObject, context: CheckContext): DocumentSymbolData {
   const { object } = policy
   const symbol = objectSymbol(policy, context)

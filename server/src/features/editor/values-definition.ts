@@ -19,7 +19,10 @@ export interface ValuesReference {
   isAtCursor: boolean
 }
 
-/** `position` counts from the first line of the document. In a reference, only the keys up to the cursor count. */
+/**
+ * The keys of the ".Values" reference at a position. `position` counts from the first line of the document. In a
+ * reference, only the keys up to the cursor count.
+ */
 export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, character }: Position) {
   const references = [...text.slice(lineStarts[line], lineStarts[line + 1]).matchAll(/\.Values((?:\.\w+)+)/g)]
   const atCursor = references.find(({ index, 0: { length } }) => index <= character && character <= index + length)

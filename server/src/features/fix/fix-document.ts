@@ -29,7 +29,7 @@ function oneByOne(uri: string, before: string, fixes: readonly Fix[], after: str
   return applied.flatMap(({ edits }) => edits.map(({ range, newText }) => ({ range, newText })))
 }
 
-/** One edit of whole lines. */
+/** The difference between two texts, as one edit of whole lines. */
 function differenceOf(document: YamlDocument, after: string): TextEdit[] {
   const { text } = document
   if (text === after) return []

@@ -40,7 +40,10 @@ export function withFixSafety({ title, preferred, edits }: ProposedFix, findRisk
   }
 }
 
-/** Fixes with the same edits, such as those of a key that many rules merge, are evaluated together. */
+/**
+ * Finds what each fix would change in meaning. Fixes with the same edits, such as those of a key that many rules merge,
+ * are evaluated together.
+ */
 function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const byEdits = new Map<string, Fix>()
   const firsts = fixes.map(fix => {
@@ -107,7 +110,10 @@ function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly F
   return { text: edited.result(), applied: applied.slice(safe.length) }
 }
 
-/** A single fix at an affected place is the cause. Of several, the first half is tried again. */
+/**
+ * Leaves out the fixes that cause a change in meaning. A single fix at an affected place is the cause. Of several, the
+ * first half is tried again.
+ */
 function withoutRisky(tried: readonly Fix[], risks: readonly LocatedRisk[], verdicts: Map<Fix, FixRisk | undefined>) {
   const dropped = new Set<Fix>()
   const byLine = [...tried].sort((a, b) => firstLine(a) - firstLine(b))

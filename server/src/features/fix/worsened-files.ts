@@ -17,7 +17,10 @@ export function findWorsenedFiles(before: readonly Problem[], after: readonly Pr
   return new Set(broken.map(([, { uri }]) => uri))
 }
 
-/** Compared by number, not by place, because removing a rule moves all that follow. */
+/**
+ * Whether a document has more errors than before. They are compared by number, not by place, because removing a rule
+ * moves all that follow.
+ */
 function isWorse(before: Errors | undefined, after: Errors): boolean {
   const grown = [...after.byRule].filter(([rule, count]) => count > (before?.byRule.get(rule) ?? 0))
   if (grown.some(([rule]) => rule.startsWith('yaml/'))) return true

@@ -36,7 +36,7 @@ const markersOfFile = memoizeByObject((file: SourceFile): LocatedMarker[] =>
 export const listMarkers = ({ files, nameOf }: Snapshot): LocatedMarker[] =>
   [...files.values()].filter(({ path }) => isGoFile(path) && isGoSource(nameOf(path))).flatMap(markersOfFile)
 
-/** For `snapshot.memo`. */
+/** The roles that controller-gen generates, each with its markers. Call it through `snapshot.memo`. */
 export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
   const effective = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
   if (effective.length === 0) return []
@@ -53,7 +53,10 @@ export function listGeneratedRoles(snapshot: Snapshot): GeneratedRole[] {
   return generated.map(role => withWholePackages(role, generated, effective))
 }
 
-/** A new controller has nothing in the role yet. It counts if its package has the markers of only this role. */
+/**
+ * Adds the other markers of a role's Go packages. A new controller has nothing in the role yet. It counts if its
+ * package has the markers of only this role.
+ */
 function withWholePackages(
   generated: GeneratedRole,
   roles: readonly GeneratedRole[],

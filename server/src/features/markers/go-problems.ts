@@ -61,7 +61,7 @@ export function goFileProblems(snapshot: Snapshot, options: CheckOptions): Probl
     .sort((a, b) => a.range.start.line - b.range.start.line)
 }
 
-/** The comments are those of YAML, with "//" in place of "#". */
+/** Whether a comment disables a problem of a marker. The comments are those of YAML, with "//" in place of "#". */
 function isDisabled({ uri, rule, range }: Problem, { files }: Snapshot): boolean {
   const lines = files.get(uri)?.text().split('\n') ?? []
   const disables = (line: string | undefined, directive: string) => {
@@ -107,7 +107,10 @@ function findMistakes(snapshot: Snapshot, options: CheckOptions): LocatedMistake
   return [...inSyntax, ...findDeadEntries(wellFormed, snapshot, options)]
 }
 
-/** The markers become the rules of one role, which is checked like any other. */
+/**
+ * Finds the entries of markers that match no request. The markers become the rules of one role, which is checked like
+ * any other.
+ */
 function findDeadEntries(
   markers: readonly LocatedMarker[],
   snapshot: Snapshot,
@@ -139,7 +142,7 @@ function findDeadEntries(
   })
 }
 
-/** Only a fix that replaces items can be made in a marker. */
+/** Translates the fix of a rule into one of its marker. Only a fix that replaces items can be made in a marker. */
 function asFixOfMarker({ fixes = [] }: Finding, marker: Marker): MarkerMistake['fix'] {
   const toEdit = (change: Change): SpanEdit[] => {
     const [, , list, index] = change.path

@@ -34,7 +34,7 @@ export interface RoleFinding {
   finding: Finding
 }
 
-/** Those in one document of a file. */
+/** The findings that markers cause in one document of a file. */
 export function* findingsFromMarkers(
   uri: string,
   document: StreamDocument,
@@ -53,7 +53,10 @@ export function* findingsFromMarkers(
   return [...inRole, ...drifts.map(({ finding }) => ({ object: host, finding }))]
 }
 
-/** Any marker counts here, because it is not certain which files controller-gen reads for a role. */
+/**
+ * Finds the permissions of a generated role that no marker has. Any marker counts here, because it is not certain which
+ * files controller-gen reads for a role.
+ */
 function findUnmarkedRules(role: IndexedRole, snapshot: Snapshot): RoleFinding[] {
   const markers = snapshot.memo(listMarkers).filter(({ marker }) => isEffectiveMarker(marker))
   const isMarked = createGrantTest(rulesOfMarkers(markers))
@@ -74,7 +77,10 @@ interface Drift {
   finding: Finding
 }
 
-/** For `snapshot.memo`. All documents of all charts ask for the same search. */
+/**
+ * Finds where charts grant less than the generated roles. Call it through `snapshot.memo`. All documents of all charts
+ * ask for the same search.
+ */
 function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<Drift[]> {
   const search = memoize((kubernetesVersion: string | undefined) =>
     onceTask(function* () {
@@ -94,7 +100,10 @@ function createDriftFinder(snapshot: Snapshot): (options: CheckOptions) => Task<
   return ({ kubernetesVersion }) => search(kubernetesVersion)()
 }
 
-/** The problem is at the chart's role that is most like the generated one. If a helper prints its rules, it is there. */
+/**
+ * The finding for permissions that a chart lacks. The problem is at the chart's role that is most like the generated
+ * one. If a helper prints its rules, it is there.
+ */
 function describeDrift(
   { generated, release, roles }: ChartCopy,
   missing: readonly GrantedRule[],

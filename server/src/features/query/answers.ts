@@ -99,7 +99,10 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   return withAbout(rejected ? withRejection(named, rejected) : named)
 }
 
-/** If nothing can be built, the files are all that is known. The text of a chart says nothing about its objects. */
+/**
+ * The answer for a cluster that has no policy of the kind. If nothing can be built, the files are all that is known.
+ * The text of a chart says nothing about its objects.
+ */
 function* answerWithoutObjects(
   request: Request,
   analyzer: Analyzer,
@@ -165,7 +168,10 @@ const matchingObjects = (steps: readonly StepDraft[]): KubernetesObject[] =>
     result === 'match' ? [...(object ? [object] : []), ...matchingObjects(inner)] : [],
   )
 
-/** An audit policy is not applied to a cluster, so each answers on its own. The flags of kube-apiserver add to its answer. */
+/**
+ * Asks the audit policies in the files. An audit policy is not applied to a cluster, so each answers on its own. The
+ * flags of kube-apiserver add to its answer.
+ */
 function* askAuditPolicies(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const { auditPolicies } = options
   if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []

@@ -76,7 +76,10 @@ const withSchemaErrors = ({ kind, document }: KubernetesObject): YamlDocument =>
 
 const SECRET_FIELDS = ['data', 'stringData']
 
-/** kubectl apply repeats the data in an annotation, so the annotations of a Secret are left out too. */
+/**
+ * Hides the data of a Secret. kubectl apply repeats the data in an annotation, so the annotations of a Secret are left
+ * out too.
+ */
 function withoutSecretData(object: ServedObject['object']): ServedObject {
   if (object.kind !== 'Secret') return { object, differences: [] }
   const { data, stringData, metadata, ...rest } = object
@@ -136,8 +139,8 @@ function serveObject(policy: SupportedObject, context: CheckContext): (ServedObj
 const TEMPLATE = 'This object depends on a template. For a chart, use --helm. Otherwise, render it first.'
 
 /**
- * Only kubectl rejects an object because of unknown fields. For other clients, the API server drops them. Returns the
- * problems if there are others.
+ * The object as the API server stores it despite unknown fields. Only kubectl rejects an object because of unknown
+ * fields. For other clients, the API server drops them. Returns the problems if there are others.
  */
 function serveLeniently(
   { object, analyzer }: SupportedObject,

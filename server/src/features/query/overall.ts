@@ -17,7 +17,9 @@ export interface Overall {
 
 type CommandAnswers = readonly { request: Request; explanations: readonly (Explanation | ExplanationDraft)[] }[]
 
-/** `main` is the index of the request that the command is for. */
+/**
+ * The verdict for a kubectl command with several requests. `main` is the index of the request that the command is for.
+ */
 export function summarizeCommand(answers: CommandAnswers, main = 0): Overall {
   const verdicts = answers.map(listRbacVerdicts)
   if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
@@ -53,7 +55,10 @@ interface Decision {
   condition?: string
 }
 
-/** A command fails with any request that is not optional. A certain failure comes before a possible one. */
+/**
+ * Finds the request that decides a command. A command fails with any request that is not optional. A certain failure
+ * comes before a possible one.
+ */
 export function decideCommand(answers: CommandAnswers, main = 0): Decision {
   const denied = listFailures(answers, 'Denied')
   const certain = denied.find(failure => !failure.request.onlyIf || findFailureInOtherState(failure, denied))

@@ -10,7 +10,10 @@ export function parseScope(text: string): { namespace?: string; kind?: string; n
   return { namespace: parts.length > 0 ? parts.join('/') : undefined, kind, name: name === '*' ? undefined : name }
 }
 
-/** Without a namespace, a name is in that of the files, or else in all that have it. */
+/**
+ * Finds the workloads that the user has named. Without a namespace, a name is in that of the files, or else in all that
+ * have it.
+ */
 export function resolveReachScope(
   text: string | undefined,
   cluster: ManifestCluster,

@@ -68,7 +68,10 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
   }
 }
 
-/** The answer is the cluster itself. Two clusters count as the same if they have the same policies, workloads and Services. */
+/**
+ * A question that only chooses the cluster. The answer is the cluster itself. Two clusters count as the same if they
+ * have the same policies, workloads and Services.
+ */
 function createClusterQuestion(analyzer: Analyzer, targets: readonly QueryTarget[]): SnapshotQuestion<Cluster> {
   const objectsIn = (cluster: Cluster) => cluster.memo(collectNetworkObjects)
   return {

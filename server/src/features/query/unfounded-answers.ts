@@ -15,7 +15,10 @@ export const NOT_IN_FILES = 'objects that are not in these files'
 
 type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'assumptions' | 'hasNoDeployment'>
 
-/** `draft` is the answer of all deployments together. It only tells about similar names. */
+/**
+ * Replaces an answer by "These files have nothing about…". `draft` is the answer of all deployments together. It only
+ * tells about similar names.
+ */
 export function withoutVerdict(
   draft: ExplanationDraft,
   targets: readonly QueryTarget[],
@@ -75,7 +78,10 @@ const EVIDENCE = {
   },
 }
 
-/** The request was denied in a cluster. No gap has allowed it there, so gaps are only a note. */
+/**
+ * Adjusts an answer to a pasted denial. The request was denied in a cluster. No gap has allowed it there, so gaps are
+ * only a note.
+ */
 export function withEvidence(draft: ExplanationDraft, answered: Answered, snapshot: Snapshot): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
   const { gaps, assumptions, hasNoDeployment } = answered

@@ -5,7 +5,7 @@ import { formatHeadline, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import { capitalize, listAnd } from '../../base/wording.ts'
 
-/** The word follows from the outcome, so the two cannot disagree. */
+/** The first word of an answer, such as "Allowed". The word follows from the outcome, so the two cannot disagree. */
 export function chooseVerdictWord({
   kind,
   outcome,

@@ -82,7 +82,10 @@ function statementsChoosingKind(template: ChartFile, graph: CallGraph): PlacedSt
 
 const POLICY_FIELD = /\b(?:verbs|podSelector|roleRef|subjects)["']?:/
 
-/** A template can read the values, and with .Files any other file of its chart. */
+/**
+ * The statements of a chart that may read a file which is not a template. A template can read the values, and with
+ * .Files any other file of its chart.
+ */
 function statementsReadingFile(file: ChartFile, counterpart: string, graph: CallGraph): PlacedStatement[] {
   if (graph.statementsIn(file).length > 0) return []
   if (/(?:^|\/)values\.yaml$/.test(file.path))
@@ -151,7 +154,10 @@ const unwrapStatements = memoizeByObject(
   (placed: ReadonlySet<PlacedStatement>) => new Set(Array.from(placed, ({ statement }) => statement)),
 )
 
-/** `keys` are paths with dots. Inside a "with", and after a variable, a template only names the end of a path. */
+/**
+ * The statements that may read one of these values. `keys` are paths with dots. Inside a "with", and after a variable,
+ * a template only names the end of a path.
+ */
 function statementsReading(keys: readonly string[], graph: CallGraph): PlacedStatement[] {
   // The values of a subchart are below its name.
   const changed = new Set(keys.flatMap(key => [key, key.replace(/^[^.]*\./, '')]))
@@ -182,7 +188,10 @@ function statementsReading(keys: readonly string[], graph: CallGraph): PlacedSta
 /** ["a", "b"] to "a" and "a.b". */
 const listKeyPrefixes = (steps: readonly string[]): string[] => steps.map((_, i) => steps.slice(0, i + 1).join('.'))
 
-/** A heuristic on the text of the templates that reach a statement. It errs on the side of "yes". */
+/**
+ * Whether a statement can affect an object that an answer reads. A heuristic on the text of the templates that reach a
+ * statement. It errs on the side of "yes".
+ */
 function canChangeAnswer(target: PlacedStatement, graph: CallGraph): boolean {
   if (
     target.statement.type === 'text' &&
@@ -200,7 +209,10 @@ function canChangeAnswer(target: PlacedStatement, graph: CallGraph): boolean {
 const listContents = (target: PlacedStatement, graph: CallGraph) =>
   new Set(Array.from(graph.pathTo(target).templates, classifyContent))
 
-/** What is printed at the start of a line, and is not indented, can be any further object. */
+/**
+ * Whether a statement can print a further YAML document. What is printed at the start of a line, and is not indented,
+ * can be any further object.
+ */
 function canStartDocument(target: PlacedStatement): boolean {
   const { file, statement, definition } = target
   const prints = statement.type === 'template' || (statement.type === 'action' && statement.pipeline.slots.length === 0)

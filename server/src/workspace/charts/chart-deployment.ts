@@ -80,7 +80,10 @@ export interface InstallableChart {
 /** A question needs the default release and a few that it may tell. Each keeps those with values switched on. */
 const RELEASES_KEPT = 16
 
-/** undefined if the folder has no chart. It is the same object as long as its files are the same. */
+/**
+ * Loads the chart that a definition names. Returns undefined if the folder has no chart. It is the same object as long
+ * as its files are the same.
+ */
 export function findInstallableChart(
   definition: DeploymentDefinition,
   isNamed: boolean,
@@ -120,7 +123,10 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
   return { chart, definition, isNamed, path, files: new Set(files.keys()), deploy }
 }
 
-/** `base` is the same release before further values were set. Its CRDs and dashboards are not rendered again. */
+/**
+ * Renders one release of a chart as a deployment. `base` is the same release before further values were set. Its CRDs
+ * and dashboards are not rendered again.
+ */
 function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Installation): Task<ChartDeployment> {
   const { chart, definition, path, valuesFiles, files } = inputs
   const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice

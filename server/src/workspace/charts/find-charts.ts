@@ -87,7 +87,10 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
   }
 }
 
-/** Charts outlive an edit together with their budget. If it was exceeded, the edit may have removed the cause, so all are loaded again. */
+/**
+ * Returns the limit on work that all charts share. Charts outlive an edit together with their budget. If it was
+ * exceeded, the edit may have removed the cause, so all are loaded again.
+ */
 function renewSharedBudget(
   files: ReadonlyMap<string, SourceFile>,
   downloads: Downloads,
@@ -106,7 +109,10 @@ function countBytes(file: SourceFile): number {
   return isManifestFileName(file.path) ? file.text().length : 0
 }
 
-/** This index is kept until a path or a Chart.yaml changes. Without it, a keystroke would load every chart of a repository. */
+/**
+ * Finds the folders of charts, and the files that belong to each. This index is kept until a path or a Chart.yaml
+ * changes. Without it, a keystroke would load every chart of a repository.
+ */
 function indexChartPaths(paths: readonly string[]) {
   const folders = new Set(paths.filter(isChartFile).map(path => resolvePath(path, '..')))
   const around = (path: string) => ['', ...listPathPrefixes(path)].filter(folder => folders.has(folder))

@@ -122,7 +122,10 @@ function parseOutput(
   return { origin: output.origin, text: output.text, objects, resources }
 }
 
-/** kubectl cannot read an object with a syntax error, and what error recovery makes of it is a guess. */
+/**
+ * Makes a gap of a printed object that is not valid YAML. kubectl cannot read an object with a syntax error, and what
+ * error recovery makes of it is a guess.
+ */
 function findSyntaxGap(
   { uri, document, rendered, kind }: KubernetesObject,
   chart: Chart,

@@ -20,7 +20,7 @@ export type FileAt = (path: string) => SourceFile | undefined
 const TEST_HOOK = /^test(?:-success)?$/
 const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
 
-/** undefined if the budget is too small for them. */
+/** Parses the objects that a template has printed. Returns undefined if the budget is too small for them. */
 export function readRenderedObjects(
   output: Output,
   fileAt: FileAt,

@@ -70,7 +70,10 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
     }),
   )
 
-/** An unknown field is only dropped, as it is for clients without strict validation. Templates are taken as written. */
+/**
+ * Whether kube-apiserver rejects an object, for each analyzer and each JSON of settings. An unknown field is only
+ * dropped, as it is for clients without strict validation. Templates are taken as written.
+ */
 const rejections = (object: KubernetesObject) =>
   memoize((analyzer: Analyzer) =>
     memoize(

@@ -162,7 +162,7 @@ function* findAllSets<T>(units: readonly T[], claims: ReadonlyMap<T, Claims>, mo
   return { sets: sets.slice(0, most), isComplete }
 }
 
-/** Only has the units with at least one alternative. */
+/** Maps each unit to its alternatives. The map only has the units with at least one alternative. */
 function rivalsAmong<T>(units: readonly T[], claims: ReadonlyMap<T, Claims>): Map<T, Set<T>> {
   const allClaims = units.flatMap(unit => Array.from(claims.get(unit) ?? [], ([key, value]) => ({ unit, key, value })))
   const rivals = new Map<T, Set<T>>()

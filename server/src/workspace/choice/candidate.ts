@@ -18,7 +18,10 @@ export interface ClusterCandidate {
   cluster(): Cluster
 }
 
-/** It is kept with the snapshot, so that a second question reads no object again. `parts` are switched on. */
+/**
+ * Joins deployments into one cluster that can be asked. It is kept with the snapshot, so that a second question reads
+ * no object again. `parts` are switched on.
+ */
 export function createClusterCandidate(
   snapshot: Snapshot,
   deployments: readonly Deployment[],
@@ -65,7 +68,10 @@ export const mergeCandidates = (snapshot: Snapshot, candidates: readonly Cluster
     [...new Set(candidates.flatMap(({ parts }) => parts))],
   )
 
-/** If several deployments have an object, the first counts, and optional parts come last. */
+/**
+ * Maps each object of the deployments to where it comes from. If several deployments have an object, the first counts,
+ * and optional parts come last.
+ */
 function sourcesIn(deployments: readonly Deployment[], parts: readonly string[]): ClusterCandidate['sources'] {
   const sources = new Map<KubernetesObject, string>()
   const owners = new Map<string | undefined, string>()

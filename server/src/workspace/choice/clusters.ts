@@ -88,7 +88,10 @@ export function* chooseClusters(
 
 const isActiveEntryPoint = (deployment: Deployment): boolean => isEntryPoint(deployment) && isSwitchedOn(deployment)
 
-/** Step 5. An overlay with both ends of a connection is meant, and not one that lacks an end. */
+/**
+ * Keeps the groups that have most of what the question names. This is step 5. An overlay with both ends of a connection
+ * is meant, and not one that lacks an end.
+ */
 function clustersToCompare(groups: readonly DeploymentGroup[], question: ClusterQuestion): DeploymentGroup[] {
   const targets = question.targets.filter(isNamedTarget)
   const weigh = (group: DeploymentGroup, target: QueryTarget): number => {

@@ -84,7 +84,10 @@ function createRbacTest(deployments: readonly Deployment[], question: ClusterQue
 const isRole = ({ kind = '' }: KubernetesObject): boolean =>
   kind === 'Role' || kind === 'ClusterRole' || hasPlaceholder(kind)
 
-/** A binding applies through a subject that the question names, or through a group that Kubernetes adds. */
+/**
+ * Tests whether an object is a binding for the user of the question. A binding applies through a subject that the
+ * question names, or through a group that Kubernetes adds.
+ */
 function createBindingTest({ targets, request }: ClusterQuestion): (object: KubernetesObject) => boolean {
   const groups = new Set(listTargetGroups(targets, request))
   const hasUnknownGroups = request !== undefined && 'verb' in request && request.hasUnknownGroups === true

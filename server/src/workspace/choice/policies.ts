@@ -80,8 +80,8 @@ export const isInNamespace = (
   namespaces.includes(findDeployedNamespace(policy, deployment))
 
 /**
- * A policy without a namespace can be in any. But most charts have policies, so one of them only counts for pods whose labels
- * it names.
+ * Whether a policy can select the pods at one end of a connection. A policy without a namespace can be in any. But most
+ * charts have policies, so one of them only counts for pods whose labels it names.
  */
 export function canSelectEnd(policy: KubernetesObject, end: EndPods, deployment: Deployment): boolean {
   if (!policy.memo(isNamespaced) || policy.kind === 'GlobalNetworkPolicy') return true

@@ -58,7 +58,10 @@ function destinationsOf({ namespace, near = [], isClusterWide }: Gap): readonly 
   return isClusterWide ? [] : near
 }
 
-/** An end that is an address can be a Service, or a pod that was exported from a cluster. */
+/**
+ * Adds the objects that have an address of the request to its targets. An end that is an address can be a Service, or a
+ * pod that was exported from a cluster.
+ */
 export function withAddressesResolved(question: ClusterQuestion, deployments: readonly Deployment[]): ClusterQuestion {
   const { request } = question
   const addresses =

@@ -62,7 +62,10 @@ const without = (deployments: readonly Deployment[], excluded: readonly Deployme
   return deployments.filter(deployment => !isExcluded.has(deployment))
 }
 
-/** What Flux or Argo CD applies is what runs. The rest only counts if it has something that they cannot have. */
+/**
+ * The chosen deployments that lose to an entry point, or the entry points that lose to the open file. What Flux or Argo
+ * CD applies is what runs. The rest only counts if it has something that they cannot have.
+ */
 function outrankedBySource(
   chosen: readonly Deployment[],
   required: readonly Deployment[],

@@ -97,7 +97,10 @@ export function* chooseRelease(
   return best
 }
 
-/** With the given values. If several releases explain as many targets, it is the one named like the chart, or the shortest name. */
+/**
+ * Guesses the release name from the targets. If several releases explain as many targets, it is the one named like the
+ * chart, or the shortest name.
+ */
 function* tellRelease(
   chart: InstallableChart,
   targets: readonly QueryTarget[],

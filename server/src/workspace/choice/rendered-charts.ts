@@ -103,7 +103,10 @@ function needsAllCharts(
   return question.targets.filter(canBeNamedAfterRelease).some(target => isMissing(target) && !canBeAbsent(target))
 }
 
-/** A name is written in the chart, as after "name:" or "fullName:", or it is made from the name of the chart, like most labels. */
+/**
+ * Whether the text of a chart suggests that it has a target. A name is written in the chart, as after "name:" or
+ * "fullName:", or it is made from the name of the chart, like most labels.
+ */
 function mentionsTarget(chart: InstallableChart, targets: readonly QueryTarget[]): boolean {
   return targets.some(target => {
     const { name = '', labels = {} } = target

@@ -26,7 +26,10 @@ export interface QueryTarget {
   labels?: Readonly<Record<string, string>> | undefined
 }
 
-/** The one that most likely tells the namespace of the files comes first. */
+/**
+ * What a request names: its ends, its pod, or its user and groups. The one that most likely tells the namespace of the
+ * files comes first.
+ */
 export function listQueryTargets(request: Request): QueryTarget[] {
   if ('from' in request) return [request.to, request.from].flatMap(end => ('ip' in end ? [] : [toPodsTarget(end)]))
   if ('volume' in request) return [{ type: 'pods', namespace: request.pod.namespace, name: request.pod.name }]

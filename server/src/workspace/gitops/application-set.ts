@@ -73,8 +73,8 @@ function fillInTemplate(parameters: Dict, set: ApplicationSetContext) {
 }
 
 /**
- * Argo CD treats each string as a template of its own. The results are appended to `texts`, which tells later whether they
- * have changed.
+ * Replaces the parameters in a part of the template. Argo CD treats each string as a template of its own. The results
+ * are appended to `texts`, which tells later whether they have changed.
  */
 function fillIn(node: Node, parameters: Dict, set: ApplicationSetContext, texts: string[] = []): Node {
   const { isGo } = set
@@ -142,7 +142,10 @@ function generateMatrix(matrix: StructReader, set: ApplicationSetContext): Dict[
   })
 }
 
-/** The clusters are registered in Argo CD, and are in no file. Each gets the same applications, so one that matches is assumed. */
+/**
+ * The parameters of the generator "clusters". The clusters are registered in Argo CD, and are in no file. Each gets the
+ * same applications, so one that matches is assumed.
+ */
 function assumeCluster(clusters: StructReader, set: ApplicationSetContext): Dict {
   set.assumptions.add('one cluster for each ApplicationSet with the generator "clusters"')
   const labels = createDict(Object.fromEntries(structAt(clusters, 'selector').textMap('matchLabels')))
@@ -159,7 +162,10 @@ function assumeCluster(clusters: StructReader, set: ApplicationSetContext): Dict
   )
 }
 
-/** The later generators override those parameters of the first one that have the same values for the keys. */
+/**
+ * The parameters of the generator "merge". The later generators override those parameters of the first one that have
+ * the same values for the keys.
+ */
 function mergeGenerators(merge: StructReader, set: ApplicationSetContext): Dict[] {
   const [base = [], ...overrides] = merge.items('generators').map(({ node }) => generateParameters(node, set))
   const keyOf = (parameters: Dict) => {
@@ -188,7 +194,10 @@ function generateFromGit(git: StructReader, set: ApplicationSetContext): Dict[] 
   })
 }
 
-/** The paths are sorted, and relative to the root of the repository. */
+/**
+ * The folders or files that the patterns of a Git generator match. The paths are sorted, and relative to the root of
+ * the repository.
+ */
 function findGitPaths(git: StructReader, isFiles: boolean, { object, repository, project }: ApplicationSetContext) {
   const items = git.structs(isFiles ? 'files' : 'directories')
   const toGlob = (item: StructReader) => joinPath('', item.text('path'))

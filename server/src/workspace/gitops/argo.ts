@@ -90,7 +90,10 @@ function readDestinationCluster(spec: StructReader): string {
 
 const readDestinationNamespace = ({ spec }: ArgoApplication): string => structAt(spec, 'destination').text('namespace')
 
-/** The inputs of the gap, which a diff compares, are only known once its files of values can be looked up. */
+/**
+ * Makes the application for a source that cannot be built. The inputs of the gap, which a diff compares, are only known
+ * once its files of values can be looked up.
+ */
 function toSourceGap(
   common: Pick<Application, 'object' | 'title' | 'cluster'>,
   gap: Gap,
@@ -183,7 +186,7 @@ function findSourceFolder(
   return isJsonnet ? gap('Jsonnet builds them') : folder
 }
 
-/** If several sources have an object, the last one wins. */
+/** Joins the objects of an Application's sources. If several sources have an object, the last one wins. */
 function mergeSources(parts: readonly Applied[], change: (resource: Resource) => Resource, namespace: string) {
   const resourcesBySource = parts.map(({ resources }) => resources.map(change))
   const keyOf = ({ object, optional }: Resource) => `${object.memo(formatDeployerTitle)} ${optional}`
@@ -218,7 +221,9 @@ const readOverride = memoizeByObject(({ text }: SourceFile) => {
   return { isKnown, helm: fields.includes('helm.parameters') ? structAt(createReader(root, []), 'helm') : undefined }
 })
 
-/** Argo CD chooses the tool by the content of the folder: Helm, kustomize, or none. */
+/**
+ * Builds one source of an Application. Argo CD chooses the tool by the content of the folder: Helm, kustomize, or none.
+ */
 function* buildSource(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
   const { object, name, inputs } = application
   const { project, reuse } = context
@@ -252,7 +257,7 @@ function readLabelScope(kustomize: StructReader): 'selectors' | 'templates' | 'o
   return kustomize.bool('labelIncludeTemplates') ? 'templates' : 'objects'
 }
 
-/** A source without a tool applies the manifests of its folder as they are. */
+/** Reads a source that is a plain folder. A source without a tool applies the manifests of its folder as they are. */
 function readDirectory(settings: StructReader, folder: string, { project, repository, reuse }: Context): Applied {
   const paths = [...(repository.list(folder) ?? [])]
   for (const path of settings.bool('recurse') ? paths : [])

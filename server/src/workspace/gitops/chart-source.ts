@@ -45,7 +45,10 @@ export function findChartSource(release: KubernetesObject, find: FindSource): Ch
   }
 }
 
-/** A digest wins over a range, and a range over a tag. Renovate appends the digest to the tag. */
+/**
+ * The chart that an OCIRepository points to. A digest wins over a range, and a range over a tag. Renovate appends the
+ * digest to the tag.
+ */
 function readOciArtifact(repository: KubernetesObject): RemoteChart | undefined {
   const spec = readSpec(repository)
   const reference = structAt(spec, 'ref')

@@ -60,7 +60,10 @@ export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
   }
 }
 
-/** `foreignGroups` only have applications of other repositories, and so only gaps. */
+/**
+ * Groups the entries of one repository into clusters. `foreignGroups` only have applications of other repositories, and
+ * so only gaps.
+ */
 function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Group[]): Task<Grouping> {
   const clusters = entries.filter(({ isCluster }) => isCluster)
   const unused = entries.filter(entry => isUnused(entry, entries, clusters))

@@ -69,7 +69,10 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   return { entryPoints: yield* flatMapTask([...groups, ...unused], deploy), tools: getTools }
 }
 
-/** A start whose files another one reaches is part of that one, unless the user has named it. */
+/**
+ * Follows each start to all that it applies. A start whose files another one reaches is part of that one, unless the
+ * user has named it.
+ */
 function* followOutermostStarts(starts: readonly Start[], tools: Tools, reuse: Reuse): Task<Entry[]> {
   const reaches = (entry: Entry, start: Start) =>
     !start.definition && entry.start !== start && start.files.every(path => entry.reached.has(path))
@@ -83,7 +86,10 @@ function* followOutermostStarts(starts: readonly Start[], tools: Tools, reuse: R
   return entries
 }
 
-/** undefined if the start has no Kustomization or Application that is switched on. The first part is the start itself. */
+/**
+ * Summarizes what a start applies. Returns undefined if the start has no Kustomization or Application that is switched
+ * on. The first part is the start itself.
+ */
 function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {
   const active = others.filter(
     ({ application, optional }) =>
@@ -143,7 +149,10 @@ function toDeployments(
   })
 }
 
-/** An application can apply the objects of the start again, and patch them. Its version then replaces the one of the start. */
+/**
+ * Joins the objects that the applications of a cluster apply. An application can apply the objects of the start again,
+ * and patch them. Its version then replaces the one of the start.
+ */
 function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Deployment {
   const applied = parts.flatMap(part => (part.application ? listPartResources(part) : []))
   const documents = new Set(applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])))

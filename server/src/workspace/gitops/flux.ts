@@ -92,7 +92,10 @@ function listGapInputs(
   return [...fieldInputs(object, ['spec'], fields), ...sourceInputs]
 }
 
-/** If the folder has no kustomization, Flux generates one with all manifests below it. */
+/**
+ * Builds the folder of a Flux Kustomization. If the folder has no kustomization, Flux generates one with all manifests
+ * below it.
+ */
 function buildFolder(folder: string, object: KubernetesObject, spec: StructReader, context: Context): Task<Applied> {
   const { project, repository } = context
   const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
@@ -179,7 +182,7 @@ export function listManifestsBelow(top: string, project: Project, { list }: Repo
   return manifests.filter(path => !project.charts.isOfChart(path))
 }
 
-/** The last matching line of the nearest .sourceignore decides. */
+/** Whether Flux leaves a file out of its source. The last matching line of the nearest .sourceignore decides. */
 function isIgnoredByFlux(path: string, { fileAt }: Project): boolean {
   const matchingPatterns = foldersAround(path)
     .reverse()

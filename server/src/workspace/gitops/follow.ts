@@ -57,7 +57,10 @@ const ORDER = {
   isSwitchedOff: 4,
 }
 
-/** The first part is the start itself. `reuse` keeps the results of this start between edits. */
+/**
+ * Applies each application among the objects, and then those that it creates, until none is left. Each gives one part.
+ * The first part is the start itself. `reuse` keeps the results of this start between edits.
+ */
 export function* followApplications(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
   const search: Search = { tools, reuse, parts: [], pending: [], objectsByTitle: new Map() }
   const done = new Set<string>()
@@ -126,7 +129,10 @@ function rankApplication({ application, cluster, optional, depth }: PendingAppli
   return prepare ? ORDER.mayProvideItself : ORDER.lacksInput
 }
 
-/** A Kustomization often contains the ConfigMap with its own variables. One that has variables itself is not known yet. */
+/**
+ * Makes the ConfigMaps in an application's own folder available for its variables. A Kustomization often contains the
+ * ConfigMap with its own variables. One that has variables itself is not known yet.
+ */
 function* registerOwnData(search: Search, pending: PendingApplication): Task<void> {
   const { prepare } = pending.application
   if (!prepare || !hasRoom(pending, search.tools)) return
@@ -153,7 +159,10 @@ const withGeneratedObjects = ({ resources, generated = [] }: Applied): Resource[
   ...generated.filter(({ hash }) => hash === ''),
 ]
 
-/** Only the objects of the same build can refer to a name with a hash. They can use any name that it had. */
+/**
+ * Looks up a ConfigMap or Secret that a kustomization generates. Only the objects of the same build can refer to a name
+ * with a hash. They can use any name that it had.
+ */
 export function findGeneratedObject({ generated = [] }: Build, title: string): KubernetesObject | undefined {
   const [first, ...others] = generated.filter(
     ({ object, names, optional }) =>

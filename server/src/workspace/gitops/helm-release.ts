@@ -45,7 +45,10 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
   return { ...toChartApplication(object, { chart, root, template }, project), folder: chart.folder }
 }
 
-/** Its source is another object, which a cluster can patch. So the chart is only known once that is applied. */
+/**
+ * Reads a HelmRelease whose chart comes from a registry. Its source is another object, which a cluster can patch. So
+ * the chart is only known once that is applied.
+ */
 function readRemoteRelease(object: KubernetesObject, project: Project): Application {
   const resolve = ({ find, repository }: Context): Application => {
     const { remote, template } = findChartSource(object, title => find(title) ?? repository.chartSourceFor(title))
@@ -96,7 +99,7 @@ function inputsOfRelease(
   ]
 }
 
-/** What is encrypted or in a Secret is only compared as a whole. */
+/** What a diff compares of one item of "valuesFrom". What is encrypted or in a Secret is only compared as a whole. */
 function inputOfValuesSource(item: StructReader, source: KubernetesObject | undefined): GapInput {
   const [key, target] = [item.text('valuesKey') || 'values.yaml', item.text('targetPath')]
   const yaml = source?.memo(readConfigData).get(key)
@@ -160,7 +163,10 @@ function findValuesFiles({ root, template }: ReleaseChart, project: Project) {
   }
 }
 
-/** `sources` has the object for each item of "valuesFrom". An item with "targetPath" wins over the inline values. */
+/**
+ * Layers the values of a HelmRelease as Flux does. `sources` has the object for each item of "valuesFrom". An item with
+ * "targetPath" wins over the inline values.
+ */
 function readReleaseValues(
   object: KubernetesObject,
   sources: readonly (KubernetesObject | undefined)[],
@@ -191,7 +197,9 @@ function readReleaseValues(
   }
 }
 
-/** undefined if the values are missing, encrypted or in a Secret. */
+/**
+ * Reads the values of one item of "valuesFrom". Returns undefined if the values are missing, encrypted or in a Secret.
+ */
 function readValuesLayer(
   item: StructReader,
   source: KubernetesObject | undefined,

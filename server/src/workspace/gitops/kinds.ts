@@ -10,7 +10,10 @@ const GROUPS = {
   ApplicationSet: 'argoproj.io',
 } as const
 
-/** undefined for other objects, and for one that is embedded in another. */
+/**
+ * The kind of an object of Flux or Argo CD that applies others. Returns undefined for other objects, and for one that
+ * is embedded in another.
+ */
 export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject): keyof typeof GROUPS | undefined {
   const deployerKind = kind as keyof typeof GROUPS
   return outerPath.length === 0 &&

@@ -57,8 +57,8 @@ function readApplicationsByKind(object: KubernetesObject, reading: Reading): App
 const getApplicationCache = memoizeByObject((_: Repository) => new WeakMap<KubernetesObject, Application[]>())
 
 /**
- * These applications only depend on their object and on the repository, which stays the same during most edits. So they are
- * kept.
+ * Reads a Flux Kustomization or an Argo CD Application. These applications only depend on their object and on the
+ * repository, which stays the same during most edits. So they are kept.
  */
 function readWithRepository(object: KubernetesObject, reading: Reading): Application[] {
   const known = getApplicationCache(reading.repository)
@@ -111,7 +111,10 @@ function readResourceSet(object: KubernetesObject): Application[] {
   return kinds.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
-/** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
+/**
+ * Reads the "generate" rules of a Kyverno policy. Which objects a rule generates depends on what it matches in the
+ * cluster, so each is a gap.
+ */
 function readKyvernoRules(object: KubernetesObject): Application[] {
   const owner = object.kind === 'Policy' ? formatDeployerTitle(object) : `${object.kind} ${readObjectName(object).name}`
   return readSpec(object)
@@ -126,7 +129,7 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
     })
 }
 
-/** undefined if it generates no kind that an answer reads. */
+/** The gap for one "generate" rule of Kyverno. Returns undefined if it generates no kind that an answer reads. */
 function readGenerationGap(generation: StructReader, policy: KubernetesObject, title: string): Gap | undefined {
   const clonedKinds = structAt(generation, 'cloneList')
     .texts('kinds')

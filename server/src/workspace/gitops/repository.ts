@@ -75,7 +75,10 @@ function listSourcePaths(object: KubernetesObject): { source: Source; path: stri
   return [...written, ...generated, ...listValuesFolders(kind ? spec.structs('sources') : [])]
 }
 
-/** Argo CD takes "$values/apps/shop.yaml" from the source with `ref: values`, which has no path of its own. */
+/**
+ * The folders from which an Application reads values files. Argo CD takes "$values/apps/shop.yaml" from the source with
+ * `ref: values`, which has no path of its own.
+ */
 function listValuesFolders(sources: readonly StructReader[]): { source: Source; path: string }[] {
   return sources
     .flatMap(source => structAt(source, 'helm').texts('valueFiles'))
@@ -120,8 +123,8 @@ const hasSource = memoizeByObject(
 )
 
 /**
- * `printed` are the applications in the output of charts. The result is reused until a path, an entry point or a source
- * changes.
+ * Works out which sources of Flux and Argo CD point to these files. `printed` are the applications in the output of
+ * charts. The result is reused until a path, an entry point or a source changes.
  */
 export function findRepository(project: Project, printed: readonly KubernetesObject[], reuse: Reuse): Repository {
   const paths = project.files.map(({ path }) => path)
@@ -191,7 +194,10 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   }
 }
 
-/** A source is identified by its URL if the files tell it, and otherwise by its kind and name. */
+/**
+ * Gives a source an ID that is the same for all references to it. A source is identified by its URL if the files tell
+ * it, and otherwise by its kind and name.
+ */
 function createSourceIdentifier(objects: readonly KubernetesObject[]): (source: Source) => string {
   const repositoriesByName = groupBy(
     objects.filter(({ kind }) => kind === 'GitRepository'),
@@ -227,7 +233,10 @@ function listPathUses(
 
 const isUrl = (sourceId: string): boolean => sourceId.startsWith('git ')
 
-/** The files can be those of several repositories, each with its own root. */
+/**
+ * Decides which sources can be local, from the paths that exist here. The files can be those of several repositories,
+ * each with its own root.
+ */
 function weighEvidence(uses: readonly PathUse[]) {
   const usesBySource = groupBy(uses, ({ sourceId }) => sourceId)
   // The best proof is an application whose path contains its own file.
@@ -286,7 +295,10 @@ function collectVotes(uses: readonly PathUse[], isKnownToBeLocal: () => boolean)
   return isLikely || isKnownToBeLocal() ? groupBy(roots, root => root) : undefined
 }
 
-/** Sources are looked up without their namespace, which a kustomization may only set later. */
+/**
+ * Indexes the GitRepositories, HelmRepositories and other sources of Flux. Sources are looked up without their
+ * namespace, which a kustomization may only set later.
+ */
 function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository, 'inputsOfSource' | 'chartSourceFor'> {
   const sourcesByName = groupBy(
     objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),

@@ -31,7 +31,10 @@ export interface Start {
   build(reuse: Reuse): Task<Applied>
 }
 
-/** The starts that another one is likely to reach come last, because they then need no build of their own. */
+/**
+ * Finds the files and folders from which Flux or Argo CD can be bootstrapped. The starts that another one is likely to
+ * reach come last, because they then need no build of their own.
+ */
 export function findStarts(tools: Tools, definitions: readonly DeploymentDefinition[] | undefined): Start[] {
   const { project, repository } = tools
   const candidates = new Set(project.entryFiles())

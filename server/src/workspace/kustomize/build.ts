@@ -170,7 +170,10 @@ function markAsOptional(resource: Resource, optional: string): Resource {
 
 const createMissingGap = (path: string): Gap => ({ ...createGapForSource(formatFolderTitle(path)), missing: path })
 
-/** kustomize rejects such a file, and what error recovery makes of it is a guess. */
+/**
+ * The gap for a kustomization with a syntax error. kustomize rejects such a file, and what error recovery makes of it
+ * is a guess.
+ */
 function findSyntaxError({ folder, object }: Kustomization, project: Project): Gap | undefined {
   const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
   if (!problem) return undefined
@@ -225,7 +228,10 @@ export function createKustomizeBuilder(
   }
 }
 
-/** `parents` are the folders of the kustomizations that lead to this one. */
+/**
+ * Builds a kustomization, or returns its earlier build. `parents` are the folders of the kustomizations that lead to
+ * this one.
+ */
 function* buildOnce(kustomization: Kustomization, parents: readonly string[], builder: Builder): Task<Build> {
   const empty = { resources: [], gaps: [] }
   const built =
@@ -345,7 +351,10 @@ function* applyChanges(
   return { ...before, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: kustomization.folder }) }
 }
 
-/** The unknown objects of a gap also get the namespace and the patches, so a diff has to compare these. */
+/**
+ * Records a kustomization's changes in the gaps below it. The unknown objects of a gap also get the namespace and the
+ * patches, so a diff has to compare these.
+ */
 function changeGaps(gaps: readonly Gap[], kustomization: Kustomization, project: Project): Gap[] {
   const namespace = isDns1123Label(kustomization.namespace) ? kustomization.namespace : undefined
   const getInputs = once(() => inputsOfChanges(kustomization, project))

@@ -68,7 +68,7 @@ function createEmptyResource({ item, kind, hash }: DataGenerator, { object }: Ku
   return { ...toResource(createKubernetesObject({ ...object, apiVersion: 'v1', kind, root })), hash }
 }
 
-/** A value that comes from a file leads back to that file. */
+/** Puts the data into a generated ConfigMap or Secret. A value that comes from a file leads back to that file. */
 function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt): Resource {
   const { object } = resource
   const field = generator.kind === 'Secret' ? 'stringData' : 'data'
@@ -82,7 +82,10 @@ function withData(resource: Resource, generator: DataGenerator, fileAt: FileAt):
   return withRoot(resource, root, [...(object.patches ?? []), ...origins])
 }
 
-/** The content of a file that was not read is a placeholder. An editor keeps such files as empty texts. */
+/**
+ * Reads the keys and values of a generator. The content of a file that was not read is a placeholder. An editor keeps
+ * such files as empty texts.
+ */
 function readData({ item, envs, files }: DataGenerator, fileAt: FileAt): (readonly [string, string])[] {
   const lines = envs.flatMap(path => (fileAt(path)?.text() || `=${PLACEHOLDER}`).match(/^[ \t]*[^#\s].*/gm) ?? [])
   const withoutQuotes = (literal: string) => literal.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3')

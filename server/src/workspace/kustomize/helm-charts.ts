@@ -83,7 +83,10 @@ export function inflateCharts(
   })
 }
 
-/** A diff compares the version, the other fields and the values of a chart that cannot be rendered. */
+/**
+ * Makes the gap for an item of "helmCharts". A diff compares the version, the other fields and the values of a chart
+ * that cannot be rendered.
+ */
 function createChartGap(
   item: StructReader,
   cause: string,
@@ -103,7 +106,10 @@ function createChartGap(
   }
 }
 
-/** "valuesInline" overrides "valuesFile", and "additionalValuesFiles" override both. */
+/**
+ * The values for an item of "helmCharts", the weakest first. "valuesInline" overrides "valuesFile", and
+ * "additionalValuesFiles" override both.
+ */
 function listValuesLayers(
   item: StructReader,
   files: readonly SourceFile[],

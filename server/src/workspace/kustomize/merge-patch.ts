@@ -68,7 +68,10 @@ function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path, merg
   return { ...patch, items }
 }
 
-/** The items of the patch come first, and then the old ones that it does not name. */
+/**
+ * Merges two lists whose items have a merge key. The items of the patch come first, and then the old ones that it does
+ * not name.
+ */
 function mergeItemsByKey(
   old: SequenceNode,
   patch: SequenceNode,

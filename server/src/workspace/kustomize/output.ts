@@ -39,7 +39,10 @@ function isLocal({ root }: KubernetesObject): boolean {
   return (annotations?.optionalText('config.kubernetes.io/local-config') ?? 'false') !== 'false'
 }
 
-/** Variables such as $(NAME) are not evaluated. So an object is uncertain if it has one in a field that an answer reads. */
+/**
+ * Whether the "vars" of kustomize can change an object. Variables such as $(NAME) are not evaluated. So an object is
+ * uncertain if it has one in a field that an answer reads.
+ */
 function mayUseVar(resource: Resource): boolean {
   const { root, kind, document, patches } = resource.object
   if (kind === 'CustomResourceDefinition' || (!patches && !document.text.includes('$('))) return false

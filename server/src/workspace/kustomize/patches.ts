@@ -121,7 +121,7 @@ function withIdentityOf(patch: MappingNode, root: MappingNode, options: StructRe
     : withKind
 }
 
-/** kustomize fails if a field does not have the value that a patch tests. */
+/** Runs the operation "test" of a JSON patch. kustomize fails if a field does not have the value that a patch tests. */
 function passesTest(root: MappingNode, operation: MappingNode): boolean {
   const steps = textOfField(operation, 'path').split('/').slice(1)
   const path = steps.map(step => (/^\d+$/.test(step) ? Number(step) : step.replaceAll('~1', '/').replaceAll('~0', '~')))
@@ -146,7 +146,10 @@ export function applyPatchSilently(resource: Resource, patch: Patch, folder: str
   return after && withNameForgotten(resource, after)
 }
 
-/** Without a target, a patch is for the object that has or had its kind and name. */
+/**
+ * Whether a patch is meant for a resource. Without a target, a patch is for the object that has or had its kind and
+ * name.
+ */
 function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolean {
   if (patch?.type !== 'mapping' || textOfField(patch, 'kind') !== object.kind) return false
   const metadata = createReader(patch, []).struct('metadata')

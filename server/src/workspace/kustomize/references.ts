@@ -118,7 +118,10 @@ const findNamespace = ({ object, names }: Resource, at = -1): string =>
 
 const findFirstNamespace = (resource: Resource): string => findNamespace(resource, 0)
 
-/** Of several objects that had a name, a reference means the one that got the same prefixes and suffixes last. */
+/**
+ * Narrows down the objects that a reference can mean. Of several objects that had a name, a reference means the one
+ * that got the same prefixes and suffixes last.
+ */
 function findClosestTargets(referrer: Resource, targets: readonly Resource[]): readonly Resource[] {
   let closest = targets
   for (const canBeEmpty of [true, false]) {

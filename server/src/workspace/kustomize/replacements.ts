@@ -36,7 +36,10 @@ export function applyReplacements(resources: readonly Resource[], patch: Patch, 
 /** The results of a replacement for each value, so that an edit of another object builds nothing again. */
 const getResultCache = memoizeByObject((_: Node) => memoizeLast(() => new WeakMap<Resource, Resource>()))
 
-/** undefined if it is not known: kustomize fails, or the source is an object that is not read, remote, or a Secret. */
+/**
+ * Reads the value that a replacement copies. Returns undefined if it is not known: kustomize fails, or the source is an
+ * object that is not read, remote, or a Secret.
+ */
 function readSource(
   replacement: StructReader,
   resources: readonly Resource[],
@@ -51,7 +54,10 @@ function readSource(
   return node && { node, key: JSON.stringify(nodeToValue(node)) }
 }
 
-/** A source is selected by exact names, also by those that it had before. */
+/**
+ * Whether a resource is the source of a replacement. A source is selected by exact names, also by those that it had
+ * before.
+ */
 function hasId({ object, names }: Resource, source: StructReader): boolean {
   const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
   const fits = (key: string, value: string | undefined) => source.text(key) === '' || source.text(key) === value
@@ -149,7 +155,10 @@ interface Writing {
   paths: Path[]
 }
 
-/** undefined where kustomize fails, or creates an item of a list. */
+/**
+ * The resource with a value written at a field path. Returns undefined where kustomize fails, or creates an item of a
+ * list.
+ */
 function withField(
   resource: Resource,
   steps: readonly string[],
@@ -164,7 +173,7 @@ function withField(
   return withNameForgotten(resource, withRoot(resource, root, [...(resource.object.patches ?? []), ...origins]))
 }
 
-/** `path` leads to `node`, and `steps` lead on from there. */
+/** Writes a replacement's value into a tree. `path` leads to `node`, and `steps` lead on from there. */
 function writeBelow(node: Node | undefined, steps: readonly string[], path: Path, writing: Writing): Node | undefined {
   const [step, ...rest] = steps
   if (node === undefined && writing.options.bool('create') !== true) return undefined
@@ -180,7 +189,10 @@ function writeBelow(node: Node | undefined, steps: readonly string[], path: Path
   return child && changeFieldAt(mapping, [step], () => child)
 }
 
-/** undefined if no item is selected, or if one of them cannot be written. */
+/**
+ * Writes a replacement's value into the list items that a step selects. Returns undefined if no item is selected, or if
+ * one of them cannot be written.
+ */
 function writeIntoItems(list: SequenceNode, [step, ...rest]: [string, ...string[]], path: Path, writing: Writing) {
   const values = list.items.map(({ value }, i) =>
     selectsItem(step, deref(value), i, { isPattern: true })
@@ -191,7 +203,7 @@ function writeIntoItems(list: SequenceNode, [step, ...rest]: [string, ...string[
   return { ...list, items: list.items.map((item, i) => ({ ...item, value: values[i] ?? item.value })) }
 }
 
-/** A scalar keeps its type, and a new one gets that of its text. */
+/** The node that a replacement writes. A scalar keeps its type, and a new one gets that of its text. */
 function createNewValue(old: Node | undefined, value: Node, options: StructReader): Node | undefined {
   if (value.type !== 'scalar') return old?.type === 'scalar' || options.text('delimiter') !== '' ? undefined : value
   if (old !== undefined && old.type !== 'scalar') return undefined

@@ -35,8 +35,8 @@ export function isPatchTarget(
 }
 
 /**
- * A pattern is a regular expression. Only the usual forms are understood, such as "(web|db)" and "web-.*". Others give
- * undefined.
+ * Whether the pattern of a patch target matches any of the texts. A pattern is a regular expression. Only the usual
+ * forms are understood, such as "(web|db)" and "web-.*". Others give undefined.
  */
 function matchesPattern(pattern: string, texts: readonly string[]): boolean | undefined {
   if (pattern === '') return true

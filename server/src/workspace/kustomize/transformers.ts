@@ -11,8 +11,8 @@ const METADATA_TRANSFORMERS = new Map([
 ])
 
 /**
- * Of the items of "transformers", only labels and annotations are applied. Any other one that can matter is an unknown
- * change.
+ * Applies an item of "transformers" to a resource. Only labels and annotations are applied. Any other one that can
+ * matter is an unknown change.
  */
 export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
   const transformer = createReader(root, [])

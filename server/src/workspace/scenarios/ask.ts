@@ -169,7 +169,10 @@ function* describeResult<T>(
   }
 }
 
-/** If the request has happened, only the alternatives that agree with what was observed are asked. */
+/**
+ * Picks the clusters to ask. If the request has happened, only the alternatives that agree with what was observed are
+ * asked.
+ */
 function* selectClusters<T>(
   { snapshot, question, ask }: Asking<T>,
   clusters: readonly ClusterCandidate[],
@@ -184,8 +187,8 @@ function* selectClusters<T>(
 }
 
 /**
- * A deployment that has lost in the ranking never changes the verdict. But whoever has applied it should know that it
- * answers differently.
+ * The notes on deployments that were not asked. A deployment that has lost in the ranking never changes the verdict.
+ * But whoever has applied it should know that it answers differently.
  */
 function* notesOnOutranked<T>(
   { snapshot, question, ask }: Asking<T>,

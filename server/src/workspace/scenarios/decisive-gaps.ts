@@ -27,7 +27,10 @@ export interface Asked {
   connection?: ConnectionOutcome | undefined
 }
 
-/** `kinds` are those that the answer reads. A gap whose name is a part of a target's name is likely the cause, and comes first. */
+/**
+ * The gaps that can change an answer. `kinds` are those that the answer reads. A gap whose name is a part of a target's
+ * name is likely the cause, and comes first.
+ */
 export function findDecisiveGaps(deployments: readonly Deployment[], kinds: readonly string[], asked: Asked): Gap[] {
   const { targets } = asked
   if (deployments.every(({ gaps }) => gaps.length === 0)) return []
@@ -93,7 +96,10 @@ const canBeInNamespaces = (
     ? places.some(place => place !== outside)
     : namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
 
-/** A missing dependency of a chart is only a gap for its own workloads and accounts, which no file shows. */
+/**
+ * Whether a gap can contain what the question names. A missing dependency of a chart is only a gap for its own
+ * workloads and accounts, which no file shows.
+ */
 function canHaveSubject(gap: Gap, targets: readonly QueryTarget[], deployments: readonly Deployment[]): boolean {
   const named = targets.filter(isNamedTarget)
   const isUnknown = (target: QueryTarget) =>
@@ -184,7 +190,10 @@ function findConnectionGaps(
   return [...changeable.flatMap(({ policyGaps }) => policyGaps), ...overriding]
 }
 
-/** `gaps` are those that can be in the namespace of the pod on this side. */
+/**
+ * What decides whether a gap matters for one side of a connection. `gaps` are those that can be in the namespace of the
+ * pod on this side.
+ */
 function describeSide(direction: 'egress' | 'ingress', gaps: readonly Gap[], outcome: ConnectionOutcome | undefined) {
   const decisions = outcome?.byPolicies.filter(decision => decision.direction === direction) ?? []
   const hasDirection = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true

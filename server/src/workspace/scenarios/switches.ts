@@ -27,7 +27,7 @@ interface Switches {
   untried: number
 }
 
-/** Those that add objects of these kinds. */
+/** Finds the optional parts and templates that are switched off, and that add objects of these kinds. */
 export function* findSwitchedOffParts(
   snapshot: Snapshot,
   { deployments: asked, parts }: ClusterCandidate,

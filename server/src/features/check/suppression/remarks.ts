@@ -27,7 +27,7 @@ export interface SuppressionRemark {
   fix?: { title: string; span: Span; newText: string }
 }
 
-/** An unknown comment, or one without a rule. */
+/** Reports an unknown comment, or one without a rule. */
 export function remarksOnComment(item: SuppressionComment | UnknownComment): SuppressionRemark[] {
   if (item.scope === 'unknown') {
     const message = `"${item.word.id}" has no effect. Use whichrule-disable-next-line (for one line) or whichrule-disable (for the document).`
@@ -38,7 +38,7 @@ export function remarksOnComment(item: SuppressionComment | UnknownComment): Sup
   return [{ rule: 'suppression/unknown-rule', severity: 'warning', message, span: spanOf(item) }]
 }
 
-/** A rule that does not exist, cannot be disabled, or reports nothing for the comment to hide. */
+/** Reports a rule that does not exist, cannot be disabled, or reports nothing for the comment to hide. */
 export function remarksOnRule(
   entry: SuppressionEntry,
   { ruleIds, text }: { ruleIds: ReadonlySet<string>; text: string },

@@ -59,7 +59,10 @@ function entriesOf(
   return from.rules.map(({ id, span }) => ({ id, span, from, line, used: false }))
 }
 
-/** There can be several comments above a line, so the next line is the next one that is not just a comment. */
+/**
+ * The line that a "disable-next-line" comment is about. There can be several comments above a line, so the next line is
+ * the next one that is not just a comment.
+ */
 function nextContentLine(
   comments: readonly Comment[],
   lineOf: (offset: number) => number,

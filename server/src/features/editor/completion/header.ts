@@ -25,7 +25,7 @@ const SERVED = analyzers.flatMap(analyzer => [
 
 const isWritten = (text: string | undefined): text is string => !!text && !text.includes(MARK)
 
-/** For a version that is not served, the whole group counts. */
+/** The pairs of apiVersion and kind that fit what is typed. For a version that is not served, the whole group counts. */
 function servedWith({ apiVersion, kind }: WrittenHeader) {
   const matchingHeaders = SERVED.filter(
     served =>

@@ -26,7 +26,7 @@ export interface TypedWord {
   indent: number
 }
 
-/** For a word that spans several lines, only the part before the cursor on its own line. */
+/** The word at the cursor. For a word that spans several lines, only the part before the cursor on its own line. */
 export function typedWordAt(cursor: Cursor): TypedWord {
   const { object, offset, spot } = cursor
   const { text, lineStarts } = object.document

@@ -66,7 +66,7 @@ function connections(text: string, { workloads, services }: ManifestCluster): st
     })
 }
 
-/** The first two words of a request. A word that is complete is left alone. */
+/** Completes the first two words of a request. A word that is complete is left alone. */
 function verbsAndResources(text: string, { definitions }: ManifestCluster): string[] {
   const [verb = '', word, ...rest] = text.split(' ')
   const continued = (start: string, names: readonly string[]) =>

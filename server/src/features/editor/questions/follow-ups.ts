@@ -23,7 +23,10 @@ export interface DeploymentFollowUp {
   deployment: DeploymentDefinition
 }
 
-/** For each value that would change the answer. A selected deployment of that chart keeps its values and names. */
+/**
+ * A follow-up question for each value that would change the answer. A selected deployment of that chart keeps its
+ * values and names.
+ */
 export function suggestSwitches(
   explanations: readonly Explanation[],
   snapshot: Snapshot,

@@ -57,7 +57,10 @@ export interface AnswerSummary {
   request: Request
 }
 
-/** One for each kind and policy that answers. For a command, that of the request which decides. */
+/**
+ * The verdicts for a comment: one for each kind and policy that answers. For a command, that of the request which
+ * decides.
+ */
 export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDraft>): AnswerSummary[] =>
   analyzers.flatMap(({ id }) => {
     const ofKind = answers.map(({ request, explanations }) => ({
