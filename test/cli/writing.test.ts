@@ -79,8 +79,8 @@ test('the report does not promise fixes for files in other encodings', () => {
 
 test('Ctrl-C does not interrupt an action that would leave a temporary file, and ends the process after it', () => {
   const script = `
-    import { uninterrupted } from '${new URL('../../server/src/node/files/uninterrupted.ts', import.meta.url)}'
-    await uninterrupted(() => {
+    import { runUninterrupted } from '${new URL('../../server/src/node/files/uninterrupted.ts', import.meta.url)}'
+    await runUninterrupted(() => {
       process.kill(process.pid, 'SIGINT')
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50)
       console.log('complete')
