@@ -150,23 +150,30 @@ function kustomizationsAbove(
 ): Kustomization[] {
   const project = snapshot.project()
   const { uri } = object
-  const homes = deployments.filter(deployment => hasObject(deployment, object))
+  const deploymentsWithObject = deployments.filter(deployment => hasObject(deployment, object))
   const paths = new Set(
-    (homes.length > 0 ? homes : deployments).flatMap(({ files }) => (files.has(resolvePath(uri)) ? [...files] : [])),
+    (deploymentsWithObject.length > 0 ? deploymentsWithObject : deployments).flatMap(({ files }) =>
+      files.has(resolvePath(uri)) ? [...files] : [],
+    ),
   )
   const kustomizations = [...paths].flatMap(path => {
     const kustomization = project.kustomizationAt(resolvePath(path, '..'))
     return kustomization && resolvePath(kustomization.object.uri) === path ? kustomization : []
   })
-  const sizes = new Map(kustomizations.map(kustomization => [kustomization, project.filesFor(kustomization)]))
-  const takesIn = (kustomization: Kustomization) =>
-    sizes.get(kustomization)?.some(file => typeof file === 'object' && 'uri' in file && file.uri === uri)
-  const above = kustomizations.filter(takesIn)
-  // One entry point can apply several overlays of a base.
+  const inputsByKustomization = new Map(
+    kustomizations.map(kustomization => [kustomization, project.filesFor(kustomization)]),
+  )
+  const includesFile = (kustomization: Kustomization) =>
+    inputsByKustomization
+      .get(kustomization)
+      ?.some(file => typeof file === 'object' && 'uri' in file && file.uri === uri)
+  const above = kustomizations.filter(includesFile)
+  // One entry point can apply a base through several overlays. Those that set another namespace build another copy.
   const namespaceOf = (kustomization: Kustomization) => createReader(kustomization.object.root, []).text('namespace')
   const { namespace } = readObjectName(object)
-  const isSet = namespace !== '' && above.some(kustomization => namespaceOf(kustomization) === namespace)
+  const isNamespaceFromOverlay =
+    namespace !== '' && above.some(kustomization => namespaceOf(kustomization) === namespace)
   return above
-    .filter(kustomization => !isSet || ['', namespace].includes(namespaceOf(kustomization)))
-    .toSorted((a, b) => (sizes.get(a)?.length ?? 0) - (sizes.get(b)?.length ?? 0))
+    .filter(kustomization => !isNamespaceFromOverlay || ['', namespace].includes(namespaceOf(kustomization)))
+    .toSorted((a, b) => (inputsByKustomization.get(a)?.length ?? 0) - (inputsByKustomization.get(b)?.length ?? 0))
 }

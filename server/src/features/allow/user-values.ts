@@ -102,6 +102,10 @@ function changesAt(root: Node, start: Path, values: readonly ValueChange[]): Cha
   )
 }
 
+/**
+ * The changes for the one field at `path`. `below` has the values for it, with keys that start there. Items are appended
+ * to a list that the user has begun, so that it keeps its text. Anything else is written as a whole.
+ */
 function changesOfEntry(root: Node, path: Path, below: readonly ValueChange[]): Change[] {
   const leaf = below.find(({ keys }) => keys.length === 0)
   const node = nodeAt(root, path)

@@ -54,7 +54,10 @@ export interface ListedFiles {
 
 export type ListFiles = (folders: readonly string[]) => Promise<ListedFiles>
 
-/** Lists and reads files within the limits on their number and size. The log names each file that is skipped. */
+/**
+ * Lists and reads files within the limits on their number and size. The log names each file that is skipped. If the client
+ * supplies the files, as in a browser, each .whichrule.yaml is read through it as well.
+ */
 export function createLimitedFileLister(
   source: FileSource,
   connection: Connection,
@@ -64,6 +67,7 @@ export function createLimitedFileLister(
   return async folders => {
     const listedUris = await source.list(folders)
     const listedCharts = findChartFolders(listedUris)
+    // Go files are only read for their kubebuilder RBAC markers, so they do not count as manifests.
     const goUris = new Set(listedUris.filter(uri => isOnlyForMarkers(uri, listedCharts)))
     const countedUris = listedUris.filter(uri => !goUris.has(uri))
     const isCut = countedUris.length > INPUT_LIMITS.workspaceFiles

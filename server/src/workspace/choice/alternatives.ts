@@ -26,7 +26,10 @@ const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...RBAC_
 
 export const isReadKind = (kind: string): boolean => KINDS.has(kind)
 
-/** The same for objects that a cluster cannot have at once. A template can choose between objects with the same name. */
+/**
+ * Returns a key that is equal for two objects that one cluster cannot have at once. Returns undefined for kinds that answers
+ * do not read, and for an object in an unrendered template, whose conditions can choose between several with that name.
+ */
 export function identifyInCluster(object: KubernetesObject): string | undefined {
   const { kind = '', apiVersion } = object
   if (!(KINDS.has(kind) || isWorkload(object) || deployerKindOf(object)) || canDifferFromText(object)) return undefined

@@ -4,7 +4,10 @@ import { keyName } from '../../yaml/key.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { Node, ScalarNode } from '../../yaml/tree.ts'
 
-/** The tree with other keys and values; the same one if none changes. A node with aliases is only replaced once. */
+/**
+ * Passes each scalar key and value of a tree through `replace`, and returns the same tree if none changes. A node with
+ * aliases is only replaced once. An extremely deep tree is left as it is, because the recursion would overflow the stack.
+ */
 export function replaceScalars<T extends Node>(root: T, replace: (old: ScalarNode, path: () => Path) => Node): T {
   const replacedAnchors = new Map<Node, Node>()
   const path: (string | number)[] = []

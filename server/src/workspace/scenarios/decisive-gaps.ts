@@ -190,13 +190,26 @@ function findConnectionGaps(
   return [...changeable.flatMap(({ policyGaps }) => policyGaps), ...overriding]
 }
 
-/**
- * What decides whether a gap matters for one side of a connection. `gaps` are those that can be in the namespace of the
- * pod on this side.
- */
-function describeSide(direction: 'egress' | 'ingress', gaps: readonly Gap[], outcome: ConnectionOutcome | undefined) {
+/** How gaps can affect the egress or the ingress of a connection. */
+interface SideGaps {
+  /** The gaps that can add a NetworkPolicy to this side. There are none if a rule decides that none can override. */
+  policyGaps: readonly Gap[]
+  /** The gaps that have a policy of Cilium. Its deny rules can close any connection, so they always count. */
+  ciliumGaps: readonly Gap[]
+  isDenied: boolean
+  /** Whether a further NetworkPolicy can change the answer for this side. */
+  canChange: boolean
+}
+
+/** `gaps` are those that can be in the namespace of the pod on this side. */
+function describeSide(
+  direction: 'egress' | 'ingress',
+  gaps: readonly Gap[],
+  outcome: ConnectionOutcome | undefined,
+): SideGaps {
   const decisions = outcome?.byPolicies.filter(decision => decision.direction === direction) ?? []
   const hasDirection = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
+  // The Baseline tier only decides for pods that no NetworkPolicy isolates.
   const isIsolated =
     outcome?.defaultAllow.includes(direction) === false && !decisions.some(({ tier }) => tier === 'Baseline')
   return {
@@ -205,7 +218,7 @@ function describeSide(direction: 'egress' | 'ingress', gaps: readonly Gap[], out
       : gaps.filter(gap => canGapHaveKind(gap, ['NetworkPolicy']) && hasDirection(gap)),
     ciliumGaps: gaps.filter(gap => gap.kinds?.includes('CiliumNetworkPolicy')),
     isDenied: outcome?.[direction] === 'denied',
-    // What a rule allows stays allowed, but a question for all ports can get further ones.
+    // What a rule allows for an isolated pod stays allowed. But if the answer is a list of ports, that list can grow.
     canChange: !isIsolated || outcome?.[direction] !== 'allowed' || outcome.ports !== undefined,
   }
 }

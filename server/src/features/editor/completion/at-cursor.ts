@@ -102,7 +102,7 @@ function suggestValuesAt(place: CursorContext, path: Path): Completion[] {
 /** A list that begins after its key, in the style of the others. */
 function firstItems(place: CursorContext, path: Path, schema: Schema, inFlow: boolean): Completion[] {
   const { cursor, token, style, options } = place
-  if (schema.properties) return inFlow ? [] : structure(place, path)
+  if (schema.properties) return inFlow ? [] : suggestItemSnippet(place, path)
   const brackets = inFlow || style.flowLists
   const wrapping = brackets
     ? { before: '[', after: ']', inFlow: true }
@@ -122,8 +122,8 @@ function fields(place: CursorContext, path: Path, mapping?: MappingNode): Comple
     : []
 }
 
-/** The kind's own first item, on the lines below the key. */
-function structure(place: CursorContext, path: Path): Completion[] {
+/** Offers the analyzer's snippet for the first item of a list, such as a whole rule. It goes on the lines below the key. */
+function suggestItemSnippet(place: CursorContext, path: Path): Completion[] {
   const { cursor, token } = place
   const name = path
     .slice(cursor.object.path.length)
@@ -133,6 +133,7 @@ function structure(place: CursorContext, path: Path): Completion[] {
   if (lines === undefined) return []
   const columns = dashColumn(place, path)
   const snippet = `\n${' '.repeat(columns)}${indentFollowingLines(lines, columns)}`
+  // The label is the first line without its colon, such as "- from".
   const label = /^.*?(?=:? *(?:\n|$))/.exec(snippetToPlainText(lines))?.[0] ?? ''
   return [{ label, kind: 'snippet', ...rangeBelowKey(token), newText: snippetToPlainText(snippet), snippet }]
 }
