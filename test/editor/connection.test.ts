@@ -78,7 +78,7 @@ async function readTree(code: VsCode): Promise<void> {
   await eventually(async () => {
     const shown = await rows(code)
     assert.equal(shown[0], 'Denied | shop/web → db/postgres TCP 5432')
-    assert.deepEqual(shown.slice(3, 5), [
+    assert.deepEqual(shown.slice(2, 4), [
       'ingress of db/postgres | 2 policies isolate it',
       '  db/from-shop | no rule allows it  from-shop.yaml',
     ])

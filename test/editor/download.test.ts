@@ -27,9 +27,9 @@ test('a person gets Depends, downloads the chart, and follows the verdict into i
 })
 
 async function askWithoutChart(code: VsCode): Promise<void> {
-  await eventually(async () => assert.equal((await code.lenses()).length, 2))
+  await eventually(async () => assert.equal((await code.lenses()).length, 3))
   await code.run('Whichrule: Show User Permissions...')
-  await eventually(async () => assert.match((await code.input.read()).placeholder, /alice/))
+  await eventually(async () => assert.match((await code.input.read()).placeholder, /^NAMESPACE\/ACCOUNT/))
   await code.input.answer('shop/kiln')
   await pageOf(code).getByRole('link', { name: BUTTON }).waitFor()
   await code.input.openBy(() => code.clickLens('Explain...'))

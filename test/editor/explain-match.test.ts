@@ -81,16 +81,15 @@ async function readTree(code: VsCode): Promise<void> {
     assert.deepEqual(await rows(code), [
       'Logged at level Metadata | get secrets db in shop · alice',
       'Rule 3 is the first of 4 that matches. | ',
-      'rule 1 | users: only for system:kube-proxy',
-      'rule 2 | resources: secrets is not pods',
       'rule 3 | Metadata',
       '  resources | secrets (core)',
       '  writes | ResponseComplete; no bodies',
-      'rule 4 | not reached',
+      '2 other rules | do not match; rule 4: not reached',
     ]),
   )
   await code.screenshot('explained')
   await reveals(code, 'resources', 'Ln 18, Col 30 (9 selected)')
+  await code.toggleTree(view, '2 other rules')
   await reveals(code, 'rule 2', 'Ln 13, ')
 }
 

@@ -35,7 +35,7 @@ async function seeWhatIsBroken(code: VsCode): Promise<void> {
 
 /** RBAC allows it; the webhook finds nothing that it can read. */
 async function askWhy(code: VsCode): Promise<void> {
-  await code.input.openBy(() => code.clickLens('Used by'))
+  await code.input.openBy(() => code.clickLens('Explain...'))
   await code.input.answer(request)
   await eventually(async () => {
     const [verdict = '', reason, ...steps] = await rows(code)
@@ -61,13 +61,13 @@ async function fix(code: VsCode): Promise<void> {
       '    Role edge/app-intent | 2 entries  app-intent.yaml',
       '      mwan3rules | matches the resource and the bucket',
       '        app-intent | matches the bucket',
-      '      mwan3policies | does not match the resource',
+      '      1 other rule | does not match',
     ])
   })
   await eventually(async () => {
     const [rule = '', ...entries] = (await notes(code)).reverse()
     assert.match(rule, RULE)
-    assert.deepEqual(entries.reverse(), ['8 ✓ 2 entries', '10 ✓ matches the resource…', '11 ✗ does not match the…'])
+    assert.deepEqual(entries.reverse(), ['8 ✓ 2 entries', '10 ✓ matches the resource…'])
   })
   await code.screenshot('permission-allowed')
   const before = readFileSync(`${folder}/${role}`, 'utf8')

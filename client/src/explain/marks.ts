@@ -46,7 +46,9 @@ const notable = (trace: readonly TraceStep[]): TraceStep[] =>
 function findMarkedSteps(explanation: Explanation): TraceStep[] {
   const steps = notable(decidingBranches(explanation))
   if (explanation.kind === 'audit-policy' || explanation.kind === 'csi-driver') return steps
-  const rows = listVisibleRows(outlineAnswer(explanation)).filter(({ importance }) => importance !== 'other')
+  const rows = listVisibleRows(outlineAnswer(explanation)).filter(
+    ({ importance, step }) => importance !== 'other' || isNear(step),
+  )
   const important = new Set(rows.flatMap(({ step }) => [step, ...(step.steps ?? []).filter(({ repeats }) => repeats)]))
   return steps.filter(step => important.has(step))
 }
