@@ -24,10 +24,11 @@ async function seeColours(code: VsCode): Promise<void> {
 async function seeWhoMay(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(await code.lenses(), [
-      'Explain... · Used by 1 binding, for User ines and ServiceAccount edge/builder',
+      'Explain...',
+      'Used by 1 binding, for User ines and ServiceAccount edge/builder',
     ]),
   )
-  await code.input.openBy(() => code.clickLens('Used by'))
+  await code.input.openBy(() => code.clickLens('Explain...'))
   await code.input.pick('Who has access to...')
   await eventually(async () => {
     const offered = (await code.input.read()).rows.join('\n')
