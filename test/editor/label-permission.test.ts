@@ -67,7 +67,7 @@ async function fix(code: VsCode): Promise<void> {
   await eventually(async () => {
     const [rule = '', ...entries] = (await notes(code)).reverse()
     assert.match(rule, RULE)
-    assert.deepEqual(entries.reverse(), ['8 ✓ 2 entries', '10 ✓ matches the resource…'])
+    assert.deepEqual(entries.reverse(), ['8 ✓ 2 entries', '10 ✓ matches the resource and the bucket'])
   })
   await code.screenshot('permission-allowed')
   const before = readFileSync(`${folder}/${role}`, 'utf8')

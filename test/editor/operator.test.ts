@@ -25,7 +25,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
     await code.page.keyboard.press('Enter')
     await seeAnswer(code, /Denied/)
-    await code.clickTree('Whichrule', 'rule 4')
+    await code.clickTree('Whichrule', 'rule 4', 'near miss')
     await eventually(async () => assert.match((await code.status()).join(), /YAML/))
     await code.page.keyboard.press('End')
     await code.clickTree('Whichrule', 'Marker')

@@ -118,7 +118,7 @@ async function askForAct(
     start: '',
     recent,
     // The user of an example would be the answer.
-    examples: examples().then(lines => [...new Set(['get secrets', ...lines.map(removeUser)])]),
+    examples: examples().then(lines => [...new Set([...lines.map(removeUser), 'get secrets'])]),
     complete: text => completeAccess(server, textDocument.uri, text),
     explain: text => previewHolders(server, textDocument.uri, text),
   })
