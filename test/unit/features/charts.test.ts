@@ -159,6 +159,20 @@ spec: { podSelector: {} }
   })
 })
 
+it('A pasted denial of a misspelled account suggests the request for the right one', () => {
+  const binding = `apiVersion: v1\nkind: ServiceAccount\nmetadata: { name: courier, namespace: post }\n---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: courier, namespace: post }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
+subjects: [{ kind: ServiceAccount, name: courier, namespace: post }]
+`
+  const [answer] = openWorkspace([{ uri: 'rbac.yaml', text: binding }]).explain(
+    'User "system:serviceaccount:post:curier" cannot list resource "pods" in API group "" in the namespace "post"',
+  )
+  assert.deepEqual([answer?.word, answer?.suggestion?.names], ['Denied', 'post/courier'])
+})
+
 describe('A value leads back', () => {
   it('to the definition that prints it', () => {
     assert.ok(linesOf(ask('shop-web -> shop-db 5432', ISOLATED).trace).includes('shop/templates/_helpers.tpl:5'))
