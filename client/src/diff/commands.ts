@@ -8,8 +8,8 @@ import {
   window,
   workspace,
 } from 'vscode'
+import { withoutDownloadCache } from '../../../server/src/api/answer-notes.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
-import { withoutDownloadCache } from '../../../server/src/output/diff/blocks.ts'
 import { isBaselineEnabled, type LastCommit } from '../baseline/last-commit.ts'
 import { createPagePanel } from '../page/panel.ts'
 import type { Server } from '../server.ts'

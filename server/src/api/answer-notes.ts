@@ -76,3 +76,10 @@ export const withPeriod = (text: string): string => (/[.?]$/.test(text) ? text :
 /** "Logged at level Metadata" */
 export const formatHeadline = ({ word, extent }: Pick<Explanation, 'word' | 'extent'>): string =>
   extent ? `${word} ${extent}` : word
+
+/**
+ * Shortens the path of a downloaded file to "app-1.2.0/templates/rbac.yaml". The folder of the cache means nothing to the
+ * reader of a pull request. `cacheEntryPath` makes the names that this recognizes.
+ */
+export const withoutDownloadCache = (path: string): string =>
+  path.replace(/^.*[/\\]downloads[/\\]([^/\\]+)-[0-9a-f]{20}(?=[/\\])/, '$1')

@@ -155,7 +155,7 @@ function indexKustomizations(files: readonly SourceFile[]): KustomizationIndex {
 }
 
 /**
- * Decides for each file whether it is applied by itself. A file that nothing includes is a plain file. But next to a
+ * Decides for each file whether it is applied alone. A file that nothing includes is a plain file. But next to a
  * kustomization, or in one of its comments, it is switched off.
  */
 function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex, charts: Charts) {

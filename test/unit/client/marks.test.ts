@@ -89,6 +89,7 @@ const across: [what: string, folder: string, request: string, drawn: string[]][]
     [
       'policies/from-shop.yaml:7 denied ✗ isolates the pod for ingress',
       'policies/from-shop.yaml:16 denied ✗ not for shop/web',
+      'policies/from-shop.yaml:28 denied ✗ not for TCP 5432',
     ],
   ],
   ['a connection that no policy is about', 'connections', 'analytics/(app=report) -> 10.0.0.7 443', []],

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { withoutDownloadCache } from '../../../server/src/api/answer-notes.ts'
 import { cacheEntryPath } from '../../../server/src/node/download/cache.ts'
-import { withoutDownloadCache } from '../../../server/src/output/diff/blocks.ts'
 
 test('A diff names a downloaded file by its chart, and other files by their paths', () => {
   const source = { type: 'chart', repository: 'https://charts.example.com', name: 'kiln', version: '1.2.0' } as const

@@ -25,7 +25,7 @@ interface AllowSettings extends AllowOptions {
 }
 
 /**
- * Finds the edits that allow the requests. A request that we refuse to allow is reported with the reason, unless it is
+ * Finds the edits that allow the requests. A request that we never allow is reported with the reason, unless it is
  * already allowed. A single audit event that was authorized asks for something else: an edit of the audit policy that
  * logs it less.
  */

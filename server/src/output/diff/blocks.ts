@@ -41,10 +41,3 @@ export const diffLocationKey = ({ uri, range, isRemoved }: DiffLocation): string
   JSON.stringify([uri, range, isRemoved])
 
 export const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)]
-
-/**
- * Shortens the path of a downloaded file to "app-1.2.0/templates/rbac.yaml". The folder of the cache means nothing to the
- * reader of a pull request. `cacheEntryPath` makes the names that this recognizes.
- */
-export const withoutDownloadCache = (path: string): string =>
-  path.replace(/^.*[/\\]downloads[/\\]([^/\\]+)-[0-9a-f]{20}(?=[/\\])/, '$1')
