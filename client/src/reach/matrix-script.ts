@@ -8,7 +8,7 @@ const corner = scroller.querySelector('.corner')
 const rows = [...scroller.querySelectorAll('tbody tr:not(.group)')]
 const columnHeadings = scroller.querySelectorAll('[scope="col"]')
 const editor = globalThis.acquireVsCodeApi?.()
-const PAGE = 10
+const ROWS_PER_PAGE = 10
 let tabStop
 
 function findCell(row, column) {
@@ -72,8 +72,8 @@ onCell('keydown', (cell, event) => {
     ArrowDown: [row + 1, column],
     ArrowLeft: [row, column - 1],
     ArrowRight: [row, column + 1],
-    PageUp: [row - PAGE, column],
-    PageDown: [row + PAGE, column],
+    PageUp: [row - ROWS_PER_PAGE, column],
+    PageDown: [row + ROWS_PER_PAGE, column],
     Home: [row, 0],
     End: [row, Infinity],
   }[event.key]
