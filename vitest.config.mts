@@ -10,7 +10,7 @@ import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
 const SLOW = [
   'test/{large-inputs,other-editors,site}/*.test.ts',
   'test/fuzz/random.test.ts',
-  'test/cli/installed.test.ts',
+  'test/cli/{action,installed}.test.ts',
   'test/editor/{two-folders,web-host}.test.ts',
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]

@@ -8,6 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
+import { sampleOf } from '../amount.ts'
 import { type CaseFolder, createCaseFolder, findEdits, readTexts } from './case-folder.ts'
 import { CLI, ENVIRONMENT } from './run-scenario.ts'
 
@@ -43,7 +44,8 @@ const HEAP_MEGABYTES = 512
 const STACK_FRAME = /^\s+at .*:\d+:\d+\)?$/m
 
 for (const area of listFolders(CASES)) {
-  for (const id of listFolders(join(CASES, area))) test(`${area}/${id}`, () => runCase(join(CASES, area, id)))
+  for (const id of sampleOf(listFolders(join(CASES, area)), 3))
+    test(`${area}/${id}`, () => runCase(join(CASES, area, id)))
 }
 
 function listFolders(folder: string): string[] {

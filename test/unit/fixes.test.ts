@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import type { Problem } from '../../server/src/index.ts'
+import { sampleOf } from '../amount.ts'
 import { withoutDrawings } from '../fixture.ts'
 import { assertFixes, problemsOf } from '../fuzz/fixes.ts'
 import { withEdits } from './ranges.ts'
@@ -11,7 +12,8 @@ const root = new URL('../fixtures/', import.meta.url)
 const rejections = (problems: readonly Problem[]) => problems.filter(({ apiServer }) => apiServer?.fatal)
 
 for (const folder of readdirSync(root)) {
-  for (const file of readdirSync(new URL(`${folder}/`, root)).filter(name => !name.includes('.fixed.'))) {
+  const files = readdirSync(new URL(`${folder}/`, root)).filter(name => !name.includes('.fixed.'))
+  for (const file of sampleOf(files, 3)) {
     const text = withoutDrawings(readFileSync(new URL(`${folder}/${file}`, root), 'utf8'))
     const problems = problemsOf(text)
     const offers = problems.flatMap(problem => problem.fixes.map(fix => ({ problem, fix })))

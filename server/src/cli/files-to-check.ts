@@ -166,10 +166,11 @@ type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
 
 /** A template can have any extension. Manifests that are not among the files are ignored or too large. */
 function otherTemplatesIn(files: readonly SourceFile[], knownFiles: readonly { uri: string }[]): Set<SourceFile> {
-  const folders = knownFiles.flatMap(({ uri }) =>
-    isChartFile(uri) ? `${uri.slice(0, -CHART_FILE.length)}templates/` : [],
-  )
-  return new Set(files.filter(({ uri }) => !isManifestFileName(uri) && folders.some(folder => uri.startsWith(folder))))
+  const folders = knownFiles
+    .filter(({ uri }) => isChartFile(uri))
+    .map(({ uri }) => `${uri.slice(0, -CHART_FILE.length)}templates/`)
+  const otherFiles = files.filter(({ uri }) => uri.includes('templates/') && !isManifestFileName(uri))
+  return new Set(otherFiles.filter(({ uri }) => folders.some(folder => uri.startsWith(folder))))
 }
 
 function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup {

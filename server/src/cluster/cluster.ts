@@ -1,3 +1,4 @@
+import { flatMap } from '../base/flat-map.ts'
 import { groupBy } from '../base/group-by.ts'
 import { createMemo, memoizeByObject, memoizeLast } from '../base/memoize.ts'
 import { applyToNamespace, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
@@ -120,7 +121,8 @@ const partIn = memoizeByObject(({ open }: ClusterPart) =>
 
 export function buildManifestCluster(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
   const parts = given.filter(part => part !== EMPTY_PART)
-  const writtenWorkloads = parts.flatMap(part => part.workloads)
+  const collect = <T>(itemsOf: (part: ClusterPart) => readonly T[]) => flatMap(parts, itemsOf)
+  const writtenWorkloads = collect(part => part.workloads)
   const latestWorkloads = latest(writtenWorkloads)
   const makers = groupByNamespace(latestWorkloads.filter(({ kind }) => kind !== 'Pod'))
   const isReplica = (pod: Workload): boolean => {
@@ -130,8 +132,8 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
   }
   const replicas = latestWorkloads.filter(isReplica)
   const workloads = replicas.length === 0 ? latestWorkloads : latestWorkloads.filter(workload => !isReplica(workload))
-  const services = latest(parts.flatMap(part => part.services.map(service => ({ ...service, kind: 'Service' }))))
-  const namespaces = new Map(parts.flatMap(part => part.namespaces.map(namespace => [namespace.name, namespace])))
+  const services = latest(collect(part => part.services).map(service => ({ ...service, kind: 'Service' })))
+  const namespaces = new Map(collect(part => part.namespaces).map(namespace => [namespace.name, namespace]))
   const workloadsByNamespace = groupByNamespace(workloads)
   const servicesByNamespace = groupByNamespace(services)
   const cluster: ManifestCluster = {
@@ -140,15 +142,15 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     writtenWorkloads,
     replicas,
     services,
-    routes: latest(parts.flatMap(part => part.routes)),
-    nodes: parts.flatMap(part => part.nodes),
-    cidrGroups: parts.flatMap(part => part.cidrGroups),
-    storage: buildStorage(parts.flatMap(part => part.storage)),
-    access: parts.flatMap(part => part.access),
-    accountsWithoutToken: parts.flatMap(part => part.accountsWithoutToken),
-    otherPolicies: parts.flatMap(part => part.otherPolicies),
-    definitions: parts.flatMap(part => part.definitions),
-    gaps: parts.flatMap(part => part.gaps ?? []),
+    routes: latest(collect(part => part.routes)),
+    nodes: collect(part => part.nodes),
+    cidrGroups: collect(part => part.cidrGroups),
+    storage: buildStorage(collect(part => part.storage)),
+    access: collect(part => part.access),
+    accountsWithoutToken: collect(part => part.accountsWithoutToken),
+    otherPolicies: collect(part => part.otherPolicies),
+    definitions: collect(part => part.definitions),
+    gaps: collect(part => part.gaps ?? []),
     isStored: parts.some(part => part.isStored),
     namespaces,
     workloadsIn: namespace => workloadsByNamespace.get(namespace) ?? [],

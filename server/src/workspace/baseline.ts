@@ -23,6 +23,15 @@ export interface FindOld {
  */
 export function createBaseline(texts: readonly SourceText[] = []): FindOld {
   if (texts.length === 0) return () => undefined
+  const byIdentity = once(() => indexPolicies(texts))
+  const find: FindOld = (object, analyzer) => {
+    const identity = identifyPolicy(object, analyzer)
+    return identity === undefined ? undefined : byIdentity().get(identity)
+  }
+  return Object.assign(find, { ofOtherKind: createOtherKindFinder(texts) })
+}
+
+function indexPolicies(texts: readonly SourceText[]): Map<string, KubernetesObject> {
   const byIdentity = new Map<string, KubernetesObject>()
   for (const { uri, text } of texts) {
     for (const document of parseStream(text).documents) {
@@ -32,11 +41,7 @@ export function createBaseline(texts: readonly SourceText[] = []): FindOld {
       }
     }
   }
-  const find: FindOld = (object, analyzer) => {
-    const identity = identifyPolicy(object, analyzer)
-    return identity === undefined ? undefined : byIdentity.get(identity)
-  }
-  return Object.assign(find, { ofOtherKind: createOtherKindFinder(texts) })
+  return byIdentity
 }
 
 /**

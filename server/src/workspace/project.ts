@@ -107,7 +107,7 @@ export function readProject(
     overlays: chosen ? chosen.flatMap(folder => index.byFolder.get(folderPath(folder)) ?? []) : findOverlays(index),
     files: sourceFiles,
     entryFiles: once(() =>
-      sourceFiles.flatMap(file => (isEntryFile(file) && !charts.isOfChart(file.path) ? file.path : [])),
+      sourceFiles.flatMap(file => (!charts.isOfChart(file.path) && isEntryFile(file) ? file.path : [])),
     ),
     read: document => document,
     kustomizationAt: folder => index.byFolder.get(folder),

@@ -2,6 +2,7 @@ import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { FindDownload } from '../api/download.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
+import { flatMap } from '../base/flat-map.ts'
 import { createMemo, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { onceTask, runSync, type Task } from '../base/task.ts'
@@ -152,7 +153,7 @@ function createWrittenView(
   )
   const writtenObjectsIn = (file: SourceFile) =>
     !file.isForHelm || project().isTaken(file.path) ? withKustomizeUse(file, uses()(file.uri), reuse) : []
-  const writtenObjects = once(() => [...files.values()].flatMap(writtenObjectsIn))
+  const writtenObjects = once(() => flatMap(files.values(), writtenObjectsIn))
   return {
     written: once(() => reader.read(writtenObjects(), 'written', reuse)),
     writtenObjects,

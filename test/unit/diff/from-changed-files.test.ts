@@ -119,7 +119,7 @@ test('it also does among charts that depend on each other, and next to a kustomi
         if (result.permissions.length > 0) withEntries++
       },
     ),
-    { numRuns: 300 },
+    { numRuns: runsOf(300) },
   )
   assert.ok(withEntries > 30)
 })

@@ -15,7 +15,7 @@ import { type EarlierTree, type Failure, openRevision } from './revision.ts'
 
 const GIT = 'git:'
 
-export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmodules'> {
+export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmodules' | 'isCurrent'> {
   isFromDisk(path: string): boolean
   /** Whether both versions of a path are one place on the disk, so that it cannot have changed. */
   isSamePlace(path: string): boolean
@@ -55,6 +55,7 @@ export function openBaseline(option: string, input: string, terminal: Terminal):
       return place !== undefined && place === realPathOf(terminal.tree, path)
     },
     findChangedSubmodules: tree.findChangedSubmodules,
+    isCurrent: tree.isCurrent,
     requireComplete() {
       if (first) throw first
     },
@@ -78,6 +79,7 @@ function folderTree(old: string, input: string, failure: Failure): EarlierTree {
     },
     placeOnDisk: path => realPathOf(DISK, place(path)),
     findChangedSubmodules: () => [],
+    isCurrent: () => false,
     entries: path => DISK.entries(place(path)),
     read: (path, limit) => DISK.read(place(path), limit),
   }

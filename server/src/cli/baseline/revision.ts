@@ -1,16 +1,16 @@
 /** The disk as it would be with a revision of Git checked out. Nothing is written, and only blobs that can matter are read. */
 
-import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { memoize } from '../../base/memoize.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
 import { CHART_FILE } from '../../workspace/charts/find-charts.ts'
 import type { Terminal } from '../terminal.ts'
 import { openRepository, type Repository, runGitOrFail } from './repository.ts'
+import { openWorkTree, type WorkTree } from './work-tree.ts'
 
 /** "120000" for a link, "160000" for a submodule, "040000" for a folder. The modes of regular files start with 100. */
 const MODES = { '120': 'link', '160': 'submodule', '040': 'folder', '100': 'file' } as const
@@ -32,6 +32,8 @@ export interface EarlierTree extends FileTree {
   placeOnDisk(path: string): string | undefined
   /** The submodules that are now at another commit, and that are not checked out. */
   findChangedSubmodules(): string[]
+  /** Whether it is certain that no file was changed, added or removed since this version. */
+  isCurrent(): boolean
 }
 
 export function openRevision(
@@ -41,10 +43,12 @@ export function openRevision(
 ): EarlierTree {
   const ask = (args: string[], reason: string) =>
     runGitOrFail(args, cwd, details => failure(reason, details)).toString()
-  const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel'], NO_WORK_TREE)
-  const [, isShallow, top = ''] = /^(?:(true)|false)\r?\n(.*?)\r?\n$/s.exec(place) ?? []
+  const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel', '--git-path', 'index'], NO_WORK_TREE)
+  const [, isShallow, top = '', indexFile = ''] = /^(?:(true)|false)\r?\n(.*)\r?\n(.*?)\r?\n$/s.exec(place) ?? []
   const commit = findCommit(revision, ask, isShallow ? ` ${SHALLOW_CLONE}` : '')
-  return treeOf(resolve(top), commit, tree, details => failure(notFetched(revision), details))
+  const open = (folder: string) => openRepository(folder, details => failure(notFetched(revision), details))
+  const workTree = openWorkTree(resolve(top), resolve(top, indexFile), open(resolve(top)), tree)
+  return treeOf(resolve(top), commit, { ...workTree, ...tree }, open)
 }
 
 /** As in "git diff REV...", three dots mean the merge base of REV and HEAD. `advice` follows the reason for a failure. */
@@ -65,11 +69,19 @@ const SHALLOW_CLONE = 'The clone is shallow: "git fetch --unshallow" gets the re
 const notFetched = (revision: string): string =>
   `the clone does not have all files of this revision. To fetch them, run "git diff ${revision}".`
 
-function treeOf(top: string, commit: string, workTree: FileTree, failure: (details?: string) => Error): EarlierTree {
+function treeOf(
+  top: string,
+  commit: string,
+  workTree: WorkTree & FileTree,
+  open: (folder: string) => Repository,
+): EarlierTree {
   const folders: Folders = new Map()
-  const load = (folder: string, commit: string) => addCommit(folders, commit, folder, openRepository(folder, failure))
+  const load = (folder: string, commit: string) => addCommit(folders, commit, folder, open(folder))
   const submodules = load(top, commit)
-  const entryAt = (path: string) => folders.get(dirname(path))?.get(basename(path))
+  function entryAt(path: string): Entry | undefined {
+    const [folder, name] = splitPath(path)
+    return folders.get(folder)?.get(name)
+  }
   const isOnDisk: (real: string) => boolean = memoize(
     (real: string) =>
       real !== top && (real === dirname(real) || entryAt(real)?.type === 'ignored' || isOnDisk(dirname(real))),
@@ -77,16 +89,22 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
   const isInChart: (folder: string) => boolean = memoize(
     (folder: string) => !!folders.get(folder)?.has(CHART_FILE) || (folders.has(folder) && isInChart(dirname(folder))),
   )
+  const isUnchanged = memoize((path: string) => {
+    const entry = entryAt(path)
+    return entry !== undefined && workTree.isBlob(path, entry.id)
+  })
   const expect = (path: string, { type, id, repository }: Entry) => {
-    const isChanged = () => type === 'link' || !unchangedContent(workTree, path, id, INPUT_LIMITS.foundFileBytes)
     if (type === 'link' || (type === 'file' && (isManifestFileName(path) || isInChart(dirname(path)))))
-      repository.expect(id, isChanged)
+      repository.expect(id, () => type === 'link' || !isUnchanged(path))
   }
   const known = new Map<string, string>()
   /** A link that leads back to itself stays, and has no type. */
   function realPath(path: string): string {
-    if (path === dirname(path) || known.has(path)) return known.get(path) ?? path
-    const inRealFolder = joinChildPath(realPath(dirname(path)), basename(path))
+    const knownPath = known.get(path)
+    if (knownPath !== undefined) return knownPath
+    const [folder, name] = splitPath(path)
+    if (folder === path) return path
+    const inRealFolder = joinChildPath(realPath(folder), name)
     known.set(path, inRealFolder)
     const real = inRealFolder === path ? follow(inRealFolder) : realPath(inRealFolder)
     known.set(path, real)
@@ -104,17 +122,14 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
     realPath,
     placeOnDisk: path => (isOnDisk(realPath(path)) ? realPath(path) : undefined),
     findChangedSubmodules() {
-      if (submodules.length === 0 && !existsSync(join(top, '.gitmodules'))) return []
-      const now = submodulesInIndex(top, openRepository(top, failure))
+      const now = new Map([...workTree.index].filter(([, { isSubmodule }]) => isSubmodule))
       const paths = new Set([...submodules, ...now.keys()])
       // A folder with content has replaced the submodule, or is its checkout.
       const isEmpty = (path: string) => workTree.typeAt(path) !== 'folder' || workTree.entries(path).length === 0
-      return [...paths].filter(path => now.get(path) !== entryAt(path)?.id && isEmpty(path))
+      return [...paths].filter(path => now.get(path)?.id !== entryAt(path)?.id && isEmpty(path))
     },
-    isShared(path) {
-      const real = realPath(path)
-      return unchangedContent(workTree, real, entryAt(real)?.id ?? '', INPUT_LIMITS.foundFileBytes) !== undefined
-    },
+    isCurrent: () => isCheckedOut(folders, workTree, isUnchanged) && !hasUntrackedFiles(open(top)),
+    isShared: path => isUnchanged(realPath(path)),
     typeAt(path) {
       const real = realPath(path)
       if (isOnDisk(real)) return DISK.typeAt(real)
@@ -135,36 +150,27 @@ function treeOf(top: string, commit: string, workTree: FileTree, failure: (detai
       if (isOnDisk(real)) return DISK.read(real, limit)
       const entry = entryAt(real)
       if (entry?.type !== 'file') throw new Error('it is not a regular file')
-      return unchangedContent(workTree, real, entry.id, limit) ?? entry.repository.read(entry.id, limit)
+      return isUnchanged(real) ? workTree.read(real, limit) : entry.repository.read(entry.id, limit)
     },
   }
 }
 
-/** Their commits, by their paths. A line of ls-files is "MODE ID STAGE\tNAME". */
-function submodulesInIndex(top: string, repository: Repository): Map<string, string> {
-  const lines = repository.run(['ls-files', '--stage', '-z']).toString().split('\0')
-  const matches = lines.map(line => /^160000 (\w+) \d\t(.+)$/s.exec(line)).filter(match => match !== null)
-  return new Map(matches.map(([, id = '', name = '']) => [join(top, name), id]))
-}
-
-/**
- * The content of the file in the work tree, if it is this blob. Git's own commands for changed files can run the filters of a
- * repository, so the id is computed here.
- */
-function unchangedContent(workTree: FileTree, path: string, id: string, limit: number): Buffer | undefined {
-  try {
-    const content = workTree.read(path, limit)
-    return blobIdOf(content)(id.length === 40 ? 'sha1' : 'sha256') === id ? content : undefined
-  } catch {
-    return undefined
+/** Whether the work tree has the files of the revision, and Git tracks no others. The files of a submodule are not known. */
+function isCheckedOut(folders: Folders, { index }: WorkTree, isUnchanged: (path: string) => boolean): boolean {
+  let count = 0
+  for (const [folder, entries] of folders) {
+    for (const [name, { type, id }] of entries) {
+      if (type === 'folder' || type === 'ignored') continue
+      const path = joinChildPath(folder, name)
+      if (type === 'submodule' || index.get(path)?.id !== id || !isUnchanged(path)) return false
+      count++
+    }
   }
+  return count === index.size
 }
 
-const blobIdOf = memoizeByObject((content: Buffer) =>
-  memoize((algorithm: string) =>
-    createHash(algorithm).update(`blob ${content.length}\0`).update(content).digest('hex'),
-  ),
-)
+const hasUntrackedFiles = (repository: Repository): boolean =>
+  repository.run(['ls-files', '--others', '--exclude-standard', '--directory', '--no-empty-directory']).length > 0
 
 /** A line of ls-tree is "MODE TYPE ID\tNAME", and folders come before their content. Returns the paths of the submodules. */
 function addCommit(folders: Folders, commit: string, top: string, repository: Repository): string[] {
@@ -173,9 +179,10 @@ function addCommit(folders: Folders, commit: string, top: string, repository: Re
     // A commit can have any name, also "..".
     if (/(?:^|[/\\])\.{0,2}(?:[/\\]|$)/.test(name)) return
     const path = joinChildPath(top, name.replaceAll('/', sep))
-    const siblings = folders.get(dirname(path))
-    if (!siblings || siblings.has(basename(path))) return
-    siblings.set(basename(path), { type, id, repository })
+    const [folder, lastName] = splitPath(path)
+    const siblings = folders.get(folder)
+    if (!siblings || siblings.has(lastName)) return
+    siblings.set(lastName, { type, id, repository })
     if (type === 'folder') folders.set(path, new Map())
     if (type === 'submodule') submodules.push(path)
   }
@@ -188,4 +195,11 @@ function addCommit(folders: Folders, commit: string, top: string, repository: Re
   for (const name of list('ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'))
     add(name.replace(/\/$/, ''), 'ignored')
   return submodules
+}
+
+/** The folder and the name of a normalized path. `dirname` and `basename` look at one character at a time, which is slow. */
+function splitPath(path: string): [folder: string, name: string] {
+  const end = path.lastIndexOf(sep)
+  const isBelowRoot = end > path.indexOf(sep) && !path.startsWith('\\\\')
+  return isBelowRoot ? [path.slice(0, end), path.slice(end + 1)] : [dirname(path), basename(path)]
 }

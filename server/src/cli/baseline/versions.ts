@@ -1,5 +1,6 @@
 /** Reads the two versions that diff compares. */
 
+import { resolve } from 'node:path'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff } from '../../api/diff.ts'
 import type { CheckOptions } from '../../api/problem.ts'
@@ -8,7 +9,7 @@ import { diffSnapshots, joinDiffs, type UnreadChange } from '../../features/diff
 import { cacheTreeReads } from '../../node/files/tree.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { withAllFiles } from '../../workspace/snapshot.ts'
-import { isSameFile } from '../../workspace/source-file.ts'
+import { isSameFile, type SourceFile } from '../../workspace/source-file.ts'
 import { CommandError, type OnMissing } from '../command.ts'
 import {
   type DeploymentValues,
@@ -22,7 +23,7 @@ import { readFilesToCheck } from '../files-to-check.ts'
 import { type FileGroup, openGroupsAsCluster } from '../group.ts'
 import { runWithProgress } from '../progress.ts'
 import type { Terminal } from '../terminal.ts'
-import { isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
+import { type Baseline, isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
 import { openBaselineConfiguration } from './baseline-configuration.ts'
 import { withKustomizeBases } from './bases.ts'
 import { createReferenceFinder } from './references.ts'
@@ -38,26 +39,57 @@ export interface Comparison {
 export async function diffAgainstBaseline(comparison: Comparison, given: Terminal): Promise<Diff> {
   const terminal = { ...given, tree: cacheTreeReads(given.tree) }
   if (!isTreeBaseline(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
-  const versions = await readBothVersions(comparison, terminal)
-  const { before, after, baseline, configuration } = versions
-  const files = after.groups.flatMap(group => group.files)
-  const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
-  const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, unquoted)}.`
-  if (untracked.length > 0 && untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
+  const baseline = openTreeBaseline(comparison, terminal)
+  if (comparison.values.deployment === undefined && baseline.isCurrent()) {
+    // The files are still read once, so that a wrong PATH or configuration is reported.
+    const { groups } = await read(comparison, terminal)
+    return joinDiffs([{ notes: describeUntrackedFiles(groups, baseline) }])
+  }
+  const versions = await readBothVersions(comparison, baseline, terminal)
+  const { before, after, configuration } = versions
+  const notes = describeUntrackedFiles(after.groups, baseline)
   const unreadChanges = [...configuration.findChanges(after.paths), ...findUnreadChanges(versions)]
-  const diff = compare({ before: before.groups, after: after.groups }, comparison, terminal, unreadChanges)
+  const groups = { before: withSharedFiles(before.groups, after.groups, baseline), after: after.groups }
+  const diff = compare(groups, comparison, terminal, unreadChanges)
   baseline.requireComplete()
-  if (untracked.length > 0) diff.notes.push(`${note} They count as unchanged.`)
-  return diff
+  return { ...diff, notes: [...diff.notes, ...notes] }
 }
 
-/** For a baseline that is a revision or a folder. An input only has to exist in one of the versions. */
-export async function readBothVersions(comparison: Comparison, terminal: Terminal) {
-  const { baseline: option, words, values } = comparison
+/** Takes the unchanged files of charts from the current version. Otherwise every README would be read to compare it. */
+function withSharedFiles(
+  earlier: readonly FileGroup[],
+  current: readonly FileGroup[],
+  { cwd, tree }: Baseline,
+): FileGroup[] {
+  const currentFiles = new Map(current.flatMap(group => group.around).map(file => [file.uri, file]))
+  const share = (file: SourceFile): SourceFile => {
+    const currentFile = currentFiles.get(file.uri)
+    if (!currentFile || currentFile.unreadReason !== file.unreadReason) return file
+    return tree.isShared?.(resolve(cwd, file.uri)) ? currentFile : file
+  }
+  return earlier.map(group => ({ ...group, around: group.around.map(share) }))
+}
+
+/** The note about files that have no earlier version in Git. Throws if there are no other files. */
+function describeUntrackedFiles(groups: readonly FileGroup[], baseline: Baseline): string[] {
+  const files = groups.flatMap(group => group.files)
+  const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
+  if (untracked.length === 0) return []
+  const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, unquoted)}.`
+  if (untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
+  return [`${note} They count as unchanged.`]
+}
+
+/** For a baseline that is a revision or a folder. */
+export function openTreeBaseline({ baseline: option, words, values }: Comparison, terminal: Terminal): Baseline {
   if (words.some(word => parseFileDescriptor(word) !== undefined))
     throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
   const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
-  const baseline = openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
+  return openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
+}
+
+/** An input only has to exist in one of the versions. */
+export async function readBothVersions(comparison: Comparison, baseline: Baseline, terminal: Terminal) {
   const configuration = openBaselineConfiguration(baseline, terminal)
   const findReferences = createReferenceFinder()
   const skippedFolders = new Set<string>()

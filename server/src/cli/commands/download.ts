@@ -14,7 +14,7 @@ import {
 import { formatRemoteSource } from '../../node/download/source.ts'
 import { parseCliArguments } from '../arguments.ts'
 import { isTreeBaseline } from '../baseline/baseline.ts'
-import { readBothVersions } from '../baseline/versions.ts'
+import { openTreeBaseline, readBothVersions } from '../baseline/versions.ts'
 import { type Command, CommandError, type ExitStatus } from '../command.ts'
 import {
   DEPLOYMENT_OPTIONS,
@@ -109,7 +109,8 @@ async function readAllVersions(
 ): Promise<FileGroup[][]> {
   const { baseline } = typed
   if (baseline !== undefined && isTreeBaseline(baseline, terminal)) {
-    const { before, after } = await readBothVersions({ baseline, words, values: typed, given }, terminal)
+    const comparison = { baseline, words, values: typed, given }
+    const { before, after } = await readBothVersions(comparison, openTreeBaseline(comparison, terminal), terminal)
     return [after.groups, before.groups]
   }
   const values = expandDeploymentOption(typed, terminal)

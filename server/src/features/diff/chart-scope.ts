@@ -19,8 +19,8 @@ import { findChangedFiles, withoutFiles } from './changed-files.ts'
  * charts, or if anything can install a chart next to other objects.
  */
 export function withoutOtherCharts(snapshots: Versions<Snapshot>): Versions<Snapshot> {
-  const files = VERSIONS.flatMap(version => [...snapshots[version].files.values()])
-  const chartFiles = [...new Set(files.filter(({ path }) => isChartFile(path)))]
+  const files = [...new Set([...snapshots.before.files.values(), ...snapshots.after.files.values()])]
+  const chartFiles = files.filter(({ path }) => isChartFile(path))
   if (chartFiles.length === 0 || VERSIONS.some(version => snapshots[version].settings.deployments)) return snapshots
 
   const folders = new Set(chartFiles.map(({ path }) => resolvePath(path, '..')))
@@ -29,7 +29,7 @@ export function withoutOtherCharts(snapshots: Versions<Snapshot>): Versions<Snap
   const isOnlyForHelm = (file: SourceFile) =>
     chartFoldersAround(file.path).some(folder => folders.has(folder)) ||
     (outermostChartOf(file.path) !== undefined && file.objects().length === 0 && file.unreadReason === undefined)
-  if (!changed.every(isOnlyForHelm) || [...new Set(files)].some(mayInstallChart)) return snapshots
+  if (!changed.every(isOnlyForHelm) || files.some(mayInstallChart)) return snapshots
 
   const declarations = groupBy(
     files.filter(({ path }) => /(?:^|\/)(?:Chart|requirements)\.yaml$/.test(path)),

@@ -3,7 +3,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { preloadWritten } from '../../workspace/snapshot.ts'
 import type { Environment } from '../environment.ts'
 import type { Progress } from '../progress.ts'
-import { createPause, runCancellable } from '../turn.ts'
+import { createPause, runCancellable, waitInWorkQueue } from '../turn.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { DownloadCache } from './download-cache.ts'
@@ -214,7 +214,11 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       }
       return takeSnapshot(uri)
     },
-    whenBuilt,
+    async whenBuilt(uri, isStale) {
+      // After each key, an editor sends several requests at once. A hover among them would wait for the start of each.
+      await waitInWorkQueue()
+      return whenBuilt(uri, isStale)
+    },
     async tryBuild(uri) {
       // A large workspace is not built here. It only counts as built if nothing has changed since its last build.
       if (currentReading.store.files().uris.length > QUICK_BUILD.files)

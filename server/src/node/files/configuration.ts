@@ -40,16 +40,24 @@ export function createConfigFinder(
 ): (file: Configured) => ConfigFile | undefined {
   const known = new Map<string, ConfigFile | undefined>()
   const read = (path: string): ConfigFile | undefined => {
-    const uri = withForwardSlashes(relative(cwd, path))
+    const uri = () => withForwardSlashes(relative(cwd, path))
     const checkOwn = (named: string) => checkPath(resolve(dirname(path), named), dirname(path))
     try {
       if (!tree.typeAt(path)) return undefined
       const outside = checkOwn(path)
       if (outside) throw outside
-      return { ...readConfigFile(tree, path, uri), checkPath: checkOwn }
+      return { ...readConfigFile(tree, path, uri()), checkPath: checkOwn }
     } catch (error) {
-      report(`${uri} cannot be read: ${describeSystemError(error)}.`)
-      return { uri, text: '', config: {}, problems: [], isComplete: false, ignores: () => false, checkPath: checkOwn }
+      report(`${uri()} cannot be read: ${describeSystemError(error)}.`)
+      return {
+        uri: uri(),
+        text: '',
+        config: {},
+        problems: [],
+        isComplete: false,
+        ignores: () => false,
+        checkPath: checkOwn,
+      }
     }
   }
   const find = (folder: string): ConfigFile | undefined => {

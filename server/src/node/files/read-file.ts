@@ -41,9 +41,11 @@ export function readRegularFile(path: string, limit: number): Buffer {
     for (;;) {
       const chunk = Buffer.allocUnsafe(length > size ? 64 * 1024 : size + 1 - length)
       const read = readSync(descriptor, chunk)
-      if (read === 0) return chunks.length === 1 && chunks[0] ? chunks[0] : Buffer.concat(chunks)
       length += read
       if (length > limit) throw new TooLargeError(limit)
+      // There was room for one more byte, so a first read of the expected size has reached the end.
+      if (chunks.length === 0 && read === size) return chunk.subarray(0, read)
+      if (read === 0) return Buffer.concat(chunks)
       chunks.push(chunk.subarray(0, read))
     }
   } finally {

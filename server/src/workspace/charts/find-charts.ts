@@ -26,9 +26,12 @@ export interface Charts {
 
 export const CHART_FILE = 'Chart.yaml'
 
-export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CHART_FILE}`)
+export const isChartFile = (path: string): boolean => path === CHART_FILE || path.endsWith('/Chart.yaml')
 
 const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
+
+/** Matches at each step of a path from which the rest names a file of a chart, or of one of its subcharts. */
+const START_OF_CHART = /(?<=^|\/)(?=(?:charts\/[^/]+\/)*(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$))/g
 
 /** The start of the paths in a folder. */
 export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : `${folder}/`)
@@ -42,11 +45,7 @@ export function relativePath(folder: string, path: string): string {
 
 /** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */
 export function chartFoldersAround(path: string): string[] {
-  if (!/templates\/|crds\/|(?:Chart|values)\.yaml$/.test(path)) return []
-  return [...new Set(['', ...listPathPrefixes(path)])].filter(folder => {
-    const inner = path.slice(toFolderPrefix(folder).length)
-    return OF_CHART.test(inner.replace(/^(?:charts\/[^/]+\/)+/, ''))
-  })
+  return Array.from(path.matchAll(START_OF_CHART), ({ index }) => path.slice(0, Math.max(index - 1, 0)))
 }
 
 /**

@@ -43,7 +43,7 @@ export function findKustomizeUses(project: Project, { built }: Deployments): Fin
 
 /** The objects of a file for the cluster of editor features. Policies keep their selectors, because edits are made to them. */
 export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined, reuse: Reuse) {
-  if (!use) return file.objects().map(object => object.memo(applyNoUse))
+  if (!use) return listObjectsWithoutUse(file)
   const change = reuse(`use ${file.uri}`, [use], () =>
     memoizeByObject((written: KubernetesObject) => {
       const object = applyKustomizeUse(written, use)
@@ -55,5 +55,9 @@ export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined
   )
   return file.objects().map(change)
 }
+
+const listObjectsWithoutUse = memoizeByObject((file: SourceFile) =>
+  file.objects().map(object => object.memo(applyNoUse)),
+)
 
 const applyNoUse = (object: KubernetesObject): KubernetesObject => applyKustomizeUse(object, undefined)

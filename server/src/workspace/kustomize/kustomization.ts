@@ -75,8 +75,12 @@ export function toKustomization(object: KubernetesObject): Kustomization {
   const { uri, document } = object
   const written = asRecord(nodeToValue(object.root))
   // kustomize ignores the case of keys.
-  const field = (key: string) =>
-    Object.entries(written).find(([writtenKey]) => writtenKey.toLowerCase() === key.toLowerCase())?.[1]
+  const fields = new Map(
+    Object.entries(written)
+      .reverse()
+      .map(([key, value]) => [key.toLowerCase(), value]),
+  )
+  const field = (key: string) => fields.get(key.toLowerCase())
   const listPaths = (keys: readonly string[]) => [...new Set(keys.flatMap(key => readLocalPaths(field(key), uri)))]
   const commented = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return {
@@ -209,5 +213,6 @@ function decodeUri(uri: string): string {
 export function listPathPrefixes(path: string): string[] {
   const folders: string[] = []
   for (let end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) folders.push(path.slice(0, end))
-  return [...folders, path]
+  folders.push(path)
+  return folders
 }
