@@ -230,3 +230,51 @@ for (const { name, script, answer } of repositories)
     assert.match(output, answer)
     assert.doesNotMatch(output, /^ +at /m)
   })
+
+const DIFF = '"$NODE" "$CLI" diff'
+const EDIT = 'printf "%s\\n" "$(sed s/true/false/ a.yaml)" > a.yaml'
+const NO_CHANGE = /^No change/
+const DRIVER = /a\.example\.com/
+
+/** Git only trusts the times of a file that is older than its index. */
+const TRUST_INDEX = 'sleep 0.05; touch .git/index'
+
+const changes = [
+  { name: 'nothing', script: '', answer: NO_CHANGE },
+  { name: 'only the time of a file', script: 'touch a.yaml', answer: NO_CHANGE },
+  { name: 'a file', script: EDIT, answer: DRIVER },
+  { name: 'a file that is staged', script: `${EDIT}; git add .; ${TRUST_INDEX}`, answer: DRIVER },
+  {
+    name: 'a file that keeps its size and time',
+    script: `cp -p a.yaml .git/old; sed 's/ true /false /' .git/old > a.yaml; touch -r .git/old a.yaml; ${TRUST_INDEX}`,
+    answer: DRIVER,
+  },
+  {
+    name: 'a file that Git is told to take as unchanged',
+    script: `git update-index --assume-unchanged a.yaml; ${EDIT}; ${TRUST_INDEX}`,
+    answer: DRIVER,
+  },
+  { name: 'a new file', script: 'sed s/a.example/b.example/ a.yaml > b.yaml', answer: /b\.example\.com/ },
+  {
+    name: 'a new file that is staged',
+    script: `sed s/a.example/b.example/ a.yaml > b.yaml; git add .; ${TRUST_INDEX}`,
+    answer: /b\.example\.com/,
+  },
+  { name: 'a deleted file', script: 'rm a.yaml', answer: DRIVER },
+  { name: 'a file that has become a folder', script: 'rm a.yaml; mkdir a.yaml', answer: DRIVER },
+  {
+    name: 'a resource of a kustomization that has no extension',
+    script: `git mv a.yaml driver; echo 'resources: [driver]' > kustomization.yaml; git add .; git commit -qm second
+      printf '%s\\n' "$(sed s/true/false/ driver)" > driver`,
+    answer: DRIVER,
+  },
+  {
+    name: 'a file that a link leads to',
+    script: `git mv a.yaml driver; ln -s driver a.yaml; git add .; git commit -qm second
+      printf '%s\\n' "$(sed s/true/false/ driver)" > driver`,
+    answer: DRIVER,
+  },
+]
+
+for (const { name, script, answer } of changes)
+  test(`diff sees what has changed: ${name}`, () => assert.match(run(`${TRUST_INDEX}\n${script}\n${DIFF}`, ''), answer))

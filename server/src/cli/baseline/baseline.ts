@@ -15,7 +15,7 @@ import { type EarlierTree, type Failure, openRevision } from './revision.ts'
 
 const GIT = 'git:'
 
-export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmodules' | 'isCurrent'> {
+export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmodules' | 'findChangeExtent'> {
   isFromDisk(path: string): boolean
   /** Whether both versions of a path are one place on the disk, so that it cannot have changed. */
   isSamePlace(path: string): boolean
@@ -27,13 +27,16 @@ export interface Baseline extends Terminal, Pick<EarlierTree, 'findChangedSubmod
 export const isTreeBaseline = (option: string, { cwd }: Terminal): boolean =>
   option.startsWith(GIT) || (option !== '' && DISK.typeAt(resolve(cwd, option)) === 'folder')
 
-/** `input` is what a folder is the earlier version of. */
-export function openBaseline(option: string, input: string, terminal: Terminal): Baseline {
+/** `input` is the only path that the command reads. A folder is its earlier version, or else that of the current folder. */
+export function openBaseline(option: string, input: string | undefined, terminal: Terminal): Baseline {
   const { cwd } = terminal
   let first: CommandError | undefined
   const failure: Failure = (reason, details) => (first ??= new CommandError(`--baseline ${option}: ${reason}`, details))
-  const revision = option.startsWith(GIT) ? openRevision(option.slice(GIT.length), terminal, failure) : undefined
-  const tree = revision ?? folderTree(resolve(cwd, option), resolve(cwd, input), failure)
+  const inputPath = input === undefined ? undefined : resolve(cwd, input)
+  const revision = option.startsWith(GIT)
+    ? openRevision(option.slice(GIT.length), inputPath, terminal, failure)
+    : undefined
+  const tree = revision ?? folderTree(resolve(cwd, option), inputPath ?? resolve(cwd), failure)
   const read: FileTree['read'] = (path, limit) => {
     try {
       return tree.read(path, limit)
@@ -55,7 +58,7 @@ export function openBaseline(option: string, input: string, terminal: Terminal):
       return place !== undefined && place === realPathOf(terminal.tree, path)
     },
     findChangedSubmodules: tree.findChangedSubmodules,
-    isCurrent: tree.isCurrent,
+    findChangeExtent: tree.findChangeExtent,
     requireComplete() {
       if (first) throw first
     },
@@ -79,7 +82,7 @@ function folderTree(old: string, input: string, failure: Failure): EarlierTree {
     },
     placeOnDisk: path => realPathOf(DISK, place(path)),
     findChangedSubmodules: () => [],
-    isCurrent: () => false,
+    findChangeExtent: () => 'paths',
     entries: path => DISK.entries(place(path)),
     read: (path, limit) => DISK.read(place(path), limit),
   }
@@ -103,7 +106,7 @@ export async function readBaselineTexts(
   terminal: Terminal,
 ): Promise<SourceText[]> {
   if (!option.startsWith(GIT)) return readBaselineFiles(option, terminal)
-  const baseline = openBaseline(option, '.', terminal)
+  const baseline = openBaseline(option, undefined, terminal)
   const paths = pathsOrDefault(words, values).filter(word => parseFileDescriptor(word) === undefined)
   const { groups } = await readFilesToCheck(paths, baseline, values, {}, {}, () => {}).finally(baseline.requireComplete)
   return groups.flatMap(({ files }) => files.filter(({ path = '' }) => !baseline.isFromDisk(path)))

@@ -1,10 +1,11 @@
 /** The disk as it would be with a revision of Git checked out. Nothing is written, and only blobs that can matter are read. */
 
-import { existsSync } from 'node:fs'
+import { existsSync, lstatSync } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, once } from '../../base/memoize.ts'
+import { realPathOf } from '../../node/files/boundary.ts'
 import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
 import { CHART_FILE } from '../../workspace/charts/find-charts.ts'
@@ -27,28 +28,33 @@ type Folders = Map<string, Map<string, Entry>>
 /** Makes the error for a baseline that cannot be read. */
 export type Failure = (reason: string, details?: string) => Error
 
+/** What can have changed since a version: nothing, only the content of regular files, or also which paths exist. */
+export type ChangeExtent = 'nothing' | 'contents' | 'paths'
+
 export interface EarlierTree extends FileTree {
   /** The real path that it is read from. A revision only has one for what Git ignores, or what is outside of the repository. */
   placeOnDisk(path: string): string | undefined
   /** The submodules that are now at another commit, and that are not checked out. */
   findChangedSubmodules(): string[]
-  /** Whether it is certain that no file was changed, added or removed since this version. */
-  isCurrent(): boolean
+  findChangeExtent(): ChangeExtent
 }
 
+/** `searched` is the absolute path of the only PATH. */
 export function openRevision(
   revision: string,
+  searched: string | undefined,
   { cwd, tree }: Pick<Terminal, 'cwd' | 'tree'>,
   failure: Failure,
 ): EarlierTree {
   const ask = (args: string[], reason: string) =>
     runGitOrFail(args, cwd, details => failure(reason, details)).toString()
   const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel', '--git-path', 'index'], NO_WORK_TREE)
-  const [, isShallow, top = '', indexFile = ''] = /^(?:(true)|false)\r?\n(.*)\r?\n(.*?)\r?\n$/s.exec(place) ?? []
+  const [, isShallow, top = '', indexFile = ''] = /^(?:(true)|false)\r?\n(.*?)\r?\n([^\n]*?)\r?\n$/s.exec(place) ?? []
   const commit = findCommit(revision, ask, isShallow ? ` ${SHALLOW_CLONE}` : '')
   const open = (folder: string) => openRepository(folder, details => failure(notFetched(revision), details))
   const workTree = openWorkTree(resolve(top), resolve(top, indexFile), open(resolve(top)), tree)
-  return treeOf(resolve(top), commit, { ...workTree, ...tree }, open)
+  const isSearchedWhole = searched !== undefined && realPathOf(tree, searched) === resolve(top)
+  return treeOf(resolve(top), commit, { workTree, disk: tree, open, isSearchedWhole })
 }
 
 /** As in "git diff REV...", three dots mean the merge base of REV and HEAD. `advice` follows the reason for a failure. */
@@ -69,12 +75,15 @@ const SHALLOW_CLONE = 'The clone is shallow: "git fetch --unshallow" gets the re
 const notFetched = (revision: string): string =>
   `the clone does not have all files of this revision. To fetch them, run "git diff ${revision}".`
 
-function treeOf(
-  top: string,
-  commit: string,
-  workTree: WorkTree & FileTree,
-  open: (folder: string) => Repository,
-): EarlierTree {
+interface RevisionSource {
+  workTree: WorkTree
+  disk: FileTree
+  open(folder: string): Repository
+  /** The command reads the whole work tree. For one of its folders, Git's index takes longer to read than the files. */
+  isSearchedWhole: boolean
+}
+
+function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedWhole }: RevisionSource): EarlierTree {
   const folders: Folders = new Map()
   const load = (folder: string, commit: string) => addCommit(folders, commit, folder, open(folder))
   const submodules = load(top, commit)
@@ -91,7 +100,8 @@ function treeOf(
   )
   const isUnchanged = memoize((path: string) => {
     const entry = entryAt(path)
-    return entry !== undefined && workTree.isBlob(path, entry.id)
+    if (!entry) return false
+    return (isSearchedWhole && workTree.isRecordedAs(path, entry.id)) || workTree.hasContentOf(path, entry.id)
   })
   const expect = (path: string, { type, id, repository }: Entry) => {
     if (type === 'link' || (type === 'file' && (isManifestFileName(path) || isInChart(dirname(path)))))
@@ -122,13 +132,23 @@ function treeOf(
     realPath,
     placeOnDisk: path => (isOnDisk(realPath(path)) ? realPath(path) : undefined),
     findChangedSubmodules() {
-      const now = new Map([...workTree.index].filter(([, { isSubmodule }]) => isSubmodule))
+      if (submodules.length === 0 && !existsSync(join(top, '.gitmodules'))) return []
+      const now = new Map([...workTree.index()].filter(([, { isSubmodule }]) => isSubmodule))
       const paths = new Set([...submodules, ...now.keys()])
       // A folder with content has replaced the submodule, or is its checkout.
-      const isEmpty = (path: string) => workTree.typeAt(path) !== 'folder' || workTree.entries(path).length === 0
+      const isEmpty = (path: string) => disk.typeAt(path) !== 'folder' || disk.entries(path).length === 0
       return [...paths].filter(path => now.get(path)?.id !== entryAt(path)?.id && isEmpty(path))
     },
-    isCurrent: () => isCheckedOut(folders, workTree, isUnchanged) && !hasUntrackedFiles(open(top)),
+    findChangeExtent: once(() => {
+      if (!isSearchedWhole) return 'paths'
+      const files = listTrackedFiles(folders)
+      if (!hasSamePaths(files, workTree)) return 'paths'
+      const changed = files.filter(([path]) => !isUnchanged(path))
+      const isEdited = ([path, { type }]: TrackedFile) => type === 'file' && isRegularFile(path)
+      if (!changed.every(isEdited) || hasUntrackedFiles(open(top))) return 'paths'
+      for (const [path, entry] of changed) expect(path, entry)
+      return changed.length === 0 ? 'nothing' : 'contents'
+    }),
     isShared: path => isUnchanged(realPath(path)),
     typeAt(path) {
       const real = realPath(path)
@@ -150,23 +170,34 @@ function treeOf(
       if (isOnDisk(real)) return DISK.read(real, limit)
       const entry = entryAt(real)
       if (entry?.type !== 'file') throw new Error('it is not a regular file')
-      return isUnchanged(real) ? workTree.read(real, limit) : entry.repository.read(entry.id, limit)
+      return isUnchanged(real) ? disk.read(real, limit) : entry.repository.read(entry.id, limit)
     },
   }
 }
 
-/** Whether the work tree has the files of the revision, and Git tracks no others. The files of a submodule are not known. */
-function isCheckedOut(folders: Folders, { index }: WorkTree, isUnchanged: (path: string) => boolean): boolean {
-  let count = 0
+type TrackedFile = [path: string, entry: Entry]
+
+/** Whether Git tracks the same paths now. Those in a submodule are not known. */
+const hasSamePaths = (files: readonly TrackedFile[], { index }: WorkTree): boolean =>
+  files.length === index().size && files.every(([path, { type }]) => type !== 'submodule' && index().has(path))
+
+/** The files, links and submodules of the revision. */
+function listTrackedFiles(folders: Folders): TrackedFile[] {
+  const files: TrackedFile[] = []
   for (const [folder, entries] of folders) {
-    for (const [name, { type, id }] of entries) {
-      if (type === 'folder' || type === 'ignored') continue
-      const path = joinChildPath(folder, name)
-      if (type === 'submodule' || index.get(path)?.id !== id || !isUnchanged(path)) return false
-      count++
-    }
+    for (const [name, entry] of entries)
+      if (entry.type !== 'folder' && entry.type !== 'ignored') files.push([joinChildPath(folder, name), entry])
   }
-  return count === index.size
+  return files
+}
+
+/** False for a link, and for a file in a folder that has become one. */
+function isRegularFile(path: string): boolean {
+  try {
+    return lstatSync(path).isFile() && DISK.realPath(path) === path
+  } catch {
+    return false
+  }
 }
 
 const hasUntrackedFiles = (repository: Repository): boolean =>

@@ -1,6 +1,5 @@
 /** Reads the two versions that diff compares. */
 
-import { resolve } from 'node:path'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { Diff } from '../../api/diff.ts'
 import type { CheckOptions } from '../../api/problem.ts'
@@ -9,7 +8,7 @@ import { diffSnapshots, joinDiffs, type UnreadChange } from '../../features/diff
 import { cacheTreeReads } from '../../node/files/tree.ts'
 import type { Versions } from '../../objects/changes.ts'
 import { withAllFiles } from '../../workspace/snapshot.ts'
-import { isSameFile, type SourceFile } from '../../workspace/source-file.ts'
+import { isSameFile } from '../../workspace/source-file.ts'
 import { CommandError, type OnMissing } from '../command.ts'
 import {
   type DeploymentValues,
@@ -26,6 +25,7 @@ import type { Terminal } from '../terminal.ts'
 import { type Baseline, isTreeBaseline, openBaseline, readBaselineFiles } from './baseline.ts'
 import { openBaselineConfiguration } from './baseline-configuration.ts'
 import { withKustomizeBases } from './bases.ts'
+import { withEarlierTexts } from './earlier-texts.ts'
 import { createReferenceFinder } from './references.ts'
 import { findUnreadChanges } from './unread-changes.ts'
 
@@ -40,7 +40,7 @@ export async function diffAgainstBaseline(comparison: Comparison, given: Termina
   const terminal = { ...given, tree: cacheTreeReads(given.tree) }
   if (!isTreeBaseline(comparison.baseline, terminal)) return compareFiles(comparison, terminal)
   const baseline = openTreeBaseline(comparison, terminal)
-  if (comparison.values.deployment === undefined && baseline.isCurrent()) {
+  if (comparison.values.deployment === undefined && baseline.findChangeExtent() === 'nothing') {
     // The files are still read once, so that a wrong PATH or configuration is reported.
     const { groups } = await read(comparison, terminal)
     return joinDiffs([{ notes: describeUntrackedFiles(groups, baseline) }])
@@ -49,25 +49,9 @@ export async function diffAgainstBaseline(comparison: Comparison, given: Termina
   const { before, after, configuration } = versions
   const notes = describeUntrackedFiles(after.groups, baseline)
   const unreadChanges = [...configuration.findChanges(after.paths), ...findUnreadChanges(versions)]
-  const groups = { before: withSharedFiles(before.groups, after.groups, baseline), after: after.groups }
-  const diff = compare(groups, comparison, terminal, unreadChanges)
+  const diff = compare({ before: before.groups, after: after.groups }, comparison, terminal, unreadChanges)
   baseline.requireComplete()
   return { ...diff, notes: [...diff.notes, ...notes] }
-}
-
-/** Takes the unchanged files of charts from the current version. Otherwise every README would be read to compare it. */
-function withSharedFiles(
-  earlier: readonly FileGroup[],
-  current: readonly FileGroup[],
-  { cwd, tree }: Baseline,
-): FileGroup[] {
-  const currentFiles = new Map(current.flatMap(group => group.around).map(file => [file.uri, file]))
-  const share = (file: SourceFile): SourceFile => {
-    const currentFile = currentFiles.get(file.uri)
-    if (!currentFile || currentFile.unreadReason !== file.unreadReason) return file
-    return tree.isShared?.(resolve(cwd, file.uri)) ? currentFile : file
-  }
-  return earlier.map(group => ({ ...group, around: group.around.map(share) }))
 }
 
 /** The note about files that have no earlier version in Git. Throws if there are no other files. */
@@ -85,7 +69,7 @@ export function openTreeBaseline({ baseline: option, words, values }: Comparison
   if (words.some(word => parseFileDescriptor(word) !== undefined))
     throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
   const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
-  return openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
+  return openBaseline(option, others.length > 0 || isGlob(only) ? undefined : only, terminal)
 }
 
 /** An input only has to exist in one of the versions. */
@@ -93,18 +77,23 @@ export async function readBothVersions(comparison: Comparison, baseline: Baselin
   const configuration = openBaselineConfiguration(baseline, terminal)
   const findReferences = createReferenceFinder()
   const skippedFolders = new Set<string>()
-  const readVersion = async (version: Terminal, onMissing: OnMissing) => {
+  const readVersion = (version: Terminal, onMissing: OnMissing) => {
     const tree = { ...version.tree, onSkipped: (folder: string) => void skippedFolders.add(folder) }
-    const files = await read(comparison, { ...version, tree }, onMissing)
-    return withKustomizeBases(files, findReferences, terminal.cwd)
+    return read(comparison, { ...version, tree }, onMissing)
   }
   const missing = new Map<string, CommandError>()
-  const after = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
+  const current = await readVersion({ ...terminal, configTree: configuration.configTree }, (input, error) =>
     missing.set(input, error),
   )
-  const before = await readVersion(baseline, input => {
-    if (missing.has(input)) throw missing.get(input)
-  }).finally(baseline.requireComplete)
+  const after = withKustomizeBases(current, findReferences, terminal.cwd)
+  const searchBaseline = () =>
+    readVersion(baseline, input => {
+      if (missing.has(input)) throw missing.get(input)
+    }).finally(baseline.requireComplete)
+  const derived = missing.size === 0 ? withEarlierTexts(current, baseline) : undefined
+  const earlier = derived ?? (await searchBaseline())
+  const before = withKustomizeBases(earlier, findReferences, terminal.cwd)
+  baseline.requireComplete()
   return { before, after, baseline, configuration, findReferences, skippedFolders }
 }
 

@@ -7,14 +7,18 @@ import { createHash } from 'node:crypto'
 import { lstatSync, statSync } from 'node:fs'
 import { sep } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import { once } from '../../base/memoize.ts'
 import type { FileTree } from '../../node/files/tree.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
 import type { Repository } from './repository.ts'
 
 export interface WorkTree {
   /** The files, links and submodules in Git's index, by their absolute paths. */
-  index: ReadonlyMap<string, IndexEntry>
-  isBlob(path: string, id: string): boolean
+  index(): ReadonlyMap<string, IndexEntry>
+  /** Whether Git has recorded the file as this blob, and it was not touched since. The file is not read. */
+  isRecordedAs(path: string, id: string): boolean
+  /** Whether the file can be read, and is this blob. */
+  hasContentOf(path: string, id: string): boolean
 }
 
 /** Times are in milliseconds. */
@@ -30,20 +34,26 @@ interface IndexEntry {
 export function openWorkTree(top: string, indexFile: string, repository: Repository, tree: FileTree): WorkTree {
   // A file that is not older than the index can have changed within one tick of the clock (racy-git.txt in Git 2.39).
   const trustedBefore = statSync(indexFile, { throwIfNoEntry: false })?.mtimeMs ?? 0
-  const index = readIndex(top, repository)
+  const index = once(() => readIndex(top, repository))
 
   function isUntouched(path: string, { changedAt, modifiedAt, size }: IndexEntry): boolean {
     if (changedAt >= trustedBefore || modifiedAt >= trustedBefore) return false
-    const stats = lstatSync(path)
-    return stats.ctimeMs === changedAt && stats.mtimeMs === modifiedAt && stats.size === size
+    try {
+      const stats = lstatSync(path)
+      return stats.ctimeMs === changedAt && stats.mtimeMs === modifiedAt && stats.size === size
+    } catch {
+      return false
+    }
   }
 
   return {
     index,
-    isBlob(path, id) {
+    isRecordedAs(path, id) {
+      const entry = index().get(path)
+      return entry?.id === id && isUntouched(path, entry)
+    },
+    hasContentOf(path, id) {
       try {
-        const entry = index.get(path)
-        if (entry?.id === id && isUntouched(path, entry)) return true
         return hashBlob(tree.read(path, INPUT_LIMITS.foundFileBytes), id.length === 40 ? 'sha1' : 'sha256') === id
       } catch {
         return false

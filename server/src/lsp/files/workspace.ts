@@ -220,9 +220,13 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       return whenBuilt(uri, isStale)
     },
     async tryBuild(uri) {
+      if (!currentReading.isRead) {
+        currentReading.hasAnsweredEarly = true
+        return false
+      }
       // A large workspace is not built here. It only counts as built if nothing has changed since its last build.
       if (currentReading.store.files().uris.length > QUICK_BUILD.files)
-        return currentReading.isRead && takeSnapshot(uri) === currentReading.store.groupOf(uri).lastBuilt
+        return takeSnapshot(uri) === currentReading.store.groupOf(uri).lastBuilt
       const deadline = performance.now() + QUICK_BUILD.ms
       return whenBuilt(uri, () => performance.now() > deadline)
     },
