@@ -11,6 +11,7 @@ const SLOW = [
   'test/{large-inputs,other-editors,site}/*.test.ts',
   'test/fuzz/random.test.ts',
   'test/cli/{action,installed}.test.ts',
+  'test/unit/{notices,yaml/bounds,rbac/growth}.test.ts',
   'test/editor/{two-folders,web-host}.test.ts',
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
@@ -22,13 +23,13 @@ const SAMPLED = readdirSync(join(root, 'test'), { recursive: true, encoding: 'ut
 
 /** One window for each kind of policy and each page. What they show is also tested over the protocol, and a window takes long. */
 const TOURS =
-  'test/editor/{allow,answer,audit-log,check-workspace,connection,deployment,diff,download,explain-match,find-error,label-permission,last-commit,mount,operator,overlay,page-width,permission,reach,status,walkthrough}.test.ts'
+  'test/editor/{allow,answer,audit-log,check-workspace,connection,deployment,diff,download,explain-match,find-error,label-permission,last-commit,mount,operator,overlay,page-width,permission,problems,reach,status,walkthrough}.test.ts'
 
 /** They run the built command line, language server or package. */
 const BUILT = [
   'test/cli/*.test.ts',
   'test/lsp/{long-answers,process,worker}.test.ts',
-  'test/unit/{client/package,notices}.test.ts',
+  'test/unit/client/package.test.ts',
 ]
 
 const BUILD = 'test/setup/build.ts'

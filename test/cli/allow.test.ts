@@ -31,7 +31,7 @@ function project(id: string, change = (text: string): string | Buffer => text) {
 const ALLOWED = '# Already allowed. No edit is needed.\n'
 const ROWS = ['verb-in-place', 'log-of-a-pod', 'base-of-two-overlays', 'role-in-a-chart', 'all-labels-are-shared']
 
-for (const id of sampleOf(ROWS, 5)) {
+for (const id of sampleOf(ROWS, 10)) {
   for (const how of ['--write', '| git apply']) {
     test(`allow ${how} makes the first edit: ${id}`, () => {
       const { allow, edited, read } = project(id)

@@ -44,7 +44,7 @@ const HEAP_MEGABYTES = 512
 const STACK_FRAME = /^\s+at .*:\d+:\d+\)?$/m
 
 for (const area of listFolders(CASES)) {
-  for (const id of sampleOf(listFolders(join(CASES, area)), 3))
+  for (const id of sampleOf(listFolders(join(CASES, area)), 6))
     test(`${area}/${id}`, () => runCase(join(CASES, area, id)))
 }
 

@@ -151,7 +151,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
   ['standard input', 'cp app/a.yaml b; widen b; whichrule diff --baseline app/a.yaml - < b', LIST],
 ]
 
-test.each(sampleOf(changes, 4))('%s', async (_, script, output) => {
+test.each(sampleOf(changes, 8))('%s', async (_, script, output) => {
   const { stdout, stderr, exit } = await run(script)
   assert.match(stdout, output, stdout + stderr)
   if (output === LIST) assert.doesNotMatch(stdout, /get/)
@@ -198,7 +198,7 @@ const errors: [name: string, script: string, message: RegExp][] = [
   ['a cluster', 'whichrule diff --context prod', /cannot use --external or --context/],
 ]
 
-test.each(sampleOf(errors, 4))('error: %s', async (_, script, message) => {
+test.each(sampleOf(errors, 8))('error: %s', async (_, script, message) => {
   const { stdout, stderr, exit } = await run(script)
   assert.match(stderr, message)
   assert.deepEqual({ stdout, exit }, { stdout: '', exit: 2 })

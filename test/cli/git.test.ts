@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, test } from 'vitest'
+import { sampleOf } from '../amount.ts'
 import { CLI } from './run-scenario.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-git-'))
@@ -150,7 +151,7 @@ const attacks = [
 ]
 
 for (const { name, setUp, ordinary, answer } of attacks) {
-  for (const [version, path] of Object.entries({ 'this Git': '', 'an older Git': `${folder}/older:` }))
+  for (const [version, path] of sampleOf(Object.entries({ 'this Git': '', 'an older Git': `${folder}/older:` }), 2))
     test(`a baseline runs nothing: ${name}, with ${version}`, () => {
       rmSync(MARKER, { force: true })
       const output = run(`${setUp}\ncheck`, path)
@@ -224,7 +225,7 @@ const repositories = [
   },
 ]
 
-for (const { name, script, answer } of repositories)
+for (const { name, script, answer } of sampleOf(repositories, 3))
   test(`a baseline from Git: ${name}`, () => {
     const output = run(script, '')
     assert.match(output, answer)

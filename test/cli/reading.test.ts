@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
+import { isThorough } from '../amount.ts'
 import { FIXED, POLICY, watchWorkspace } from './workspace.ts'
 
 /** The messages on standard error, sorted, and the last line of standard output. */
@@ -46,16 +47,19 @@ for (const [what, content, mode] of [
   })
 }
 
-test('the manifests of a folder are read up to a total size, and the others are named with status 2', () => {
-  const { run, write } = watchWorkspace()
-  const large = `${FIXED}# ${'x'.repeat(990_000)}\n`
-  for (let i = 0; i < 22; i++) write(`${String.fromCharCode(97 + i)}.yaml`, large)
-  const { status, stderr, total } = outcome(run('whichrule check . v.yaml'))
-  assert.equal(status, 2)
-  const reason = 'the manifests in the folders have more than 20 MB in total. To read it, pass its path.'
-  assert.deepEqual(stderr, [`whichrule: u.yaml was skipped: ${reason}`])
-  assert.match(total ?? '', /in 21 files \(1 more not read\)/)
-})
+test.runIf(isThorough)(
+  'the manifests of a folder are read up to a total size, and the others are named with status 2',
+  () => {
+    const { run, write } = watchWorkspace()
+    const large = `${FIXED}# ${'x'.repeat(990_000)}\n`
+    for (let i = 0; i < 22; i++) write(`${String.fromCharCode(97 + i)}.yaml`, large)
+    const { status, stderr, total } = outcome(run('whichrule check . v.yaml'))
+    assert.equal(status, 2)
+    const reason = 'the manifests in the folders have more than 20 MB in total. To read it, pass its path.'
+    assert.deepEqual(stderr, [`whichrule: u.yaml was skipped: ${reason}`])
+    assert.match(total ?? '', /in 21 files \(1 more not read\)/)
+  },
+)
 
 test('many skipped files take one line', () => {
   const { run, write } = watchWorkspace()
@@ -173,7 +177,7 @@ test('shell pipes are read like standard input', () => {
   assert.match(stdout, /Logged at level Metadata/)
 })
 
-test('a large file is read if it is named, otherwise skipped with a message', () => {
+test.runIf(isThorough)('a large file is read if it is named, otherwise skipped with a message', () => {
   const { run, write } = watchWorkspace()
   write('a.yaml')
   write('large.yaml', POLICY + '#'.repeat(50_000_000))

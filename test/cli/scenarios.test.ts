@@ -10,7 +10,7 @@ const folder = new URL('scenarios/', import.meta.url)
 const update = process.env.UPDATE_SCENARIOS === '1'
 const names = readdirSync(folder).sort()
 
-for (const name of update ? names : sampleOf(names, 3)) {
+for (const name of update ? names : sampleOf(names, 6)) {
   test(name.replace(/\.scenario$/, '').replaceAll('-', ' '), async () => {
     const file = new URL(name, folder)
     const scenario = parseScenario(readFileSync(file, 'utf8'))

@@ -104,7 +104,7 @@ const LONG_REQUESTS = [
   ['whichrule/explain', () => ({ ...FILE, request: 'shop/pod-1 -> shop/pod-2 TCP 80' }), numbers(8000).map(policy)],
 ] as const
 
-for (const [method, paramsFor, policies = numbers(2000).map(policy)] of sampleOf(LONG_REQUESTS, 4)) {
+for (const [method, paramsFor, policies = numbers(2000).map(policy)] of sampleOf(LONG_REQUESTS, 8)) {
   const text = `${policies.join('---\n')}---\n${numbers(200)
     .map(i => pod(i))
     .join('---\n')}`

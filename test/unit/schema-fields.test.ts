@@ -6,6 +6,7 @@ import { ADMIN_KINDS } from '../../server/src/cluster/network-policy-kinds.ts'
 import { asServed, check } from '../../server/src/index.ts'
 import { formatMinor, type Minor, minorOfVersion, NEWEST, OLDEST } from '../../server/src/kubernetes/version.ts'
 import { isFieldInVersion, type Schema } from '../../server/src/objects/schema-terms.ts'
+import { sampleOf } from '../amount.ts'
 
 type Json = Record<string, unknown>
 type Path = readonly (string | number)[]
@@ -75,7 +76,7 @@ for (const [kind, schemas] of Object.entries(schemasByKind)) {
       }).filter(({ apiServer }) => apiServer?.path === formatPath(path))
 
     describe(`fields of ${name} (${kind})`, () => {
-      for (const { path, field } of fieldsOf(schema)) {
+      for (const { path, field } of sampleOf([...fieldsOf(schema)], 3)) {
         if (path.length === 1 && (path[0] === 'apiVersion' || path[0] === 'kind')) continue
         it(formatPath(path), () => {
           const { 'x-since': since = formatMinor(OLDEST), 'x-until': until = formatMinor(NEWEST + 1) } = field

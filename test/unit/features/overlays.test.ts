@@ -48,7 +48,7 @@ function assertSameAnswers(project: OverlayProject, requests: readonly string[])
 }
 
 describe('Answers about the files are those about what kustomize builds with', () => {
-  for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, sampleOf(REQUESTS, 5)))
+  for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, sampleOf(REQUESTS, 10)))
 })
 
 describe('The files have the problems of what kustomize builds with', () => {

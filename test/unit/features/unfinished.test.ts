@@ -156,7 +156,7 @@ describe('no problem appears while someone writes', () => {
       ),
     ],
   ]
-  for (const [what, parts] of sampleOf(rows, 5)) it(what, () => assert.deepEqual(appearances(...parts), []))
+  for (const [what, parts] of sampleOf(rows, 10)) it(what, () => assert.deepEqual(appearances(...parts), []))
 })
 
 describe('what is finished is reported while someone writes', () => {

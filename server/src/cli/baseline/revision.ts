@@ -1,6 +1,6 @@
 /** The disk as it would be with a revision of Git checked out. Nothing is written, and only blobs that can matter are read. */
 
-import { existsSync, lstatSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve, sep } from 'node:path'
 import { isManifestFileName } from '../../base/file-names.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -10,6 +10,7 @@ import { DISK, type FileTree } from '../../node/files/tree.ts'
 import { joinChildPath } from '../../node/files/walk.ts'
 import { CHART_FILE } from '../../workspace/charts/find-charts.ts'
 import type { Terminal } from '../terminal.ts'
+import { type ChangeExtent, findChangeExtent, type TrackedFile } from './change-extent.ts'
 import { openRepository, type Repository, runGitOrFail } from './repository.ts'
 import { openWorkTree, type WorkTree } from './work-tree.ts'
 
@@ -27,9 +28,6 @@ type Folders = Map<string, Map<string, Entry>>
 
 /** Makes the error for a baseline that cannot be read. */
 export type Failure = (reason: string, details?: string) => Error
-
-/** What can have changed since a version: nothing, only the content of regular files, or also which paths exist. */
-export type ChangeExtent = 'nothing' | 'contents' | 'paths'
 
 export interface EarlierTree extends FileTree {
   /** The real path that it is read from. A revision only has one for what Git ignores, or what is outside of the repository. */
@@ -139,16 +137,9 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
       const isEmpty = (path: string) => disk.typeAt(path) !== 'folder' || disk.entries(path).length === 0
       return [...paths].filter(path => now.get(path)?.id !== entryAt(path)?.id && isEmpty(path))
     },
-    findChangeExtent: once(() => {
-      if (!isSearchedWhole) return 'paths'
-      const files = listTrackedFiles(folders)
-      if (!hasSamePaths(files, workTree)) return 'paths'
-      const changed = files.filter(([path]) => !isUnchanged(path))
-      const isEdited = ([path, { type }]: TrackedFile) => type === 'file' && isRegularFile(path)
-      if (!changed.every(isEdited) || hasUntrackedFiles(open(top))) return 'paths'
-      for (const [path, entry] of changed) expect(path, entry)
-      return changed.length === 0 ? 'nothing' : 'contents'
-    }),
+    findChangeExtent: once(() =>
+      isSearchedWhole ? findChangeExtent(listTrackedFiles(folders), workTree, isUnchanged) : 'paths',
+    ),
     isShared: path => isUnchanged(realPath(path)),
     typeAt(path) {
       const real = realPath(path)
@@ -175,33 +166,15 @@ function treeOf(top: string, commit: string, { workTree, disk, open, isSearchedW
   }
 }
 
-type TrackedFile = [path: string, entry: Entry]
-
-/** Whether Git tracks the same paths now. Those in a submodule are not known. */
-const hasSamePaths = (files: readonly TrackedFile[], { index }: WorkTree): boolean =>
-  files.length === index().size && files.every(([path, { type }]) => type !== 'submodule' && index().has(path))
-
 /** The files, links and submodules of the revision. */
 function listTrackedFiles(folders: Folders): TrackedFile[] {
   const files: TrackedFile[] = []
   for (const [folder, entries] of folders) {
-    for (const [name, entry] of entries)
-      if (entry.type !== 'folder' && entry.type !== 'ignored') files.push([joinChildPath(folder, name), entry])
+    for (const [name, { type }] of entries)
+      if (type !== 'folder' && type !== 'ignored') files.push({ path: joinChildPath(folder, name), type })
   }
   return files
 }
-
-/** False for a link, and for a file in a folder that has become one. */
-function isRegularFile(path: string): boolean {
-  try {
-    return lstatSync(path).isFile() && DISK.realPath(path) === path
-  } catch {
-    return false
-  }
-}
-
-const hasUntrackedFiles = (repository: Repository): boolean =>
-  repository.run(['ls-files', '--others', '--exclude-standard', '--directory', '--no-empty-directory']).length > 0
 
 /** A line of ls-tree is "MODE TYPE ID\tNAME", and folders come before their content. Returns the paths of the submodules. */
 function addCommit(folders: Folders, commit: string, top: string, repository: Repository): string[] {

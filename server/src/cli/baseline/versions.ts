@@ -90,7 +90,7 @@ export async function readBothVersions(comparison: Comparison, baseline: Baselin
     readVersion(baseline, input => {
       if (missing.has(input)) throw missing.get(input)
     }).finally(baseline.requireComplete)
-  const derived = missing.size === 0 ? withEarlierTexts(current, baseline) : undefined
+  const derived = missing.size === 0 ? await withEarlierTexts(current, baseline) : undefined
   const earlier = derived ?? (await searchBaseline())
   const before = withKustomizeBases(earlier, findReferences, terminal.cwd)
   baseline.requireComplete()

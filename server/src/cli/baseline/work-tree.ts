@@ -19,6 +19,8 @@ export interface WorkTree {
   isRecordedAs(path: string, id: string): boolean
   /** Whether the file can be read, and is this blob. */
   hasContentOf(path: string, id: string): boolean
+  /** Those that Git ignores do not count. */
+  hasUntrackedFiles(): boolean
 }
 
 /** Times are in milliseconds. */
@@ -32,13 +34,13 @@ interface IndexEntry {
 
 /** `indexFile` is the absolute path of .git/index. */
 export function openWorkTree(top: string, indexFile: string, repository: Repository, tree: FileTree): WorkTree {
-  // A file that is not older than the index can have changed within one tick of the clock (racy-git.txt in Git 2.39).
-  const trustedBefore = statSync(indexFile, { throwIfNoEntry: false })?.mtimeMs ?? 0
+  const indexWrittenAt = once(() => statSync(indexFile).mtimeMs)
   const index = once(() => readIndex(top, repository))
 
   function isUntouched(path: string, { changedAt, modifiedAt, size }: IndexEntry): boolean {
-    if (changedAt >= trustedBefore || modifiedAt >= trustedBefore) return false
     try {
+      // A file that is not older than the index can have changed within one tick of the clock (racy-git.txt in Git 2.39).
+      if (Math.max(changedAt, modifiedAt) >= indexWrittenAt()) return false
       const stats = lstatSync(path)
       return stats.ctimeMs === changedAt && stats.mtimeMs === modifiedAt && stats.size === size
     } catch {
@@ -48,6 +50,8 @@ export function openWorkTree(top: string, indexFile: string, repository: Reposit
 
   return {
     index,
+    hasUntrackedFiles: () =>
+      repository.run(['ls-files', '--others', '--exclude-standard', '--directory', '--no-empty-directory']).length > 0,
     isRecordedAs(path, id) {
       const entry = index().get(path)
       return entry?.id === id && isUntouched(path, entry)

@@ -115,8 +115,8 @@ const endOf = ({ kind, namespace, name }: ReachWorkload): End =>
 describe('every cell of the matrix says what explain says', () => {
   const scenarios = scenarioSets().filter((_, i) => i % 3 === 0)
   const writtenSets = setsOf(OWN).filter((_, i) => i % 20 === 0)
-  for (const set of sampleOf(scenarios, 6)) it(set.id, () => assertAgrees(set.texts))
-  for (const set of sampleOf(writtenSets, 6)) it(set.id, () => assertAgrees(set.texts))
+  for (const set of sampleOf(scenarios, 18)) it(set.id, () => assertAgrees(set.texts))
+  for (const set of sampleOf(writtenSets, 18)) it(set.id, () => assertAgrees(set.texts))
 
   it('whatever the policies are', () =>
     fc.assert(

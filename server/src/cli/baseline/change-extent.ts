@@ -1,0 +1,37 @@
+/** How much of the work tree differs from a revision. The less does, the less has to be read a second time. */
+
+import { lstatSync, realpathSync } from 'node:fs'
+import type { WorkTree } from './work-tree.ts'
+
+/** What can have changed: nothing, only the contents of regular files, or also which paths exist. */
+export type ChangeExtent = 'nothing' | 'contents' | 'paths'
+
+/** A path of the revision that is not a folder. It is absolute. */
+export interface TrackedFile {
+  path: string
+  type: 'file' | 'link' | 'submodule'
+}
+
+export function findChangeExtent(
+  files: readonly TrackedFile[],
+  workTree: WorkTree,
+  isUnchanged: (path: string) => boolean,
+): ChangeExtent {
+  // The paths in a submodule are not known.
+  if (files.some(({ type }) => type === 'submodule')) return 'paths'
+  const index = workTree.index()
+  if (files.length !== index.size || !files.every(({ path }) => index.has(path))) return 'paths'
+  const changed = files.filter(({ path }) => !isUnchanged(path))
+  if (!changed.every(({ path, type }) => type === 'file' && isRegularFile(path))) return 'paths'
+  if (workTree.hasUntrackedFiles()) return 'paths'
+  return changed.length === 0 ? 'nothing' : 'contents'
+}
+
+/** False for a link, and for a file in a folder that has become one. */
+function isRegularFile(path: string): boolean {
+  try {
+    return lstatSync(path).isFile() && realpathSync(path) === path
+  } catch {
+    return false
+  }
+}
