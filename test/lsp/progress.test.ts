@@ -159,3 +159,16 @@ test('Hover, completion and the outline are answered while files are read', asyn
     assert.ok(await client.connection.sendRequest(`textDocument/${method}`, params), method)
   finishReading()
 })
+
+test('A hover passes the requests that an editor sent before it', async () => {
+  const { client, finishReading, explain } = await startReading(VSCODE)
+  finishReading()
+  await explain()
+  const answered: string[] = []
+  const ask = async (method: string, params: object) => {
+    await client.connection.sendRequest(`textDocument/${method}`, { textDocument: { uri: URI }, ...params })
+    answered.push(method)
+  }
+  await Promise.all([ask('codeLens', {}), ask('hover', { position: { line: 1, character: 2 } })])
+  assert.deepEqual(answered, ['hover', 'codeLens'])
+})
