@@ -37,7 +37,12 @@ export function findChangeTarget(root: Node | undefined, path: Path): ChangeTarg
 
 /** The value at `path`; the root for the empty path. */
 export function valueNodeAt(root: Node | undefined, path: Path): Node | undefined {
-  return path.length === 0 ? root : findChangeTarget(root, path)?.value
+  let node = root
+  for (const step of path) {
+    const collection = deref(node)
+    node = collection && childAt(collection, step)?.value
+  }
+  return node
 }
 
 /** The collection at `path`, also through an alias, with those that contain it. */
