@@ -53,9 +53,8 @@ export function createChartReader(
   }
   const filesIn = memoize((folder: string): SourceFile[] => {
     const top = resolve(cwd, folder)
-    const prefix = posix.join(folder, '_').slice(0, -1)
     return listFilesBelow(tree, top, checkPath).map(({ path, problem }) => {
-      const uri = path === top ? posix.normalize(folder) : prefix + withForwardSlashes(relativePathBelow(top, path))
+      const uri = posix.join(folder, withForwardSlashes(relativePathBelow(top, path)))
       return problem === undefined ? fileAt(uri) : skip(uri, problem)
     })
   })

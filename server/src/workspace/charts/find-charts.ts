@@ -26,7 +26,7 @@ export interface Charts {
 
 export const CHART_FILE = 'Chart.yaml'
 
-export const isChartFile = (path: string): boolean => path === CHART_FILE || path.endsWith('/Chart.yaml')
+export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CHART_FILE}`)
 
 const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
 
