@@ -55,12 +55,16 @@ const isEnded = (place: StreamDocument, position: Position): boolean =>
 
 /** A word or dash in the wrong column is itself a syntax error, which a suggestion must not keep. */
 function beforeTyping({ document, line }: StreamDocument, position: Position): YamlDocument {
-  if (document.problems.length === 0) return document
+  if (countSyntaxErrors(document) === 0) return document
   const [start = 0, end = document.text.length] = document.lineStarts.slice(position.line - line)
   const without = parseEditedDocument(document, { start, end, newText: '' })
   const isOneWord = /^[ -]*[\w./]*\s*$/.test(document.text.slice(start, end))
-  return isOneWord && without.problems.length < document.problems.length ? without : document
+  return isOneWord && countSyntaxErrors(without) < countSyntaxErrors(document) ? without : document
 }
+
+/** An error next to a part of a template is not reported, because the output may repair it. Here it counts too. */
+const countSyntaxErrors = ({ problems, guessedFrom }: YamlDocument): number =>
+  problems.length + (guessedFrom === undefined ? 0 : 1)
 
 /**
  * The completions that add no syntax error, such as a second value of a key, and no text that kube-apiserver never reads.

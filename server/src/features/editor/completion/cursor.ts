@@ -46,10 +46,12 @@ export function findCursors(uri: string, place: StreamDocument, position: Positi
     before: at,
   })
   const [indent, dash = ''] = /^ *(- +)?(?=[^\s-]*$)/.exec(before) ?? []
-  if (indent === undefined || (asWritten && isEnclosed(asWritten))) return asWritten ? [asWritten] : []
+  // A word with its colon is a key. In another column it would be replaced, and its value would go to another key.
+  const isInPlace = indent === undefined || before.endsWith(':') || (asWritten !== undefined && isEnclosed(asWritten))
+  if (isInPlace) return asWritten ? [asWritten] : []
   const wordStart = lineStart + indent.length
   const { listOffset } = detectAuthorStyle(document, [], at)
-  const isNew = wordStart < at && !before.endsWith(':') && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
+  const isNew = wordStart < at && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
   return findIndentCandidates(document, wordStart, { dash, isNew }, listOffset).flatMap(lead => {
     const isHere = lead.text === '' && lead.outdent === 0
     return (isHere ? asWritten : findCursorWithInsertion(uri, place, position, { lead, before: wordStart })) ?? []
