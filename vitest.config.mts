@@ -5,74 +5,89 @@ import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import { root } from './scripts/paths.ts'
 import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
+import { FIXED_AMOUNT, THOROUGH_AMOUNT } from './test/setup/amounts.ts'
+import { COMPILED_FILE, useCompiledEngine } from './test/setup/compiled-engine.ts'
 
 /** They take long and rarely fail. */
 const SLOW = [
   'test/{large-inputs,other-editors,site}/*.test.ts',
   'test/fuzz/random.test.ts',
-  'test/cli/{action,installed}.test.ts',
-  'test/unit/{notices,yaml/bounds,rbac/growth}.test.ts',
+  'test/lsp/long-answers.test.ts',
+  'test/cli/{action,hostile-cases,installed}.test.ts',
+  'test/unit/{notices,yaml/bounds,rbac/growth,helm/growth}.test.ts',
   'test/editor/{two-folders,web-host}.test.ts',
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
-/** They try a sample in the project "quick" or "built", and everything in "slow". */
-const SAMPLED = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
+/** They have random inputs, or tests at the limits. The project "thorough" runs them again with more of both. */
+const RANDOM = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
   .map(name => `test/${name.replaceAll('\\', '/')}`)
-  .filter(path => path.endsWith('.test.ts') && readFileSync(join(root, path), 'utf8').includes("/amount.ts'"))
-
-/** One window for each kind of policy and each page. What they show is also tested over the protocol, and a window takes long. */
-const TOURS =
-  'test/editor/{allow,answer,audit-log,check-workspace,connection,deployment,diff,download,explain-match,find-error,label-permission,last-commit,mount,operator,overlay,page-width,permission,problems,reach,status,walkthrough}.test.ts'
+  .filter(
+    path => path.endsWith('.test.ts') && /\/amount\.ts'|'fast-check'/.test(readFileSync(join(root, path), 'utf8')),
+  )
 
 /** They run the built command line, language server or package. */
-const BUILT = [
-  'test/cli/*.test.ts',
-  'test/lsp/{long-answers,process,worker}.test.ts',
-  'test/unit/client/package.test.ts',
-]
+const BUILT = ['test/cli/*.test.ts', 'test/lsp/{process,worker}.test.ts', 'test/unit/client/package.test.ts']
+
+/** Of these, `npm test` only runs those that show that the programs start, read their input and set their status. */
+const STARTS = ['test/cli/{process,start}.test.ts', 'test/lsp/worker.test.ts', 'test/unit/client/package.test.ts']
+
+const SHORT_RUN_IN_VSCODE = 'test/editor/kinds.test.ts'
 
 const BUILD = 'test/setup/build.ts'
 
-/** A busy machine loses a click or a key now and then, so a test in a window can run once more. */
-const IN_VSCODE = { globalSetup: [BUILD, 'test/setup/vscode.ts'], retry: 1 }
+const WITH_WINDOWS = [BUILD, 'test/setup/vscode.ts']
 
 /** The files of a project share their processes, so that each process loads the engine only once. */
 const project = (name: string, options: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration => ({
-  test: { name, isolate: false, unstubEnvs: true, testTimeout: 600_000, hookTimeout: 600_000, ...options },
+  plugins: [useCompiledEngine()],
+  test: {
+    server: { deps: { external: [COMPILED_FILE] } },
+    name,
+    isolate: false,
+    // The engine makes many short-lived objects. With the default of 16 MB, collecting them takes much of the time.
+    execArgv: ['--max-semi-space-size=128'],
+    unstubEnvs: true,
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    setupFiles: ['test/setup/seed.ts'],
+    // Commands that run in the process must not see the developer's settings of Git.
+    env: { GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: '1' },
+    ...options,
+    provide: { ...FIXED_AMOUNT, vscodeVersion: newestVersion, ...options?.provide },
+  },
 })
 
 export default defineConfig({
   test: {
-    globalSetup: ['test/setup/validators.ts', 'test/setup/cache.ts'],
+    globalSetup: ['test/setup/engine.ts', 'test/setup/cache.ts'],
     maxWorkers: availableParallelism(),
     reporters: ['default', './test/setup/summary.ts'],
     slowTestThreshold: 5_000,
     projects: [
-      project('quick', {
-        include: ['test/{unit,lsp,fuzz}/**/*.test.ts'],
-        exclude: [...SLOW, ...BUILT],
-      }),
-      project('built', { include: BUILT, exclude: SLOW, globalSetup: BUILD }),
-      project('editor', {
-        ...IN_VSCODE,
+      project('quick', { include: ['test/{unit,lsp,fuzz}/**/*.test.ts'], exclude: [...SLOW, ...BUILT] }),
+      project('built', { include: STARTS, globalSetup: BUILD }),
+      project('editor', { include: [SHORT_RUN_IN_VSCODE], globalSetup: BUILD }),
+      project('shell', { include: BUILT, exclude: [...SLOW, ...STARTS], globalSetup: BUILD }),
+      // One window for each kind of policy and each page. What they show is also tested over the protocol.
+      project('editor-tours', {
         include: ['test/editor/*.test.ts'],
-        exclude: [...SLOW, TOURS],
-        provide: { vscodeVersion: newestVersion },
+        exclude: [...SLOW, SHORT_RUN_IN_VSCODE],
+        globalSetup: WITH_WINDOWS,
       }),
-      project('editor-tours', { ...IN_VSCODE, include: [TOURS], provide: { vscodeVersion: newestVersion } }),
       project('oldest-editor', {
-        ...IN_VSCODE,
         include: ['test/editor/{explain-match,problems,in-host,last-commit,web-host}.test.ts'],
+        globalSetup: WITH_WINDOWS,
         provide: { vscodeVersion: oldestVersion },
       }),
+      project('thorough', { include: RANDOM, exclude: SLOW, globalSetup: BUILD, provide: THOROUGH_AMOUNT }),
       // Large inputs leave much in memory, so each file has its own process.
       project('slow', {
-        include: [...SLOW, ...SAMPLED],
+        include: SLOW,
         globalSetup: BUILD,
         isolate: true,
         testTimeout: 1_200_000,
-        provide: { vscodeVersion: newestVersion, isThorough: true },
+        provide: THOROUGH_AMOUNT,
       }),
       project('cluster', { include: ['test/cluster/**/*.test.ts'], globalSetup: BUILD }),
     ],

@@ -1,20 +1,30 @@
 /**
- * How much a test tries. A test file that imports this runs twice: with a sample in the project "quick" or "built", and
- * in full in the project "slow".
+ * How much a test tries, and with which seed. A test file that imports this or fast-check runs twice: with few runs and a fixed
+ * seed in `npm test`, and with more runs and another seed in the project "thorough".
  */
 import { inject } from 'vitest'
+import { randomFrom } from './random.ts'
+import type { Amount } from './setup/amounts.ts'
 
 declare module 'vitest' {
-  interface ProvidedContext {
-    isThorough?: boolean
-  }
+  interface ProvidedContext extends Amount {}
 }
 
-export const isThorough = inject('isThorough') === true
+/** For tests that take long because they reach a limit. */
+export const isThorough = inject('isThorough')
 
-/** The number of random runs, of which the quick tests do a tenth. */
-export const runsOf = (fullAmount: number): number => (isThorough ? fullAmount : Math.ceil(fullAmount / 10))
+/** The seed of all random inputs. fast-check gets it in setup/seed.ts. */
+export const seed = inject('seed')
 
-/** The quick tests get every nth item, starting with the first. */
-export const sampleOf = <T>(items: readonly T[], nth: number): T[] =>
-  items.filter((_, index) => isThorough || index % nth === 0)
+/** The number of random runs, of which `npm test` does a tenth. */
+export const runsOf = (fullAmount: number): number => Math.ceil((fullAmount * inject('percentOfRuns')) / 100)
+
+/**
+ * Random inputs for a property: from those that a program has generated, other people's files, or the files of a table that has its
+ * own test. A case with an expected result that we have written is never sampled, because it is the only test of its fault.
+ */
+export function sampleOf<T>(inputs: readonly T[], fullAmount = inputs.length): T[] {
+  const random = randomFrom(seed)
+  const shuffled = inputs.map(input => ({ input, rank: random(2 ** 30) })).sort((a, b) => a.rank - b.rank)
+  return shuffled.slice(0, runsOf(fullAmount)).map(({ input }) => input)
+}

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { test } from 'vitest'
-import { sampleOf } from '../amount.ts'
 import table from '../cases/changes/allow.json' with { type: 'json' }
 import { watchWorkspace } from './workspace.ts'
 
@@ -31,7 +30,7 @@ function project(id: string, change = (text: string): string | Buffer => text) {
 const ALLOWED = '# Already allowed. No edit is needed.\n'
 const ROWS = ['verb-in-place', 'log-of-a-pod', 'base-of-two-overlays', 'role-in-a-chart', 'all-labels-are-shared']
 
-for (const id of sampleOf(ROWS, 10)) {
+for (const id of ROWS) {
   for (const how of ['--write', '| git apply']) {
     test(`allow ${how} makes the first edit: ${id}`, () => {
       const { allow, edited, read } = project(id)
@@ -45,7 +44,7 @@ for (const id of sampleOf(ROWS, 10)) {
 }
 
 for (const how of ['--write', '| git apply']) {
-  for (const id of sampleOf(['role-in-a-chart', 'verb-in-place'], 2)) {
+  for (const id of ['role-in-a-chart', 'verb-in-place']) {
     test(`allow ${how} keeps CRLF and a byte order mark: ${id}`, () => {
       const { allow, edited, read } = project(id, text => `\ufeff${text.replaceAll('\n', '\r\n')}`)
       const files = edited()

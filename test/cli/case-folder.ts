@@ -34,7 +34,7 @@ function copyFiles(from: string, to: string): void {
 
 function commitAll(repository: string): void {
   const git = (...args: string[]) => execFileSync('git', args, { cwd: repository, env: ENVIRONMENT, stdio: 'pipe' })
-  git('init')
+  git('init', '--template=')
   git('add', '--all', '--force')
   git('commit', '--allow-empty', '--message', 'before')
 }

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { sampleOf } from '../amount.ts'
 import { runScenario } from './run-scenario.ts'
 import { parseScenario } from './scenario.ts'
 
@@ -151,7 +150,7 @@ const changes: [name: string, script: string, output: RegExp][] = [
   ['standard input', 'cp app/a.yaml b; widen b; whichrule diff --baseline app/a.yaml - < b', LIST],
 ]
 
-test.each(sampleOf(changes, 8))('%s', async (_, script, output) => {
+test.each(changes)('%s', async (_, script, output) => {
   const { stdout, stderr, exit } = await run(script)
   assert.match(stdout, output, stdout + stderr)
   if (output === LIST) assert.doesNotMatch(stdout, /get/)
@@ -198,7 +197,7 @@ const errors: [name: string, script: string, message: RegExp][] = [
   ['a cluster', 'whichrule diff --context prod', /cannot use --external or --context/],
 ]
 
-test.each(sampleOf(errors, 8))('error: %s', async (_, script, message) => {
+test.each(errors)('error: %s', async (_, script, message) => {
   const { stdout, stderr, exit } = await run(script)
   assert.match(stderr, message)
   assert.deepEqual({ stdout, exit }, { stdout: '', exit: 2 })
@@ -223,21 +222,16 @@ interface Project {
 const table = new URL('../cases/changes/diff-projects.json', import.meta.url)
 const projects: Project[] = JSON.parse(readFileSync(table, 'utf8')).cases
 
-test.each(sampleOf(projects, 6))(
-  'the exit status for $id',
-  async ({ args = [], before, after, expect, failOn = {} }) => {
-    const added = Object.entries(after).flatMap(([name, text]) =>
-      text === null ? [] : [[`new/${name}`, text] as const],
-    )
-    const files = new Map([...Object.entries(before).map(([name, text]) => [`old/${name}`, text] as const), ...added])
-    const removed = Object.keys(after).filter(name => after[name] === null)
-    const options = ['', ...Object.keys(failOn).map(level => `--fail-on ${level}`)]
-    const script = [
-      `cd old; git init -q; git add .; git commit -qm first; rm -f ${removed.join(' ')}; cp -r ../new/. .`,
-      ...options.map(option => `whichrule diff ${args.join(' ')} ${option} > /dev/null; echo $?`),
-    ]
-    const { stdout } = (await runScenario({ ...parseScenario(''), files, commands: [script.join('\n')] })).expected
-    const hasEntry = Object.values(expect).some(list => list.length > 0)
-    assert.deepEqual(stdout.trim().split('\n').map(Number), [Number(hasEntry), ...Object.values(failOn)])
-  },
-)
+test.each(projects)('the exit status for $id', async ({ args = [], before, after, expect, failOn = {} }) => {
+  const added = Object.entries(after).flatMap(([name, text]) => (text === null ? [] : [[`new/${name}`, text] as const]))
+  const files = new Map([...Object.entries(before).map(([name, text]) => [`old/${name}`, text] as const), ...added])
+  const removed = Object.keys(after).filter(name => after[name] === null)
+  const options = ['', ...Object.keys(failOn).map(level => `--fail-on ${level}`)]
+  const script = [
+    `cd old; git init -q; git add .; git commit -qm first; rm -f ${removed.join(' ')}; cp -r ../new/. .`,
+    ...options.map(option => `whichrule diff ${args.join(' ')} ${option} > /dev/null; echo $?`),
+  ]
+  const { stdout } = (await runScenario({ ...parseScenario(''), files, commands: [script.join('\n')] })).expected
+  const hasEntry = Object.values(expect).some(list => list.length > 0)
+  assert.deepEqual(stdout.trim().split('\n').map(Number), [Number(hasEntry), ...Object.values(failOn)])
+})

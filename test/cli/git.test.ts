@@ -5,7 +5,6 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, test } from 'vitest'
-import { sampleOf } from '../amount.ts'
 import { CLI } from './run-scenario.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-git-'))
@@ -151,7 +150,7 @@ const attacks = [
 ]
 
 for (const { name, setUp, ordinary, answer } of attacks) {
-  for (const [version, path] of sampleOf(Object.entries({ 'this Git': '', 'an older Git': `${folder}/older:` }), 2))
+  for (const [version, path] of Object.entries({ 'this Git': '', 'an older Git': `${folder}/older:` }))
     test(`a baseline runs nothing: ${name}, with ${version}`, () => {
       rmSync(MARKER, { force: true })
       const output = run(`${setUp}\ncheck`, path)
@@ -225,7 +224,7 @@ const repositories = [
   },
 ]
 
-for (const { name, script, answer } of sampleOf(repositories, 3))
+for (const { name, script, answer } of repositories)
   test(`a baseline from Git: ${name}`, () => {
     const output = run(script, '')
     assert.match(output, answer)

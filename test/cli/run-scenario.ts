@@ -26,30 +26,37 @@ export const ENVIRONMENT = {
   GIT_COMMITTER_EMAIL: 'test@example.com',
 }
 
+/** Runs the commands of a scenario in a folder, and returns the outcome of the last one. */
+export type RunCommands = (scenario: Scenario, cwd: string) => Promise<Outcome>
+
 /** Runs the scenario in its own folder. */
-export async function runScenario(scenario: Scenario): Promise<{ expected: Outcome; after: Map<string, string> }> {
+export async function runScenario(
+  scenario: Scenario,
+  runCommands: RunCommands = runInShell,
+): Promise<Pick<Scenario, 'expected' | 'after'>> {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
   try {
     for (const [name, body] of scenario.files) {
       mkdirSync(dirname(join(folder, name)), { recursive: true })
       writeFileSync(join(folder, name), body)
     }
-    const setUp = scenario.commands.slice(0, -1).map(command => `${command} >/dev/null || exit 99\n`)
-    const script = [SHELL, ...setUp, scenario.commands.at(-1)].join('')
-    const expected = await shell(script, folder, scenario.stdin)
+    const { stdout, stderr, exit } = await runCommands(scenario, folder)
     const after = new Map([...scenario.after.keys()].map(name => [name, readFileSync(join(folder, name), 'utf8')]))
-    return { expected, after }
+    return { expected: { stdout: withoutVersion(stdout), stderr: withoutVersion(stderr), exit }, after }
   } finally {
     rmSync(folder, { recursive: true })
   }
 }
 
-async function shell(script: string, cwd: string, stdin: string): Promise<Outcome> {
-  const child = spawn('sh', ['-c', script], { cwd, env: ENVIRONMENT })
+const withoutVersion = (output: string): string => output.replaceAll(VERSION, '<version>')
+
+export async function runInShell({ commands, stdin }: Scenario, cwd: string): Promise<Outcome> {
+  const setUp = commands.slice(0, -1).map(command => `${command} >/dev/null || exit 99\n`)
+  const child = spawn('sh', ['-c', [SHELL, ...setUp, commands.at(-1)].join('')], { cwd, env: ENVIRONMENT })
   // A command that does not read its input can end before all of it is written.
   child.stdin.on('error', () => {})
   child.stdin.end(stdin)
   const ended = new Promise<number>(resolve => child.on('close', code => resolve(code ?? -1)))
   const [stdout, stderr, exit] = await Promise.all([text(child.stdout), text(child.stderr), ended])
-  return { stdout: stdout.replaceAll(VERSION, '<version>'), stderr: stderr.replaceAll(VERSION, '<version>'), exit }
+  return { stdout, stderr, exit }
 }

@@ -76,3 +76,14 @@ export function formatScenario({ prose, commands, files, after, stdin, expected 
     ...Array.from(after, ([name, body]) => `-- after ${name} --\n${body}`),
   ].join('')
 }
+
+/** A word that a shell passes on as it is, apart from its quotes. */
+const LITERAL_WORD = /(?:[\w./:=,@+-]|'[^']*'|"[^"$`\\]*")+/g
+
+/** Whether a command is more than `whichrule` with literal arguments: another program, a pipe or a variable. */
+export const needsShell = ({ commands }: Scenario): boolean =>
+  commands.some(command => !/^whichrule\b/.test(command) || command.replace(LITERAL_WORD, '').trim() !== '')
+
+/** `whichrule explain 'get pods'` to ["explain", "get pods"]. */
+export const splitArguments = (command: string): string[] =>
+  (command.match(LITERAL_WORD) ?? []).slice(1).map(word => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'))

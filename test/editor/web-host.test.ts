@@ -5,12 +5,12 @@ import { root } from './vscode/paths.ts'
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-test('the extension does the same work in VS Code for the Web, without a server', { retry: 1 }, async () => {
+test('the extension does the same work in VS Code for the Web, without a server', async () => {
   const version = inject('vscodeVersion')
   await runInWebHost({ version, extension: root, suite: here('suites/features.ts'), folder: here('workspace') })
 })
 
-test('charts are rendered in VS Code for the Web', { retry: 1 }, async () => {
+test('charts are rendered in VS Code for the Web', async () => {
   const version = inject('vscodeVersion')
   await runInWebHost({ version, extension: root, suite: here('suites/chart.ts'), folder: here('chart') })
 })

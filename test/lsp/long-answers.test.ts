@@ -13,7 +13,7 @@ import type { Converter } from '../../server/src/lsp/convert.ts'
 import { cachePerDocument } from '../../server/src/lsp/per-document.ts'
 import type { ExplainResult, Limited, ReachMatrix, ReachPicture } from '../../server/src/lsp/protocol.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
-import { isThorough, sampleOf } from '../amount.ts'
+import { isThorough } from '../amount.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
@@ -104,7 +104,7 @@ const LONG_REQUESTS = [
   ['whichrule/explain', () => ({ ...FILE, request: 'shop/pod-1 -> shop/pod-2 TCP 80' }), numbers(8000).map(policy)],
 ] as const
 
-for (const [method, paramsFor, policies = numbers(2000).map(policy)] of sampleOf(LONG_REQUESTS, 8)) {
+for (const [method, paramsFor, policies = numbers(2000).map(policy)] of LONG_REQUESTS) {
   const text = `${policies.join('---\n')}---\n${numbers(200)
     .map(i => pod(i))
     .join('---\n')}`

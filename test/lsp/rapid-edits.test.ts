@@ -8,6 +8,7 @@ import { listDocumentSymbols } from '../../server/src/features/editor/symbols.ts
 import { check } from '../../server/src/index.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
 import { parseStream } from '../../server/src/yaml/stream.ts'
+import { seed as firstSeed, runsOf } from '../amount.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { streamText } from '../stream.ts'
 import { PASTED, PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
@@ -90,7 +91,7 @@ async function edited(client: TestClient, seed: number) {
   }
 }
 
-const SEEDS = Array.from({ length: 25 }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: runsOf(100) }, (_, i) => firstSeed + i)
 const ROUNDS = [1, 2, 3, 4, 5, 6, 7, 8]
 
 for (const pulls of [true, false]) {

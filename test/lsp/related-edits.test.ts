@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import type { Diagnostic, Range } from 'vscode-languageserver'
 import { analyzers } from '../../server/src/analyzers/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
-import { runsOf } from '../amount.ts'
+import { runsOf, seed } from '../amount.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { startClient, type TestClient, VSCODE } from './client.ts'
 
@@ -67,7 +67,7 @@ function edited(text: string, { range: { start, end }, text: newText }: { text: 
 
 for (const { id, rules } of analyzers) {
   test(`After edits of several files with ${id}, each has the same problems as in a server that just started`, async () => {
-    const random = randomFrom(5)
+    const random = randomFrom(seed)
     const examples = rules.flatMap(({ docs: { bad, good } }) => [bad, good])
     for (let round = 0; round < runsOf(4); round++) {
       const texts = new Map(URIS.map(uri => [uri, `${pick(random, examples)}\n---\n${pick(random, examples)}`]))

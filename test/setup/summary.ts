@@ -1,7 +1,7 @@
 import type { Reporter, TestModule, TestRunEndReason } from 'vitest/node'
 
 /**
- * Prints "N skipped", and "N passed, N failed" as the last line. A file or hook that fails, and an error outside of a test,
+ * Prints the seed if it varies, "N skipped", and "N passed, N failed" as the last line. A file or hook that fails, and an error outside of a test,
  * count as failed.
  */
 export default class Summary implements Reporter {
@@ -12,6 +12,8 @@ export default class Summary implements Reporter {
     const failed = count('failed') + suites.filter(suite => suite.errors().length > 0).length + errors.length
     // A misspelled name after -t skips all tests, which must not look like success.
     if (count('passed') === 0) process.exitCode = 1
+    const thorough = modules.map(({ project }) => project.getProvidedContext()).find(({ isThorough }) => isThorough)
+    if (thorough) process.stdout.write(`To repeat the random inputs, set WHICHRULE_TEST_SEED=${thorough.seed}\n`)
     process.stdout.write(`${count('skipped')} skipped\n`)
     process.stdout.write(`${count('passed')} passed, ${Math.max(failed, reason === 'passed' ? 0 : 1)} failed\n`)
   }

@@ -20,7 +20,7 @@ const corpus = findOutsideData('corpus/', 'public files')
 if (corpus) {
   describe('public files', () => {
     for (const folder of readdirSync(corpus, { withFileTypes: true }).filter(entry => entry.isDirectory())) {
-      for (const file of sampleOf(readdirSync(new URL(`${folder.name}/`, corpus)), 15)) {
+      for (const file of sampleOf(readdirSync(new URL(`${folder.name}/`, corpus)))) {
         it(`${folder.name}/${file} is checked and explained`, () => {
           const uri = new URL(`${folder.name}/${file}`, corpus).href
           const text = readFileSync(new URL(uri), 'utf8')

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import type { Problem } from '../../server/src/index.ts'
-import { sampleOf } from '../amount.ts'
 import { withoutDrawings } from '../fixture.ts'
 import { assertFixes, problemsOf } from '../fuzz/fixes.ts'
 import { withEdits } from './ranges.ts'
@@ -13,7 +12,7 @@ const rejections = (problems: readonly Problem[]) => problems.filter(({ apiServe
 
 for (const folder of readdirSync(root)) {
   const files = readdirSync(new URL(`${folder}/`, root)).filter(name => !name.includes('.fixed.'))
-  for (const file of sampleOf(files, 3)) {
+  for (const file of files) {
     const text = withoutDrawings(readFileSync(new URL(`${folder}/${file}`, root), 'utf8'))
     const problems = problemsOf(text)
     const offers = problems.flatMap(problem => problem.fixes.map(fix => ({ problem, fix })))

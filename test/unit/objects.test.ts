@@ -251,7 +251,7 @@ describe('a policy in a string', () => {
           assert.deepEqual(Object.keys(nodeToValue(embedded.root) as object), ['apiVersion', 'x', 'kind'])
         },
       ),
-      { numRuns: 300, seed: 20261129 },
+      { numRuns: 300 },
     )
   })
 })

@@ -3,7 +3,6 @@ import { it } from 'vitest'
 import { openWorkspace, type SourceText } from '../../server/src/index.ts'
 import { FILES_NAMESPACE } from '../../server/src/objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../../server/src/output/connections/formats.ts'
-import { sampleOf } from '../amount.ts'
 import { projects, textsIn } from './project-questions.ts'
 
 /** What the engine writes for a template's output and for an unknown namespace, which no one else understands. */
@@ -37,7 +36,7 @@ function assertNone(pattern: string, outputs: Iterable<unknown>): void {
   assert.deepEqual([...new Set(found)].slice(0, 5), [])
 }
 
-for (const { name, files, questions } of sampleOf(projects, 4)) {
+for (const { name, files, questions } of projects) {
   it(`no output about the project ${name} shows a private mark`, () => {
     const requests = questions.flatMap(({ request }) => request ?? [])
     const texts = textsIn('.', files)

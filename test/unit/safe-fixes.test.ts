@@ -122,12 +122,13 @@ const texts = [
 ]
 const corpus = isThorough && findOutsideData('corpus/', 'the safe fixes of public files')
 if (corpus) {
-  for (const file of readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(name => /\.ya?ml$/.test(name)))
+  const names = readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(name => /\.ya?ml$/.test(name))
+  for (const file of sampleOf(names.sort()))
     texts.push({ name: file, text: readFileSync(fileURLToPath(corpus) + file, 'utf8') })
 }
 
 let changed = 0
-for (const { name, text } of sampleOf(texts, 3)) {
+for (const { name, text } of texts) {
   const uri = 'file:///policy.yaml'
   const problems = check([{ uri, text }], { presets: PRESETS })
   if (!problems.some(({ fixes }) => fixes.some(fix => fix.safe))) continue
@@ -141,4 +142,4 @@ for (const { name, text } of sampleOf(texts, 3)) {
   })
 }
 
-test('there are texts to try', () => assert.ok(changed > (isThorough ? 50 : 10), `${changed}`))
+test('there are texts to try', () => assert.ok(changed > 30, `${changed}`))

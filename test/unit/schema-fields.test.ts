@@ -76,7 +76,7 @@ for (const [kind, schemas] of Object.entries(schemasByKind)) {
       }).filter(({ apiServer }) => apiServer?.path === formatPath(path))
 
     describe(`fields of ${name} (${kind})`, () => {
-      for (const { path, field } of sampleOf([...fieldsOf(schema)], 3)) {
+      for (const { path, field } of sampleOf([...fieldsOf(schema)])) {
         if (path.length === 1 && (path[0] === 'apiVersion' || path[0] === 'kind')) continue
         it(formatPath(path), () => {
           const { 'x-since': since = formatMinor(OLDEST), 'x-until': until = formatMinor(NEWEST + 1) } = field

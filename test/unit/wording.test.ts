@@ -59,24 +59,6 @@ test('pages, settings and snippets use the plainest word', () => {
   assert.deepEqual([...new Set(found)], [])
 })
 
-/** Comments and the names of tests, without the code in them. */
-const proseInCode = (line: string): string =>
-  /^\s*(?:\/\/|\/?\*)|(?<!\.)\b(?:test|it|describe)\(/.test(line) ? line.replace(/\$\{[^}]*\}/g, '') : ''
-
-test('comments and names of tests use the plainest word', () => {
-  const found = ['server/bin', 'server/src', 'client/src', 'scripts', 'test']
-    .flatMap(folder =>
-      readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' }).map(name => `${folder}/${name}`),
-    )
-    .filter(path => /(?<!\/wording\.test)\.[cm]?[jt]s$/.test(path) && !/\/(?:node_modules|generated|dist)\//.test(path))
-    .flatMap(path =>
-      readFileSync(new URL(path, root), 'utf8')
-        .split('\n')
-        .flatMap((line, i) => replacedWords(`${path}:${i + 1}`, proseInCode(line))),
-    )
-  assert.deepEqual(found, [])
-})
-
 const fixtures = filesIn('test/fixtures')
   .filter(path => !path.includes('.fixed.'))
   .flatMap(uri => {

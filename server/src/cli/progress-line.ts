@@ -9,7 +9,7 @@ export interface ProgressLine {
   makeRoom(): void
 }
 
-type Screen = Pick<NodeJS.WriteStream, 'isTTY' | 'columns'> & { write(text: string): unknown }
+type Screen = Partial<Pick<NodeJS.WriteStream, 'isTTY' | 'columns'>> & { write(text: string): unknown }
 
 const ERASE_LINE = '\r\u001b[K'
 

@@ -35,8 +35,19 @@ export interface Terminal {
   stdin: NodeJS.ReadableStream
 }
 
-export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process): Terminal {
-  const color = wantsColor(env, stdout.isTTY)
+type OutputStream = NodeJS.WritableStream & { isTTY?: boolean; columns?: number }
+
+/** What a terminal needs of Node's `process`. */
+interface StandardStreams {
+  stdout: OutputStream
+  stderr: OutputStream
+  stdin: NodeJS.ReadableStream
+  env: NodeJS.ProcessEnv
+  cwd(): string
+}
+
+export function createTerminal({ stdout, stderr, stdin, env, cwd }: StandardStreams): Terminal {
+  const color = wantsColor(env, stdout.isTTY === true)
   let failed = false
   let closed = false
   const progressLine = createProgressLine(stderr, env)

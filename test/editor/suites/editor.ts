@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import {
   type CodeAction,
   type CodeActionKind,
@@ -6,7 +7,10 @@ import {
   commands,
   type Diagnostic,
   DiagnosticSeverity,
+  type Hover,
+  type InlayHint,
   languages,
+  MarkdownString,
   type Position,
   Range,
   type TextDocument,
@@ -88,4 +92,22 @@ export async function applied({ edit }: CodeAction, document: TextDocument): Pro
   if (!edit) throw new Error('the action has no edit')
   await workspace.applyEdit(edit)
   return document.getText()
+}
+
+export async function hoverText(uri: Uri, position: Position): Promise<string> {
+  return await eventually(async () => {
+    const hovers = await commands.executeCommand<Hover[]>('vscode.executeHoverProvider', uri, position)
+    const contents = hovers.flatMap(hover => hover.contents)
+    const text = contents.map(content => (content instanceof MarkdownString ? content.value : '')).join('\n')
+    assert.ok(text !== '')
+    return text
+  })
+}
+
+export async function hints(uri: Uri, lines: number): Promise<string> {
+  const all = new Range(0, 0, lines, 0)
+  const found = await commands.executeCommand<InlayHint[]>('vscode.executeInlayHintProvider', uri, all)
+  return found
+    .map(({ label }) => (typeof label === 'string' ? label : label.map(({ value }) => value).join('')))
+    .join('\n')
 }

@@ -8,17 +8,26 @@ import {
   DiagnosticTag,
   type DocumentSymbol,
   type FoldingRange,
-  type Hover,
-  type InlayHint,
-  MarkdownString,
   Position,
-  Range,
   type Uri,
   window,
   workspace,
 } from 'vscode'
 import { eventually } from '../vscode/gestures/eventually.ts'
-import { actions, applied, inFolder, offered, open, problems, rangeOf, reported, ruleOf, supported } from './editor.ts'
+import {
+  actions,
+  applied,
+  hints,
+  hoverText,
+  inFolder,
+  offered,
+  open,
+  problems,
+  rangeOf,
+  reported,
+  ruleOf,
+  supported,
+} from './editor.ts'
 
 describe('a policy that is opened', () => {
   it('has its problems reported, each on the words that it is about', async () => {
@@ -316,16 +325,6 @@ describe('the server', () => {
   })
 })
 
-async function hoverText(uri: Uri, position: Position): Promise<string> {
-  return await eventually(async () => {
-    const hovers = await commands.executeCommand<Hover[]>('vscode.executeHoverProvider', uri, position)
-    const contents = hovers.flatMap(hover => hover.contents)
-    const text = contents.map(content => (content instanceof MarkdownString ? content.value : '')).join('\n')
-    assert.ok(text !== '')
-    return text
-  })
-}
-
 async function completedWith(uri: Uri, position: Position, wanted: readonly string[]): Promise<void> {
   await eventually(async () => {
     const labels = await offered(uri, position)
@@ -334,12 +333,4 @@ async function completedWith(uri: Uri, position: Position, wanted: readonly stri
       wanted,
     )
   })
-}
-
-async function hints(uri: Uri, lines: number): Promise<string> {
-  const all = new Range(0, 0, lines, 0)
-  const found = await commands.executeCommand<InlayHint[]>('vscode.executeInlayHintProvider', uri, all)
-  return found
-    .map(({ label }) => (typeof label === 'string' ? label : label.map(({ value }) => value).join('')))
-    .join('\n')
 }

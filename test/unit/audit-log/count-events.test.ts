@@ -4,6 +4,7 @@ import { describe, it } from 'vitest'
 import { countEvents, type LoggedEvent } from '../../../server/src/node/audit-log/count-events.ts'
 import { readAuditEventRequest } from '../../../server/src/request/document/audit-event.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
+import { runsOf } from '../../amount.ts'
 
 /** As kube-apiserver writes it. Go escapes these characters in JSON. */
 const lineOf = (event: object): string =>
@@ -130,7 +131,7 @@ it('Every event is read like any JSON, whatever its texts contain', () => {
         { level: value.level, stage: value.stage, ...normalizeRequest(needed) },
       )
     }),
-    { numRuns: 2000 },
+    { numRuns: runsOf(2000) },
   )
 })
 

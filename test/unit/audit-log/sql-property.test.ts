@@ -31,7 +31,7 @@ function lineOf(request: RequestAttributes, number: number): string {
 }
 
 const ODD = 'O\'Brien \\ "x" zoë'
-const REQUESTS = fc.sample(anyRequest, { numRuns: 300, seed: 1 })
+const REQUESTS = fc.sample(anyRequest, { numRuns: 300 })
 const LINES = [
   ...REQUESTS.map(lineOf),
   ...[{ user: ODD }, { namespace: ODD }, { groups: [ODD] }].map((part, i) =>
@@ -81,7 +81,7 @@ for (const engine of ENGINES) {
         fc.asyncProperty(anyPolicy({ maxLength: 8 }), fc.constantFrom(35, 37), (policy, version) =>
           check({ policy, version }),
         ),
-        { numRuns: 40, seed: 1 },
+        { numRuns: 40 },
       ))
   })
 }

@@ -107,4 +107,4 @@ export const apiRequestOf = ({ resourceRequest, user, groups, ...rest }: Request
 })
 
 /** The same runs everywhere. */
-export const RUNS = { seed: 20260711, numRuns: 150 }
+export const RUNS = { numRuns: 150 }

@@ -164,7 +164,7 @@ it('outcomeChanges finds every pair of rules that record a random request differ
         }
       },
     ),
-    { numRuns: runsOf(150), seed: 1 },
+    { numRuns: runsOf(150) },
   )
 })
 

@@ -1,35 +1,40 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { Readable } from 'node:stream'
+import { Readable, Writable } from 'node:stream'
 import { onTestFinished } from 'vitest'
 import { runCli } from '../../../server/src/cli/run.ts'
-import { DISK } from '../../../server/src/node/files/tree.ts'
+import { createTerminal } from '../../../server/src/cli/terminal.ts'
 
-/** Runs the command line in this process. */
-export async function runIn(cwd: string, args: string[], progress: (text: string) => void = () => {}) {
-  const result = { stdout: '', stderr: '', hasFailed: false }
-  const err = (line: string, details = '') => {
-    result.stderr += `${line}\n${details}`
-  }
-  const status = await runCli(args, {
-    cwd,
-    tree: DISK,
-    color: false,
-    async out(text) {
-      result.stdout += text
-    },
-    err,
-    fail(line, details) {
-      result.hasFailed = true
-      err(`whichrule: ${line}`, details)
-    },
-    hasFailed: () => result.hasFailed,
-    isClosed: () => false,
-    progress,
-    stdin: Readable.from([]),
+interface RunOptions {
+  stdin?: string
+  progress?(text: string): void
+}
+
+/** Runs the command line in this process. It prints what the program prints into a pipe. */
+export async function runIn(cwd: string, args: string[], { stdin = '', progress = () => {} }: RunOptions = {}) {
+  const [stdout, stderr] = [createOutput(), createOutput()]
+  const input = Readable.from([Buffer.from(stdin)], { objectMode: false })
+  const terminal = createTerminal({
+    stdout: stdout.stream,
+    stderr: stderr.stream,
+    stdin: input,
+    env: {},
+    cwd: () => cwd,
   })
-  return { stdout: result.stdout, stderr: result.stderr, status }
+  const status = await runCli(args, { ...terminal, progress })
+  return { stdout: stdout.text(), stderr: stderr.text(), status }
+}
+
+function createOutput(): { stream: Writable; text(): string } {
+  const chunks: Buffer[] = []
+  const stream = new Writable({
+    write(chunk: Buffer, _, done) {
+      chunks.push(chunk)
+      done()
+    },
+  })
+  return { stream, text: () => Buffer.concat(chunks).toString() }
 }
 
 export type Files = Record<string, string | Uint8Array>

@@ -70,7 +70,7 @@ it.each([
 ])('%s says what it is doing, and erases that at the end', async (args, title) => {
   const shown: string[] = []
   const baseline = args[0] === 'diff' ? [folderWith({ ...FILES, 'policy.yaml': '' })] : []
-  await runIn(folderWith(FILES), [...args, ...baseline], text => shown.push(text))
+  await runIn(folderWith(FILES), [...args, ...baseline], { progress: text => shown.push(text) })
   for (const expected of ['Reading files: 3 of 3', title]) assert.ok(shown.includes(expected), expected)
   assert.equal(shown.at(-1), '')
 })

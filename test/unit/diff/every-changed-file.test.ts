@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, test } from 'vitest'
 import { type Diff, diff, openWorkspace, type SourceText } from '../../../server/src/index.ts'
-import { isThorough, runsOf } from '../../amount.ts'
+import { runsOf } from '../../amount.ts'
 
 type Files = Record<string, string>
 
@@ -345,8 +345,7 @@ test('if a verdict differs between two snapshots, the diff has an entry or somet
       const { permissions, connections, notCompared } = diff(textsOf(after), textsOf(before))
       assert.ok(permissions.length + connections.length + notCompared.length > 0)
     }),
-    // A small sample has a fixed seed, because by chance it could have too few differences.
-    { numRuns: runsOf(200), ...(!isThorough && { seed: 1 }) },
+    { numRuns: runsOf(200) },
   )
   assert.ok(differing > runsOf(20))
 })

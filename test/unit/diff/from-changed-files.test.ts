@@ -6,7 +6,7 @@ import { diffEverything } from '../../../server/src/features/diff/diff.ts'
 import { type Diff, diff, type SourceText } from '../../../server/src/index.ts'
 import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../../server/src/workspace/source-file.ts'
-import { isThorough, runsOf } from '../../amount.ts'
+import { runsOf } from '../../amount.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
 const namespace = fc.constantFrom('shop', 'blog', 'wiki')
@@ -119,8 +119,7 @@ test('it also does among charts that depend on each other, and next to a kustomi
         if (result.permissions.length > 0) withEntries++
       },
     ),
-    // A small sample has a fixed seed, because by chance it could have too few entries.
-    { numRuns: runsOf(300), ...(!isThorough && { seed: 1 }) },
+    { numRuns: runsOf(300) },
   )
   assert.ok(withEntries > runsOf(30))
 })

@@ -76,7 +76,7 @@ test('a missing program is named once', async () => {
   const { stderr, status } = await runIn(repository, ['download'])
   assert.match(
     stderr,
-    /^whichrule: 2 sources were not downloaded\. helm is not on PATH\. To install it, see \S+\n.*db 2\.x\n.*web 1\.0\.0$/,
+    /^whichrule: 2 sources were not downloaded\. helm is not on PATH\. To install it, see \S+\n.*db 2\.x\n.*web 1\.0\.0\n$/,
   )
   assert.equal(status, 2)
 })

@@ -5,7 +5,7 @@ import { parse } from 'yaml'
 import { guardedRoleExample } from '../../../server/src/analyzers/rbac/sdewan/examples.ts'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { indentFollowingLines } from '../../../server/src/features/editor/completion/snippet.ts'
-import { isThorough, sampleOf } from '../../amount.ts'
+import { seed } from '../../amount.ts'
 import { randomFrom } from '../../random.ts'
 import { withEdits } from '../ranges.ts'
 import { completions } from './completing.ts'
@@ -32,6 +32,9 @@ function partsOf(value: unknown, path = ''): string[] {
   return Object.entries(value).flatMap(([key, inner]) => [`${path}/${key}`, ...partsOf(inner, `${path}/${key}`)])
 }
 
+/** A template of a chart is only YAML after its actions have become text. */
+const parseRendered = (text: string): unknown => parse(text.replaceAll(/\{\{.*?\}\}/g, 'rendered'))
+
 function without(all: readonly string[], others: readonly string[]): string[] {
   const left = [...others]
   return all.filter(one => !left.includes(one) || !left.splice(left.indexOf(one), 1))
@@ -40,7 +43,7 @@ function without(all: readonly string[], others: readonly string[]): string[] {
 /** What is wrong with the text after accepting. `replaces`: the number of values that the cursor is in. */
 function faultOf(original: string, after: string, { label }: Completion, replaces: number): string | undefined {
   try {
-    const [old, now] = [partsOf(parse(original)), partsOf(parse(after))]
+    const [old, now] = [partsOf(parseRendered(original)), partsOf(parseRendered(after))]
     const lost = without(old, now).filter(part => part.includes('='))
     const word = label.replace(/^- |: \{\}$|^""$/g, '')
     const isWord = (part: string) => part.endsWith(`=${word}`) || part.endsWith(`/${word}`)
@@ -61,12 +64,12 @@ function adoptsNextLine(text: string, { kind, range, newText }: Completion): boo
 }
 
 describe('accepting a suggestion in the examples', () => {
-  const random = randomFrom(Number(process.env.WHICHRULE_TEST_SEED ?? 1))
+  const random = randomFrom(seed)
 
   function check(places: (text: string) => string[], replaces: number): void {
     const faults: string[] = []
     let count = 0
-    for (const original of sampleOf(documents, 4)) {
+    for (const original of documents) {
       for (const marked of places(original)) {
         const { text, found } = completions(marked)
         for (const one of found.filter(({ kind }, i) => kind !== 'snippet' && (i === 0 || random(found.length) < 2))) {
@@ -79,7 +82,7 @@ describe('accepting a suggestion in the examples', () => {
       }
     }
     assert.equal(faults.join('\n\n'), '')
-    assert.ok(count > (isThorough ? 100 : 20), String(count))
+    assert.ok(count > 100, String(count))
   }
 
   const insertions = (text: string, where: RegExp, typed: () => string): string[] =>
@@ -132,4 +135,17 @@ describe('a value below a list item', () => {
       assert.deepEqual(results, [role('      - patch')], `column ${column}`)
     }
   })
+})
+
+it('a key with its colon is not replaced by an item of the list above it', () => {
+  const role =
+    'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nrules:\n- resources:\n  - jobs\n  verbs:‸\n  - get\n'
+  const { text, found } = completions(role)
+  for (const completion of found) assert.match(accepted(text, completion), /verbs:/)
+})
+
+it('a key in the wrong column of a template is not completed there', () => {
+  const role =
+    'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata:\n      l‸\n  name: {{ .Release.Name }}\n'
+  assert.deepEqual(completions(role).found, [])
 })

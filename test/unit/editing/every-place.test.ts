@@ -4,6 +4,7 @@ import { describe, it } from 'vitest'
 import { completeAtPosition } from '../../../server/src/features/editor/completion.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import type { Node, ScalarNode } from '../../../server/src/yaml/tree.ts'
+import { seed } from '../../amount.ts'
 import { randomFrom } from '../../random.ts'
 import { withEdits } from '../ranges.ts'
 
@@ -21,7 +22,7 @@ const positionAt = (text: string, offset: number) => {
 }
 
 describe('the editor features, anywhere in the fixtures', () => {
-  const random = randomFrom(3)
+  const random = randomFrom(seed)
 
   it('choosing what is there already changes nothing', () => {
     let chosen = 0

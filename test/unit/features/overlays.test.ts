@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { check, explain, openWorkspace, type Problem, type SourceText } from '../../../server/src/index.ts'
+import { memoizeByObject } from '../../../server/src/base/memoize.ts'
+import { check, openWorkspace, type Problem, type SourceText } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { sampleOf } from '../../amount.ts'
 import { readRecording } from '../../recordings.ts'
@@ -29,12 +30,16 @@ const REQUESTS = ['system', 'prod'].flatMap(namespace =>
   ]),
 )
 
+const workspaceOf = memoizeByObject((texts: SourceText[]) => openWorkspace(texts))
+
 /** kustomize sorts labels, so their order can differ. */
 const answers = (texts: SourceText[], request: string, deployment?: string) =>
-  explain(texts, request, { deployment }).map(({ outcome, verdict }) => [
-    'allowed' in outcome && outcome.allowed,
-    verdict.replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
-  ])
+  workspaceOf(texts)
+    .explain(request, { deployment })
+    .map(({ outcome, verdict }) => [
+      'allowed' in outcome && outcome.allowed,
+      verdict.replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
+    ])
 
 const allowedIn = (texts: SourceText[], request: string) => answers(texts, request)[0]?.[0]
 
@@ -48,7 +53,7 @@ function assertSameAnswers(project: OverlayProject, requests: readonly string[])
 }
 
 describe('Answers about the files are those about what kustomize builds with', () => {
-  for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, sampleOf(REQUESTS, 10)))
+  for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, sampleOf(REQUESTS)))
 })
 
 describe('The files have the problems of what kustomize builds with', () => {
@@ -84,7 +89,7 @@ it('A question about the namespace of an overlay gets the answer of that overlay
 })
 
 describe('An answer about the files depends if the one about what kustomize builds differs because of', () => {
-  for (const project of sampleOf(OPEN, 3)) {
+  for (const project of OPEN) {
     it(project.title, () => {
       const built = project.overlays.map(overlay => readBuilt(project, overlay))
       let open = 0

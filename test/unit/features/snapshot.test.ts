@@ -6,7 +6,7 @@ import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
 import { editedFile } from '../../../server/src/workspace/source-file.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
-import { isThorough } from '../../amount.ts'
+import { runsOf, seed } from '../../amount.ts'
 import { randomFrom } from '../../random.ts'
 import { editStream, streamText } from '../../stream.ts'
 
@@ -66,10 +66,10 @@ const saidInEditor = (editor: ReturnType<typeof openEditor>, streams: ReadonlyMa
 const saidAfresh = (streams: ReadonlyMap<string, YamlStream>) =>
   said(check([...streams].map(([uri, stream]) => ({ uri, text: streamText(stream) }))))
 
-const ROUNDS = isThorough ? 150 : 40
+const ROUNDS = runsOf(300)
 
 test('After any changes of any texts, the problems are the same as when all files are read again', () => {
-  const random = randomFrom(7)
+  const random = randomFrom(seed)
   const editor = openEditor()
   const streams = new Map<string, YamlStream>()
   for (let round = 0; round < ROUNDS; round++) {
@@ -85,7 +85,7 @@ test('After any changes of any texts, the problems are the same as when all file
 })
 
 test('The same holds for files that kustomizations take in', () => {
-  const random = randomFrom(5)
+  const random = randomFrom(seed)
   const editor = openEditor()
   const streams = new Map<string, YamlStream>()
   const documents = [...DOCUMENTS, ...BOUND, ...BOUND, ...BOUND]
@@ -102,7 +102,7 @@ test('The same holds for files that kustomizations take in', () => {
 })
 
 test('As long as the state of a document stays the same, the same is said about it', () => {
-  const random = randomFrom(11)
+  const random = randomFrom(seed)
   const editor = openEditor()
   const streams = new Map(['a', 'b', 'c'].map(uri => [uri, parseStream('')]))
   for (const [uri, stream] of streams) editor.put(uri, stream)

@@ -4,7 +4,6 @@ import type { Problem } from '../../../server/src/api/problem.ts'
 import { flatMapTask, runSync } from '../../../server/src/base/task.ts'
 import { findFinishedProblems } from '../../../server/src/features/check/unfinished.ts'
 import { check } from '../../../server/src/index.ts'
-import { sampleOf } from '../../amount.ts'
 
 const AUDIT = `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -156,7 +155,7 @@ describe('no problem appears while someone writes', () => {
       ),
     ],
   ]
-  for (const [what, parts] of sampleOf(rows, 10)) it(what, () => assert.deepEqual(appearances(...parts), []))
+  for (const [what, parts] of rows) it(what, () => assert.deepEqual(appearances(...parts), []))
 })
 
 describe('what is finished is reported while someone writes', () => {

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { it } from 'vitest'
 import { type Cidr, parseCidr } from '../../../server/src/kubernetes/cidr.ts'
 import { containsCidr, createCidrSet } from '../../../server/src/kubernetes/cidr-set.ts'
+import { runsOf } from '../../amount.ts'
 
 /** Few addresses and short differences, so that many networks contain each other. */
 const network = fc
@@ -24,6 +25,6 @@ it('answers about many networks as about each of them', () => {
         networks.some(one => overlap(one, range)),
       )
     }),
-    { numRuns: 2_000 },
+    { numRuns: runsOf(2_000) },
   )
 })

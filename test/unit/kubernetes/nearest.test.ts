@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { editDistance, findNearestWord } from '../../../server/src/kubernetes/nearest.ts'
+import { runsOf } from '../../amount.ts'
 
 const fields = ['level', 'users', 'userGroups', 'verbs', 'resources', 'namespaces', 'nonResourceURLs', 'omitStages']
 const rows: [word: string, candidates: string[], expected: string | undefined][] = [
@@ -56,6 +57,6 @@ test('the bounded distance is the plain one, or undefined above the bound', () =
       const plain = plainDistance(a, b)
       assert.equal(editDistance(a, b, bound), plain > bound ? undefined : plain)
     }),
-    { seed: 7, numRuns: 2000 },
+    { numRuns: runsOf(2000) },
   )
 })

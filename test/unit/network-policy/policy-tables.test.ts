@@ -17,13 +17,13 @@ interface CaseSet {
 
 const own = new URL('../../cases/network-policy/', import.meta.url)
 
-function runs(title: string, file: URL, count: number, nth = 10): void {
+function runs(title: string, file: URL, count: number, select = (sets: CaseSet[]) => sets): void {
   const bytes = readFileSync(file)
   const table = JSON.parse(String(file.pathname.endsWith('.gz') ? gunzipSync(bytes) : bytes))
   const sets: CaseSet[] = table.cases ?? table
   describe(title, () => {
     it(`has ${count} connections`, () => assert.equal(sets.flatMap(({ questions }) => questions).length, count))
-    for (const { id, yaml, questions } of sampleOf(sets, nth)) {
+    for (const { id, yaml, questions } of select(sets)) {
       it(id, () => {
         const wrong = questions.flatMap(({ from, to, protocol, port, allowed }) => {
           const request = `${from} -> ${to} ${protocol} ${port}`
@@ -38,7 +38,7 @@ function runs(title: string, file: URL, count: number, nth = 10): void {
   })
 }
 
-runs('what the API for administrators leaves open', new URL('admin/admin-written.json', own), 72, 1)
+runs('what the API for administrators leaves open', new URL('admin/admin-written.json', own), 72)
 
 const OUTSIDE_TABLES = [
   ['published cases of policies for administrators', 'admin/admin-cases.json.gz', 1451],
@@ -48,5 +48,5 @@ const OUTSIDE_TABLES = [
 
 for (const [title, path, count] of OUTSIDE_TABLES) {
   const table = findOutsideData(`cases/network-policy/${path}`, title)
-  if (table) runs(title, table, count)
+  if (table) runs(title, table, count, sampleOf)
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { runsOf } from '../../amount.ts'
 
 const WORDS = [
   ...['kubectl', 'get', 'list', 'GET', '/api/v1/pods', 'pods', 'pods/log', 'deploy/web', 'as', 'in', 'groups', 'alice'],
@@ -39,7 +40,7 @@ test('any text is read or rejected with a place inside it, and never throws', ()
       assert(parsed.problem.message !== '')
       assert(parsed.problem.offset >= 0 && parsed.problem.offset <= line.length, `${parsed.problem.offset}: ${line}`)
     }),
-    { seed: 5, numRuns: 5000 },
+    { numRuns: runsOf(5000) },
   )
 })
 

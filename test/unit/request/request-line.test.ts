@@ -6,6 +6,7 @@ import type { ApiRequest } from '../../../server/src/api/request.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { formatRequestLine } from '../../../server/src/request/request-line.ts'
+import { runsOf } from '../../amount.ts'
 
 const dev = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 const rows: [request: ApiRequest, line: string][] = [
@@ -112,7 +113,7 @@ const request: fc.Arbitrary<ApiRequest> = fc.record(
 )
 
 test('any request is read back from its line', () => {
-  fc.assert(fc.property(request, readBack), { seed: 11, numRuns: 3000 })
+  fc.assert(fc.property(request, readBack), { numRuns: runsOf(3000) })
 })
 
 test('every request of a kubectl or HTTP line is read back from its own line', () => {

@@ -11,7 +11,7 @@ import { drawChange, isBelow, touchedBy } from './edit/changes.ts'
 import { changed } from './edit/model.ts'
 import { json, type Written, writeJson, writeYaml } from './edit/written.ts'
 
-const RUNS = { numRuns: runsOf(1500), seed: 20261129, includeErrorInReport: true }
+const RUNS = { numRuns: runsOf(1500), includeErrorInReport: true }
 
 const root = json.filter(value => typeof value === 'object' && value !== null && Object.keys(value).length > 0)
 

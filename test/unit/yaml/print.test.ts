@@ -5,6 +5,7 @@ import type { Json } from '../../../server/src/yaml/change.ts'
 import { addDocumentAfter } from '../../../server/src/yaml/edit/new-document.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { nodeToValue } from '../../../server/src/yaml/value.ts'
+import { runsOf } from '../../amount.ts'
 
 const printedAfter = (text: string, object: { [key: string]: Json }): string =>
   addDocumentAfter(parseDocument(text), object)[0]?.newText.replace('---\n', '') ?? ''
@@ -22,7 +23,7 @@ test('go-yaml reads the strings of a new object as they were', () => {
       assert.deepEqual(problems, [])
       assert.equal(JSON.stringify(root && nodeToValue(root)), JSON.stringify(object))
     }),
-    { numRuns: 3_000 },
+    { numRuns: runsOf(3_000) },
   )
 })
 

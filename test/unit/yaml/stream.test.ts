@@ -174,5 +174,5 @@ test('an edited stream is the one that the edited text makes', () => {
       assert.deepEqual(stream, parseStream(text))
     }
   })
-  fc.assert(property, { seed: 7, numRuns: runsOf(3000) })
+  fc.assert(property, { numRuns: runsOf(3000) })
 })

@@ -113,10 +113,8 @@ const endOf = ({ kind, namespace, name }: ReachWorkload): End =>
   kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
 
 describe('every cell of the matrix says what explain says', () => {
-  const scenarios = scenarioSets().filter((_, i) => i % 3 === 0)
-  const writtenSets = setsOf(OWN).filter((_, i) => i % 20 === 0)
-  for (const set of sampleOf(scenarios, 18)) it(set.id, () => assertAgrees(set.texts))
-  for (const set of sampleOf(writtenSets, 18)) it(set.id, () => assertAgrees(set.texts))
+  for (const set of [...sampleOf(scenarioSets(), 10), ...sampleOf(setsOf(OWN), 10)])
+    it(set.id, () => assertAgrees(set.texts))
 
   it('whatever the policies are', () =>
     fc.assert(

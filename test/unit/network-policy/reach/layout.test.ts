@@ -21,6 +21,5 @@ it('lines of different sources never meet in a lane, where they would show a con
         for (const b of spans)
           assert(a.lane !== b.lane || a.sources === b.sources || a.bottom < b.top || b.bottom < a.top)
     }),
-    { seed: 1 },
   )
 })

@@ -4,6 +4,7 @@ import { test } from 'vitest'
 import { findJsonFaults } from '../../../../server/src/analyzers/rbac/sdewan/faults/find-faults.ts'
 import { applyEdits } from '../../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../../server/src/yaml/parse-document.ts'
+import { runsOf } from '../../../amount.ts'
 
 /** The types of faults in a string, and the string after fixing all of them; undefined if that is not possible. */
 const CASES: [text: string, types: string, corrected?: string][] = [
@@ -100,7 +101,7 @@ test('a string has faults only if it is not valid JSON, and the fixes make it va
       assert.ok(faults.length > 0)
       if (faults.every(({ edits }) => edits.length > 0)) assert.ok(isJson(mendedStepByStep(text)), JSON.stringify(text))
     }),
-    { numRuns: 5000 },
+    { numRuns: runsOf(5000) },
   )
 })
 

@@ -49,7 +49,7 @@ function fixed(text: string): string {
 for (const [right, names] of Object.entries(NAMES)) {
   test(`every spelling of ${right} is named and fixed in one step, whatever the role's rules are`, () => {
     const misspellings = names.flatMap(spellingsOf).filter(spelling => spelling !== right)
-    for (const key of sampleOf(misspellings, 7)) {
+    for (const key of sampleOf(misspellings)) {
       const { message = '' } = keyProblems(role([key]))[0] ?? {}
       assert.ok(message.endsWith(`Use "${right}".`) || message.endsWith('matched literally.'), message)
       for (const resources of [undefined, '["*"]'])

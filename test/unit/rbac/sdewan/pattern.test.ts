@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { matchesBucketPattern } from '../../../../server/src/analyzers/rbac/sdewan/pattern.ts'
+import { runsOf } from '../../../amount.ts'
 
 const CASES: [pattern: string, text: string, fits: boolean][] = [
   ['mwan3rules', 'mwan3rules', true],
@@ -45,7 +46,7 @@ test('patterns match what the recursion of the webhook matches', () => {
     fc.property(word(['a', 'b', '*', '?', 'ü'], 8), word(['a', 'b', 'ü', '😀'], 8), (pattern, text) => {
       assert.equal(matchesBucketPattern(pattern.join(''), text.join('')), original(pattern, text))
     }),
-    { numRuns: 2000 },
+    { numRuns: runsOf(2000) },
   )
 })
 

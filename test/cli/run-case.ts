@@ -1,16 +1,9 @@
-/**
- * Runs the cases of test/cases/commands, whose README describes the format. They run one after another, because commands
- * that compete for a processor could reach the time limit.
- */
+/** Runs a case of test/cases/commands, whose README describes the format. */
 import assert from 'node:assert/strict'
-import { type SpawnSyncReturns, spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
-import { sampleOf } from '../amount.ts'
 import { type CaseFolder, createCaseFolder, findEdits, readTexts } from './case-folder.ts'
-import { CLI, ENVIRONMENT } from './run-scenario.ts'
 
 type Verdict = boolean | 'depends'
 
@@ -20,6 +13,7 @@ interface Expectation {
   output?: string[]
   not?: string[]
   allowed?: Verdict | Verdict[]
+  deployments?: string[]
   files?: Record<string, { adds?: string[]; not?: string[] }>
 }
 
@@ -34,64 +28,58 @@ interface Case extends Step {
   then?: Step[]
 }
 
-interface Answer {
-  explanations?: { outcome?: { allowed?: Verdict } }[]
+interface Explanation {
+  outcome?: { allowed?: Verdict }
+  deployments?: string[]
 }
+
+interface Answer {
+  explanations?: Explanation[]
+}
+
+export interface CommandResult {
+  stdout: string
+  stderr: string
+  status: number
+}
+
+type RunCommand = (cwd: string, args: string[]) => Promise<CommandResult>
 
 const CASES = `${root}/test/cases/commands`
-const TIME_LIMIT_SECONDS = 20
-const HEAP_MEGABYTES = 512
-const STACK_FRAME = /^\s+at .*:\d+:\d+\)?$/m
 
-for (const area of listFolders(CASES)) {
-  for (const id of sampleOf(listFolders(join(CASES, area)), 6))
-    test(`${area}/${id}`, () => runCase(join(CASES, area, id)))
-}
+/** The ids of all cases, such as "diff/S1-twice". */
+export const listCases = (): string[] =>
+  listFolders(CASES).flatMap(area => listFolders(join(CASES, area)).map(name => `${area}/${name}`))
 
 function listFolders(folder: string): string[] {
   const entries = readdirSync(folder, { withFileTypes: true })
   return entries.filter(entry => entry.isDirectory()).map(entry => entry.name)
 }
 
-function runCase(source: string): void {
+export async function runCase(id: string, runCommand: RunCommand): Promise<void> {
+  const source = join(CASES, id)
   const testCase: Case = JSON.parse(readFileSync(join(source, 'case.json'), 'utf8'))
   const folder = createCaseFolder(source, testCase.links ?? {})
-  for (const step of [testCase, ...(testCase.then ?? [])]) runStep(step, folder)
+  for (const step of [testCase, ...(testCase.then ?? [])]) await runStep(step, folder, runCommand)
 }
 
-function runStep({ args, expect }: Step, folder: CaseFolder): void {
+async function runStep({ args, expect }: Step, folder: CaseFolder, runCommand: RunCommand): Promise<void> {
   const textsBefore = readTexts(folder)
-  const result = runCommand(args, folder.repository)
-  const output = `${result.stdout}\n${result.stderr}`
+  const { stdout, stderr, status } = await runCommand(folder.repository, args)
+  const output = `${stdout}\n${stderr}`
   const faults = [
-    ...checkEnding(result, [expect.status].flat()),
-    ...checkPatterns('standard output', result.stdout, expect.stdout),
+    ...checkStatus(status, [expect.status].flat()),
+    ...checkPatterns('standard output', stdout, expect.stdout),
     ...checkPatterns('the output', output, expect.output, expect.not),
-    ...(expect.allowed === undefined ? [] : checkVerdicts(result.stdout, [expect.allowed].flat())),
+    ...(expect.allowed === undefined ? [] : checkVerdicts(stdout, [expect.allowed].flat())),
+    ...(expect.deployments === undefined ? [] : checkDeployments(stdout, expect.deployments)),
     ...checkEdits(findEdits(textsBefore, readTexts(folder)), expect.files),
   ]
   assert(faults.length === 0, `whichrule ${args.join(' ')}: ${faults.join('; ')}\n\n${output.slice(0, 4000)}`)
 }
 
-function runCommand(args: string[], cwd: string): SpawnSyncReturns<string> {
-  return spawnSync(process.execPath, [CLI, ...args], {
-    cwd,
-    env: { ...ENVIRONMENT, NODE_OPTIONS: `--max-old-space-size=${HEAP_MEGABYTES}` },
-    encoding: 'utf8',
-    timeout: TIME_LIMIT_SECONDS * 1000,
-    killSignal: 'SIGKILL',
-    maxBuffer: Number.POSITIVE_INFINITY,
-  })
-}
-
-function checkEnding({ status, signal, stderr, error }: SpawnSyncReturns<string>, accepted: number[]): string[] {
-  if (/heap out of memory|ERR_WORKER_OUT_OF_MEMORY/.test(stderr)) return [`it needs more than ${HEAP_MEGABYTES} MB`]
-  if (error) return [`it does not end within ${TIME_LIMIT_SECONDS} s (${error.message})`]
-  if (status === null) return [`it ends with ${signal}`]
-  // The command line ends with status 2 after an exception, and a case can accept that status for another reason.
-  if (STACK_FRAME.test(stderr)) return ['it crashes']
-  return accepted.includes(status) ? [] : [`the status is ${status}, not ${accepted.join(' or ')}`]
-}
+const checkStatus = (status: number, accepted: number[]): string[] =>
+  accepted.includes(status) ? [] : [`the status is ${status}, not ${accepted.join(' or ')}`]
 
 function checkPatterns(subject: string, text: string, required: string[] = [], forbidden: string[] = []): string[] {
   const isInText = (pattern: string): boolean => new RegExp(pattern, 'm').test(text)
@@ -102,11 +90,20 @@ function checkPatterns(subject: string, text: string, required: string[] = [], f
 }
 
 function checkVerdicts(stdout: string, accepted: Verdict[]): string[] {
-  // "explain" prints one answer, a list of them, or one on each line.
-  const answers = parseAnswers(stdout) ?? stdout.split('\n').flatMap(line => parseAnswers(line) ?? [])
-  const verdicts = answers.flatMap(answer => answer.explanations ?? []).flatMap(({ outcome }) => outcome?.allowed ?? [])
+  const verdicts = listExplanations(stdout).flatMap(({ outcome }) => outcome?.allowed ?? [])
   if (verdicts.length > 0 && verdicts.every(verdict => accepted.includes(verdict))) return []
   return [`allowed is ${verdicts.join(' and ') || 'missing'}, not ${accepted.join(' or ')}`]
+}
+
+function checkDeployments(stdout: string, expected: string[]): string[] {
+  const names = listExplanations(stdout).flatMap(({ deployments = [] }) => deployments)
+  return names.join() === expected.join() ? [] : [`the deployments are [${names}], not [${expected}]`]
+}
+
+/** "explain" prints one answer, a list of them, or one on each line. */
+function listExplanations(stdout: string): Explanation[] {
+  const answers = parseAnswers(stdout) ?? stdout.split('\n').flatMap(line => parseAnswers(line) ?? [])
+  return answers.flatMap(answer => answer.explanations ?? [])
 }
 
 function parseAnswers(text: string): Answer[] | undefined {

@@ -1,0 +1,5 @@
+resources:
+  - binding.yaml
+helmGlobals: { chartHome: ../charts }
+helmCharts:
+  - { name: roles, releaseName: roles }

@@ -1,0 +1,3 @@
+resources:
+  - quay.yaml
+  - https://example.com/policies.yaml

@@ -1,0 +1,29 @@
+/** The cases with hostile files also run in a process of their own, because only that can have a limit on time and memory. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { test } from 'vitest'
+import { type CommandResult, listCases, runCase } from './run-case.ts'
+import { CLI, ENVIRONMENT } from './run-scenario.ts'
+
+const TIME_LIMIT_SECONDS = 60
+const HEAP_MEGABYTES = 512
+const STACK_FRAME = /^\s+at .*:\d+:\d+\)?$/m
+
+for (const id of listCases().filter(name => name.startsWith('safety/'))) test(id, () => runCase(id, runWithLimits))
+
+async function runWithLimits(cwd: string, args: string[]): Promise<CommandResult> {
+  const { stdout, stderr, status, signal, error } = spawnSync(process.execPath, [CLI, ...args], {
+    cwd,
+    env: { ...ENVIRONMENT, NODE_OPTIONS: `--max-old-space-size=${HEAP_MEGABYTES}` },
+    encoding: 'utf8',
+    timeout: TIME_LIMIT_SECONDS * 1000,
+    killSignal: 'SIGKILL',
+    maxBuffer: Number.POSITIVE_INFINITY,
+  })
+  assert.doesNotMatch(stderr, /heap out of memory|ERR_WORKER_OUT_OF_MEMORY/, `It needs more than ${HEAP_MEGABYTES} MB.`)
+  assert.equal(error, undefined, `It does not end within ${TIME_LIMIT_SECONDS} s.`)
+  assert.ok(status !== null, `It ends with ${signal}.`)
+  // The command line ends with status 2 after an exception, and a case can accept that status for another reason.
+  assert.doesNotMatch(stderr, STACK_FRAME)
+  return { stdout, stderr, status }
+}

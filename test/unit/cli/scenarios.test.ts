@@ -1,0 +1,12 @@
+import assert from 'node:assert/strict'
+import { needsShell, type Outcome, type Scenario, splitArguments } from '../../cli/scenario.ts'
+import { testScenarios } from '../../cli/scenario-tests.ts'
+import { runIn } from './in-process.ts'
+
+testScenarios(scenario => !needsShell(scenario), runInProcess)
+
+async function runInProcess({ commands, stdin }: Scenario, cwd: string): Promise<Outcome> {
+  for (const command of commands.slice(0, -1)) assert.equal((await runIn(cwd, splitArguments(command))).status, 0)
+  const { stdout, stderr, status } = await runIn(cwd, splitArguments(commands.at(-1) ?? ''), { stdin })
+  return { stdout, stderr, exit: status }
+}
