@@ -24,6 +24,16 @@ const cases: { it: string; text: string; lenses: string[] }[] = [
     lenses: ['1: apiVersion: audit.k8s.io/v1', '9: apiVersion: audit.k8s.io/v1'],
   },
   {
+    it: 'a template that chooses between two kinds has one',
+    text: 'apiVersion: rbac.authorization.k8s.io/v1\n{{- if .Values.wide }}\nkind: ClusterRole\n{{- else }}\nkind: Role\n{{- end }}\n',
+    lenses: ['0: apiVersion: rbac.authorization.k8s.io/v1'],
+  },
+  {
+    it: 'a template that computes a part of its kind has one',
+    text: 'apiVersion: rbac.authorization.k8s.io/v1\nkind: {{ if .Values.wide }}Cluster{{ end }}Role\nrules: []\n',
+    lenses: ['0: apiVersion: rbac.authorization.k8s.io/v1'],
+  },
+  {
     it: 'a policy in a string has one too',
     text: `kind: ConfigMap\ndata:\n  policy: |\n${setIn(POLICY, 4)}`,
     lenses: ['3: apiVersion: audit.k8s.io/v1'],

@@ -1,4 +1,6 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
+import { analyzers } from '../../analyzers/index.ts'
+import { objectsOfDocument } from '../../analyzers/objects.ts'
 import type { CoverageOptions } from '../../api/coverage.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { Position, Range } from '../../api/text.ts'
@@ -11,7 +13,7 @@ import { createCheckContext, type FeatureOptions } from '../../workspace/feature
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
-import { displayText } from '../../yaml/placeholder.ts'
+import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import { computeCoverage } from '../query/coverage.ts'
 import { coverageInWords } from '../query/coverage-rows.ts'
 import { filterPolicies, findDeployedObjectsAt } from './deployed-objects.ts'
@@ -27,13 +29,26 @@ export interface LensPlace {
  * other objects, unlike their titles.
  */
 export const findLensPlaces = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
-  stream.documents.flatMap(document =>
-    supportedObjects(uri, document, options).flatMap(({ object, analyzer }) =>
-      hasKind(object, analyzer) && analyzer.editing.forms.length > 0
-        ? [{ range: startOf(object), summaryLeadsTo: findSummaryTarget(object, analyzer) }]
-        : [],
-    ),
-  )
+  stream.documents.flatMap(document => {
+    const policies = supportedObjects(uri, document, options).filter(
+      ({ object, analyzer }) => hasKind(object, analyzer) && analyzer.editing.forms.length > 0,
+    )
+    if (policies.length === 0) return findPlacesOfOpenKinds(uri, document)
+    return policies.map(({ object, analyzer }) => ({
+      range: startOf(object),
+      summaryLeadsTo: findSummaryTarget(object, analyzer),
+    }))
+  })
+
+/** The lenses of a template that only says at rendering which kind of policy it is, such as a ClusterRole or else a Role. */
+function findPlacesOfOpenKinds(uri: string, streamDocument: StreamDocument): LensPlace[] {
+  const { template, text } = streamDocument.document
+  const isInText = ({ group, kinds }: Analyzer) => text.includes(`${group}/`) && kinds.some(kind => text.includes(kind))
+  if (!template || !analyzers.some(analyzer => analyzer.storage && isInText(analyzer))) return []
+  return objectsOfDocument(uri, streamDocument)
+    .filter(({ kind, outerPath }) => outerPath.length === 0 && (kind === undefined || hasPlaceholder(kind)))
+    .map(object => ({ range: startOf(object), summaryLeadsTo: 'question' }))
+}
 
 function findSummaryTarget({ kind }: KubernetesObject, analyzer: Analyzer): LensPlace['summaryLeadsTo'] {
   if (analyzer.id === 'audit-policy') return 'coverage'

@@ -64,9 +64,12 @@ export function* answerRequest(request: Request, snapshot: Snapshot, options: An
   // Next to an audit policy, "denied" is only of interest if the files have anything about RBAC.
   const isAudited = answersByAnalyzer.some(([first]) => first?.kind === 'audit-policy')
   const hasObjects = (analyzer: Analyzer) => snapshot.written().deployed(analyzer).objects.length > 0
-  return asked.flatMap((analyzer, i) =>
+  const answers = asked.flatMap((analyzer, i) =>
     isAudited && analyzer.relations && !hasObjects(analyzer) ? [] : (answersByAnalyzer[i] ?? []),
   )
+  // Whoever pastes a 403 asks why it was denied, so that comes before the level at which it was logged.
+  const isAudit = ({ kind }: DeployedAnswer) => Number(kind === 'audit-policy')
+  return 'wasDenied' in request && request.wasDenied ? answers.toSorted((a, b) => isAudit(a) - isAudit(b)) : answers
 }
 
 /**
@@ -86,7 +89,8 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const value =
     answer.value.length > 0 ? answer.value : yield* answerWithoutObjects(request, analyzer, snapshot, answer, options)
   const withAbout = (drafts: readonly ExplanationDraft[]) => drafts.map(draft => ({ ...draft, about }))
-  if (question.isObserved) return withAbout(value.map(draft => withEvidence(draft, answer, snapshot)))
+  const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
+  if (question.isObserved) return withAbout(noteRejection(value).map(draft => withEvidence(draft, answer, snapshot)))
   if (answer.hasNoDeployment && !question.isFinal?.(value))
     return withAbout(value.map(draft => withoutVerdict(draft, question.targets, answer, snapshot)))
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
@@ -96,7 +100,7 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
     ...draft,
     reason: () => (wordFor && describeAlternatives(answer.byName(), wordFor)) ?? draft.reason(),
   }))
-  return withAbout(rejected ? withRejection(named, rejected) : named)
+  return withAbout(noteRejection(named))
 }
 
 /**

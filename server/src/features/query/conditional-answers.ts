@@ -6,6 +6,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { capitalize } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { isBindingObject } from '../../workspace/choice/targets.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import { type NamedValue, titleOfDeployment } from '../../workspace/scenarios/alternatives.ts'
 import type { Assumption } from '../../workspace/scenarios/scenario.ts'
@@ -77,19 +78,30 @@ export function withRejection(
   answers: readonly ExplanationDraft[],
   { object, value, isSame }: { object: KubernetesObject; value: readonly ExplanationDraft[]; isSame?: boolean },
 ): ExplanationDraft[] {
+  const isBinding = isBindingObject(object)
+  const effect = isBinding ? 'apply to this user' : 'select the pod'
   const note = {
     label: titleOf(object),
     result: 'not-reached' as const,
-    reason: `would ${isSame ? 'select the pod' : 'change the answer'}, but kube-apiserver rejects it`,
-    at: atValue(object.path),
+    reason: `would ${isSame ? effect : 'change the answer'}, but kube-apiserver rejects it`,
+    at: atValue(isBinding ? [...object.path, 'subjects'] : object.path),
     object,
   }
   return (answers.length > 0 ? answers : value.flatMap(withoutPolicies)).map(answer => ({
     ...answer,
-    reason: () => withRemarks(answer.reason(), describeRejection(object)),
+    reason: () =>
+      isBinding && isSame && answer.trace().length === 0
+        ? describeOnlyBinding(object, value)
+        : withRemarks(answer.reason(), describeRejection(object)),
     trace: () => [note, ...answer.trace()],
   }))
 }
+
+/** "No binding applies" would hide that the files have one. `asIfAccepted` says what would be missing even with it. */
+const describeOnlyBinding = (binding: KubernetesObject, asIfAccepted: readonly ExplanationDraft[]): Reason => ({
+  text: `${describeRejection(binding)}, and no other binding applies`,
+  remarks: asIfAccepted.map(answer => `If it were accepted: ${answer.reason().text}`),
+})
 
 /** The answer if no object is left, or none can be built. */
 export function withoutPolicies({ kind, object }: ExplanationDraft): ExplanationDraft[] {

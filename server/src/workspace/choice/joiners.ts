@@ -88,7 +88,7 @@ const isRole = ({ kind = '' }: KubernetesObject): boolean =>
  * Tests whether an object is a binding for the user of the question. A binding applies through a subject that the
  * question names, or through a group that Kubernetes adds.
  */
-function createBindingTest({ targets, request }: ClusterQuestion): (object: KubernetesObject) => boolean {
+export function createBindingTest({ targets, request }: ClusterQuestion): (object: KubernetesObject) => boolean {
   const groups = new Set(listTargetGroups(targets, request))
   const hasUnknownGroups = request !== undefined && 'verb' in request && request.hasUnknownGroups === true
   const isMeant = (member: Member) => {

@@ -19,6 +19,7 @@ import { admittedPolicies, validatePolicies } from '../choice/admitted.ts'
 import { type ClusterCandidate, mergeCandidates } from '../choice/candidate.ts'
 import { type ClusterChoice, chooseClusters } from '../choice/clusters.ts'
 import { listPolicyKinds } from '../choice/contents.ts'
+import { createBindingTest } from '../choice/joiners.ts'
 import type { QueryTarget } from '../choice/targets.ts'
 import type { Cluster } from '../cluster.ts'
 import { readObjectName } from '../kustomize/resource.ts'
@@ -255,10 +256,12 @@ function* findRejected<T>(
   if (!first) return undefined
   const { value } = yield* ask(asked, candidate => admittedIn(candidate).asIfAccepted)
   if (question.isSame(value, answer.value)) {
-    // What makes it invalid can also be why it would not allow the connection.
+    // What makes it invalid can also be why it would not allow the request.
     const { allowed, byPolicies = [] } = question.connectionOf?.(value) ?? {}
     const denying = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
-    const object = rejected.find(rejectedObject => denying.some(({ policy }) => isNameOf(policy, rejectedObject)))
+    const isolates = (policy: KubernetesObject) => denying.some(decision => isNameOf(decision.policy, policy))
+    const bindsUser = question.isFinal?.(value) ? () => false : createBindingTest({ targets: question.targets })
+    const object = rejected.find(policy => isolates(policy) || (question.request && bindsUser(policy)))
     return object && { object, value, isSame: true }
   }
   const deciding = question.decidingObjects(value)
