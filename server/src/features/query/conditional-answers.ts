@@ -1,6 +1,6 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
 
-import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
+import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../analyzers/explanation.ts'
 import { joinShortList } from '../../analyzers/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
@@ -78,19 +78,28 @@ export function withRejection(
   answers: readonly ExplanationDraft[],
   { object, value, isSame }: { object: KubernetesObject; value: readonly ExplanationDraft[]; isSame?: boolean },
 ): ExplanationDraft[] {
-  const isBinding = isBindingObject(object)
-  const effect = isBinding ? 'apply to this user' : 'select the pod'
-  const note = {
-    label: titleOf(object),
-    result: 'not-reached' as const,
-    reason: `would ${isSame ? effect : 'change the answer'}, but kube-apiserver rejects it`,
-    at: atValue(isBinding ? [...object.path, 'subjects'] : object.path),
-    object,
-  }
+  const isOwnBinding = isSame === true && isBindingObject(object)
+  const note: StepDraft = isOwnBinding
+    ? {
+        role: 'policy',
+        label: titleOf(object),
+        result: 'no-match',
+        near: true,
+        reason: 'would apply to this user, but kube-apiserver rejects it',
+        at: atValue([...object.path, 'subjects']),
+        object,
+      }
+    : {
+        label: titleOf(object),
+        result: 'not-reached',
+        reason: `would ${isSame ? 'select the pod' : 'change the answer'}, but kube-apiserver rejects it`,
+        at: atValue(object.path),
+        object,
+      }
   return (answers.length > 0 ? answers : value.flatMap(withoutPolicies)).map(answer => ({
     ...answer,
     reason: () =>
-      isBinding && isSame && answer.trace().length === 0
+      isOwnBinding && answer.trace().length === 0
         ? describeOnlyBinding(object, value)
         : withRemarks(answer.reason(), describeRejection(object)),
     trace: () => [note, ...answer.trace()],
