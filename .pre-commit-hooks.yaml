@@ -3,7 +3,8 @@
   description: Check Kubernetes audit policies, NetworkPolicies, RBAC roles and CSIDrivers.
   entry: npx --yes whichrule@1.0.0 check
   language: system
-  types_or: [yaml, json]
+  # Manifests, their templates, and the definitions of Helm.
+  files: '\.(tpl|(ya?ml|json)(\.(j2|tmpl|gotmpl|template))?)$'
   # A change of one file can cause a problem in another.
   pass_filenames: false
   args: [.]

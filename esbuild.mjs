@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { rmSync, writeFileSync } from 'node:fs'
 import { build } from 'esbuild'
 import { thirdPartyNotices } from './scripts/notices.mjs'
@@ -37,14 +37,18 @@ const common = {
   },
 }
 
+/** Both entries share one file. Only the entry "cache" imports modules of Node. */
 const library = await build({
   ...common,
-  entryPoints: { index: 'server/src/index.ts' },
+  entryPoints: { index: 'server/src/index.ts', cache: 'server/src/cache.ts' },
   outdir: 'server/dist',
   platform: 'neutral',
   mainFields: ['module', 'main'],
+  external: ['node:*'],
+  splitting: true,
+  // The package has no source maps, and its users' bundlers warn about a link to a missing one.
+  sourcemap: 'external',
 })
-await build({ ...common, entryPoints: { cache: 'server/src/cache.ts' }, outdir: 'server/dist', platform: 'node' })
 const commandLine = await build({
   ...common,
   entryPoints: { cli: 'server/src/cli/main.ts' },
@@ -69,10 +73,6 @@ const server = await build({
   minify: true,
   banner: { js: "'use strict'; var require = typeof require === 'undefined' ? () => ({}) : require" },
 })
-const types = spawnSync(process.execPath, ['node_modules/typescript/bin/tsc', '-p', 'server/tsconfig.json'], {
-  stdio: 'inherit',
-})
-if (types.status !== 0) process.exit(1)
 
 /** VS Code loads extensions as CommonJS, and in a browser only as CommonJS. */
 const extension = {

@@ -4,9 +4,24 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { writePublicTypes } from './public-types.mjs'
 import { root } from './setup.mjs'
 
 const { name, version } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))
+
+/** The address of the public repository, which the release workflow sets. */
+const address = process.env.WHICHRULE_REPOSITORY
+
+/** Adds the repository to the package.json in a folder. npm's trusted publishing rejects a package without it. */
+function addRepository(folder) {
+  if (!address) return
+  const file = join(folder, 'package.json')
+  const manifest = JSON.parse(readFileSync(file, 'utf8'))
+  manifest.repository = { type: 'git', url: `${address}.git` }
+  manifest.bugs = { url: `${address}/issues` }
+  manifest.homepage = `${address}#readme`
+  writeFileSync(file, `${JSON.stringify(manifest, null, 2)}\n`)
+}
 
 /** On an extension's page, VS Code only loads pictures by https. It removes the address of a packed file, and data URLs. */
 const withoutLocalLinks = page => page.replace(/^!\[.*\n+/gm, '').replace(/\[([^\]]*)\]\((?!https:)[^)]*\)/g, '$1')
@@ -26,7 +41,6 @@ const withFirstSteps = page => page.replace(/^## Try it\n.*?(?=^## )/ms, FIRST_S
  * address of its repository.
  */
 export function packageExtension(file = `${root}${name}-${version}.vsix`) {
-  const address = process.env.WHICHRULE_REPOSITORY
   const links = address
     ? ['--baseContentUrl', `${address}/blob/v${version}`, '--baseImagesUrl', `${address}/raw/v${version}`]
     : ['--no-rewrite-relative-links']
@@ -35,6 +49,7 @@ export function packageExtension(file = `${root}${name}-${version}.vsix`) {
   const copy = mkdtempSync(join(tmpdir(), 'whichrule-pack-'))
   const named = readFileSync(`${root}.vscodeignore`, 'utf8').match(/(?<=^!)[^*\r\n]+/gm)
   for (const path of ['.vscodeignore', ...named]) cpSync(root + path, join(copy, path), { recursive: true })
+  addRepository(copy)
   const page = withFirstSteps(readFileSync(`${root}README.md`, 'utf8'))
   writeFileSync(`${copy}/README.md`, address ? page : withoutLocalLinks(page))
   const { status, stdout, stderr } = spawnSync(
@@ -59,6 +74,8 @@ export function packageLibrary(folder = root) {
       cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
     for (const path of ['docs/rules', 'skills', 'LICENSE', 'SECURITY.md'])
       cpSync(root + path, join(copy, path), { recursive: true })
+    addRepository(copy)
+    writePublicTypes(copy)
     execSync('npm pack --silent', { cwd: copy })
     cpSync(join(copy, file), join(folder, file))
     return join(folder, file)

@@ -1,9 +1,10 @@
 /** Each way to run the npm package, from its packed file and in an empty folder. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { build } from 'esbuild'
 import { afterAll, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 import { findPrograms } from '../install/programs.ts'
@@ -32,6 +33,46 @@ function openProject() {
   return { cwd, run }
 }
 
+function openProjectWithPackage() {
+  const project = openProject()
+  const { status, stderr } = project.run(`npm install --prefix . ${packed}`)
+  assert.equal(status, 0, stderr)
+  return project
+}
+
+test('The installed package is under 12 MB, without source maps and internal declarations', () => {
+  const folder = join(openProjectWithPackage().cwd, 'node_modules')
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const bytes = paths.reduce((sum, path) => sum + statSync(join(folder, path)).size, 0)
+  assert.ok(bytes < 12_000_000, `${bytes} bytes`)
+  assert.deepEqual(paths.filter(path => /\.(map|ts)$/.test(path)).sort(), [
+    'whichrule/dist/cache.d.ts',
+    'whichrule/dist/index.d.ts',
+  ])
+})
+
+const TYPED_PROGRAM = `
+import { openWorkspace, type Problem } from 'whichrule'
+import { openCache } from 'whichrule/cache'
+
+export const problems: Problem[] = openWorkspace([], { findDownload: openCache() }).check()
+// @ts-expect-error The types are not "any".
+export const count: number = openWorkspace([]).check()
+`
+
+test('A program that uses both entries compiles without skipLibCheck, and runs', () => {
+  const { cwd, run } = openProjectWithPackage()
+  writeFileSync(join(cwd, 'program.mts'), TYPED_PROGRAM)
+  const compile = `node "${root}/node_modules/typescript/bin/tsc" --strict --skipLibCheck false --module nodenext`
+  const { status, stdout, stderr } = run(`${compile} program.mts && node program.mjs`)
+  assert.equal(status, 0, stdout + stderr)
+})
+
+test('The main entry can be bundled for a browser', async () => {
+  const stdin = { contents: "export * from 'whichrule'", resolveDir: openProjectWithPackage().cwd }
+  await assert.doesNotReject(build({ stdin, bundle: true, platform: 'browser', write: false }))
+})
+
 test('npx runs the command', () => {
   const { status, stdout, stderr } = openProject().run(`npx --yes --package ${packed} whichrule check .`)
   assert.match(stdout, /^policy.yaml:5:12: error/, stderr)
@@ -45,11 +86,11 @@ test('The package contains the skill', () =>
   ))
 
 test('The example of the library prints what its page says', () => {
-  const { cwd, run } = openProject()
+  const { cwd, run } = openProjectWithPackage()
   const [, code = '', printed] = /```js\n([^`]*)```\n[^`]*```\n([^`]*)```/.exec(read('docs/library.md')) ?? []
   cpSync(`${root}/examples`, join(cwd, 'examples'), { recursive: true })
   writeFileSync(join(cwd, 'example.mjs'), code)
-  const { stdout, stderr } = run(`npm install --silent --prefix . ${packed} && node example.mjs`)
+  const { stdout, stderr } = run('node example.mjs')
   assert.equal(stdout, printed, stderr)
 })
 
@@ -69,12 +110,14 @@ test('pre-commit runs the hook', async () => {
   )
   // With the package in the project, npx does not download it.
   run(`git init && git add . && npm install --prefix . ${packed}`)
-  const tryHook = () =>
-    run(`pre-commit try-repo ${hooks.cwd} --all-files`, {
+  const tryHook = (file: string) =>
+    run(`pre-commit try-repo ${hooks.cwd} --files ${file}`, {
       npm_config_offline: 'true',
       PRE_COMMIT_HOME: join(temporary, 'pre-commit'),
     }).stdout
-  assert.match(tryHook(), /Failed[\s\S]*policy.yaml:5:12: error/)
+  writeFileSync(join(cwd, '_helpers.tpl'), '')
+  for (const file of ['policy.yaml', '_helpers.tpl'])
+    assert.match(tryHook(file), /Failed[\s\S]*policy.yaml:5:12: error/)
   writeFileSync(join(cwd, 'policy.yaml'), FIXED)
-  assert.match(tryHook(), /Passed/)
+  assert.match(tryHook('policy.yaml'), /Passed/)
 })
