@@ -12,8 +12,10 @@ jobs:
     # As root on Debian, the tests install their browser and editors.
     container: node:20-bookworm
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - run: npm run test:all
+  systems:
+    uses: ./.github/workflows/test-systems.yml
   cluster:
     strategy:
       fail-fast: false

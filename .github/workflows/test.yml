@@ -11,7 +11,9 @@ jobs:
     # As root on Debian, the tests install their browser.
     container: node:20-bookworm
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - run: npm test
+  systems:
+    uses: ./.github/workflows/test-systems.yml
   cluster:
     uses: ./.github/workflows/test-cluster.yml
