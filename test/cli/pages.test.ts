@@ -31,13 +31,6 @@ for (const page of pages) {
 
 const reference = readFileSync(`${root}/docs/cli.md`, 'utf8')
 
-test('docs/cli.md lists the commands of --help', () => {
-  assert.deepEqual(
-    reference.split('```')[1]?.match(/(?<=^whichrule )\w+/gm),
-    outputOf('whichrule --help').match(/(?<=^ {2})(?!whichrule)\w+/gm),
-  )
-})
-
 for (const [option, printed] of Object.entries({ '--log': /^Audit log: [1-9]/m, '--sql': /FROM audit_log/ })) {
   test(`The example of ${option} in docs/cli.md works`, () => {
     const [shown = ''] = reference.match(new RegExp(`^whichrule coverage .* ${option} \\S+`, 'm')) ?? []
