@@ -26,5 +26,5 @@ expect_output 'kind: NetworkPolicy' served --helm chart
 git init --quiet
 git add .
 git -c user.name=test -c user.email=test@example.com commit --quiet --message 'Add the files'
-printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: None\n' >"$policy"
-expect_output 'policy.yaml' diff
+printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: Request\n' >"$policy"
+expect_output "$policy:4" diff --fail-on opened
