@@ -34,7 +34,7 @@ export interface FindResource {
 export function resolveResourceName(word: string, find?: FindResource): NamedTarget {
   const dot = word.indexOf('.')
   const name = dot < 0 ? word : word.slice(0, dot)
-  const group = dot < 0 ? '' : word.slice(dot + 1).replace(VERSION, '')
+  const group = dot < 0 ? '' : readGroup(name, word.slice(dot + 1), find)
   const known = dot < 0 ? preferred(word) : inGroup(group, name)
   const isBuiltIn =
     known?.origin === 'kube-apiserver' && (find?.version === undefined || isServedAt(known, find.version))
@@ -43,6 +43,17 @@ export function resolveResourceName(word: string, find?: FindResource): NamedTar
   return isVirtualResource(group, name) && (!known || known.origin === 'crd')
     ? { apiGroup: group, resource: name, namespaced: false, known: undefined }
     : { ...namedTarget(known, group, name), ...(!known && dot < 0 && name !== '*' && { isUnknown: true }) }
+}
+
+/**
+ * Reads the API group in "RESOURCE.VERSION.GROUP" or "RESOURCE.GROUP". A group can start like a version, so kubectl
+ * tries both, in this order.
+ */
+function readGroup(resource: string, suffix: string, find: FindResource | undefined): string {
+  const withoutVersion = suffix.replace(VERSION, '')
+  if (withoutVersion === suffix) return suffix
+  const hasResource = (group: string) => (inGroup(group, resource) ?? find?.(resource, group)) !== undefined
+  return [withoutVersion, suffix].find(hasResource) ?? withoutVersion
 }
 
 /** How to name a resource that is unknown without its group. */

@@ -82,7 +82,7 @@ export function parseCanI(
 /** kubectl reads "pods/log" as a pod named log, and has --subresource (pkg/cmd/auth/cani.go). */
 function withoutSubresource(resource: Word, objects: Word[], find: FindResource | undefined): Word[] {
   const [type = '', name = ''] = resource.text.split('/')
-  if (!resolveResourceName(type, find).known?.subresources.has(name)) return objects
+  if (!isKnownSubresource(resolveResourceName(type, find), name)) return objects
   return [{ ...resource, text: type }, { ...resource, text: name }, ...objects.slice(1)]
 }
 
@@ -186,9 +186,14 @@ function slashMessage(text: string, { known, resource }: NamedTarget): string {
   return `"${text}" is not a valid name, because it contains "/". ${hint}`
 }
 
-/** "pods/log" is a subresource, "deploy/web" an object. */
-const isKnownSubresource = ({ known }: NamedTarget, tail: string): boolean =>
-  known ? known.subresources.has(tail) : tail === 'status' || tail === 'scale'
+/**
+ * Tells a subresource ("pods/log") from the name of an object ("deploy/web"). No resource serves "finalizers", but
+ * kube-apiserver authorizes it for the owner of any object.
+ */
+function isKnownSubresource({ known }: NamedTarget, tail: string): boolean {
+  if (tail === 'finalizers') return true
+  return known ? known.subresources.has(tail) : tail === 'status' || tail === 'scale'
+}
 
 function targetNamespace(verb: string, target: RequestedObject, args: Arguments, place: string): string {
   if (target.apiGroup === '' && target.resource === 'namespaces') return target.name

@@ -27,9 +27,17 @@ const isSpaceInLine = (char: string | undefined): boolean =>
 
 function skipBlanks(line: string, at: number): number {
   let next = at
-  while (isSpaceInLine(line[next])) next++
+  while (isSpaceInLine(line[next]) || isLoneBackslash(line, next)) next++
   return next
 }
+
+/** Whether a word would start with the backslash of a continued line. An input box turns the line break into a space. */
+const isLoneBackslash = (line: string, at: number): boolean =>
+  line[at] === '\\' && (at + 1 === line.length || isSpaceInLine(line[at + 1]))
+
+/** The length of a backslash and the line break after it, which a shell removes; 0 for any other text. */
+const lengthOfContinuation = (line: string, at: number): number =>
+  /^\\\r?\n/.exec(line.slice(at, at + 3))?.[0].length ?? 0
 
 function readWord(line: string, offset: number): { word: Word; end: number } | Rejected {
   let text = ''
@@ -43,6 +51,8 @@ function readWord(line: string, offset: number): { word: Word; end: number } | R
       text += read.text
       quoted = true
       at = read.end
+    } else if (char === '\\' && lengthOfContinuation(line, at) > 0) {
+      at += lengthOfContinuation(line, at)
     } else if (char === '\\' && at + 1 < line.length) {
       text += line[at + 1]
       quoted = true
