@@ -7,6 +7,7 @@ import type { ManifestCluster } from '../cluster/cluster.ts'
 import type { Workload } from '../cluster/workload.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import type { ObjectError } from '../request/object-error.ts'
 import { atValue } from '../yaml/path.ts'
 import { countExpandedValues } from '../yaml/size.ts'
 import type { MappingNode } from '../yaml/tree.ts'
@@ -80,6 +81,8 @@ export interface QuestionSupport {
     context: ExplainContext,
     requests: readonly Request[],
   ): Obstacle | undefined
+  /** Finds the places in an object that cause a pasted error; [] if the error is not about this object. */
+  findErrorCauses?(object: KubernetesObject, error: ObjectError, version: Minor): Pick<Finding, 'at' | 'message'>[]
   /** The connections that its objects allow between workloads. */
   reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
   /** The permissions of a user. */

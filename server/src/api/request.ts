@@ -1,3 +1,5 @@
+import type { Range } from './text.ts'
+
 export type Request = ApiRequest | ConnectionRequest | Mount
 
 export interface ApiRequest {
@@ -95,14 +97,14 @@ export type Entity = 'host' | 'remote-node' | 'ingress'
 /**
  * Without a namespace, a name is that of a workload or Service in the files, or else in the namespace that they are
  * applied to. If it can be in several, the answer can depend on that. `podName` can also be the name of a workload, or
- * of a Service if no workload has it.
+ * of a Service if no workload has it. A `service` without a namespace is in that of the source.
  */
 export type End =
   | { ip: string; entity?: Entity }
   | { namespace?: string; podName: string; podLabels?: Record<string, string> }
   | { namespace?: string; workload: { kind: string; name: string }; podLabels?: Record<string, string> }
   | { namespace?: string; podLabels: Record<string, string>; namespaceLabels?: Record<string, string> }
-  | { namespace: string; service: string }
+  | { namespace?: string; service: string }
 
 /**
  * A volume that a kubelet mounts. With `volume.type` and `volume.driver`, nothing is looked up, and the driver has only the
@@ -159,4 +161,13 @@ export interface RequestProblem {
   message: string
   /** The UTF-16 offset of the first invalid word in the text. */
   offset: number
+  /** The text is an error about an object that kube-apiserver rejects, and these places in the files cause it. */
+  causes?: ErrorCause[]
+}
+
+export interface ErrorCause {
+  uri: string
+  range: Range
+  /** What is wrong there, and what to do. */
+  message: string
 }

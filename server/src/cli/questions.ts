@@ -1,6 +1,6 @@
 /** What explain and allow share: their options, and reading the requests and the files. */
 
-import type { RequestProblem } from '../api/request.ts'
+import type { ParsedRequest, RequestProblem } from '../api/request.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { getRequestFiles } from '../workspace/request-files.ts'
 import type { parseCliArguments } from './arguments.ts'
@@ -26,7 +26,6 @@ import {
   clusterQuestionOfFile,
   clusterQuestionOfRequests,
   type RequestContext,
-  type RequestLine,
   readDistinctRequests,
   splitRequestArgument,
 } from './requests.ts'
@@ -86,16 +85,23 @@ export async function openQuestions(command: string, { values: typed, positional
   const together = chosen.length === 1 && chosen[0] ? chosen[0] : openGroupsAsCluster(groups, given, values.deployment)
   const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
   const context = { files: getRequestFiles(together.snapshot), namespace, kubernetesVersion }
+  const parsedTexts = request.map(text => readRequest(text, context, command === 'explain'))
   const lines =
     requests === undefined
-      ? request.map(text => readRequest(text, context))
+      ? parsedTexts.filter(parsed => 'requests' in parsed)
       : readDistinctRequests(requests, terminal, context, command === 'allow')
-  return { lines, chosen, together }
+  const explainedErrors = parsedTexts.flatMap(parsed => ('problem' in parsed ? parsed.problem : []))
+  return { lines, explainedErrors, chosen, together }
 }
 
-function readRequest(text: string, { files, namespace, kubernetesVersion }: RequestContext): RequestLine {
+/** Parses a request of the command line. With `acceptsCauses`, an error whose causes are in the files is not a failure. */
+function readRequest(
+  text: string,
+  { files, namespace, kubernetesVersion }: RequestContext,
+  acceptsCauses: boolean,
+): ParsedRequest {
   const parsed = parseRequest(text, files, namespace, kubernetesVersion)
-  if ('problem' in parsed) {
+  if ('problem' in parsed && !(acceptsCauses && parsed.problem.causes)) {
     throw new CommandError(parsed.problem.message, requestExcerpt(text, parsed.problem))
   }
   return parsed

@@ -9,6 +9,7 @@ import { describeSystemError, openRegularFile } from '../node/files/read-file.ts
 import { flowKey, isDeniedFlow } from '../request/flow/flow.ts'
 import { readHubbleFlows } from '../request/flow/parse.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
+import { parseObjectError } from '../request/object-error.ts'
 import { isErrorText, parseRequest } from '../request/parse-request.ts'
 import { isPodError } from '../request/pod-errors.ts'
 import { requestProblem } from '../request/problem.ts'
@@ -145,7 +146,8 @@ const NOTHING: ClusterQuestion = { analyzers: [] }
 function withNeedsOf({ analyzers = [], namespaces = [] }: ClusterQuestion, text: string): ClusterQuestion {
   const parsed = parseRequest(text, undefined, '')
   const requests = 'requests' in parsed ? parsed.requests : []
-  const likely = isPodError(text) ? (['network-policy', 'csi-driver'] as const) : (['rbac'] as const)
+  const isAboutPodOrDriver = isPodError(text) || parseObjectError(text)?.type === 'immutable'
+  const likely = isAboutPodOrDriver ? (['network-policy', 'csi-driver'] as const) : (['rbac'] as const)
   const needed = requests.length > 0 ? requests.flatMap(findAnsweringAnalyzers) : likely
   return {
     analyzers: [...new Set([...analyzers, ...needed])],

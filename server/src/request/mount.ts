@@ -30,14 +30,20 @@ export function parseMountLine(line: string, words: readonly Word[]): { requests
 }
 
 /** Unlike other names, that of a driver can have capital letters. */
-const isDriverName = (text: string): boolean => isDns1123Subdomain(text.toLowerCase())
+export const isDriverName = (text: string): boolean => isDns1123Subdomain(text.toLowerCase())
 
 function readDriverMount(driver: string, options: readonly Word[], end: number): { requests: [Mount] } | Rejected {
   const asked = readCluster(options, end)
   if ('problem' in asked) return asked
-  const pod = { namespace: '<namespace>', name: '<pod name>' }
-  return { requests: [{ isPodAssumed: true, pod, volume: { name: '<volume name>', driver }, ...asked }] }
+  return { requests: [{ ...createSampleMount(driver), ...asked }] }
 }
+
+/** Creates the question about a driver for which no pod is known. The answer states what it assumes. */
+export const createSampleMount = (driver: string): Mount => ({
+  isPodAssumed: true,
+  pod: { namespace: '<namespace>', name: '<pod name>' },
+  volume: { name: '<volume name>', driver },
+})
 
 const PARTS = ['apiserver', 'kubelet'] as const
 const OPTIONS = [...PARTS, 'selinux']

@@ -3,6 +3,7 @@ import { impliedGroups } from '../kubernetes/identities.ts'
 import { type Minor, NEWEST, parseVersionRange } from '../kubernetes/version.ts'
 import { isConnectionLine, parseConnectionLine, splitConnectionWords } from './connection.ts'
 import { isRequestDocument, parseRequestDocuments } from './document/parse.ts'
+import { explainObjectError } from './error-causes.ts'
 import { isDeniedFlow } from './flow/flow.ts'
 import { parseFlows, readHubbleFlows } from './flow/parse.ts'
 import { describeUnusableError, parseEscalationErrors, parseForbiddenErrors } from './forbidden.ts'
@@ -11,6 +12,7 @@ import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
 import { parseMountLine } from './mount.ts'
 import { ANY_NAMESPACE } from './normalize.ts'
+import { parseObjectError } from './object-error.ts'
 import { isPodError, readPodError } from './pod-errors.ts'
 import { FORMS, requestProblem } from './problem.ts'
 import { createUser, isDefaultUser } from './user.ts'
@@ -37,7 +39,11 @@ export function parseRequest(
   const known = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
   const writes = parseEscalationErrors(lines.join(' '), known ?? '')
   if (writes.length > 0) return { requests: writes }
-  const error = parseFlows(text) ?? readPodError(lines.join(''), files, known) ?? describeUnusableError(text)
+  const error =
+    parseFlows(text) ??
+    explainObjectError(lines.join(''), files, kubernetesVersion || undefined) ??
+    readPodError(lines.join(''), files, known) ??
+    describeUnusableError(text)
   if (error) return error
   if (document) return document
   const current = namespace ?? files?.namespace ?? 'default'
@@ -45,9 +51,10 @@ export function parseRequest(
   return ('problem' in parsed && laterLine(text, parsed.problem.offset)) || parsed
 }
 
-/** Whether it is an error that a client or a pod got, or a flow that a policy dropped. */
+/** Whether it is an error that a client, a pod or kube-apiserver got, or a flow that a policy dropped. */
 export const isErrorText = (text: string): boolean =>
   isPodError(text) ||
+  parseObjectError(text) !== undefined ||
   readHubbleFlows(text).some(isDeniedFlow) ||
   parseForbiddenErrors([text]).length + parseEscalationErrors(text, '').length > 0
 
@@ -69,9 +76,9 @@ export function mainRequest(parsed: ParsedRequest): ApiRequest | undefined {
   return request && 'verb' in request ? request : undefined
 }
 
-/** The error for a second line after a request. */
+/** The error for a second line after a request. A line that ends with a backslash continues. */
 function laterLine(text: string, odd: number): ParsedRequest | undefined {
-  const end = text.indexOf('\n', text.search(/\S/))
+  const end = text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length)).indexOf('\n', text.search(/\S/))
   const next = end < 0 ? 0 : text.slice(end).search(/\S/)
   if (end < 0 || next < 0 || odd < end) return undefined
   return requestProblem(end + next, 'A request must be on one line. Enter each request separately.')

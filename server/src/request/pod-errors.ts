@@ -2,9 +2,10 @@
 
 import type { ParsedRequest } from '../api/request.ts'
 import { connectionToAddress, isLoopbackHost, parseUrlAddress } from './connection.ts'
-import type { FileNetwork, FilePod, RequestFiles } from './kubectl/objects.ts'
+import type { FileNetwork, RequestFiles } from './kubectl/objects.ts'
+import { isMountError, readMountError } from './mount-errors.ts'
 import { connectionsToParsedRequest, type DialError, findFailedConnections } from './open-end.ts'
-import { EXAMPLES, requestProblem } from './problem.ts'
+import { requestProblem } from './problem.ts'
 
 /** Go's url.Error, and its net.OpError. Quotes can be escaped, or lost in a shell. */
 const URL_ERROR =
@@ -18,12 +19,9 @@ const REFUSED = /\bThe connection to the server ([\w.-]{1,253}:\d+) was refused/
 /** The kubelet sends probes and pulls images, from the network of its node. */
 const OF_KUBELET = /\b(?:Liveness|Readiness|Startup) probe (?:failed|errored)|\bFailed to pull image\b|\bErrImagePull\b/
 const WEBHOOK = /\bfailed ?calling ?webhook.{0,500}?(https:\/\/[^\s"\\]+)/
-const MOUNT = /\b(?:Mount|Attach|Map)Volume\.[\w ]{1,40}?failed ?for ?volume ?\\*"?([\w.-]+)/
-/** As in the kubelet's log, and in kubectl get events. */
-const POD = /\bpod(?: \\*"|=\\*"|\/)(?:([a-z0-9-]+)\/)?([a-z0-9.-]+)/
 
 export const isPodError = (text: string): boolean =>
-  [URL_ERROR, DIAL, LOOKUP, REFUSED, MOUNT].some(pattern => pattern.test(text))
+  isMountError(text) || [URL_ERROR, DIAL, LOOKUP, REFUSED].some(pattern => pattern.test(text))
 
 /** undefined if the text is not such an error. `namespace` is that of workloads without one. */
 export function readPodError(
@@ -31,16 +29,14 @@ export function readPodError(
   files: RequestFiles | undefined,
   namespace: string | undefined,
 ): ParsedRequest | undefined {
-  const pods = () => files?.pods?.(namespace) ?? []
-  const volume = MOUNT.exec(text)?.[1]
-  if (volume !== undefined) return readMountError(text, volume, pods(), namespace ?? 'default')
+  if (isMountError(text)) return readMountError(text, files, namespace)
   const webhook = parseUrlAddress(WEBHOOK.exec(text)?.[1])
   if (webhook) return connectionsToParsedRequest([connectionToAddress(webhook, { podName: 'kube-apiserver' }, 0)])
   const error = readDialError(text)
   if (!error) return undefined
   const otherCause = whyNotByPolicy(text)
   if (otherCause !== undefined) return requestProblem(0, otherCause)
-  return findFailedConnections(error, files?.network?.(namespace) ?? NO_NETWORK, pods())
+  return findFailedConnections(error, files?.network?.(namespace) ?? NO_NETWORK, files?.pods?.(namespace) ?? [])
 }
 
 function readDialError(text: string): DialError | undefined {
@@ -64,20 +60,3 @@ function whyNotByPolicy(text: string): string | undefined {
 }
 
 const NO_NETWORK: FileNetwork = { services: [], hasGaps: false, isDenied: () => false }
-
-function readMountError(text: string, volume: string, filePods: readonly FilePod[], home: string): ParsedRequest {
-  const [, namespace, name] = POD.exec(text) ?? []
-  const isMeant = (pod: FilePod) =>
-    (name === undefined || pod.isNamed(name)) && (namespace === undefined || (pod.namespace ?? namespace) === namespace)
-  const pods = filePods.filter(pod => isMeant(pod) && pod.volumes().includes(volume))
-  if (pods.length === 0) {
-    const message = `No such pod in the files has a volume "${volume}". Name the pod and its volume, as in "${EXAMPLES.mount}".`
-    return requestProblem(0, message)
-  }
-  return {
-    requests: pods.map(pod => ({
-      pod: { namespace: pod.namespace ?? namespace ?? home, name: name ?? pod.name },
-      volume: { name: volume },
-    })),
-  }
-}

@@ -10,6 +10,7 @@ import { defineAnalyzer } from '../analyzer.ts'
 import { diffAuditPolicies } from './compare/diff.ts'
 import { editing } from './editor/editing.ts'
 import { explainAuditPolicy } from './explain.ts'
+import { findLoadingErrorCauses } from './loading/error-causes.ts'
 import { auditPolicyFindings } from './loading/findings.ts'
 import { describeAuditRejection } from './loading/load.ts'
 import { wildcardGroupFindings } from './loading/rejections.ts'
@@ -42,6 +43,7 @@ export default defineAnalyzer<AuditPolicy>({
   risks: (before, after, { version }) => findAuditPolicyRisks(before, after, version),
   questions: {
     diff: compared => completedTask(diffAuditPolicies(compared)),
+    findErrorCauses: findLoadingErrorCauses,
     explain(objects, { version }) {
       const policies = objects.map(object => {
         const analysis = validateAuditPolicyFile(object, version)

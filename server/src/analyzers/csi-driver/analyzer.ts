@@ -6,6 +6,7 @@ import { analyzeDriver } from './analyze.ts'
 import { diffDrivers } from './diff.ts'
 import { createDriverRuleContext, type DriverRuleContext } from './driver-context.ts'
 import { editing } from './editor/editing.ts'
+import { findImmutableFieldCauses } from './error-causes.ts'
 import { createMountExplainer } from './explain/explain.ts'
 import { findMountObstacle } from './obstacle.ts'
 import { findDriverReferences } from './references.ts'
@@ -34,6 +35,7 @@ export default defineAnalyzer<DriverRuleContext>({
     explain: createMountExplainer,
     diff: diffDrivers,
     obstacle: findMountObstacle,
+    findErrorCauses: findImmutableFieldCauses,
   },
   relations: {
     // There are few CSIDrivers, and each can determine which driver a nearby workload belongs to.

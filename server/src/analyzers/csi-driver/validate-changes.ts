@@ -25,6 +25,10 @@ const IMMUTABLE: readonly Immutable[] = [
 export const isImmutableDriverField = (field: string, version: Minor): boolean =>
   IMMUTABLE.some(immutableField => immutableField.field === field && version < immutableField.until)
 
+/** Finds the field that a path in a message of kube-apiserver means. */
+export const findImmutableFieldAt = (printedPath: string): ImmutableField | undefined =>
+  IMMUTABLE.find(({ field, path }) => printedPath === path || printedPath === `spec.${field}`)?.field
+
 export const validateDriverUpdate = (driver: CsiDriver, old: CsiDriver, version: Minor): ErrorOf<'changed'>[] =>
   IMMUTABLE.filter(({ until }) => version < until).flatMap(({ field, path }) => {
     const [before, after] = [fieldValue(old, field), fieldValue(driver, field)]

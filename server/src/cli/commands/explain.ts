@@ -4,6 +4,7 @@ import { explainRequest } from '../../features/query/explain.ts'
 import { parseCliArguments } from '../arguments.ts'
 import type { Command, ExitStatus } from '../command.ts'
 import { PATHS_HELP } from '../files.ts'
+import { formatErrorCauses } from '../formats/error-causes.ts'
 import { EXPLANATION_FORMATS, formatAnswers } from '../formats/explanation.ts'
 import { reportOtherGaps } from '../gaps.ts'
 import { createObjectNamer } from '../group.ts'
@@ -48,7 +49,7 @@ export const explainCommand: Command = { name: 'explain', summary: 'see which ru
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const parsed = parseCliArguments(args, { ...QUESTION_OPTIONS, verbose: { type: 'boolean' } })
   const format = parseChoiceOption('format', parsed.values.format, EXPLANATION_FORMATS) ?? 'text'
-  const { lines, chosen } = await openQuestions('explain', parsed, terminal)
+  const { lines, explainedErrors, chosen } = await openQuestions('explain', parsed, terminal)
   const answer = (request: Request) =>
     chosen.flatMap(({ snapshot, options, deployment }) =>
       runWithProgress(
@@ -61,6 +62,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const view = { ...terminal, isVerbose, nameObject: createObjectNamer(chosen.map(({ group }) => group)) }
   let status: ExitStatus = 0
   let between = ''
+  for (const error of explainedErrors) await terminal.out(formatErrorCauses(format, error, view.nameObject), format)
   for await (const { requests, main } of lines) {
     const answeredRequests = requests.map(request => ({ request, explanations: answer(request) }))
     const { answers, main: mainIndex } = moveAuditToSentRequests(answeredRequests, main)

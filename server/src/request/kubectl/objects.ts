@@ -1,7 +1,8 @@
-import type { Connection, RequestBody } from '../../api/request.ts'
+import type { Connection, ErrorCause, RequestBody } from '../../api/request.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
+import type { ObjectError } from '../object-error.ts'
 import { type Rejected, requestProblem } from '../problem.ts'
 import { type FindResource, type NamedTarget, resolveResourceName, resourceOfKind } from '../resource-words.ts'
 import type { MeantUser } from '../user.ts'
@@ -29,6 +30,8 @@ export interface RequestFiles {
   pods?(namespace: string | undefined): readonly FilePod[]
   /** For errors that name neither end of their connection. */
   network?(namespace: string | undefined): FileNetwork
+  /** Finds the places in the files that an error about a rejected object is about. */
+  findCauses?(error: ObjectError, kubernetesVersion: string | undefined): readonly ErrorCause[]
   resource: FindResource
   /** That of kubectl's context, if the objects are those of a running cluster. */
   namespace?: string | undefined
@@ -43,9 +46,17 @@ export interface FilePod {
   isNamed(podName: string): boolean
   /** The commands, arguments and environment values of its containers. */
   texts(): string[]
-  volumes(): string[]
+  volumes(): FileVolume[]
   /** The names of the Services that select it. */
   services(): string[]
+}
+
+export interface FileVolume {
+  name: string
+  /** The PersistentVolumes that are bound to its claims. `podName` is set if each pod has its own claim. */
+  bound: readonly { persistentVolume: string; podName?: string }[]
+  /** The driver that creates a PersistentVolume for a claim that the files do not bind. */
+  provisioner: string | undefined
 }
 
 export interface FileService extends Pick<FilePod, 'namespace' | 'name'> {

@@ -1,12 +1,10 @@
-import type { PodVolume } from '../../../cluster/pod-storage.ts'
+import { type ClaimedVolume, claimNameOfVolume, findClassOfClaim } from '../../../cluster/pod-claims.ts'
 import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../../cluster/storage.ts'
 import { findNearestWord } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import type { SourceWords } from '../../source-words.ts'
 import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
-
-type ClaimedVolume = Exclude<PodVolume, { source: 'csi' | 'other' }>
 
 /** A PVC-backed volume: the PersistentVolume bound to the claim, or what its class creates. `at`: in the pod. */
 export function resolveClaimedVolume(
@@ -15,7 +13,7 @@ export function resolveClaimedVolume(
   at: PlacedAt,
   storage: Storage,
 ): VolumeFacts | Unresolved {
-  const name = claimName(volume, pod.name)
+  const name = claimNameOfVolume(volume, pod.name)
   const claim = `${pod.namespace}/${name}`
   const written = storage.claims.find(
     volumeClaim => volumeClaim.namespace === pod.namespace && volumeClaim.name === name,
@@ -34,7 +32,7 @@ export function resolveClaimedVolume(
       at,
     }
   const claimAt = written ? { object: written.object, place: atEntry(written.spec.path) } : at
-  const storageClass = classOf(spec, storage)
+  const storageClass = findClassOfClaim(spec, storage)
   if (!storageClass)
     return {
       problem: words => missingClass(claim, spec, storage, words),
@@ -42,12 +40,6 @@ export function resolveClaimedVolume(
       at: claimAt,
     }
   return madeFacts(volume, spec, storageClass)
-}
-
-/** Claims for generic ephemeral volumes are named POD-VOLUME, those of a StatefulSet VOLUME-POD. */
-function claimName(volume: ClaimedVolume, pod: string): string {
-  if (volume.source === 'claim') return volume.claim
-  return volume.of === 'pod' ? `${pod}-${volume.name}` : `${volume.name}-${pod}`
 }
 
 function boundFacts({ name, readOnly }: ClaimedVolume, bound: PersistentVolume): VolumeFacts | Unresolved {
@@ -100,11 +92,6 @@ function madeFacts({ name, readOnly }: ClaimedVolume, spec: ClaimSpec, storageCl
     at: { object: storageClass.object, place: atValue([...storageClass.path, 'provisioner']) },
   }
 }
-
-const classOf = ({ className }: ClaimSpec, { classes }: Storage): StorageClass | undefined =>
-  className === undefined
-    ? classes.find(storageClass => storageClass.isDefault)
-    : classes.find(storageClass => storageClass.name === className)
 
 function missingClaim(claim: string, { claims }: Storage, { Source, has }: SourceWords): string {
   const near = findNearestWord(

@@ -1,0 +1,29 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { ObjectError } from '../../request/object-error.ts'
+import { atKey } from '../../yaml/path.ts'
+import type { Finding } from '../finding.ts'
+import { quoteIfNeeded } from '../quoting.ts'
+import { readDriverName } from './driver-of.ts'
+import { driverFieldPath } from './model.ts'
+import { readDriver } from './read.ts'
+import { findImmutableFieldAt } from './validate-changes.ts'
+
+/** Finds the fields of a CSIDriver that the error "field is immutable" names. */
+export function findImmutableFieldCauses(
+  object: KubernetesObject,
+  error: ObjectError,
+): Pick<Finding, 'at' | 'message'>[] {
+  if (error.type !== 'immutable' || readDriverName(object) !== error.name) return []
+  const driver = readDriver(object.root, object.path, object.document.problems.length === 0)
+  const remedy = `Delete and recreate CSIDriver ${quoteIfNeeded(error.name)}; running pods keep their volumes.`
+  return error.fields
+    .flatMap(path => findImmutableFieldAt(path) ?? [])
+    .map(field => {
+      const isSet = driver.given.has(field)
+      const value = isSet ? 'this value' : 'the default, which applies here'
+      return {
+        at: atKey(isSet ? driverFieldPath(driver, field) : [...object.path, 'spec']),
+        message: `${field} is immutable, and the cluster does not have ${value}. ${remedy}`,
+      }
+    })
+}

@@ -1,0 +1,68 @@
+/** How the volume of a pod leads to its claim, and from there to a PersistentVolume or a StorageClass. */
+
+import { isPodNameOf } from './find-workload.ts'
+import type { PodVolume } from './pod-storage.ts'
+import { readPodStorage } from './read-pod-storage.ts'
+import type { ClaimSpec, Storage, StorageClass } from './storage.ts'
+import type { Workload } from './workload.ts'
+
+export type ClaimedVolume = Exclude<PodVolume, { source: 'csi' | 'other' }>
+
+/** A volume of a workload, with the other names that events have for it. */
+export interface VolumeNames {
+  name: string
+  /** The PersistentVolumes that are bound to its claims. `podName` is set if each pod has its own claim. */
+  bound: { persistentVolume: string; podName?: string }[]
+  /** The driver that creates a PersistentVolume for a claim that the files do not bind. */
+  provisioner: string | undefined
+}
+
+/** Names the claim of a volume: POD-VOLUME for a generic ephemeral volume, and VOLUME-POD in a StatefulSet. */
+export function claimNameOfVolume(volume: ClaimedVolume, pod: string): string {
+  if (volume.source === 'claim') return volume.claim
+  return volume.of === 'pod' ? `${pod}-${volume.name}` : `${volume.name}-${pod}`
+}
+
+export const findClassOfClaim = ({ className }: ClaimSpec, { classes }: Storage): StorageClass | undefined =>
+  className === undefined
+    ? classes.find(storageClass => storageClass.isDefault)
+    : classes.find(storageClass => storageClass.name === className)
+
+/** Lists the volumes of a workload, so that an error which names a PersistentVolume can lead to one of them. */
+export const listVolumeNames = (workload: Workload, storage: Storage): VolumeNames[] =>
+  readPodStorage(workload).volumes.map(volume => {
+    const { name } = volume
+    if (volume.source === 'csi' || volume.source === 'other') return { name, bound: [], provisioner: undefined }
+    const bound = findBoundVolumes(volume, workload, storage)
+    const isStatic = volume.source === 'claim' && bound.length > 0
+    return { name, bound, provisioner: isStatic ? undefined : findProvisioner(volume, workload, storage) }
+  })
+
+function findBoundVolumes(volume: ClaimedVolume, workload: Workload, storage: Storage): VolumeNames['bound'] {
+  return listBoundClaims(workload.namespace, storage).flatMap(({ claim, persistentVolume }) => {
+    if (volume.source === 'claim') return volume.claim === claim ? [{ persistentVolume }] : []
+    const affixLength = volume.name.length + 1
+    const podName = volume.of === 'pod' ? claim.slice(0, -affixLength) : claim.slice(affixLength)
+    const isOfWorkload = podName === workload.name || isPodNameOf(podName, workload)
+    return isOfWorkload && claimNameOfVolume(volume, podName) === claim ? [{ persistentVolume, podName }] : []
+  })
+}
+
+/** Lists the claims of a namespace that name a PersistentVolume, or that one names in its claimRef. */
+function listBoundClaims(namespace: string, storage: Storage): { claim: string; persistentVolume: string }[] {
+  const byClaimRef = storage.volumes
+    .filter(({ claim }) => claim.startsWith(`${namespace}/`))
+    .map(({ claim, name }) => ({ claim: claim.slice(namespace.length + 1), persistentVolume: name }))
+  const byVolumeName = storage.claims
+    .filter(claim => claim.namespace === namespace && claim.spec.volumeName !== '')
+    .map(({ name, spec }) => ({ claim: name, persistentVolume: spec.volumeName }))
+  return [...byClaimRef, ...byVolumeName]
+}
+
+function findProvisioner(volume: ClaimedVolume, { namespace }: Workload, storage: Storage): string | undefined {
+  const spec =
+    volume.source === 'template'
+      ? volume.spec
+      : storage.claims.find(claim => claim.namespace === namespace && claim.name === volume.claim)?.spec
+  return spec && findClassOfClaim(spec, storage)?.provisioner
+}

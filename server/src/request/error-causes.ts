@@ -1,0 +1,35 @@
+import type { ErrorCause } from '../api/request.ts'
+import type { RequestFiles } from './kubectl/objects.ts'
+import { type ObjectError, parseObjectError } from './object-error.ts'
+import { type Rejected, requestProblem } from './problem.ts'
+
+const UNREADABLE_POLICY =
+  "kube-apiserver cannot read the file in --audit-policy-file. Check the path, and that a volume mounts it into kube-apiserver's pod."
+
+/** Leads from an error about a rejected object to its places in the files; undefined if the text is not such an error. */
+export function explainObjectError(
+  text: string,
+  files: RequestFiles | undefined,
+  kubernetesVersion: string | undefined,
+): Rejected | undefined {
+  const error = parseObjectError(text)
+  if (!error) return undefined
+  if (error.type === 'audit-policy' && error.isUnreadable) return requestProblem(0, UNREADABLE_POLICY)
+  const causes = preferNamedFile(files?.findCauses?.(error, kubernetesVersion) ?? [], error)
+  if (causes.length === 0) return requestProblem(0, describeMissingObject(error))
+  const sentences = causes.map(({ uri, range, message }) => `${fileNameOf(uri)}:${range.start.line + 1}: ${message}`)
+  return { problem: { ...requestProblem(0, sentences.join(' ')).problem, causes } }
+}
+
+/** Keeps the causes in the file that the error names, if there are any. On a node, a file often has another name. */
+function preferNamedFile(causes: readonly ErrorCause[], error: ObjectError): ErrorCause[] {
+  const inNamedFile = causes.filter(({ uri }) => error.type === 'audit-policy' && fileNameOf(uri) === error.fileName)
+  return inNamedFile.length > 0 ? inNamedFile : [...causes]
+}
+
+const fileNameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
+
+const describeMissingObject = (error: ObjectError): string =>
+  error.type === 'immutable'
+    ? `${error.kind} "${error.name}" is not in these files. To change an immutable field, delete and recreate the ${error.kind}.`
+    : 'These files have no audit policy that kube-apiserver rejects. Check the Kubernetes version, and compare the file on the node with them.'
