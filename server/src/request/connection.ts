@@ -50,9 +50,9 @@ export function parseUrlAddress(url = ''): Address | undefined {
 
 /** As DNS resolves it, a host without a dot is a Service in the namespace of the source. */
 export function connectionToAddress({ host, port }: Address, from: End, offset: number): Connection | Rejected {
-  const namespace = 'namespace' in from && isDns1123Label(host) && host !== LOCALHOST ? from.namespace : undefined
-  const to =
-    namespace === undefined ? parseConnectionEnd({ text: host, offset, quoted: false }) : { namespace, service: host }
+  const isService = !('ip' in from) && isDns1123Label(host) && host !== LOCALHOST
+  const home = 'namespace' in from && from.namespace !== undefined && { namespace: from.namespace }
+  const to = isService ? { ...home, service: host } : parseConnectionEnd({ text: host, offset, quoted: false })
   if ('problem' in to) return to
   const service = parseProtocolAndPort([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
   return 'problem' in service ? service : { from, to, ...service }
@@ -168,12 +168,16 @@ const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Wor
 })
 
 /** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
-export const formatConnection = ({ from, to, protocol, port }: Connection): string =>
-  [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
+export function formatConnection({ from, to, protocol, port }: Connection): string {
+  // Only in a URL does a name without a namespace mean a Service, even if a workload has the same name.
+  if ('service' in to && to.namespace === undefined && (protocol ?? 'TCP') === 'TCP')
+    return `${formatEnd(from)} → tcp://${[to.service, port].filter(Boolean).join(':')}`
+  return [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
+}
 
 function formatEnd(end: End): string {
   if ('ip' in end) return end.ip
-  if ('service' in end) return `${end.service}.${end.namespace}.svc`
+  if ('service' in end) return end.namespace === undefined ? end.service : `${end.service}.${end.namespace}.svc`
   const place = end.namespace === undefined ? '' : `${end.namespace}/`
   if ('podName' in end) return `${place}${end.podName}`
   if ('workload' in end) return `${place}${end.workload.kind}/${end.workload.name}`
@@ -187,7 +191,7 @@ export function isConnectionEnd(value: unknown): value is End {
   if (!isRequestMapping(value)) return false
   const { ip, namespace, podName, workload, service, podLabels, namespaceLabels } = value
   if (ip !== undefined) return isText(ip)
-  if (service !== undefined) return isText(service) && isText(namespace)
+  if (service !== undefined) return isText(service) && (namespace === undefined || isText(namespace))
   const isNamed = isText(podName) || isWorkload(workload) || isTextMap(podLabels)
   return (
     (namespace === undefined || isText(namespace)) && isNamed && [podLabels, namespaceLabels].every(isTextMapOrNone)

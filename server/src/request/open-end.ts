@@ -93,7 +93,7 @@ function possibleDestinations(error: DialError, services: readonly FileService[]
   const withPort = isUnknown ? services.filter(({ ports }) => ports.includes(port)) : []
   const inCluster = withPort.map(service => {
     const { namespace, name } = service
-    const to = namespace === undefined ? { podName: name } : { namespace, service: name }
+    const to = { ...(namespace !== undefined && { namespace }), service: name }
     return destinationAt(titleOfPod(service), [name, namespace ?? []].flat().join('.'), to)
   })
   // The Service "kubernetes" always has the first address of the range for Services.

@@ -42,7 +42,7 @@ export const resolveDestination = ({ to, port }: Connection, cluster: ManifestCl
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
   if ('ip' in end && end.entity) return { end: entityEndpoint(end.ip, end.entity) }
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
-  if ('service' in end) return serviceEndpoint(end.namespace, end.service, cluster)
+  if ('service' in end) return serviceEndpoint(end.namespace ?? cluster.namespace, end.service, cluster)
   if ('podName' in end && end.namespace === undefined) return { end: hostEndpoint(end.podName, port === undefined) }
   const { namespace = cluster.namespace } = end
   const { podLabels } = end

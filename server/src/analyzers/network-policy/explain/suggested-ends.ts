@@ -26,7 +26,7 @@ export function suggestConnections(
   ofPolicies: readonly string[],
 ): SuggestedConnection[] {
   const ends = [connection.from, connection.to].map(end => asService(end, cluster, ofPolicies))
-  const known = ends.map(end => knownHomes(end, cluster))
+  const known = ends.map(end => homesBySource(end, connection.from, cluster) ?? knownHomes(end, cluster))
   const areFilesPlaced = cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, ofPolicies)
   const anywhere = areFilesPlaced ? [...known.flatMap(homes => homes ?? []), ...ofPolicies, FILES_NAMESPACE] : []
   const homes = known.map(
@@ -89,6 +89,13 @@ const COMPONENT_HOMES = new Map<string | undefined, readonly string[]>([
   [KUBELET, []],
 ])
 
+/** The namespaces in which DNS looks up a Service that is named without one; undefined if the source does not tell. */
+function homesBySource(end: End, source: End, cluster: ManifestCluster): readonly string[] | undefined {
+  if (!('service' in end) || end.namespace !== undefined) return undefined
+  const sourceHomes = knownHomes(source, cluster)
+  return sourceHomes?.length ? sourceHomes : undefined
+}
+
 /** The namespaces that an end can be in; none for addresses, undefined if no file has the name. */
 function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | undefined {
   if ('ip' in end || isHost(end, cluster)) return []
@@ -104,5 +111,8 @@ function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | und
 const isPodOf = (end: End, workload: Workload): boolean =>
   'podName' in end && end.podName.startsWith(workload.name) && findWorkloadOfPod([workload], end.podName) !== undefined
 
-const nameOf = (end: End): string | undefined =>
-  'workload' in end ? end.workload.name : 'podName' in end ? end.podName : undefined
+function nameOf(end: End): string | undefined {
+  if ('workload' in end) return end.workload.name
+  if ('service' in end) return end.service
+  return 'podName' in end ? end.podName : undefined
+}
