@@ -11,20 +11,26 @@ import { quoteShellWord } from './words.ts'
  * these are sufficient, or else its fields as JSON.
  */
 export function formatRequestLine(request: ApiRequest): string {
+  const shortLine = findShortRequestLine(request)
+  if (shortLine !== undefined) return shortLine
   const { user, groups, ...rest } = request
   const attributes = normalizeRequest(request)
-  const candidates = [
-    attributes.resourceRequest ? verbLine(attributes, request.labels) : undefined,
-    httpLine(attributes),
-  ]
-  const fitting = candidates.find(line => says(line, request))
-  if (fitting !== undefined) return fitting
   const identity = attributes.user === undefined ? { user: null } : { user: attributes.user, groups: attributes.groups }
   return JSON.stringify({
     ...identity,
     ...rest,
     ...(attributes.resourceRequest && { subresource: attributes.subresource }),
   })
+}
+
+/** Writes the request as verb and resource, or as an HTTP line; undefined if neither can express it. */
+export function findShortRequestLine(request: ApiRequest): string | undefined {
+  const attributes = normalizeRequest(request)
+  const candidates = [
+    attributes.resourceRequest ? verbLine(attributes, request.labels) : undefined,
+    httpLine(attributes),
+  ]
+  return candidates.find(line => says(line, request))
 }
 
 /** Whether the line is parsed as this request, including the parts that only some kinds use. */

@@ -193,6 +193,13 @@ describe('the other parts of an editor for a CSIDriver', () => {
     assert.deepEqual(listRequestExamples(objects, workspace(DRIVER)), ['mount shop/web volume creds'])
   })
 
+  it('without a pod, the example is for a sample pod, which the answer states', () => {
+    const objects = parseStream(DRIVER).documents.flatMap(document => supportedObjects(URI, document))
+    const [example = ''] = listRequestExamples(objects)
+    assert.match(example, /^mount \S+$/)
+    assert.match(JSON.stringify(explain([{ uri: URI, text: DRIVER }], example)), /No pod was given/)
+  })
+
   it('an answer is short', () => {
     const [object] = parseStream(DRIVER).documents.flatMap(document => supportedObjects(URI, document))
     const texts = [

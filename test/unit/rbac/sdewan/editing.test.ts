@@ -178,6 +178,25 @@ test('the example request of a role writes a bucket that its annotation allows',
   assert.match(example ?? '', /^create ipsecsites\S+ -n edge -l sdewan-bucket-type=team-example --as /)
 })
 
+for (const rule of [
+  '{apiGroups: [batch.sdewan.akraino.org], resources: [mwan3policies, mwan3rules], verbs: [get, create]}',
+  '{apiGroups: ["*"], resources: ["*"], verbs: ["*"]}',
+]) {
+  test(`the first example has a bucket for the rule ${rule}`, () => {
+    const [header] = role(`'{"mwan3rules": ["team"]}'`).split('rules:\n')
+    const text = `${header}rules: [{apiGroups: [""], resources: [pods], verbs: [get]}, ${rule}]\n`
+    const objects = parseStream(text).documents.flatMap(document => supportedObjects('role.yaml', document))
+    assert.match(listRequestExamples(objects)[0] ?? '', /^create mwan3rules\S+ -n edge -l sdewan-bucket-type=team /)
+  })
+}
+
+test('a request that only JSON can express is not an example', () => {
+  const [header] = role(`'{}'`).split('rules:\n')
+  const text = `${header}rules: [{apiGroups: [""], resources: [pods], verbs: [read]}]\n`
+  const objects = parseStream(text).documents.flatMap(document => supportedObjects('role.yaml', document))
+  assert.deepEqual(listRequestExamples(objects), [])
+})
+
 test('the hover of a cloud annotation describes it', () => {
   const { text, position } = cursorIn(
     'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web, annotations: {eks.amazonaws.com/to|ken-expiration: "60"}}\n',

@@ -6,6 +6,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { readPodStorage } from '../../../cluster/read-pod-storage.ts'
 import { NEWEST } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { createSampleMount, isDriverName } from '../../../request/mount.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Hint, Outline } from '../../editing.ts'
@@ -74,8 +75,12 @@ function mountsByDriver(cluster: ManifestCluster) {
 const mountsOf = (object: KubernetesObject, { deployed }: CheckContext): Mount[] =>
   (deployed?.().cluster.memo(mountsByDriver).get(readDriverName(object)) ?? []).map(({ mount }) => mount)
 
+/** Lists the mounts of the driver's volumes in the files, or else that of a sample pod. */
 function examples(object: KubernetesObject, context: CheckContext): Mount[] {
-  return mountsOf(object, context).slice(0, DISPLAY_LIMITS.items)
+  const mounts = mountsOf(object, context)
+  if (mounts.length > 0) return mounts.slice(0, DISPLAY_LIMITS.items)
+  const name = readDriverName(object)
+  return isDriverName(name) ? [createSampleMount(name)] : []
 }
 
 function summary(object: KubernetesObject, context: CheckContext): string | undefined {

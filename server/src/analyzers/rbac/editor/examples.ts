@@ -33,7 +33,9 @@ export function listRbacExampleRequests(object: KubernetesObject, context: Check
     const rules = index.rulesOf(role).map(({ rule }) => rule)
     const names = resolveBucketNames(context.bucketPermission)
     const entries = readBucketAnnotation(object, names.annotation)?.entries ?? []
-    const asked = entries.length > 0 ? rules.map(rule => writesOf(rule, names)) : rules
+    const guardedWrites = rules.flatMap(rule => narrowToGuardedWrite(rule, entries, names) ?? [])
+    const otherRules = rules.filter(rule => narrowToGuardedWrite(rule, entries, names) === undefined)
+    const asked = [...guardedWrites, ...otherRules]
     return requestsFor(asked, who, binding?.namespace || placed.namespace).map(request =>
       withBucket(request, entries, names),
     )
@@ -46,16 +48,31 @@ export function listRbacExampleRequests(object: KubernetesObject, context: Check
 const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] =>
   rules.slice(0, DISPLAY_LIMITS.items).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
 
-/** The annotation only decides about writes. */
-function writesOf(rule: PolicyRule, names: BucketNames): PolicyRule {
-  const verbs = rule.verbs.includes('*') ? ['create'] : rule.verbs.filter(verb => !READ_VERBS.includes(verb))
-  return ruleHasGuardedGroup(rule, names) && verbs.length > 0 ? { ...rule, verbs } : rule
+/** Narrows a rule to the writes that the annotation has a bucket for; undefined if it grants none of them. */
+function narrowToGuardedWrite(
+  rule: PolicyRule,
+  entries: readonly BucketEntry[],
+  names: BucketNames,
+): PolicyRule | undefined {
+  const verbs = rule.verbs.includes('*') ? ['create'] : rule.verbs.filter(verb => WRITES_WITH_BUCKET.includes(verb))
+  const keys = entries.filter(({ values }) => values.length > 0).map(({ key }) => key)
+  const withBuckets = resourcesMatchingKeys(keys, names)
+  const resources = rule.resources.includes('*')
+    ? withBuckets
+    : rule.resources.filter(resource => withBuckets.includes(resource))
+  if (!ruleHasGuardedGroup(rule, names) || verbs.length === 0 || resources.length === 0) return undefined
+  return { ...rule, apiGroups: [names.group], resources, verbs }
 }
+
+/** The webhook fails for deletecollection, whatever the bucket is. */
+const WRITES_WITH_BUCKET: readonly string[] = ['create', 'update', 'patch', 'delete']
 
 /** With the label of a bucket that the annotation allows. */
 function withBucket(request: ApiRequest, entries: readonly BucketEntry[], names: BucketNames): ApiRequest {
   const { apiGroup, resource = '', verb } = request
-  const entry = entries.find(({ key }) => resourcesMatchingKeys([key], names).includes(resource))
+  const entry = entries.find(
+    ({ key, values }) => values.length > 0 && resourcesMatchingKeys([key], names).includes(resource),
+  )
   const bucket = entry?.values[0]?.pattern?.replaceAll('*', 'example').replaceAll('?', 'x')
   if (!bucket || apiGroup !== names.group || READ_VERBS.includes(verb)) return request
   return { ...request, labels: { [names.label]: bucket } }
