@@ -25,7 +25,7 @@ export const unknownResourceCheck = defineListCheck({
       if (grants && item === 'namespace/metrics') continue
       const path = [...list.path, 'resources']
       const at = atValue([...path, index])
-      const suggestion = ('suggestion' in fault ? fault.suggestion : undefined) ?? ''
+      const suggestion = correctSubresource(list, ('suggestion' in fault ? fault.suggestion : undefined) ?? '', version)
       const isRight = suggestion !== '' && isServed(list, suggestion, version)
       const fixes = isRight ? correctItemFix({ path, items: list.resources }, index, [suggestion]) : []
       const isGranted = (name: string) =>
@@ -73,6 +73,14 @@ export const unknownResourceCheck = defineListCheck({
 function haveGroups({ groups }: ResourceList): string {
   const names = joinShortList(groups, 'and', apiGroupInWords)
   return `${capitalize(names)} ${groups.length > 1 ? 'have' : 'has'}`
+}
+
+/** Corrects the subresource of a suggestion, which can be misspelled as well: "pod/logs" means "pods/log". */
+function correctSubresource({ groups }: ResourceList, suggestion: string, version: Minor): string {
+  if (!suggestion.includes('/')) return suggestion
+  const faults = groups.map(group => findResourceFault(group, suggestion, version))
+  if (faults.includes(undefined)) return suggestion
+  return faults.find(fault => fault?.fault === 'subresource')?.suggestion ?? suggestion
 }
 
 /** For "namespace/healthz" the plural has no such subresource either. */
