@@ -72,7 +72,7 @@ async function askFromPalette(code: VsCode): Promise<void> {
     '7 ✗ only for system:kube-proxy',
     '13 ✗ secrets is not pods',
     '15 ✓ matches this request',
-    '20 – rule 4 not reached',
+    '20 – rule 4 not reached, but would match',
   ])
 }
 
@@ -84,7 +84,7 @@ async function readTree(code: VsCode): Promise<void> {
       'rule 3 | Metadata',
       '  resources | secrets (core)',
       '  writes | ResponseComplete; no bodies',
-      '2 other rules | do not match; rule 4: not reached',
+      '2 other rules | do not match; rule 4: not reached, but would match',
     ]),
   )
   await code.screenshot('explained')

@@ -58,7 +58,7 @@ async function fix(code: VsCode): Promise<void> {
     const [verdict = '', ...steps] = await rows(code)
     assert.match(verdict, /^Allowed/)
     assert.deepEqual(steps.slice(-4), [
-      '    Role edge/app-intent | 2 entries  app-intent.yaml',
+      '    Role edge/app-intent | the annotation allows the bucket  app-intent.yaml',
       '      mwan3rules | matches the resource and the bucket',
       '        app-intent | matches the bucket',
       '      1 other rule | does not match',
@@ -67,7 +67,10 @@ async function fix(code: VsCode): Promise<void> {
   await eventually(async () => {
     const [rule = '', ...entries] = (await notes(code)).reverse()
     assert.match(rule, RULE)
-    assert.deepEqual(entries.reverse(), ['8 ✓ 2 entries', '10 ✓ matches the resource and the bucket'])
+    assert.deepEqual(entries.reverse(), [
+      '8 ✓ the annotation allows the bucket',
+      '10 ✓ matches the resource and the bucket',
+    ])
   })
   await code.screenshot('permission-allowed')
   const before = readFileSync(`${folder}/${role}`, 'utf8')

@@ -71,7 +71,7 @@ const cases: Case[] = [
       '✓ rule 5: Metadata @ rules[4]',
       '  ✓ resources: pods/log (core) @ rules[4].resources[0].resources[0]',
       '  ✓ writes: ResponseStarted, ResponseComplete; no bodies @ rules[4].level',
-      '– rules 6 to 9: not reached @ rules[5]',
+      '– rules 6 to 9: not reached, but rule 8 would match @ rules[5]',
     ],
   },
   {
@@ -215,7 +215,7 @@ test('the rules after the one that decides are one step, however many', () => {
     path: '/',
   })
   assert.equal(trace.length, 3)
-  assert.equal(trace.at(-1), '– rules 2 to 2000: not reached @ rules[1]')
+  assert.equal(trace.at(-1), '– rules 2 to 2000: not reached, but rule 2 would match @ rules[1]')
 })
 
 test('a stage that is omitted everywhere leaves nothing to write', () => {

@@ -40,7 +40,7 @@ test('each rule has a few words at the line that decides, and the hover has the 
     [
       '4 near ✗ pods does not include pods/log',
       '5 match ✓ matches this request',
-      '8 other – rules 3 and 4 not reached',
+      '8 other – rules 3 and 4 not reached, but rule 3 would match',
     ],
   )
   assert.match(notes[0]?.hover.join() ?? '', /^✗ rule 1: resources: pods does not include pods\/log/)

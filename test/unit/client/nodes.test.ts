@@ -39,9 +39,9 @@ test('the verdict comes first, then its reason, then the rule that decides, and 
     'v match rule 2: Metadata',
     '    match verbs: get',
     '    match writes: ResponseComplete; no bodies',
-    '> not-reached 1 other rule: does not match; rule 3: not reached',
+    '> not-reached 1 other rule: does not match; rule 3: not reached, but would match',
     '    no-match rule 1: users: only for bob',
-    '    not-reached rule 3: not reached',
+    '    not-reached rule 3: not reached, but would match',
   ]))
 
 test('a long reason has one row, policies name their files, and only the direction that decides is open', () => {

@@ -31,7 +31,8 @@ export function explainAuditPolicy(
   rejection?: string,
 ): ExplanationDraft {
   const attributes = normalizeRequest(request)
-  const rule = policy.rules.find(auditRule => !auditRule.incomplete && auditRuleMatches(auditRule, attributes, version))
+  const isMatch = (auditRule: AuditRule) => !auditRule.incomplete && auditRuleMatches(auditRule, attributes, version)
+  const rule = policy.rules.find(isMatch)
   const open = uncertainRules(policy).filter(
     uncertainRule =>
       uncertainRule.index < (rule?.index ?? policy.rules.length) &&
@@ -51,7 +52,7 @@ export function explainAuditPolicy(
       ...(rule
         ? [
             buildDecidingRuleStep(rule, outcome, attributes, version),
-            ...buildUnreachedRuleSteps(policy.rules.slice(rule.index + 1), object),
+            ...buildUnreachedRuleSteps(policy.rules.slice(rule.index + 1), isMatch, object),
           ]
         : []),
     ],

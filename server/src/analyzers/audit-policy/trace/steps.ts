@@ -70,8 +70,15 @@ function levelInWords({ level }: AuditRule): string {
   return LEVELS.some(known => known === level) ? level : `without a known level (${quoteIfNeeded(level)})`
 }
 
-/** One step for all rules after the one that decides. Its range extends from the first to the last of them. */
-export function buildUnreachedRuleSteps(rules: readonly AuditRule[], { document }: KubernetesObject): StepDraft[] {
+/**
+ * One step for all rules after the one that decides. Its range extends from the first to the last of them. It names
+ * the first of them that would match the request.
+ */
+export function buildUnreachedRuleSteps(
+  rules: readonly AuditRule[],
+  isMatch: (rule: AuditRule) => boolean,
+  { document }: KubernetesObject,
+): StepDraft[] {
   const [first] = rules
   const last = rules.at(-1)
   if (first === undefined || last === undefined) return []
@@ -81,7 +88,14 @@ export function buildUnreachedRuleSteps(rules: readonly AuditRule[], { document 
   const { end } = spanOfPlace(document.root, atEntry(last.path))
   // With aliases, the last rule can be above the first.
   const at = start < end ? { ...atEntry(first.path), span: { start, end } } : atEntry(first.path)
-  return [{ role: 'rule', label, result: 'not-reached', reason: 'not reached', at }]
+  return [
+    { role: 'rule', label, result: 'not-reached', reason: describeUnreachedRules(rules, rules.find(isMatch)), at },
+  ]
+}
+
+function describeUnreachedRules(rules: readonly AuditRule[], nextMatch: AuditRule | undefined): string {
+  if (!nextMatch) return 'not reached'
+  return rules.length === 1 ? 'not reached, but would match' : `not reached, but ${ruleLabel(nextMatch)} would match`
 }
 
 const ruleLabel = (rule: AuditRule): string => `rule ${rule.index + 1}`

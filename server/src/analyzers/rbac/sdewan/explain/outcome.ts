@@ -1,5 +1,4 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
-import { capitalize } from '../../../../base/wording.ts'
 import { type Reason, withRemarks } from '../../../explanation.ts'
 import type { BucketResult } from './results.ts'
 
@@ -29,5 +28,5 @@ export function withWebhookReason(rbac: Reason, evaluated: BucketResult | undefi
     : webhook === 'error'
       ? 'fails'
       : `denies bucket ${evaluated.denied?.bucket}`
-  return { text: `RBAC allows it, but the webhook ${what}`, remarks: [capitalize(reason)] }
+  return { text: `RBAC allows it, but the webhook ${what}` }
 }

@@ -113,12 +113,13 @@ function evaluatedBindingStep(evaluated: EvaluatedBinding): StepDraft {
 
 function roleStep({ role, roleTitle, annotation, entries, result, binding }: EvaluatedBinding): StepDraft {
   const fits = entries.some(entryAllowsBucket)
-  const count = `${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`
+  const effect = fits ? 'the annotation allows the bucket' : 'the annotation does not allow the bucket'
+  const fault = result === 'unreadable' ? 'not valid' : 'ignored'
   return {
     role: 'policy',
     label: roleTitle,
     result: result === 'unknown' ? 'depends' : fits ? 'match' : 'no-match',
-    reason: annotation?.grants ? count : result === 'unreadable' ? 'not valid' : 'ignored',
+    reason: annotation?.grants ? effect : fault,
     object: role?.object ?? binding.object,
     at: atKey(annotation?.path ?? []),
     steps: entries.map(entry => entryStep(entry, annotation)),
