@@ -1,13 +1,14 @@
+import { locateErrorCauses } from '../analyzers/error-causes.ts'
 import { analyzerById, analyzers } from '../analyzers/index.ts'
 import { objectsOfDocument } from '../analyzers/objects.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
 import { memoize, once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
 import { isPodNameOf } from '../cluster/find-workload.ts'
+import { listVolumeNames } from '../cluster/pod-claims.ts'
 import { readAccessObject } from '../cluster/read-access.ts'
 import { readPodTexts } from '../cluster/read-containers.ts'
 import type { Definition } from '../cluster/read-definition.ts'
-import { readPodStorage } from '../cluster/read-pod-storage.ts'
 import type { Service, Workload } from '../cluster/workload.ts'
 import { formatIp } from '../kubernetes/ip.ts'
 import { findResourceInGroup, isBuiltInGroup } from '../kubernetes/resources.ts'
@@ -64,6 +65,15 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
         .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && toFileObject(object)) || [])),
     pods: memoize(namespace => listPods(clusterIn(namespace))),
     network: memoize(namespace => describeNetwork(clusterIn(namespace))),
+    findCauses(error, kubernetesVersion) {
+      const causesIn = ({ policies }: Cluster) =>
+        policies.flatMap(policy =>
+          locateErrorCauses(policy, error, resolveVersionRange(kubernetesVersion, policy.object).to),
+        )
+      // Only a built object has the values of patches and charts, but the chosen deployments can lack it.
+      const deployedCauses = causesIn(clusterIn(undefined))
+      return deployedCauses.length > 0 ? deployedCauses : causesIn(written())
+    },
     resource: Object.assign(resource, { version: cluster && resolveVersionRange(cluster.version).to }),
     namespace: cluster?.namespace,
     user: (name, namespace) => findMeantUser(name, snapshot, namespace),
@@ -78,7 +88,7 @@ const listPods = ({ manifests }: Cluster): FilePod[] =>
     name: workload.name,
     isNamed: name => name === workload.name || isPodNameOf(name, workload),
     texts: once(() => readPodTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
-    volumes: once(() => readPodStorage(workload).volumes.map(({ name }) => name)),
+    volumes: once(() => listVolumeNames(workload, manifests.storage)),
     services: once(() =>
       manifests.services.filter(service => selectsWorkload(service, workload)).map(({ name }) => name),
     ),

@@ -2,7 +2,7 @@ import type { ApiRequest, Request } from '../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { formatRequestTitle } from '../../request/format-request.ts'
-import { formatRequestLine } from '../../request/request-line.ts'
+import { findShortRequestLine } from '../../request/request-line.ts'
 import { createCheckContext, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 
@@ -17,11 +17,11 @@ export function* requestExamplesTask(
   const decidedRequests = yield* flatMapTask(objects.slice(0, DISPLAY_LIMITS.names), ({ object, analyzer }) =>
     analyzer.editing.examples(object, createCheckContext(options, analyzer, object)),
   )
-  return [...new Set(decidedRequests.map(lineOf))]
+  return [...new Set(decidedRequests.flatMap(request => lineOf(request) ?? []))]
 }
 
-const lineOf = (request: Request): string =>
-  'verb' in request ? formatRequestLine(withoutVersion(request)) : formatRequestTitle(request)
+const lineOf = (request: Request): string | undefined =>
+  'verb' in request ? findShortRequestLine(withoutVersion(request)) : formatRequestTitle(request)
 
 /** Short lines name no API version, and audit rules do not check it. */
 const withoutVersion = ({ apiVersion: _, ...request }: ApiRequest): ApiRequest => request
