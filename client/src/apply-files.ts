@@ -2,7 +2,7 @@ import { l10n, Range, type TextDocument, Uri, WorkspaceEdit, window, workspace }
 import type { EditedFile } from '../../server/src/lsp/protocol.ts'
 import { fileNameOfUri } from './explain/file-names.ts'
 import { isGoDocument } from './languages.ts'
-import { disableMarkdownLinks } from './without-links.ts'
+import { notify } from './notifications.ts'
 
 type FileEdits = Omit<EditedFile, 'after'>
 
@@ -15,7 +15,7 @@ export async function applyEditsInWorkspace(files: readonly FileEdits[]): Promis
   const goDocuments = documents.filter(document => document !== undefined).filter(isGoDocument)
   const isCurrent = files.every(({ before }, index) => hasDocumentText(documents[index], before))
   if (!isCurrent || !(await workspace.applyEdit(toWorkspaceEdit(files)))) {
-    window.showErrorMessage(whyNotApplied(goDocuments))
+    notify('error', whyNotApplied(goDocuments))
     return false
   }
   await Promise.all(goDocuments.map(document => document.save()))
@@ -49,7 +49,5 @@ function whyNotApplied(goDocuments: readonly TextDocument[]): string {
   const unsaved = goDocuments.find(({ isDirty }) => isDirty)
   if (!unsaved) return l10n.t('The edit is not applied, because a file has changed. Try again.')
   const name = fileNameOfUri(String(unsaved.uri))
-  return disableMarkdownLinks(
-    l10n.t('The edit is not applied, because {0} has unsaved changes. Save it, and try again.', name),
-  )
+  return l10n.t('The edit is not applied, because {0} has unsaved changes. Save it, and try again.', name)
 }

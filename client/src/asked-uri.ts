@@ -1,6 +1,7 @@
 import { commands, l10n, type TextDocument, type Uri, type WorkspaceFolder, window, workspace } from 'vscode'
 import { configurationUriIn } from '../../server/src/lsp/files/shared-uris.ts'
 import { isGoDocument, LANGUAGES } from './languages.ts'
+import { notify } from './notifications.ts'
 
 /** Where a command asks its question: in a visible manifest or Go file, or else in a folder of the workspace. */
 export async function findAskedUri(): Promise<string | undefined> {
@@ -34,6 +35,6 @@ async function chooseFolder(): Promise<WorkspaceFolder | undefined> {
 
 async function offerWalkthrough(): Promise<void> {
   const message = l10n.t('Whichrule answers from your manifests. Open their folder first, or try the walkthrough.')
-  const chosen = await window.showInformationMessage(message, l10n.t('Open Walkthrough'))
+  const chosen = await notify('information', message, l10n.t('Open Walkthrough'))
   if (chosen) await commands.executeCommand('whichrule.openWalkthrough')
 }

@@ -1,5 +1,6 @@
 import { ConfigurationTarget, l10n, type QuickPickItem, window, workspace } from 'vscode'
 import { formatMinor, NEWEST, OLDEST, parseVersionRange } from '../../server/src/kubernetes/version.ts'
+import { askForText } from './notifications.ts'
 import type { Policy } from './policies.ts'
 
 interface VersionItem extends QuickPickItem {
@@ -37,7 +38,7 @@ function items(current: string | undefined): VersionItem[] {
 }
 
 const askForRange = (): Thenable<string | undefined> =>
-  window.showInputBox({
+  askForText({
     title: l10n.t('Enter the target Kubernetes versions'),
     value: `${formatMinor(NEWEST - 3)}-${formatMinor(NEWEST)}`,
     validateInput: text =>

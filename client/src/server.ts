@@ -9,9 +9,10 @@ import {
   window,
   workspace,
 } from 'vscode'
-import type { BaseLanguageClient, LanguageClientOptions, ProgressType } from 'vscode-languageclient'
+import type { BaseLanguageClient, LanguageClientOptions, ProgressType, ShowMessageParams } from 'vscode-languageclient'
 import type { DownloadCapabilities } from '../../server/src/lsp/protocol.ts'
 import { toEditorUri } from './download/files.ts'
+import { type NotificationLevel, notify } from './notifications.ts'
 import { handleFileRequests } from './workspace-files.ts'
 
 /** The only difference between Node and the web. */
@@ -55,6 +56,8 @@ export interface Server {
   showOutput(): void
 }
 
+const LEVEL_BY_MESSAGE_TYPE: Readonly<Record<number, NotificationLevel>> = { 1: 'error', 2: 'warning' }
+
 export function createServerHandle(
   context: ExtensionContext,
   door: ServerLauncher,
@@ -81,6 +84,10 @@ export function createServerHandle(
     const { client } = running
     handleFileRequests(client)
     client.onNotification('whichrule/answersChanged', () => changed.fire())
+    // The language client's own handler would show the links in the server's messages.
+    client.onNotification('window/showMessage', ({ type, message }: ShowMessageParams) => {
+      void notify(LEVEL_BY_MESSAGE_TYPE[type] ?? 'information', message)
+    })
     client.onDidChangeState(() => {
       if (!client.isRunning()) return
       started.fire()
@@ -95,7 +102,7 @@ export function createServerHandle(
   const start = async () => {
     server ??= launch().catch(error => {
       output?.error(error)
-      window.showErrorMessage(l10n.t('The Whichrule language server could not be started. See the output for details.'))
+      notify('error', l10n.t('The Whichrule language server could not be started. See the output for details.'))
       return undefined
     })
     await server

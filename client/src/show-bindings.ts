@@ -1,5 +1,6 @@
-import { commands, type ExtensionContext, Location, l10n, Position, Range, Uri, window } from 'vscode'
+import { commands, type ExtensionContext, Location, l10n, Position, Range, Uri } from 'vscode'
 import type { Position as PlainPosition, Range as PlainRange } from '../../server/src/api/text.ts'
+import { notify } from './notifications.ts'
 import type { Server } from './server.ts'
 
 /** The lens of a role leads to its binding, or lists them if there are several. */
@@ -7,8 +8,7 @@ export function registerShowBindingsCommand(context: ExtensionContext, server: S
   async function showBindings(uri: string, position: PlainPosition): Promise<void> {
     const params = { textDocument: { uri }, position, context: { includeDeclaration: false } }
     const references = await server.ask<{ uri: string; range: PlainRange }[]>('textDocument/references', params)
-    if (!references?.length)
-      return void window.showInformationMessage(l10n.t('No binding in these files names this role.'))
+    if (!references?.length) return void notify('information', l10n.t('No binding in these files names this role.'))
     const locations = references.map(
       ({ uri, range: { start, end } }) =>
         new Location(server.uriOf(uri), new Range(toPosition(start), toPosition(end))),

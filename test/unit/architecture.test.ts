@@ -35,6 +35,11 @@ test('no folder has more than 40 files', () => {
   assert.deepEqual(crowded, [])
 })
 
+test('only one file shows texts in which VS Code would turn a quote from a repository into a link', () => {
+  const showsLinks = /\b(?:show(?:Information|Warning|Error)Message|withProgress|(?:show|create)InputBox)\b/
+  assert.deepEqual(findCode(showsLinks), ['client/src/notifications.ts'])
+})
+
 test('no two exported functions have the same name', () => {
   // Lists such as the `rules` of each analyzer have a type after their name, and constants have capital letters.
   const declaration = /^export (?:(?:async )?function\*? (\w+)|const ([a-z]\w*) =)/gm

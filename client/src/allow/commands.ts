@@ -4,6 +4,7 @@ import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
 import { applyEditsInWorkspace } from '../apply-files.ts'
 import type { ExplainedRequest } from '../explain/explained.ts'
 import type { ExplainSession } from '../explain/session.ts'
+import { notify, showProgress } from '../notifications.ts'
 import type { Server } from '../server.ts'
 import { createEditPreview } from './preview.ts'
 
@@ -12,12 +13,10 @@ export function registerAllowCommands(context: ExtensionContext, server: Server,
   const chooseEdit = createEditPreview(context)
 
   async function edit({ uri, request, document }: ExplainedRequest, level?: string): Promise<void> {
-    const result = await window.withProgress(
-      { location: ProgressLocation.Notification, title: l10n.t('Looking for an edit'), cancellable: true },
-      (_, token) =>
-        server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
+    const result = await showProgress(ProgressLocation.Notification, l10n.t('Looking for an edit'), token =>
+      server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
     )
-    if (result?.reason) window.showWarningMessage(result.reason)
+    if (result?.reason) notify('warning', result.reason)
     const chosen = await chooseEdit(result?.edits ?? [])
     if (!chosen) return
     const { files, objects: content } = chosen

@@ -1,5 +1,6 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
 import type { CheckWorkspaceResult } from '../../../server/src/lsp/protocol.ts'
+import { notify, showProgress } from '../notifications.ts'
 import type { Server } from '../server.ts'
 import { hasProblems, listOmissions, summarizeCheck } from './texts.ts'
 
@@ -21,17 +22,13 @@ export function offerWorkspaceCheck(context: ExtensionContext, server: Server): 
 /** undefined: the user has canceled, or was told that the server has failed. */
 async function checkWorkspace(server: Server): Promise<CheckWorkspaceResult | undefined> {
   const title = l10n.t('Checking files')
-  return await window.withProgress(
-    { location: ProgressLocation.Window, cancellable: true, title },
-    async (progress, token) => {
-      await server.start()
-      const report = (message: string) => progress.report({ message })
-      const result = await server.askWithProgress<CheckWorkspaceResult>('whichrule/checkWorkspace', token, report)
-      if (!result && !token.isCancellationRequested)
-        window.showErrorMessage(l10n.t('The check has failed. See the output for details.'))
-      return result
-    },
-  )
+  return await showProgress(ProgressLocation.Window, title, async (token, report) => {
+    await server.start()
+    const result = await server.askWithProgress<CheckWorkspaceResult>('whichrule/checkWorkspace', token, report)
+    if (!result && !token.isCancellationRequested)
+      notify('error', l10n.t('The check has failed. See the output for details.'))
+    return result
+  })
 }
 
 /** A notification has no line breaks, so the list of what was not checked opens in an editor. */
@@ -39,6 +36,6 @@ async function showResult(result: CheckWorkspaceResult, server: Server): Promise
   if (hasProblems(result)) await commands.executeCommand('workbench.panel.markers.view.focus')
   const content = listOmissions(result, uri => workspace.asRelativePath(server.uriOf(uri)))
   const buttons = content === '' ? [] : [l10n.t('Show Details')]
-  if (!(await window.showInformationMessage(summarizeCheck(result), ...buttons))) return
+  if (!(await notify('information', summarizeCheck(result), ...buttons))) return
   await window.showTextDocument(await workspace.openTextDocument({ content }))
 }

@@ -1,5 +1,6 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window } from 'vscode'
 import type { LogResult } from '../../../server/src/lsp/protocol.ts'
+import { showProgress } from '../notifications.ts'
 import { createPagePanel } from '../page/panel.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
@@ -20,9 +21,8 @@ export function registerAuditLogCommand(context: ExtensionContext, server: Serve
     if (uri === undefined) return
     const files = await window.showOpenDialog({ canSelectMany: true, title: l10n.t('Select audit logs') })
     if (!files) return
-    const progress = { location: ProgressLocation.Notification, cancellable: true, title: l10n.t('Reading audit logs') }
     const params = { textDocument: { uri }, files: files.map(file => ({ uri: file.toString() })) }
-    const log = await window.withProgress(progress, async (_, token) => {
+    const log = await showProgress(ProgressLocation.Notification, l10n.t('Reading audit logs'), async token => {
       const answer = await server.ask<LogResult | null>('whichrule/auditLog', params, token)
       return token.isCancellationRequested ? undefined : answer
     })

@@ -1,9 +1,9 @@
 import { commands, EventEmitter, type ExtensionContext, l10n, ProgressLocation, Uri, window, workspace } from 'vscode'
 import type { DeploymentChoice, SelectResult } from '../../../server/src/lsp/protocol.ts'
 import { isSentToServer } from '../languages.ts'
+import { notify, showProgress } from '../notifications.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
-import { disableMarkdownLinks } from '../without-links.ts'
 import { showDeploymentPicker } from './choose.ts'
 import { showDeploymentStatus } from './status.ts'
 
@@ -32,7 +32,7 @@ export function registerDeploymentCommands(context: ExtensionContext, server: Se
   async function change(): Promise<void> {
     const document = window.activeTextEditor?.document
     if (!document || !isSentToServer(document))
-      return void window.showInformationMessage(l10n.t('Open a manifest first. It determines which files are read.'))
+      return void notify('information', l10n.t('Open a manifest first. It determines which files are read.'))
     await server.start()
     const isOfCluster = document.uri.scheme === 'whichrule'
     const before = context.workspaceState.get<Selected>(SELECTED)
@@ -61,18 +61,17 @@ export function registerDeploymentCommands(context: ExtensionContext, server: Se
 
 async function readCluster(server: Server, params: object, context: string): Promise<SelectResult | undefined> {
   if (!workspace.isTrusted) return undefined
-  const title = disableMarkdownLinks(l10n.t('Reading cluster {0}', context))
-  const result = await window.withProgress(
-    { location: ProgressLocation.Notification, cancellable: true, title },
-    (_, token) => server.ask<SelectResult>('whichrule/selectDeployment', params, token),
+  const title = l10n.t('Reading cluster {0}', context)
+  const result = await showProgress(ProgressLocation.Notification, title, token =>
+    server.ask<SelectResult>('whichrule/selectDeployment', params, token),
   )
-  if (result && 'problem' in result)
-    window.showErrorMessage(disableMarkdownLinks(l10n.t('Cluster {0} cannot be read: {1}', context, result.problem)))
+  if (result && 'problem' in result) notify('error', l10n.t('Cluster {0} cannot be read: {1}', context, result.problem))
   else if (result && result.unread.length > 0)
-    window.showWarningMessage(
+    notify(
+      'warning',
       l10n.t(
         'Some objects could not be read, so questions that need them have no answer: {0}',
-        disableMarkdownLinks(result.unread.join('\n')),
+        result.unread.join('\n'),
       ),
     )
   return result

@@ -2,6 +2,7 @@
 import { l10n, type QuickPickItem, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode'
 import { isDns1123Label, isDns1123Subdomain } from '../../../server/src/kubernetes/names.ts'
 import type { DeploymentChoice } from '../../../server/src/lsp/protocol.ts'
+import { askForText, notify } from '../notifications.ts'
 import type { Server } from '../server.ts'
 import { lastUriSegment, suggestDeploymentName } from './texts.ts'
 
@@ -64,7 +65,7 @@ export async function askForNamespaceOrRelease(
   key: keyof typeof NAMES,
 ) {
   const { title, problem, isValid } = NAMES[key]
-  const text = await window.showInputBox({
+  const text = await askForText({
     title,
     value: choice[key],
     prompt: l10n.t('If it is empty, each question can tell it.'),
@@ -74,7 +75,7 @@ export async function askForNamespaceOrRelease(
 }
 
 export async function saveDeployment({ server, textDocument, select }: Choosing, given: DeploymentChoice, file: Uri) {
-  const name = await window.showInputBox({
+  const name = await askForText({
     title: l10n.t('Enter a name for the deployment'),
     value: suggestDeploymentName(given),
     prompt: l10n.t('The deployments in .whichrule.yaml replace the search for kustomizations and charts.'),
@@ -89,8 +90,7 @@ export async function saveDeployment({ server, textDocument, select }: Choosing,
   const { document } = editor
   const params = { textDocument, choice, text: document.getText() }
   const saved = await server.ask<{ text: string } | null>('whichrule/saveDeployment', params)
-  if (!saved)
-    return void window.showErrorMessage(l10n.t('The deployment is not saved. Fix the errors in this file first.'))
+  if (!saved) return void notify('error', l10n.t('The deployment is not saved. Fix the errors in this file first.'))
   await editor.edit(edit => edit.replace(new Range(0, 0, document.lineCount, 0), saved.text))
   if (await document.save()) await select(choice)
 }

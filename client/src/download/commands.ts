@@ -1,7 +1,7 @@
 import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
 import type { DownloadResult } from '../../../server/src/lsp/protocol.ts'
+import { notify, showProgress } from '../notifications.ts'
 import type { Server } from '../server.ts'
-import { disableMarkdownLinks } from '../without-links.ts'
 import { provideDownloadedFiles } from './files.ts'
 import { formatDownloadFailures, summarizeDownload } from './texts.ts'
 
@@ -25,23 +25,19 @@ export function registerDownloadCommand(context: ExtensionContext, server: Serve
 /** undefined: the user has canceled, or was told that the server has failed. */
 async function download(server: Server): Promise<DownloadResult | undefined> {
   const title = l10n.t('Downloading remote charts')
-  return await window.withProgress(
-    { location: ProgressLocation.Notification, cancellable: true, title },
-    async (progress, token) => {
-      await server.start()
-      const report = (message: string) => progress.report({ message: disableMarkdownLinks(message) })
-      const result = await server.askWithProgress<DownloadResult>('whichrule/download', token, report)
-      if (!result && !token.isCancellationRequested)
-        window.showErrorMessage(l10n.t('The download has failed. See the output for details.'))
-      return result
-    },
-  )
+  return await showProgress(ProgressLocation.Notification, title, async (token, report) => {
+    await server.start()
+    const result = await server.askWithProgress<DownloadResult>('whichrule/download', token, report)
+    if (!result && !token.isCancellationRequested)
+      notify('error', l10n.t('The download has failed. See the output for details.'))
+    return result
+  })
 }
 
 /** A notification has no line breaks, so the list of failures opens in an editor. */
 async function showResult(result: DownloadResult): Promise<void> {
-  const summary = disableMarkdownLinks(summarizeDownload(result))
-  if (result.failures.length === 0) return void window.showInformationMessage(summary)
-  if (!(await window.showErrorMessage(summary, l10n.t('Show Details')))) return
+  const summary = summarizeDownload(result)
+  if (result.failures.length === 0) return void notify('information', summary)
+  if (!(await notify('error', summary, l10n.t('Show Details')))) return
   await window.showTextDocument(await workspace.openTextDocument({ content: formatDownloadFailures(result) }))
 }

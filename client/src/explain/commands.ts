@@ -7,13 +7,13 @@ import {
   type Position,
   Uri,
   WorkspaceEdit,
-  window,
   workspace,
 } from 'vscode'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { registerAllowCommands } from '../allow/commands.ts'
+import { notify } from '../notifications.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
 import { completeSteps } from '../walkthrough/steps.ts'
@@ -105,8 +105,7 @@ async function pin({ uri, request, kind, document }: Explained, server: Server):
       (kind ?? objectInfo.kind) === objectInfo.kind && (document ?? objectInfo.document) === objectInfo.document,
   )
   // Comments are only answered in the documents of policies, roles and drivers.
-  if (!object)
-    return void window.showInformationMessage(l10n.t('To pin this request, ask it in a policy, role or driver.'))
+  if (!object) return void notify('information', l10n.t('To pin this request, ask it in a policy, role or driver.'))
   const target = await workspace.openTextDocument(Uri.parse(uri, true))
   const line = target.lineAt(object.start.line)
   const edit = new WorkspaceEdit()

@@ -2,6 +2,7 @@ import { commands, type ExtensionContext, l10n, type TextDocument, type TextEdit
 import type { ReachParams, ReachResult, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
 import { DOWNLOAD } from '../download/texts.ts'
 import { LANGUAGES } from '../languages.ts'
+import { notify } from '../notifications.ts'
 import { REVEAL } from '../page/html.ts'
 import { createPagePanel as openPage } from '../page/panel.ts'
 import type { Server } from '../server.ts'
@@ -34,7 +35,7 @@ export function registerReachCommand(context: ExtensionContext, server: Server):
 
 const isManifest = ({ languageId }: TextDocument): boolean => LANGUAGES.includes(languageId)
 
-const tell = (message: string): void => void window.showInformationMessage(message)
+const tell = (message: string): void => void notify('information', message)
 
 /** The server may not run yet, because a file without policies does not start it. */
 async function workloadsAt({ document, selection }: TextEditor, server: Server): Promise<WorkloadsResult | undefined> {
