@@ -1,16 +1,6 @@
-import { type Command, commands, type ExtensionContext } from 'vscode'
+import { commands, type ExtensionContext } from 'vscode'
 import type { Middleware } from 'vscode-languageclient'
-
-const ICONS: Readonly<Record<string, string>> = {
-  'whichrule.explain': '$(play)',
-  'whichrule.showCoverage': '$(table)',
-  'whichrule.showBindings': '$(references)',
-  'whichrule.showDiff': '$(diff)',
-}
-
-/** A summary alone does not look like something to click, so the action, which is the tooltip, comes first. */
-const titleOf = ({ command, title, tooltip = title }: Command): string =>
-  `${ICONS[command] ?? ''}\u00a0${tooltip === title ? title : `${tooltip} · ${title}`}`
+import { decorateLensTitle } from './lens-title.ts'
 
 /**
  * Gives each lens a command without arguments. VS Code 1.139 releases the arguments of a lens that is out of view during
@@ -28,7 +18,7 @@ export function createCodeLensMiddleware({ subscriptions }: ExtensionContext): M
       if (!registered.has(id))
         subscriptions.push(commands.registerCommand(id, () => commands.executeCommand(command, ...values)))
       registered.add(id)
-      lens.command = { ...shown, title: titleOf(lens.command), command: id }
+      lens.command = { ...shown, title: decorateLensTitle(lens.command), command: id }
       return lens
     },
   }

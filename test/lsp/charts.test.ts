@@ -94,7 +94,7 @@ test('Lenses and hints are about the rendered objects', async () => {
   assert.deepEqual(await lenses(POLICY), ['Selects shop-db'])
   assert.deepEqual(await lenses(RBAC), [
     'Bound to Role default/shop-reader',
-    'Explain...',
+    'Explain match',
     'Used by 1 binding, for ServiceAccount default/shop-app',
     'Grants get on configmaps (core)',
   ])
@@ -107,7 +107,7 @@ test('Lenses and hints are about the rendered objects', async () => {
   )
   client.asked.length = 0
   client.change(2, [{ text: '' }], uriOf(VALUES))
-  assert.deepEqual(await lenses(POLICY), ['Explain...'])
+  assert.deepEqual(await lenses(POLICY), ['Explain match'])
   assert.ok(client.asked.includes('workspace/codeLens/refresh'))
 })
 
@@ -216,7 +216,7 @@ test('A lens names an account with the prefix that kustomize gives it', async ()
       ),
   })
   assert.deepEqual(await lenses('operator/role.yaml'), [
-    'Explain...',
+    'Explain match',
     'Used by 1 binding, for ServiceAccount ops/oven-manager',
   ])
 })

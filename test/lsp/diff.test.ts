@@ -51,6 +51,30 @@ test('Without a baseline there is no diff, and no lens', async () => {
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
 })
 
+test('A new file has no lens about changes', async () => {
+  const driver = 'apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: disk.example.com}\nspec: {}\n'
+  const editor = await openChanged({ ...FILES, 'driver.yaml': driver }, { 'driver.yaml': null, 'app/roles.yaml': null })
+  assert.deepEqual(await editor.changeLenses('driver.yaml'), [])
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
+})
+
+test('The lenses of a line start with "Explain match", and fit into 100 columns without losing a warning', async () => {
+  const files = {
+    'role.yaml': role('web', 'pods'),
+    'binding.yaml': binding('web').replace('Account, name: web', `Account, name: ${'w'.repeat(60)}`),
+  }
+  const editor = await openChanged(files, { 'role.yaml': files['role.yaml'] })
+  const line = (await editor.lenses('role.yaml')).map(title => `> ${title}`).join(' | ')
+  assert.match(line, /^> Explain match \| .*…$/)
+  assert.equal(line.length, 100)
+  editor.edit('role.yaml', 'pods', 'pods, secrets')
+  assert.deepEqual(await editor.lenses('role.yaml'), [
+    'Explain match',
+    'Used by 1 binding, for S…',
+    'Show dangerous changes',
+  ])
+})
+
 test('The lens is silent while its object has a syntax error', async () => {
   const editor = await openChanged(FILES, { 'app/roles.yaml': ROLES })
   editor.edit('app/roles.yaml', 'pods', 'pods, "secrets')

@@ -181,9 +181,9 @@ test("the lenses in the user's files count the objects of a downloaded chart", a
     return resolved.map(({ command }) => command?.title)
   }
   const unbound = 'No binding in these files names it'
-  assert.deepEqual(await titles(), [unbound, 'Explain...', unbound])
+  assert.deepEqual(await titles(), [unbound, 'Explain match', unbound])
   await download()
-  assert.deepEqual(await titles(), ['Bound to Role shop/kiln', 'Explain...', unbound])
+  assert.deepEqual(await titles(), ['Bound to Role shop/kiln', 'Explain match', unbound])
 })
 
 const WRONG_KIND = `apiVersion: rbac.authorization.k8s.io/v1

@@ -119,6 +119,8 @@ export const DISPLAY_LIMITS = {
   hintLength: 120,
   /** The characters that fit next to the side bar: in the editor of a window of 1,000 pixels, and in the panel of one of 800. */
   narrowColumns: 60,
+  /** The characters of the code lenses of one line. With "Explain match", the icons and the separators, they are 100. */
+  lensTitles: { summary: 80, summaryNextToChange: 25, change: 50 },
   /** The characters of a message. */
   messageLength: 1_000,
   /** The characters of an audit policy whose code lens shows its coverage. A longer one would delay the next keystroke. */

@@ -12,7 +12,7 @@ export interface Baselines {
   set(files: Params): void
   /** Returns the contents by URI, or undefined before the first `set`. It is the same object until the next `set`. */
   contents(): ReadonlyMap<string, Content> | undefined
-  /** Whether the earlier version of a file is known, and lacks this document. */
+  /** Whether a file has an earlier version that lacks this document. A new file has none. */
   isChanged(uri: string, document: YamlDocument): boolean
   /**
    * Returns the lookup of the file's earlier problems. It is the same object while the file and the options stay the
@@ -39,7 +39,10 @@ export function createBaselines(): Baselines {
       contents = new Map(sent)
     },
     contents: () => contents,
-    isChanged: (uri, document) => parsedFiles.get(uri)?.documents().has(comparableText(document)) === false,
+    isChanged(uri, document) {
+      const isNewFile = typeof contents?.get(uri) !== 'string'
+      return !isNewFile && parsedFiles.get(uri)?.documents().has(comparableText(document)) === false
+    },
     find: (uri, options) => parsedFiles.get(uri)?.find?.(options),
   }
 }

@@ -3,6 +3,7 @@
 import type { CodeLens } from 'vscode-languageserver'
 import type { Diff, DiffLocation } from '../../api/diff.ts'
 import type { Range } from '../../api/text.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { filterDiff, formatDiffTotals, listDiffEntries } from '../../output/diff/plan.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
@@ -69,8 +70,15 @@ function formatLensTitle(diff: Diff, isInObject: (place: DiffLocation | undefine
   )
   const notCompared = diff.notCompared.filter(({ location }) => isInObject(location))
   const isEmpty = (changes: Diff) => listDiffEntries(changes).length + changes.notCompared.length === 0
-  if (!isEmpty({ ...objectDiff, notCompared })) return formatDiffTotals({ ...objectDiff, notCompared })
+  if (!isEmpty({ ...objectDiff, notCompared })) return formatTotalsThatFit({ ...objectDiff, notCompared })
   // The effect of this change can be listed at another object, such as the workload of a new policy. So the lens only
   // says that there is none if the whole diff is empty.
   return diff.notes.length === 0 && isEmpty(diff) ? 'No change in effect' : SHOW_CHANGES
+}
+
+/** Returns the totals, or only the action if they are too long. Cutting them would remove the warning at their end. */
+function formatTotalsThatFit(diff: Diff): string {
+  const totals = formatDiffTotals(diff)
+  if (totals.length <= DISPLAY_LIMITS.lensTitles.change) return totals
+  return listDiffEntries(diff).some(({ danger }) => danger) ? 'Show dangerous changes' : SHOW_CHANGES
 }

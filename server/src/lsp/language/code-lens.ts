@@ -1,6 +1,8 @@
 import type { CodeLens } from 'vscode-languageserver'
 import type { Position } from '../../api/text.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { truncate } from '../../base/wording.ts'
 import {
   findLensPlaces,
   type LensPlace,
@@ -36,21 +38,20 @@ export function* handleCodeLenses({ session, uri, stream, scope, options }: Open
       .get(uri, streamDocument, options)
       .map(place => ({ ...place, range: moveRange(place.range, streamDocument.line) }))
     const objectRanges = places.map(({ range }) => range)
-    // The change comes first, because a long summary would push it out of view.
-    return [
-      ...createChangeLenses(session, uri, streamDocument, objectRanges),
-      ...places.flatMap(place => createObjectLenses(uri, place)),
-    ]
+    const changeLenses = createChangeLenses(session, uri, streamDocument, objectRanges)
+    const isChanged = changeLenses.length > 0
+    // An editor shows the lenses of a line in this order.
+    return [...places.flatMap(place => createObjectLenses(uri, place, isChanged)), ...changeLenses]
   })
 }
 
 /**
  * Creates an object's lenses. If a click on the summary already asks a question, the object needs no separate lens
- * "Explain...".
+ * "Explain match".
  */
-function createObjectLenses(uri: string, { range, summaryLeadsTo }: LensPlace): CodeLens[] {
+function createObjectLenses(uri: string, { range, summaryLeadsTo }: LensPlace, isChanged: boolean): CodeLens[] {
   const lensKinds = summaryLeadsTo === 'question' ? ['summary'] : ['explain', summaryLeadsTo]
-  return lensKinds.map(shows => ({ range, data: { uri, shows } }))
+  return lensKinds.map(shows => ({ range, data: { uri, shows, isChanged } }))
 }
 
 export const uriOfCodeLens = (lens: unknown): string | undefined =>
@@ -63,10 +64,13 @@ export const uriOfCodeLens = (lens: unknown): string | undefined =>
 export function* resolveCodeLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const { uri } = text
   const { start } = readRangeParam(lens)
-  const { shows } = isObject(lens.data) ? lens.data : {}
-  const explain = { title: 'Explain...', command: 'whichrule.explain', arguments: [uri, start] }
+  const { shows, isChanged } = isObject(lens.data) ? lens.data : {}
+  const explain = { title: 'Explain match', command: 'whichrule.explain', arguments: [uri, start] }
   if (shows === 'explain') return { ...lens, command: explain }
-  const summary = yield* summarizePolicyAt(text, text.session.converter.position(text.stream, start))
+  const wholeSummary = yield* summarizePolicyAt(text, text.session.converter.position(text.stream, start))
+  const { lensTitles } = DISPLAY_LIMITS
+  const summary =
+    wholeSummary && truncate(wholeSummary, isChanged ? lensTitles.summaryNextToChange : lensTitles.summary)
   if (shows === 'bindings') {
     const command = { title: summary ?? 'Show bindings', command: 'whichrule.showBindings', arguments: [uri, start] }
     return { ...lens, command }
