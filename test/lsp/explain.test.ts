@@ -179,3 +179,20 @@ subjects: [{kind: Group, name: dev}, {kind: User, name: "system:kube-proxy"}, {k
   })
   assert.deepEqual(examples.slice(0, 2), ['get pods web-0 -n ci --as jun', 'get pods web-0 -n web-store --as jun'])
 })
+
+test('A question from an audit policy gets no verdict of RBAC', async () => {
+  const client = await startClient()
+  client.open(POLICY)
+  client.open(
+    'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: a, namespace: shop}\n',
+    'file:///work/role.yaml',
+  )
+  for (const params of [{}, { kind: 'audit-policy', document: 0 }]) {
+    const { answers } = await answered(client, { request: 'get pods -n shop --as shop/web', ...params })
+    assert.deepEqual(
+      answers.flatMap(({ explanations }) => explanations.map(({ kind }) => kind)),
+      ['audit-policy'],
+    )
+    assert.doesNotMatch(JSON.stringify(answers), /Denied/)
+  }
+})

@@ -69,11 +69,11 @@ test('The first row says what was decided, and the next one by what', async () =
   assert.match(reason?.label ?? '', /Role shop\/writer/)
 })
 
-test('RBAC is folded away below an audit question, and does not choose the request that is shown', async () => {
+test('RBAC is not shown below an audit question, and does not choose the request that is shown', async () => {
   const verdicts = (await ask('audit', 'kubectl logs cart -n shop')).filter(({ icon }) => icon.startsWith('verdict'))
   assert.deepEqual(
     verdicts.map(({ label, description, open }) => `${label}: ${description?.split(' in ')[0]}, ${open}`),
-    ['Logged at level Metadata: get pods/log cart, false', 'Denied: RBAC, false'],
+    ['Logged at level Metadata: get pods/log cart, false'],
   )
 })
 

@@ -37,7 +37,7 @@ test('no folder has more than 40 files', () => {
 
 test('only one file shows texts in which VS Code would turn a quote from a repository into a link', () => {
   const showsLinks = /\b(?:show(?:Information|Warning|Error)Message|withProgress|(?:show|create)InputBox)\b/
-  assert.deepEqual(findCode(showsLinks), ['client/src/notifications.ts'])
+  assert.deepEqual(findCode(showsLinks, /^client/), ['client/src/notifications.ts'])
 })
 
 test('no two exported functions have the same name', () => {

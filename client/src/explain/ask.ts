@@ -46,8 +46,7 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   const picker = window.createQuickPick<RequestItem>()
   const { title, placeholder, forms } = asking.texts
   const { recent, questions, start: typed } = asking
-  const paste = env.uiKind === UIKind.Web
-  const offer: RequestSuggestion = { typed, recent, questions, examples: undefined, paste, forms }
+  const offer: RequestSuggestion = { typed, recent, questions, examples: undefined, forms }
   const show = (change: Partial<RequestSuggestion>) => {
     Object.assign(offer, change)
     picker.busy = offer.examples === undefined
@@ -65,7 +64,9 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   show({})
   evaluate()
   asking.examples.then(examples => show({ examples }))
-  if (!offer.paste) clipboardRequest(asking).then(clipboard => clipboard !== undefined && show({ clipboard }))
+  // A browser would ask for permission to read the clipboard.
+  if (env.uiKind === UIKind.Desktop)
+    clipboardRequest(asking).then(clipboard => clipboard !== undefined && show({ clipboard }))
   return chosen(picker, asking, () => {
     show({ typed: picker.value, said: undefined, completions: [] })
     evaluate()
@@ -98,7 +99,7 @@ function chosen(picker: QuickPick<RequestItem>, asking: RequestInput, typed: () 
         picker.hide()
         return asking.openPage?.(choice.question.page, choice.question.about)
       }
-      const text = await chosenRequest(choice, picker.value)
+      const text = chosenRequest(choice, picker.value)
       if (mayBeNone(choice) && isNone(await asking.explain(text))) return put(text)
       resolve(text)
       picker.hide()
@@ -118,15 +119,14 @@ function startOf({ kind, request = '', question }: RequestChoice): string | unde
 }
 
 /** The typed text is read from the box, because the row may not show the last keystrokes yet. */
-async function chosenRequest({ kind, request = '', question }: RequestChoice, typed: string): Promise<string> {
+function chosenRequest({ kind, request = '', question }: RequestChoice, typed: string): string {
   if (question && 'request' in question) return question.request
-  if (kind === 'paste') return await env.clipboard.readText()
   return kind === 'typed' || kind === 'problem' ? typed.trim() : request
 }
 
 const isNone = (said: ParsedInput | undefined): boolean => !!said && 'problem' in said
 
-const mayBeNone = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind === 'problem' || kind === 'paste'
+const mayBeNone = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind === 'problem'
 
 /** The clipboard's text, if it is a request. */
 async function clipboardRequest(asking: RequestInput): Promise<string | undefined> {
@@ -164,7 +164,6 @@ const ICONS: Partial<Record<RequestChoice['kind'], string>> = {
   recent: 'history',
   example: 'lightbulb',
   clipboard: 'clippy',
-  paste: 'clippy',
   form: 'symbol-text',
   question: 'question',
   completion: 'symbol-value',

@@ -6,7 +6,7 @@ import type { Form } from './kind-texts.ts'
 
 /** A row of the picker, as data. */
 export interface RequestChoice {
-  kind: 'typed' | 'problem' | 'recent' | 'example' | 'clipboard' | 'paste' | 'form' | 'question' | 'completion'
+  kind: 'typed' | 'problem' | 'recent' | 'example' | 'clipboard' | 'form' | 'question' | 'completion'
   label: string
   description?: string
   detail?: string
@@ -37,8 +37,6 @@ export interface RequestSuggestion {
   /** Lines that continue the typed text. */
   completions?: readonly string[]
   clipboard?: string
-  /** The clipboard can only be read when the row is chosen. */
-  paste: boolean
   forms: readonly Form[]
 }
 
@@ -67,7 +65,7 @@ export function listRequestChoices(offer: RequestSuggestion): ChoiceGroup[] {
 }
 
 function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
-  const { recent, examples = [], clipboard, paste, questions = [], completions = [] } = offer
+  const { recent, examples = [], clipboard, questions = [], completions = [] } = offer
   const contains = (request: string): boolean => request !== text && request.toLowerCase().includes(text.toLowerCase())
   // The help waits for the answer, so that it does not flash.
   const needsHelp =
@@ -86,7 +84,6 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
     { heading: 'recent', choices: recent.filter(contains).map(request => asked('recent', request)) },
     { heading: 'clipboard', choices: clipboard === undefined ? [] : [asked('clipboard', clipboard)] },
     { heading: 'examples', choices: shownExamples.map(request => asked('example', request)) },
-    { heading: 'clipboard', choices: paste && text === '' ? [PASTE] : [] },
     { heading: 'forms', choices: needsForms ? offer.forms.map(form => ({ kind: 'form', ...form })) : [] },
   ]
 }
@@ -96,12 +93,6 @@ const asked = (kind: RequestChoice['kind'], request: string): RequestChoice => (
   label: oneLine(request),
   request,
 })
-
-const PASTE: RequestChoice = {
-  kind: 'paste',
-  label: 'Paste from Clipboard',
-  description: 'uses the copied request',
-}
 
 /** At least one object answers the request. */
 export const hasAnswer = (said: ParsedInput | undefined): boolean =>

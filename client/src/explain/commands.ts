@@ -27,7 +27,7 @@ import { revealDecidingRule, revealRange } from './reveal.ts'
 import { createExplainSession, type ExplainSession } from './session.ts'
 import { createExplainView } from './view.ts'
 
-/** "Explain": its commands, its view, and the notes in the editor. */
+/** "Explain Match": its commands, its view, and the notes in the editor. */
 export function registerExplainCommands(context: ExtensionContext, server: Server, policies: Policies): void {
   const session = createExplainSession(context, server, policies)
   registerExplainDecorations(context, session)

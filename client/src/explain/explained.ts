@@ -52,10 +52,9 @@ export function rewriteAnswerUris(said: Answers, rewritten: (uri: string) => str
     uri: rewritten(titledExplanation.uri),
     trace: titledExplanation.trace.map(step),
   })
-  const answers = said.answers.map(({ title, explanations, others }) => ({
+  const answers = said.answers.map(({ title, explanations }) => ({
     title,
     explanations: explanations.map(explanation),
-    ...(others && { others: others.map(explanation) }),
   }))
   return { ...said, answers }
 }

@@ -27,14 +27,7 @@ const BY_KIND: { readonly [kind: string]: KindTexts } = {
   'audit-policy': {
     title: 'Which rule matches this request?',
     placeholder: 'Paste an error or an audit event, or enter a request or a kubectl command',
-    forms: [
-      ...REQUESTS,
-      form('GET /healthz as nobody', 'a request whose authentication failed'),
-      pasted(
-        '{"kind": "Event", "apiVersion": "audit.k8s.io/v1", ...}',
-        'a line of an audit log, or a SubjectAccessReview',
-      ),
-    ],
+    forms: [...REQUESTS, form('GET /healthz as nobody', 'a request whose authentication failed')],
     history: 'whichrule.requests',
   },
   'network-policy': {
@@ -54,8 +47,6 @@ const BY_KIND: { readonly [kind: string]: KindTexts } = {
     forms: [
       ...REQUESTS,
       form('kubectl auth can-i list secrets -n shop --as alice', 'the request that this command asks about'),
-      pasted('User "alice" cannot get resource "pods" ...', 'an error with status 403, from kubectl or a log'),
-      pasted('{"kind": "SubjectAccessReview", ...}', 'a SubjectAccessReview, or an AdmissionReview'),
     ],
     history: 'whichrule.requests',
   },
@@ -107,8 +98,4 @@ export function historyKeysForKinds(kinds: readonly string[]): [string, ...strin
 
 function form(label: string, description: string): Form {
   return { label, description, request: label }
-}
-
-function pasted(label: string, description: string): Form {
-  return { label, description, request: '' }
 }

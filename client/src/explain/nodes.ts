@@ -40,11 +40,11 @@ export type Icon =
   | 'denies'
   | TraceStep['result']
 
-/** The verdict, its reason, what it assumes, what to ask next, and the steps. Other kinds follow, folded. */
+/** The verdict, its reason, what it assumes, what to ask next, and the steps. Further answers follow, folded. */
 export function buildExplainTreeRows({ request, result }: Explained, canDownload = false): TreeRow[] {
   if ('problem' in result) return [leaf(request, 'problem'), ...splitSentences(result.problem).map(textRow)]
   const { answers, deciding, followUps = [] } = result
-  const { title = request, explanations = [], others = [] } = answers[deciding] ?? {}
+  const { title = request, explanations = [] } = answers[deciding] ?? {}
   const [first, ...more] = explanations
   if (!first) return [leaf(title, 'problem'), textRow('No policy in this file applies to this request.')]
   const verdict = forCommand(first, result)
@@ -53,7 +53,7 @@ export function buildExplainTreeRows({ request, result }: Explained, canDownload
     ...reasonRows(verdict, canDownload),
     ...followUps.map(followUp => ({ ...leaf(followUp.title, 'fix'), followUp })),
     ...(answers.length > 1 ? answers.map((answer, i) => requestRow(answer, i, i === deciding)) : stepRows(first)),
-    ...[...more, ...others].map(explanation => ({
+    ...more.map(explanation => ({
       ...verdictRow(explanation, explanation.engine),
       children: [...reasonRows(explanation, canDownload), ...stepRows(explanation)],
     })),

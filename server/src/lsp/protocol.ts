@@ -26,8 +26,7 @@ export type ExplainResult = Answers | { problem: RequestProblem } | null
 /** One answer for each request. A kubectl command can send several. */
 export interface Answers extends Overall {
   request: Request[]
-  /** `others` are from kinds that were not asked for, such as RBAC for a question about an audit policy. */
-  answers: { title: string; explanations: TitledExplanation[]; others?: TitledExplanation[] }[]
+  answers: { title: string; explanations: TitledExplanation[] }[]
   followUps?: (FollowUp | DeploymentFollowUp)[]
 }
 

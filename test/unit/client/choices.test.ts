@@ -8,7 +8,7 @@ import { explain, parseRequest } from '../../../server/src/index.ts'
 
 const { forms } = requestTextsForKinds(['audit-policy'])
 
-const nothing: RequestSuggestion = { typed: '', recent: [], examples: [], paste: false, forms }
+const nothing: RequestSuggestion = { typed: '', recent: [], examples: [], forms }
 
 /** "heading: label" for each choice. */
 const rows = (offer: Partial<RequestSuggestion>): string[] =>
@@ -50,7 +50,7 @@ for (const { id } of analyzers) {
   test(`the box for ${id} asks for an error, and its forms are valid requests`, () => {
     const { placeholder, forms } = requestTextsForKinds([id])
     assert.match(placeholder, /^Paste an error/)
-    const requests = forms.flatMap(({ request }) => (request === '' ? [] : [request]))
+    const requests = forms.map(({ request }) => request)
     assert.deepEqual(
       requests.filter(request => !('requests' in parseRequest(request))),
       [],
@@ -150,11 +150,6 @@ test('a request in the clipboard is offered literally, on one line', () => {
   assert.deepEqual(first?.choices, [
     { kind: 'clipboard', label: 'kind: Event verb: get', request: clipboard, description: 'clipboard' },
   ])
-})
-
-test('if reading the clipboard needs a user action, it is offered without its content', () => {
-  assert(rows({ paste: true, examples: ['GET /a'] }).includes('clipboard: Paste from Clipboard'))
-  assert(!rows({ paste: true, typed: 'get' }).includes('clipboard: Paste from Clipboard'))
 })
 
 test('a repeated request moves to the front, and old ones are removed', () => {

@@ -64,7 +64,7 @@ function* answerExplain(
   const command = moveAuditToSentRequests(answeredRequests, parsed.main)
   const answers = command.answers.map(({ request, explanations }) => ({
     request,
-    ...splitByRequestedKind(explanations, getRequestedKinds),
+    explanations: keepRequestedKinds(explanations, getRequestedKinds),
   }))
   const main = answers[command.main]
   const followUps = main
@@ -76,28 +76,20 @@ function* answerExplain(
   return {
     ...summarizeCommand(answers, command.main),
     request: answers.map(({ request }) => request),
-    answers: answers.map(({ request, ...split }) => ({ title: formatRequestTitle(request), ...split })),
+    answers: answers.map(({ request, explanations }) => ({ title: formatRequestTitle(request), explanations })),
     ...(followUps.length > 0 && { followUps }),
   }
 }
 
-interface SplitExplanations {
-  explanations: TitledExplanation[]
-  others?: TitledExplanation[]
-}
-
-/**
- * Adds a title to each explanation, and moves those of kinds that were not requested to `others`. If no requested kind
- * answers, all stay in `explanations`.
- */
-function splitByRequestedKind(
+/** Keeps the explanations of the requested kinds, and adds a title to each. If none of these kinds answers, it keeps all. */
+function keepRequestedKinds(
   explanations: readonly Explanation[],
   getRequestedKinds: () => ReadonlySet<string>,
-): SplitExplanations {
+): TitledExplanation[] {
   const titled = explanations.map(explanation => ({ ...explanation, engine: titleOfAnalyzer(explanation.kind) }))
-  const others = titled.length > 1 ? titled.filter(({ kind }) => !getRequestedKinds().has(kind)) : []
-  if (others.length === 0 || others.length === titled.length) return { explanations: titled }
-  return { explanations: titled.filter(({ kind }) => getRequestedKinds().has(kind)), others }
+  if (titled.length <= 1) return titled
+  const requested = titled.filter(({ kind }) => getRequestedKinds().has(kind))
+  return requested.length > 0 ? requested : titled
 }
 
 /** Answers whichrule/requestExamples, for users who do not know how to write a request. */
