@@ -17,6 +17,8 @@ interface Snippet {
   description: string
   body: string[]
   isFileTemplate?: boolean
+  /** Words that offer it, in addition to its kind and the name of its file. */
+  keywords?: string[]
 }
 
 /** A whole object, and the words that offer it: "network-policy", "networkpolicy". */
@@ -107,7 +109,11 @@ async function readTemplates({ uri, paths }: SnippetFiles): Promise<SnippetTempl
     paths.map(async path => {
       const text = new TextDecoder().decode(await workspace.fs.readFile(Uri.joinPath(uri, path)))
       const snippets = Object.entries(JSON.parse(text) as Record<string, Snippet>)
-      return snippets.map(([name, snippet]) => ({ ...snippet, name, words: [wordOf(path), kindOf(name)] }))
+      return snippets.map(([name, snippet]) => ({
+        ...snippet,
+        name,
+        words: [wordOf(path), kindOf(name), ...(snippet.keywords ?? [])],
+      }))
     }),
   )
   return files.flat().filter(({ isFileTemplate }) => isFileTemplate)

@@ -67,7 +67,7 @@ const tenants = [
 
 for (const { tenant, bucket, allowed } of tenants) {
   test(`of the two tenants ${tenant} ${allowed ? 'writes' : 'does not write'} what is labelled ${bucket}`, () => {
-    const [text = ''] = bodyOf('Role, for two tenants by label')
+    const [text = ''] = bodyOf('Role, for two tenants by sdewan-bucket-type')
     const [answer] = explain([{ uri: 'roles.yaml', text }], {
       user: `system:serviceaccount:shop:${tenant}`,
       verb: 'create',

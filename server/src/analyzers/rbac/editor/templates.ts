@@ -68,7 +68,7 @@ export const TEMPLATES: readonly Template[] = [
     snippet: `${object('Role', NAME, READER, NAMESPACE)}---\n${binding('RoleBinding', NAME, `Role ${NAME}`)}`,
   },
   {
-    label: 'Role, for two tenants by label',
+    label: 'Role, for two tenants by sdewan-bucket-type',
     documentation:
       'Two roles in one namespace, each limited to writing objects with its own label. Needs the SD-EWAN webhook.',
     snippet: [tenant(`\${1:app-intent}`), tenant(`\${3:k8s-service}`)].join('---\n'),
