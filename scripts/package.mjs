@@ -13,8 +13,7 @@ const withoutLocalLinks = page => page.replace(/^!\[.*\n+/gm, '').replace(/\[([^
 
 const FIRST_STEPS = `## Try it
 
-Open the folder with your manifests, run **Whichrule: Explain...**, and paste an error. In the terminal, a 403 error is a link to its
-answer. **Whichrule: Open Walkthrough** shows the same with an example.
+Run **Whichrule: Open Walkthrough** to try each step with an example. For your own files, open their folder.
 
 `
 

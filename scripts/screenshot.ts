@@ -24,6 +24,13 @@ const FORBIDDEN =
 const FORBIDDEN_FOR_OPERATOR =
   'User "system:serviceaccount:backup-system:controller" cannot delete resource "jobs" in API group "batch" in the namespace "shop"'
 
+const RULE_WITH_MISTAKE = `  - level: None
+    verb: [get, list, watch]
+    resources:
+      - group: ""
+        resources: [pods]
+`
+
 const RELEASE = `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: {name: backup, namespace: backup}
@@ -44,6 +51,33 @@ spec:
 const findExample = (name: string): string => join(root, 'examples', name)
 
 const PICTURES: Readonly<Record<string, Picture>> = {
+  'write.gif': {
+    prepareFolder: createEmptyPolicy,
+    file: 'audit-policy.yaml',
+    height: 512,
+    async take(code, addFrame) {
+      await showSnippets(code, 'audit')
+      await addFrame(3)
+      await code.page.locator('.suggest-widget .monaco-list-row', { hasText: 'minimal' }).click()
+      await moveMouseAway(code)
+      await waitForLens(code)
+      await addFrame(2)
+      await insertRuleWithMistake(code)
+      await addFrame(2)
+      await code.hover('verb:')
+      await addFrame(4)
+      await moveMouseAway(code)
+      await code.fixes('verb:')
+      await addFrame(3)
+      await code.page.keyboard.press('Enter')
+      await eventually(async () => assert.deepEqual(await code.underlined(), []))
+      await code.input.openBy(() => code.clickLens('Explain match'))
+      await typeRequest(code, 'delete pods web -n shop --as alice', 'Logged')
+      await addFrame(3)
+      await showAnswer(code, 'Logged', 150)
+      await addFrame(5)
+    },
+  },
   'allow.gif': {
     prepareFolder: () => findExample('forbidden'),
     file: 'access.yaml',
@@ -130,6 +164,8 @@ const IN_LINK = { x: 420, y: 24 }
 const settings = {
   'breadcrumbs.enabled': false,
   'diffEditor.renderSideBySide': false,
+  // Inserted lines keep their indentation.
+  '[yaml]': { 'editor.autoIndent': 'none', 'editor.formatOnType': false },
   'editor.bracketPairColorization.enabled': false,
   'editor.minimap.enabled': false,
   'editor.occurrencesHighlight': 'off',
@@ -207,15 +243,47 @@ async function moveMouseAway(code: VsCode): Promise<void> {
 }
 
 async function explain(code: VsCode, request: string): Promise<void> {
-  const { keyboard } = code.page
-  await code.run('Whichrule: Explain...')
+  await code.run('Whichrule: Explain Match...')
+  await typeRequest(code, request, 'Denied')
+  await showAnswer(code, 'Denied', PANEL_HEIGHT)
+}
+
+/** Enters a request in the open box, and waits for its verdict. */
+async function typeRequest(code: VsCode, request: string, verdict: string): Promise<void> {
   await eventually(async () => assert.doesNotMatch((await code.input.read()).value, /^>/))
-  await keyboard.insertText(request)
-  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
-  await keyboard.press('Enter')
-  await code.page.locator('.part.panel', { hasText: 'Denied' }).waitFor()
-  await enlargePanel(code)
+  await code.page.keyboard.insertText(request)
+  await eventually(async () => assert.ok((await code.input.read()).rows[0]?.includes(verdict)))
+}
+
+/** Accepts the request in the box, and waits for the answer below the editor. */
+async function showAnswer(code: VsCode, verdict: string, panelHeight: number): Promise<void> {
+  await code.page.keyboard.press('Enter')
+  await code.page.locator('.part.panel', { hasText: verdict }).waitFor()
+  await resizePanel(code, panelHeight)
   await code.goTo(1, 1)
+}
+
+/** Types a word, and waits for its suggestions. */
+async function showSnippets(code: VsCode, word: string): Promise<void> {
+  await code.page.locator('.editor-instance .view-lines').click()
+  await moveMouseAway(code)
+  await code.type(word)
+  await code.complete()
+}
+
+/** Inserts a first rule with "verb" for "verbs", and waits until it is underlined. */
+async function insertRuleWithMistake(code: VsCode): Promise<void> {
+  await code.goTo(5, 1)
+  await code.page.keyboard.insertText(RULE_WITH_MISTAKE)
+  await code.page.keyboard.press('Escape')
+  await eventually(async () => assert.match((await code.underlined()).join(), /verb/))
+}
+
+function createEmptyPolicy(): string {
+  const folder = join(temporary, 'new')
+  mkdirSync(folder)
+  writeFileSync(join(folder, 'audit-policy.yaml'), '')
+  return folder
 }
 
 async function showWhatChanged(code: VsCode): Promise<void> {
@@ -229,14 +297,14 @@ async function showWhatChanged(code: VsCode): Promise<void> {
   await moveMouseAway(code)
 }
 
-/** Makes the panel high enough for the tree of an answer. */
-async function enlargePanel(code: VsCode): Promise<void> {
+/** Sets the height of the panel below the editor. */
+async function resizePanel(code: VsCode, height: number): Promise<void> {
   const { mouse } = code.page
   const panel = await code.page.locator('.part.panel').boundingBox()
   assert.ok(panel)
   await mouse.move(WIDTH / 2, panel.y - 1)
   await mouse.down()
-  await mouse.move(WIDTH / 2, panel.y + panel.height - PANEL_HEIGHT)
+  await mouse.move(WIDTH / 2, panel.y + panel.height - height)
   await mouse.up()
   await moveMouseAway(code)
 }
@@ -245,7 +313,7 @@ async function printInTerminal(code: VsCode, line: string): Promise<void> {
   writeFileSync(join(code.folder, 'web.log'), `${line}\n`)
   await code.run('Terminal: Create New Terminal')
   await code.page.locator('.xterm.focus').waitFor()
-  await enlargePanel(code)
+  await resizePanel(code, PANEL_HEIGHT)
   await code.page.locator('.xterm-screen').click()
   // The shell repeats what is typed before its first prompt.
   await code.page.waitForTimeout(2_000)

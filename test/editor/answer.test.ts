@@ -15,7 +15,7 @@ async function ask(code: VsCode, request: string): Promise<void> {
   await eventually(async () =>
     assert.ok(await code.page.locator('.statusbar-item[id$="whichrule.deployment"]').isVisible()),
   )
-  await code.input.openBy(() => code.run('Whichrule: Explain...'))
+  await code.input.openBy(() => code.run('Whichrule: Explain Match...'))
   await code.page.keyboard.insertText(request)
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Allowed|Denied|Depends/))
   await code.page.keyboard.press('Enter')

@@ -29,7 +29,7 @@ test('a person joins two peers that were meant as one, and reads which addresses
 test('a person asks from a workload what it reaches, and is offered the names', async () => {
   await inWindow({ folder, file: 'workloads.yaml' }, async code => {
     await code.goTo(35, 1)
-    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
     await code.screenshot('workload-questions')
     await code.input.pick('Can web reach...')
     await eventually(async () => assert.equal((await code.input.read()).value, 'shop/web -> '))
@@ -47,7 +47,7 @@ test('a person asks from a workload what it reaches, and is offered the names', 
     await eventually(async () => assert.match((await rows(code))[0] ?? '', /^Denied/))
     await code.screenshot('workload-answer')
     await code.open('workloads.yaml')
-    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
     await code.input.pick('Who reaches web')
     await code.page.locator('.tab', { hasText: 'Allowed connections: shop/web' }).waitFor()
   })
@@ -60,7 +60,7 @@ const rows = async (code: VsCode): Promise<string[]> =>
   (await code.tree(view)).map(({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`)
 
 async function askFromLens(code: VsCode): Promise<void> {
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain... · Selects web']))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Selects web']))
   await code.input.openBy(() => code.clickLens('Selects web'))
   await eventually(async () => {
     const { placeholder, rows } = await code.input.read()
@@ -130,8 +130,8 @@ async function readBlock(code: VsCode): Promise<void> {
 test('a person sees which rule of an administrator denies a connection, and lets it pass', async () => {
   const example = fileURLToPath(new URL('../../examples/cluster-network-policy', import.meta.url))
   await inWindow({ folder: example, file: 'production.yaml', size: TALL }, async code => {
-    await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain...']))
-    await code.input.openBy(() => code.clickLens('Explain...'))
+    await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
+    await code.input.openBy(() => code.clickLens('Explain match'))
     await code.input.answer('sandbox/(app=probe) -> market/web 8080')
     await eventually(async () => assert.ok((await notes(code)).includes('22 ✓ denies it'), `${await notes(code)}`))
     await code.screenshot('connection-administrator')

@@ -6,15 +6,12 @@ import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
 const view = 'Whichrule'
-const command = 'Whichrule: Explain...'
+const command = 'Whichrule: Explain Match...'
 
 test('a person asks which rule matches, and sees why the others do not', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
     await eventually(async () =>
-      assert.match(
-        (await code.lenses()).join('|'),
-        /^Explain\.{3}\|Show coverage · Records \d+ of \d+ operations[^|]*$/,
-      ),
+      assert.match((await code.lenses()).join('|'), /^Explain match\|Records \d+ of \d+ operations[^|]*$/),
     )
     await answerInComment(code)
     await askFromPalette(code)
@@ -148,7 +145,7 @@ async function askFromLens(code: VsCode): Promise<void> {
 }
 
 async function askFromTitle(code: VsCode): Promise<void> {
-  await code.input.openBy(() => code.clickTitleAction('Explain...'))
+  await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
   await code.input.answer('watch endpointslices -n shop --as system:kube-proxy')
   await eventually(async () => assert.ok((await notes(code)).includes('6 ✓ matches this request')))
 }
@@ -156,7 +153,7 @@ async function askFromTitle(code: VsCode): Promise<void> {
 /** The answer stays with its file, also after its tab is closed, and can still be asked in the other meaning. */
 async function keepAnswer(code: VsCode): Promise<void> {
   const headline = async () => (await rows(code)).join('\n')
-  await code.input.openBy(() => code.clickTitleAction('Explain...'))
+  await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
   await code.input.answer('kubectl get configmaps app -n shop --as jun')
   await eventually(async () => assert.match(await headline(), /Audit sees the sender, not jun/))
   await code.run('View: Revert and Close Editor')

@@ -70,7 +70,7 @@ test('without an open manifest, the commands, a selection and a dropped flow are
 })
 
 async function askWhoCan(code: VsCode): Promise<void> {
-  await code.run('Whichrule: Explain...')
+  await code.run('Whichrule: Explain Match...')
   await eventually(async () => {
     const { placeholder, rows } = await code.input.read()
     assert.match(placeholder, /^Paste an error/)

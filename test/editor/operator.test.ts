@@ -20,7 +20,7 @@ test('a person repairs a marker, and follows a 403 to another one, starting in a
     await seeProblems(code, /generated-role-outdated/)
     await regenerateRole(code)
 
-    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
     await code.page.keyboard.insertText(FORBIDDEN)
     await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
     await code.page.keyboard.press('Enter')

@@ -24,11 +24,11 @@ async function seeColours(code: VsCode): Promise<void> {
 async function seeWhoMay(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(await code.lenses(), [
-      'Explain...',
+      'Explain match',
       'Used by 1 binding, for User ines and ServiceAccount edge/builder',
     ]),
   )
-  await code.input.openBy(() => code.clickLens('Explain...'))
+  await code.input.openBy(() => code.clickLens('Explain match'))
   await code.input.pick('Who has access to...')
   await eventually(async () => {
     const offered = (await code.input.read()).rows.join('\n')
@@ -51,7 +51,7 @@ async function seeWhoMay(code: VsCode): Promise<void> {
 
 async function seeWhatAccountMay(code: VsCode): Promise<void> {
   await code.open('account.yaml')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain... · Bound to Role edge/app-intent']))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match · Bound to Role edge/app-intent']))
   await code.input.openBy(() => code.clickLens('Bound to'))
   await code.input.pick('What can builder do?')
   await cell(code).waitFor()

@@ -10,9 +10,17 @@ test('without a folder each step of the walkthrough works, and is done after its
   onTestFinished(stop)
   await withWindow(address, { size }, async code => {
     await code.run('Whichrule: Open Walkthrough')
-    await stepOf(code, 'error').waitFor()
+    await stepOf(code, 'write').waitFor()
     await code.screenshot('walkthrough')
-    for (const [id, finish] of Object.entries({ error: pasteError, allow, diff: seeChange, chart: askChart })) {
+    const steps = {
+      write: chooseSnippet,
+      match: explainMatch,
+      error: pasteError,
+      allow,
+      diff: seeChange,
+      chart: askChart,
+    }
+    for (const [id, finish] of Object.entries(steps)) {
       assert.ok(!(await isDone(code, id)), id)
       await press(code, id)
       await finish(code)
@@ -23,6 +31,19 @@ test('without a folder each step of the walkthrough works, and is done after its
     await code.screenshot('walkthrough-narrow')
   })
 })
+
+async function chooseSnippet(code: VsCode): Promise<void> {
+  await code.page.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText: 'Audit policy' }).waitFor()
+  await code.page.keyboard.press('Enter')
+  await eventually(async () => assert.equal((await code.lenses())[0], 'Explain match'))
+}
+
+async function explainMatch(code: VsCode): Promise<void> {
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^get secrets.*Not logged/))
+  await code.page.keyboard.press('Enter')
+  await seeAnswer(code, /^Not logged/)
+  assert.doesNotMatch(await readAnswer(code), /Denied/)
+}
 
 async function pasteError(code: VsCode): Promise<void> {
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /is forbidden.*Denied/))

@@ -26,7 +26,7 @@ export function registerPermissionCommands(context: ExtensionContext, server: Se
     commands: [DOWNLOAD.command],
     html: (question, nonce, token) => pageFor(server, question, nonce, token),
   })
-  // "Explain" passes the file's URI first; the palette passes nothing.
+  // "Explain Match" passes the file's URI first; the palette passes nothing.
   const addressed = async (of: unknown): Promise<string | undefined> => {
     const uri = of instanceof Uri || typeof of === 'string' ? of.toString() : await findAskedUri()
     if (uri !== undefined) await server.start()

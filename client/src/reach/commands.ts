@@ -13,7 +13,7 @@ import { type DiagramScope, FOCUS, formatDiagramScope } from './scopes.ts'
 /** "Show Allowed Connections" of the workload or namespace at the cursor, or else of all workloads. */
 export function registerReachCommand(context: ExtensionContext, server: Server): void {
   const focus = openPanel(context, server)
-  // "Explain" passes the file's URI, and the workload if the cursor is in one.
+  // "Explain Match" passes the file's URI, and the workload if the cursor is in one.
   const show = async (uri?: unknown, workload?: string) => {
     const editors = [window.activeTextEditor, ...window.visibleTextEditors]
     const editor =

@@ -1,16 +1,23 @@
-import { commands, type ExtensionContext, ViewColumn, window } from 'vscode'
+import { commands, type ExtensionContext, SnippetString, ViewColumn, window, workspace } from 'vscode'
 import type { Explanation } from '../../../server/src/api/explanation.ts'
+import { openSuggestions } from '../open-suggestions.ts'
 import type { Server } from '../server.ts'
-import { CONNECTION, FORBIDDEN, ROLE, TEMPLATE } from './example.ts'
+import { AUDIT_POLICY, CONNECTION, FORBIDDEN, ROLE, SECRET_REQUEST, TEMPLATE } from './example.ts'
 import type { WalkthroughFiles } from './files.ts'
 
 interface Step {
-  file: string
+  /** Without an example, the step starts in a new YAML file. */
+  file?: string
   run(uri: string): PromiseLike<unknown>
 }
 
 /** By their ids in package.json. Each works without those before it. */
 const STEPS: Readonly<Record<string, Step>> = {
+  write: { run: suggestAuditPolicies },
+  match: {
+    file: AUDIT_POLICY,
+    run: uri => commands.executeCommand('whichrule.explain', uri, undefined, SECRET_REQUEST),
+  },
   error: { file: ROLE, run: uri => commands.executeCommand('whichrule.explain', uri, undefined, FORBIDDEN) },
   allow: {
     file: ROLE,
@@ -23,11 +30,17 @@ const STEPS: Readonly<Record<string, Step>> = {
   chart: { file: TEMPLATE, run: uri => commands.executeCommand('whichrule.explain', uri, undefined, CONNECTION) },
 }
 
+/** Types the word that offers the snippets for audit policies, and opens their list. */
+async function suggestAuditPolicies(): Promise<void> {
+  await window.activeTextEditor?.insertSnippet(new SnippetString('audit'))
+  openSuggestions()
+}
+
 export function offerWalkthrough(context: ExtensionContext, server: Server, files: WalkthroughFiles): void {
   async function tryStep(id: string): Promise<void> {
     const step = STEPS[id]
     if (!step) return
-    const document = await files.open(step.file)
+    const document = await (step.file ? files.open(step.file) : workspace.openTextDocument({ language: 'yaml' }))
     // The walkthrough stays visible in the first column.
     await window.showTextDocument(document, { viewColumn: ViewColumn.Two, preview: false })
     await server.start()
