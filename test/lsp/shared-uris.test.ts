@@ -38,6 +38,16 @@ test('a question can be asked in a folder, and its examples have the names of th
   assert.ok(examples.includes('bookstore/web -> bookstore/reports TCP 8000'), examples.join('\n'))
 })
 
+test('an object that decides no request gets examples with the accounts of the files', async () => {
+  const client = await startClient({ workspaceFolders: [FOLDER] })
+  client.open(DENYING)
+  const uri = `${FOLDER}/empty-role.yaml`
+  client.open('apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: empty, namespace: shop}\n', uri)
+  const ask = <R>(method: string, params: object) => client.connection.sendRequest<R>(method, params)
+  const examples = await listExamples({ ask }, { uri, kind: 'rbac', document: 0 })
+  assert.ok(examples.includes('list secrets -A --as system:serviceaccount:shop:web'), examples.join('\n'))
+})
+
 test("the files of the walkthrough do not change the answers or the diff of the user's files", async () => {
   const client = await startClient({ workspaceFolders: [FOLDER] })
   const { connection } = client

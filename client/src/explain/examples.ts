@@ -4,7 +4,10 @@ import type { ExplainedRequest } from './explained.ts'
 
 type Asked = Omit<ExplainedRequest, 'request'>
 
-/** Requests that the asked policies decide. If no object is asked, a few of these, and some for the accounts and workloads of the files. */
+/**
+ * Lists requests that the asked policies decide. If no object is asked, or it decides none, there are also some for the
+ * accounts and workloads of the files, so that the box needs no invented names.
+ */
 export async function listExamples(server: Pick<Server, 'ask'>, { uri, kind, document }: Asked): Promise<string[]> {
   const textDocument = { uri }
   const complete = async (request: string): Promise<string[]> => {
@@ -12,9 +15,10 @@ export async function listExamples(server: Pick<Server, 'ask'>, { uri, kind, doc
     return (lines ?? []).slice(0, DISPLAY_LIMITS.names)
   }
   const decided = (await server.ask<string[]>('whichrule/requestExamples', { textDocument, kind, document })) ?? []
-  if (document !== undefined) return decided
-  const requests = await complete('list secrets -A --as ')
-  const sources = kind === undefined ? await complete('->') : []
+  if (document !== undefined && decided.length > 0) return decided
+  const isAsked = (...kinds: string[]) => kind === undefined || kinds.includes(kind)
+  const requests = isAsked('rbac', 'audit-policy') ? await complete('list secrets -A --as ') : []
+  const sources = isAsked('network-policy') ? await complete('->') : []
   const connections = await Promise.all(sources.map(async source => (await complete(source)).slice(0, 1)))
   const lines = [...decided.slice(0, DISPLAY_LIMITS.names), ...requests, ...connections.flat()]
   return [...new Set(lines.map(line => line.trim()))]
