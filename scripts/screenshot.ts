@@ -54,7 +54,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   'write.gif': {
     prepareFolder: createEmptyPolicy,
     file: 'audit-policy.yaml',
-    height: 512,
+    height: 432,
     async take(code, addFrame) {
       await showSnippets(code, 'audit')
       await addFrame(3)
