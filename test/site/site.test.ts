@@ -45,7 +45,7 @@ test('The search finds a rule without another server, and the pages lead to the 
 
 test('The first screen has a picture, and a button for the playground', async () => {
   const { page, failures, verdict } = await open('', { viewport: { width: 1440, height: 900 } })
-  const picture = await page.getByRole('img', { name: '403 error' }).boundingBox()
+  const picture = await page.getByRole('img', { name: 'A snippet becomes an audit policy' }).boundingBox()
   assert.ok(picture && picture.y < 500 && picture.height > 300, JSON.stringify(picture))
   await page.getByRole('link', { name: 'Try it in your browser' }).click()
   await verdict('Logged')

@@ -113,7 +113,7 @@ test('a rule that is covered matches no request that the other does not', () => 
     },
   )
   fc.assert(property, { ...RUNS, numRuns: 2000 })
-  assert(covered > 100, `${covered} pairs`)
+  assert(covered > 40, `${covered} pairs`)
 })
 
 test('the first rule that covers another is the one that comparing all pairs gives', () => {

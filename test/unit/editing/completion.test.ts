@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { analyzers } from '../../../server/src/analyzers/index.ts'
 import { check } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
@@ -86,6 +87,15 @@ describe('completion: a whole policy', () => {
       assert.equal(parseStream(after).documents[0]?.document.problems.length, 0)
     })
   }
+
+  it('is offered for each template, also for one with several objects', () => {
+    const offered = labels('|')
+    const templates = analyzers.flatMap(analyzer => analyzer.editing.templates)
+    assert.deepEqual(
+      templates.map(({ label }) => label).filter(label => !offered.includes(label)),
+      [],
+    )
+  })
 
   it('is not offered after the first rule', () => {
     assert.ok(!labels(`${policy('- level: None')}|`).includes('Audit policy'))

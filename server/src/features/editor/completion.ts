@@ -83,10 +83,12 @@ function fittingOf(place: StreamDocument, before: YamlDocument, completions: rea
 /** Equal for texts with the same syntax and other words: a key, a key with a value, a list below it, a quoted string. */
 const formOf = ({ newText }: Completion): string => [...new Set(newText.match(/: ?|- |[\n[{"']/g))].join('')
 
+/** The document after a completion was accepted. Of several objects, such as a role and its binding, it gets the first. */
 function textWith(place: StreamDocument, { range, removes, newText }: Completion): string {
   const { text, lineStarts } = place.document
+  const [firstObject = ''] = newText.split(/^---\n/m)
   const start = offsetAt(place, removes?.start ?? range.start)
   const before = text.slice(lineStarts[range.start.line - place.line], offsetAt(place, range.start))
-  const written = indentFollowingLines(newText, before.search(/[^ ]|$/))
+  const written = indentFollowingLines(firstObject, before.search(/[^ ]|$/))
   return text.slice(0, start) + written + text.slice(offsetAt(place, range.end))
 }
