@@ -113,10 +113,9 @@ const filesWith = (pattern: RegExp): string[] =>
     .map(name => name.replaceAll('\\', '/'))
     .sort()
 
-test('Only workspace/ creates clusters, and only askAcrossCases reads the cases of a scenario', () => {
+test('Only workspace/ creates clusters', () => {
   const creating = filesWith(/\breader\.read\(|\bcreateClusterReader\(|import \{[^}]*\bbuildManifestCluster\b/)
   assert.deepEqual(new Set(creating.map(name => name.split('/')[0])), new Set(['workspace']))
-  assert.deepEqual(filesWith(/\.scenario\(\)|\.assume\(/), ['workspace/scenarios/across.ts'])
 })
 
 test('No rule or evaluator reads the patches or the chart that built an object', () => {

@@ -133,7 +133,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
   const replicas = latestWorkloads.filter(isReplica)
   const workloads = replicas.length === 0 ? latestWorkloads : latestWorkloads.filter(workload => !isReplica(workload))
   const services = latest(collect(part => part.services).map(service => ({ ...service, kind: 'Service' })))
-  const namespaces = new Map(collect(part => part.namespaces).map(namespace => [namespace.name, namespace]))
+  const namespaces = mergeNamespaces(collect(part => part.namespaces))
   const workloadsByNamespace = groupByNamespace(workloads)
   const servicesByNamespace = groupByNamespace(services)
   const cluster: ManifestCluster = {
@@ -187,4 +187,16 @@ function latest<T extends { kind: string; namespace: string; name: string; incom
 
 function groupByNamespace<T extends { namespace: string }>(objects: readonly T[]): Map<string, T[]> {
   return groupBy(objects, ({ namespace }) => namespace)
+}
+
+/** Indexes Namespaces by name. The labels that different files give one add up. Within a file, the last one counts. */
+function mergeNamespaces(namespaces: readonly Namespace[]): Map<string, Namespace> {
+  const merged = new Map<string, Namespace>()
+  for (const namespace of namespaces) {
+    const earlier = merged.get(namespace.name)
+    const earlierLabels = earlier && earlier.object.uri !== namespace.object.uri ? [...earlier.labels] : []
+    const labels = new Map([...earlierLabels, ...namespace.labels])
+    merged.set(namespace.name, earlierLabels.length > 0 ? { ...namespace, labels } : namespace)
+  }
+  return merged
 }

@@ -4,7 +4,6 @@ import { compareSemanticVersions, parseSemanticVersion } from '../kubernetes/hel
 import { type ChartFiles, createChartLoader, type LoadedChart, loadChartFolder } from './load.ts'
 import { renderLoadedChart } from './render.ts'
 import type { RepositoryBudget } from './repository-budget.ts'
-import { findFewestSwitches } from './switch-on.ts'
 import type { ChartFile, Release, Rendering } from './types.ts'
 
 export interface Chart {
@@ -53,13 +52,6 @@ export function loadHelmChart(folder: string, files: ChartFiles): Chart | undefi
 /** Never throws. */
 export const renderChart = (chart: Chart, release: Release): Task<Rendering> =>
   renderLoadedChart(chart.loaded, release, chart.budget)
-
-/** The fewest arguments of --set ("networkPolicy.enabled=true") with which a silent template prints something. */
-export const findArgumentsToSwitchOn = (
-  chart: Chart,
-  release: Release,
-  template: ChartFile,
-): Task<string[] | undefined> => findFewestSwitches(chart.loaded, release, template, chart.budget)
 
 /** Positive if the first is newer; 0 if a version is not a semantic one. */
 export function compareChartVersions(a: Chart, b: Chart): number {

@@ -115,7 +115,7 @@ function* reach(target: Statement, { templates, branches }: PathToStatement, tra
     const result = trace(assignments, templates)
     yield
     if (!result) continue
-    if (result.reached.has(target)) return { assignments, trace: result }
+    if (result.reached.has(target)) return { assignments: markMadeUp(assignments, result), trace: result }
     const onTheWay = result.decisions.filter(({ control }) => branches.has(control))
     const passed = new Set(
       onTheWay.flatMap(({ control, branch }) => (branches.get(control)?.has(branch) ? control : [])),
@@ -131,6 +131,12 @@ function* reach(target: Statement, { templates, branches }: PathToStatement, tra
   }
   return undefined
 }
+
+/** `true` is no real value for a missing key that the template also prints, such as a host name. */
+const markMadeUp = (assignments: readonly Assignment[], { usedAsValues }: BranchTrace): Assignment[] =>
+  assignments.map(assignment =>
+    assignment.isNew && usedAsValues.has(assignment.path) ? { ...assignment, isMadeUp: true } : assignment,
+  )
 
 /** undefined if there are too many values to try. */
 function* flipsOf(

@@ -8,19 +8,18 @@ import { parseDocument } from '../yaml/parse-document.ts'
 import type { Node } from '../yaml/tree.ts'
 import { buildCallGraph, isControlStatement } from './call-graph.ts'
 import type { Chart } from './chart.ts'
-import { findArgumentsToSwitchOn } from './chart.ts'
 import type { Coverage } from './cover.ts'
 import { coverStatements } from './cover.ts'
 import { attemptWithBudget, createRenderBudget, RenderError } from './failure.ts'
 import { toJson } from './format.ts'
-import { collectDefinitions, planRendering, runTemplate } from './plan.ts'
+import { collectDefinitions, hasRenderedContent, planRendering, runTemplate } from './plan.ts'
 import { applySetArgument } from './read-values.ts'
 import { attemptWithinRepository } from './repository-budget.ts'
-import { collectPathPrefixes, escapeSetKey } from './switch-on.ts'
 import type { Statement } from './template/parse.ts'
 import type { ChartFile, Release } from './types.ts'
 import type { Value } from './value.ts'
 import { copyDict, type Dict, helmValueAt, type Item, isDict, isList } from './value.ts'
+import { collectPathPrefixes, escapeSetKey } from './value-paths.ts'
 
 export interface ValueChange {
   keys: readonly string[]
@@ -51,20 +50,35 @@ export function coverTemplates(
 
 /** For each text of the templates that is promising and switched off, the arguments of --set that switch it on. */
 export function* findSwitchArguments(search: ValueSearch, isPromising: (text: string) => boolean): Task<string[][]> {
-  const { renderings, unreached } = yield* coverTemplates(
-    search,
-    statement => statement.type === 'text' && isPromising(statement.text),
-  )
+  const { renderings } = yield* coverTemplates(search, statement => hasText(statement, isPromising))
   const sets = renderings.filter(({ isMadeUp }) => !isMadeUp).map(({ set }) => set)
-  // A helper can store a condition in the scope for later use, which following the branches does not see.
-  const unreachedFiles = new Set(unreached.map(({ file }) => file).filter(file => search.templates.has(file)))
-  for (const file of unreachedFiles)
-    sets.push((yield* findArgumentsToSwitchOn(search.chart, search.release, file)) ?? [])
-  return distinctBy(
-    sets.filter(({ length }) => length > 0),
-    set => set.toSorted().join(),
-  )
+  return distinctBy(sets, set => set.toSorted().join())
 }
+
+/** The arguments of --set ("networkPolicy.enabled=true") with which a silent template prints its first object. */
+export function* findArgumentsToSwitchOn(
+  chart: Chart,
+  release: Release,
+  template: ChartFile,
+): Task<string[] | undefined> {
+  const graph = buildCallGraph(chart.loaded)
+  const texts = graph.statementsIn(template).filter(({ statement }) => hasText(statement, hasRenderedContent))
+  // A template without text of its own includes a helper that has it.
+  const listIncludedTexts = () =>
+    graph.statements
+      .filter(({ statement }) => hasText(statement, text => /^(?:apiVersion|kind):/m.test(text)))
+      .filter(target => graph.pathTo(target).templates.has(template))
+  const starts = texts.filter(({ statement }) => hasText(statement, text => /^kind:/m.test(text)))
+  for (const target of starts.length > 0 ? starts : [...texts.slice(0, 1), ...listIncludedTexts()]) {
+    const goals = [{ target, needsBothBranches: false }]
+    const [rendering] = (yield* coverStatements(chart.loaded, release, goals, chart.budget)).renderings
+    if (rendering && !rendering.isMadeUp) return rendering.set
+  }
+  return undefined
+}
+
+const hasText = (statement: Statement, test: (text: string) => boolean): boolean =>
+  statement.type === 'text' && test(statement.text)
 
 /** The same as values to write. */
 export function* findSwitchValues(search: ValueSearch, isPromising: (text: string) => boolean): Task<ValueChange[][]> {

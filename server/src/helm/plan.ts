@@ -31,7 +31,7 @@ export interface Plan {
   asked: string[]
 }
 
-export type Definitions = ReadonlyMap<string, Template>
+export type Definitions = Pick<ReadonlyMap<string, Template>, 'get'>
 
 export const parseTemplateFile = memoizeByObject((file: ChartFile) => parseTemplate(file.text()))
 
@@ -77,19 +77,30 @@ export function planRendering(chart: LoadedChart, release: Release): Plan {
   return plan
 }
 
-/** Definitions are global, and the last one that is not empty wins. */
+/**
+ * Definitions are global, and the last one that is not empty wins. A template can also be included by its path. One
+ * that defines nothing is only parsed then, because most renderings for a question skip most templates.
+ */
 export function collectDefinitions({ templates }: Plan): Definitions {
-  const templatesByName = new Map<string, Template>()
-  for (const { file, chart, name } of templates) {
-    const { body, definitions, error } = parseTemplateFile(file)
+  const defined = new Map<string, Template>()
+  for (const { file, chart } of templates.filter(template => mayDefine(template.file))) {
+    const { definitions } = parseTemplateFile(file)
     const source = sourceOfFileInChart(chart, file)
     spendSteps(definitions.size)
-    if (!error) templatesByName.set(name, { body, source })
     for (const [name, body] of definitions)
-      if (!templatesByName.has(name) || !isBlankTemplate(body)) templatesByName.set(name, { body, source })
+      if (!defined.has(name) || !isBlankTemplate(body)) defined.set(name, { body, source })
   }
-  return templatesByName
+  const templatesByPath = new Map(templates.map(template => [template.name, template]))
+  const findByPath = (path: string): Template | undefined => {
+    const template = templatesByPath.get(path)
+    if (!template) return undefined
+    const { body, error } = parseTemplateFile(template.file)
+    return error ? undefined : { body, source: sourceOfFileInChart(template.chart, template.file) }
+  }
+  return { get: name => defined.get(name) ?? findByPath(name) }
 }
+
+export const mayDefine = memoizeByObject((file: ChartFile): boolean => /\b(?:define|block)\s*["`]/.test(file.text()))
 
 export function runTemplate(
   template: PlannedTemplate,

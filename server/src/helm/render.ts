@@ -12,6 +12,7 @@ import {
   collectDefinitions,
   type Definitions,
   hasRenderedContent,
+  mayDefine,
   type Plan,
   type PlannedTemplate,
   parseTemplateFile,
@@ -146,6 +147,7 @@ export function* renderLoadedChart(
   const plan = chart.error ?? attemptWithinRepository(repository, budget, () => planRendering(chart, release))
   if (plan instanceof RenderError) return failed(plan)
   for (const { file } of plan.templates) {
+    if (release.skips?.(file) && !mayDefine(file)) continue
     attemptWithinRepository(repository, budget, () => parseTemplateFile(file))
     yield
   }

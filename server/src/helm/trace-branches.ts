@@ -5,11 +5,11 @@ import { listOperands } from './call-graph.ts'
 import type { LoadedChart } from './load.ts'
 import { readTextValue } from './metadata.ts'
 import { collectDefinitions, planRendering, runTemplate } from './plan.ts'
-import { collectPathPrefixes, escapeSetKey } from './switch-on.ts'
 import type { Branch, Tracer } from './template/execute.ts'
 import type { Control, Statement } from './template/parse.ts'
 import type { ChartFile, Release } from './types.ts'
 import { type Dict, isDict, isList, isTruthy, type Value } from './value.ts'
+import { collectPathPrefixes, escapeSetKey } from './value-paths.ts'
 
 /** An argument of --set. */
 export interface Assignment {
@@ -18,6 +18,8 @@ export interface Assignment {
   text: string
   /** Only its truth matters to the condition, so the chart would not work with it. */
   isMadeUp?: boolean
+  /** The values lack the key, so only its use shows whether it is a boolean. */
+  isNew?: boolean
 }
 
 export interface Decision {
@@ -30,6 +32,8 @@ export interface Decision {
 export interface BranchTrace {
   reached: ReadonlySet<Statement>
   decisions: readonly Decision[]
+  /** The paths that were read for more than their truth. */
+  usedAsValues: ReadonlySet<string>
   /** The opposite of each boolean that an action has read, as for "ternary". */
   switchesOf(action: Statement): Assignment[]
   /** The conditions of the dependencies, which switch whole subcharts on. */
@@ -55,9 +59,13 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
   const ends = new Map<Statement, number>()
   let previous: Statement | undefined
 
-  function onRead(dict: Dict, key: string): void {
-    if (prefixes.has(dict))
-      reads.push({ path: prefixes.get(dict) + escapeSetKey(key), value: dict.get(key)?.value ?? null })
+  const usedAsValues = new Set<string>()
+
+  function onRead(dict: Dict, key: string, isCondition: boolean): void {
+    if (!prefixes.has(dict)) return
+    const path = prefixes.get(dict) + escapeSetKey(key)
+    reads.push({ path, value: dict.get(key)?.value ?? null })
+    if (!isCondition) usedAsValues.add(path)
   }
   const tracer: Tracer = {
     onStatement(statement) {
@@ -70,10 +78,10 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
     onBranch(control, branch) {
       const { read: first, constant } = starts.get(control) ?? { read: 0, constant: 0 }
       const [end, texts] = [reads.length, constants.slice(constant)]
-      // A variable was set from values that were read before the condition.
+      // A variable, or a field that a helper has stored in the scope, was set from values that were read before.
       const readsOfCondition = () => [
         ...reads.slice(first, end),
-        ...(usesVariable(control) ? reads.slice(0, first).reverse() : []),
+        ...(usesVariable(control) || first === end ? reads.slice(0, first).reverse() : []),
       ]
       decisions.push({ control, branch, alternatives: () => alternativesTo(readsOfCondition(), texts) })
     },
@@ -85,7 +93,7 @@ export function traceBranches(chart: LoadedChart, release: Release, templates: R
       reads.slice(starts.get(action)?.read, ends.get(action)).filter(({ value }) => typeof value === 'boolean'),
       [],
     )
-  return { reached, decisions, switchesOf, ofDependencies: conditionsOf(chart, '') }
+  return { reached, decisions, usedAsValues, switchesOf, ofDependencies: conditionsOf(chart, '') }
 }
 
 /** `$` and `.` with fields read the values themselves. */
@@ -121,7 +129,7 @@ function assignmentsFor({ path, value }: Read, words: readonly string[]): Assign
   const madeUp = (text: string, at = path): Assignment => ({ path: at, text, isMadeUp: true })
   if (typeof value === 'boolean') return to([String(!value)])
   if (typeof value === 'string') return [...to(words.filter(word => word !== value)), madeUp(value === '' ? ANY : '')]
-  if (value === null) return [...to(['true', ...words]), madeUp(`{${ANY}}`)]
+  if (value === null) return [{ path, text: 'true', isNew: true }, ...to(words), madeUp(`{${ANY}}`)]
   if (isDict(value)) return [value.size === 0 ? madeUp(ANY, `${path}.${ANY}`) : madeUp('null')]
   if (!isList(value)) return [madeUp(isTruthy(value) ? '0' : '1')]
   const withWord = to(words.map(word => `{${word}}`))

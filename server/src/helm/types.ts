@@ -44,7 +44,7 @@ export interface Release {
   values: readonly ValuesLayer[]
   /** Files that replace values.yaml, as Flux's "valuesFiles" do. */
   defaults?: readonly ChartFile[] | undefined
-  /** Templates and files in crds/ that are left out, because the caller has their output. */
+  /** Templates and files in crds/ that are left out, because the caller has their output or does not need it. */
   skips?: (file: ChartFile) => boolean
 }
 

@@ -10,7 +10,7 @@ import type { MeantUser } from '../request/user.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { type InstallableChart, toReleaseChoice } from './charts/chart-deployment.ts'
 import { chooseRelease } from './choice/releases.ts'
-import { findTargetMembers, type Member } from './choice/targets.ts'
+import { type DeclaredSubject, findMatches } from './choice/subjects.ts'
 import type { Deployment } from './deployment.ts'
 import { isEntryPoint, isSwitchedOn } from './deployment.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -55,11 +55,11 @@ function listUserNames({ kind, root, path }: KubernetesObject): string[] {
  * Charts are only rendered if no other deployment has the account. This is a heuristic: of several charts, only those whose
  * name is a part of the account's name are tried, because with a free release name any chart would fit any account.
  */
-function* findAccountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
+function* findAccountsNamed(name: string, snapshot: Snapshot): Task<DeclaredSubject[]> {
   const { built: deployments, charts } = yield* snapshot.deployments()
-  const target = { type: 'account', name } as const
+  const subject = { type: 'account', name } as const
   const accountsIn = (deployments: readonly Deployment[]) =>
-    deployments.flatMap(deployment => findTargetMembers(target, deployment))
+    deployments.flatMap(deployment => findMatches(subject, deployment))
   const ofEntryPoints = accountsIn(deployments.filter(isEntryPoint).filter(isSwitchedOn))
   const built = ofEntryPoints.length > 0 ? ofEntryPoints : accountsIn(deployments.filter(isSwitchedOn))
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
@@ -67,7 +67,7 @@ function* findAccountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
   const likely = charts.filter(chart => chart.isNamed || charts.length === 1 || isSpelled(chart))
   const choice = toReleaseChoice({})
   const releases = yield* mapTask(likely, chart =>
-    isSpelled(chart) ? chooseRelease(chart, [target], choice) : chart.deploy(choice),
+    isSpelled(chart) ? chooseRelease(chart, [subject], choice) : chart.deploy(choice),
   )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>

@@ -11,7 +11,7 @@ import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-deployment.ts'
 import { type CheckedRelease, listCheckedReleases } from './charts/checked-release.ts'
-import { isAsWritten } from './choice/candidate.ts'
+import { isAsWritten } from './choice/chosen-cluster.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
 import { isEntryPoint, isSwitchedOn } from './deployment.ts'
@@ -42,11 +42,12 @@ export function* findBuiltObjects(
   options: CheckOptions,
 ): Task<BuiltObject[]> {
   const path = snapshot.files.get(source.uri)?.path ?? ''
-  const { charts, cover } = yield* snapshot.deployments()
-  yield* cover()
+  const { charts, includedCharts, grouped } = yield* snapshot.deployments()
+  yield* grouped()
   const choice = toReleaseChoice(options)
+  // What includes a chart can switch off a policy that its other users get.
   const releases = yield* mapTask(
-    charts.filter(chart => isFileOfChart(chart, path)),
+    [...charts, ...includedCharts].filter(chart => isFileOfChart(chart, path)),
     chart => listCheckedReleases(chart, choice, path),
   )
   const { deployment: name } = options
@@ -127,8 +128,8 @@ interface DeploymentClusters {
  * missing need the wider ones.
  */
 function createClusterFinder(snapshot: Snapshot): (deployment: Deployment) => DeploymentClusters {
-  const { built, charts, cover } = runSync(snapshot.deployments())
-  const { groups, layout } = runSync(cover())
+  const { built, charts, grouped } = runSync(snapshot.deployments())
+  const { groups, layout } = runSync(grouped())
   const readCluster = createClusterCache(snapshot, built, layout)
   const entryPoints = built.filter(isEntryPoint).filter(isSwitchedOn)
   const groupSets = groups.map(group => new Set(group))

@@ -13,10 +13,10 @@ import { inDefaultNamespace } from '../objects/applied-to.ts'
 import { createKubernetesObject } from '../objects/object.ts'
 import { findInstallableChart, type InstallableChart } from './charts/chart-deployment.ts'
 import { findTopCharts } from './charts/find-charts.ts'
-import { combineAlternatives } from './choice/alternatives.ts'
-import { preloadObjects } from './choice/targets.ts'
+import { type DeploymentGroup, groupAllDeployments } from './choice/conflicts.ts'
+import { preloadObjects } from './choice/subjects.ts'
 import type { Deployment } from './deployment.ts'
-import { embeddedInFiles, isEntryPoint } from './deployment.ts'
+import { embeddedInFiles } from './deployment.ts'
 import { type EntrySettings, findEntryPoints } from './gitops/entry-points.ts'
 import { withApplications } from './gitops/installed-charts.ts'
 import { isInsideFolder } from './gitops/repository.ts'
@@ -32,12 +32,14 @@ export interface Deployments {
   built: readonly Deployment[]
   /** The charts that nothing else includes. They are only rendered when they are needed. */
   charts: readonly InstallableChart[]
+  /** The charts that a kustomization or an application installs. */
+  includedCharts: readonly InstallableChart[]
   /** The built deployments in groups that can share a cluster, so that each is in at least one. For check and diff. */
-  cover(): Task<Cover>
+  grouped(): Task<GroupedDeployments>
 }
 
-export interface Cover {
-  groups: readonly (readonly Deployment[])[]
+export interface GroupedDeployments {
+  groups: readonly DeploymentGroup[]
   /** The same object as long as there are the same deployments in the same groups. It keeps their clusters. */
   layout: Reuse
 }
@@ -72,21 +74,22 @@ export function* findDeployments(
   ]
   const built = [...entryPoints, ...(yield* mapTask(rest, deployment => withApplications(deployment, tools, reuse)))]
   const isIncluded = (path: string) => isReached(path) || overlays.some(({ files }) => files.has(path))
+  const charts = yield* listCharts(project, definitions, structure, reuse)
+  const isInstalled = ({ chart, isNamed }: InstallableChart) =>
+    !isNamed && chart.files.every(({ path }) => isIncluded(path))
+  const includedCharts = charts.filter(isInstalled)
   return {
     built,
-    charts: yield* listCharts(project, definitions, isIncluded, structure, reuse),
-    cover: onceTask(() => coverDeployments(built, structure, reuse)),
+    charts: charts.filter(chart => !includedCharts.includes(chart)),
+    includedCharts,
+    grouped: onceTask(() => groupBuiltDeployments(built, structure, reuse)),
   }
 }
 
-/**
- * The charts that are deployments of their own: those that the user names, or else all top-level charts that no
- * kustomization or application installs.
- */
+/** The charts that the user names, or else all top-level charts. */
 function* listCharts(
   project: Project,
   definitions: readonly DeploymentDefinition[] | undefined,
-  isIncluded: (path: string) => boolean,
   structure: object,
   reuse: Reuse,
 ): Task<InstallableChart[]> {
@@ -94,33 +97,29 @@ function* listCharts(
   const searched = named
     ? []
     : yield* reuse('charts', [structure], () => onceTask(() => findTopCharts(project.charts)))()
-  const charts = yield* flatMapTask(named ?? searched.map(helm => ({ helm })), definition => {
+  return yield* flatMapTask(named ?? searched.map(helm => ({ helm })), definition => {
     const chart = findInstallableChart(definition, named !== undefined, project, reuse)
     return chart ? [chart] : []
   })
-  return charts.filter(({ chart, isNamed }) => isNamed || !chart.files.every(({ path }) => isIncluded(path)))
 }
 
-/**
- * Groups the deployments into clusters so that each is in at least one, as `check` and `diff` need it. An entry point
- * is a cluster of its own. Edits within objects do not change the groups.
- */
-function* coverDeployments(built: readonly Deployment[], structure: object, reuse: Reuse): Task<Cover> {
-  const rest = built.filter(deployment => !isEntryPoint(deployment))
+/** Edits within objects do not change the groups, so they are kept as indexes until the structure changes. */
+function* groupBuiltDeployments(
+  built: readonly Deployment[],
+  structure: object,
+  reuse: Reuse,
+): Task<GroupedDeployments> {
   yield* preloadObjects(built)
   const paths = JSON.stringify(built.map(({ path }) => path))
-  const findSets = function* () {
-    const indexes = new Map(rest.map((deployment, index) => [deployment, index]))
-    return (yield* combineAlternatives(rest)).sets.map(set => set.flatMap(deployment => indexes.get(deployment) ?? []))
+  const findIndexes = function* () {
+    const indexes = new Map(built.map((deployment, index) => [deployment, index]))
+    return (yield* groupAllDeployments(built)).map(group => group.flatMap(deployment => indexes.get(deployment) ?? []))
   }
-  const sets = rest.length === 0 ? [] : yield* reuse('sets', [structure, paths], () => onceTask(findSets))()
-  const files = rest.map(({ source, files }) => source === 'files' && [...files])
+  const indexes = yield* reuse('groups', [structure, paths], () => onceTask(findIndexes))()
+  const plainFiles = built.map(({ source, files }) => source === 'files' && [...files])
   return {
-    groups: [
-      ...built.filter(isEntryPoint).map(entryPoint => [entryPoint]),
-      ...sets.map(set => set.flatMap(index => rest[index] ?? [])),
-    ],
-    layout: reuse('layout', [paths, JSON.stringify([files, sets])], createReuse),
+    groups: indexes.map(group => group.flatMap(index => built[index] ?? [])),
+    layout: reuse('layout', [paths, JSON.stringify([plainFiles, indexes])], createReuse),
   }
 }
 

@@ -1,11 +1,11 @@
 import { runSync } from '../base/task.ts'
-import { combineAlternatives } from './choice/alternatives.ts'
+import { findCompatibleSets } from './choice/conflicts.ts'
 import type { Project } from './project.ts'
 
 /** The plain files of a folder are applied together, unless they repeat objects. */
 export function groupPlainFiles(folder: string, paths: readonly string[], { resourcesAt, fileAt }: Project) {
   const files = paths.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
   const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
-  const areTogether = files.length > 1 && runSync(combineAlternatives(alone, { mostSets: 1 })).isComplete
+  const areTogether = files.length > 1 && runSync(findCompatibleSets(alone, { mostSets: 1 })).isComplete
   return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
 }

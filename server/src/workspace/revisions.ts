@@ -14,7 +14,7 @@ import type { SourceDocument } from '../objects/source-documents.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
 import { isChartFile } from './charts/find-charts.ts'
-import { serializeLabels } from './choice/alternatives.ts'
+import { serializeDefinitions } from './choice/conflicts.ts'
 import { type Cluster, type ClusterReader, findPartitionName, getClusterPart } from './cluster.ts'
 import { mayHaveDeployer } from './gitops/kinds.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
@@ -91,7 +91,8 @@ const describeStructure = memoizeByObject((source: SourceDocument): string =>
           object.apiVersion,
           object.kind,
           readObjectName(object),
-          object.kind === 'Namespace' ? serializeLabels(object) : isWorkload(object),
+          isWorkload(object),
+          serializeDefinitions(object),
           canDifferFromText(object),
         ]),
       ),

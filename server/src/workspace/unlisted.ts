@@ -8,7 +8,7 @@ export function describeUnlisted(unlistedKinds: readonly NonNullable<Gap['unlist
   const plurals = listAnd([...new Set(unlistedKinds.map(({ plural }) => plural))])
   return {
     reason: `${plurals}, which context ${unlistedKinds[0]?.context} cannot list`,
-    condition: `no ${listOr([...new Set(unlistedKinds.map(({ singular }) => singular))])} changes this`,
+    holdsIf: `no ${listOr([...new Set(unlistedKinds.map(({ singular }) => singular))])} changes this`,
     note: `context ${unlistedKinds[0]?.context} cannot list ${plurals}`,
   }
 }

@@ -155,7 +155,9 @@ spec: { podSelector: {} }
       'install/all.yaml': plainWorkloads('web', 'db', 'jobs', 'ui', 'api'),
     })
     assert.deepEqual(allowedIn(workspace, 'shop-ui -> shop-api 80'), [true])
-    assert.deepEqual(allowedIn(workspace, 'shop-ui -> shop-api 80', { openFile: 'shop/values.yaml' }), ['depends'])
+    const [answer] = workspace.explain('shop-ui -> shop-api 80', { openFile: 'shop/values.yaml' })
+    assert.deepEqual(answer?.deployments, ['shop'])
+    assert.match(answer?.assumptions.join() ?? '', /ui=true/)
   })
 })
 

@@ -85,7 +85,12 @@ test('an error is denied whatever a gap has', () => {
   const files = overlay('shop', `${granting('get')}\n---\n${RELEASE}`)
   assert.equal(ask(files, LIST).word, 'Depends')
   assert.match(ask(files, ERROR).verdict, /^Denied: .*whatever is in the chart of HelmRelease shop\/web/)
-  assert.equal(ask(ELSEWHERE, ERROR).word, 'Denied')
+  assert.equal(ask(ELSEWHERE, ERROR.replace(':web', ':jobs')).word, 'Denied')
+})
+
+test('after an error, a kustomization with the account is taken to be in its namespace', () => {
+  const { word, assumptions } = ask(ELSEWHERE, ERROR)
+  assert.deepEqual([word, assumptions], ['Allowed', ['namespace shop in place of blog']])
 })
 
 test('of alternatives, an error is about those that deny', () => {

@@ -229,7 +229,7 @@ spec: { podSelector: { matchLabels: { app: web } } }
     const all = textsOf({ ...base, ...files })
     assert.deepEqual(permissions(all, { user: 'system:serviceaccount:storage:operator' }).dependsOn, [])
     assert.deepEqual(whoMay(all, 'list pods -n web').dependsOn, ['whether prod is applied'])
-    assert.deepEqual(reach(all).dependsOn, ['whether test is applied'])
+    assert.deepEqual(reach(all).notes, ['This list is for prod. Not shown: test'])
   })
   it('are written as in the file in problems and suggestions', () => {
     const typo = OPERATOR.replace('name: reader }\nsubjects', 'name: raeder }\nsubjects')

@@ -187,7 +187,10 @@ it('Lists say which alternative has a row', () => {
     ],
   )
   const texts = textsOf({ 'db.yaml': POD, 'open.yaml': ALLOW, 'strict.yaml': DENY })
-  assert.match(reach(texts, { workload: 'shop/db' }).notes.join(), /^This list is for open\.yaml only/)
+  assert.match(
+    reach(texts, { workload: 'shop/db' }).notes.join(),
+    /^This list is for db\.yaml, open\.yaml\. Not shown: strict\.yaml$/,
+  )
 })
 
 it('A role and its binding can both be switched off', () => {

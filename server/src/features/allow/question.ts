@@ -8,19 +8,19 @@ import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
+import { findSwitchedOffParts, type Switch } from '../../workspace/answers/switches.ts'
+import { findTargetNamespaces, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
 import { admittedPolicies } from '../../workspace/choice/admitted.ts'
-import { type ClusterCandidate, createClusterCandidate } from '../../workspace/choice/candidate.ts'
-import { chooseClusters } from '../../workspace/choice/clusters.ts'
+import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chosen-cluster.ts'
+import { chooseClusters, joinGroup } from '../../workspace/choice/clusters.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
-import { hasTarget, mayHaveTarget } from '../../workspace/choice/question.ts'
-import { listQueryTargets, type QueryTarget } from '../../workspace/choice/targets.ts'
+import { bindsAccount, hasSubject, mayHaveSubject } from '../../workspace/choice/query.ts'
+import { listSubjects, type Subject } from '../../workspace/choice/subjects.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
-import { findSourcePaths } from '../../workspace/scenarios/alternatives.ts'
-import { findSwitchedOffParts, type Switch } from '../../workspace/scenarios/switches.ts'
-import { findTargetNamespaces, listRequestNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import { findAnsweringAnalyzers } from '../query/answers.ts'
@@ -37,6 +37,10 @@ export interface Copy {
   /** That of the deployment with the object at fault. */
   name: string
   paths: ReadonlySet<string>
+  /** A binding in it names the account. */
+  bindsAccount: boolean
+  /** It was left out, and only counts because the chosen clusters allow what was denied. */
+  isFallback?: boolean
   /** It has a role, binding or policy that can be repaired, and does not need new objects. */
   hasObjectAtFault: boolean
   /** What has to be switched on before anything denies: "networkPolicy.enabled=true". */
@@ -45,7 +49,7 @@ export interface Copy {
 
 export function groupIntoQuestions(requests: readonly Request[]): Question[] {
   const keyOf = (request: Request) =>
-    JSON.stringify([findAnsweringAnalyzers(request), listQueryTargets(request), listRequestNamespaces(request)])
+    JSON.stringify([findAnsweringAnalyzers(request), listSubjects(request), listRequestNamespaces(request)])
   return [...groupBy(requests, keyOf).values()].flatMap(([first, ...rest]) =>
     first ? { requests: [first, ...rest] } : [],
   )
@@ -55,7 +59,7 @@ export const findQuestionAnalyzer = ({ requests }: Question): Analyzer =>
   analyzerById(findAnsweringAnalyzers(requests[0]).at(-1) ?? 'rbac')
 
 export interface AskedCluster {
-  candidate: ClusterCandidate
+  candidate: ChosenCluster
   /** The one that objects without a namespace are applied to. */
   namespace: string
   /** The deployments that the user has named. */
@@ -69,29 +73,30 @@ export interface AskedCluster {
 /** The clusters that `explain` would ask about the first request, each with what an edit needs to know about it. */
 function* listClusters(snapshot: Snapshot, question: Question, options: ExplainOptions) {
   const [request] = question.requests
-  const targets = listQueryTargets(request)
+  const subjects = listSubjects(request)
   const givenNamespace =
     options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
   const choice = yield* chooseClusters(
     snapshot,
-    { analyzer: findQuestionAnalyzer(question).id, targets, request },
+    { analyzer: findQuestionAnalyzer(question).id, subjects, request },
     options,
   )
-  const toAsked = (candidate: ClusterCandidate): AskedCluster => ({
+  const toAsked = (candidate: ChosenCluster): AskedCluster => ({
     candidate,
     namespace:
-      givenNamespace ?? (findTargetNamespaces(candidate, targets, listRequestNamespaces(request))[0] as string),
+      givenNamespace ?? (findTargetNamespaces(candidate, subjects, listRequestNamespaces(request))[0] as string),
     selected: choice.selected,
     hasAlternatives: choice.clusters.length > 1,
-    hasPlace: !choice.isEmpty && targets.every(target => target.type !== 'account' || isAccountOf(candidate, target)),
+    hasPlace:
+      !choice.isEmpty && subjects.every(subject => subject.type !== 'account' || isAccountOf(candidate, subject)),
   })
   return { choice, clusters: choice.clusters.map(toAsked), toAsked }
 }
 
 /** Every namespace has the account "default". */
-const isAccountOf = ({ deployments }: ClusterCandidate, account: QueryTarget): boolean =>
+const isAccountOf = ({ deployments }: ChosenCluster, account: Subject): boolean =>
   account.name === 'default' ||
-  deployments.some(deployment => hasTarget(deployment, account) || mayHaveTarget(deployment, account))
+  deployments.some(deployment => hasSubject(deployment, account) || mayHaveSubject(deployment, account))
 
 /** The cluster of the question's copy. `printed` are further documents that count as applied. */
 export function* findAskedCluster(
@@ -100,15 +105,15 @@ export function* findAskedCluster(
   options: ExplainOptions,
 ): Task<AskedCluster> {
   const { copy } = question
-  const { clusters } = yield* listClusters(snapshot, question, options)
+  const { choice, clusters: chosen, toAsked } = yield* listClusters(snapshot, question, options)
+  const clusters = copy?.isFallback ? [...(yield* choice.fallbacks()).map(toAsked), ...chosen] : chosen
   const overlap = ({ candidate }: AskedCluster) =>
     candidate.deployments.filter(({ path }) => copy?.paths.has(path)).length
   const cluster = clusters.reduce((best, next) => (overlap(next) > overlap(best) ? next : best))
   const switches = copy?.switchTitle === undefined ? [] : yield* switchesIn(cluster, question, snapshot)
-  const { deployments, parts } =
-    switches.find(({ title }) => title === copy?.switchTitle)?.candidate ?? cluster.candidate
+  const { deployments, parts } = switches.find(({ title }) => title === copy?.switchTitle)?.cluster ?? cluster.candidate
   const applied = printed.length > 0 ? [deploymentOfDocuments(printed)] : []
-  return { ...cluster, candidate: createClusterCandidate(snapshot, [...deployments, ...applied], parts) }
+  return { ...cluster, candidate: joinDeployments(snapshot, [...deployments, ...applied], parts) }
 }
 
 function deploymentOfDocuments(documents: readonly string[]): Deployment {
@@ -124,7 +129,7 @@ function* switchesIn({ candidate }: AskedCluster, question: Question, snapshot: 
 export function findObstacle(cluster: AskedCluster, question: Question, options: ExplainOptions): Obstacle | undefined {
   const analyzer = findQuestionAnalyzer(question)
   const server = resolveServerSettings(options)
-  const stored = admittedPolicies(cluster.candidate.cluster(), analyzer, server).accepted.appliedTo(cluster.namespace)
+  const stored = admittedPolicies(cluster.candidate.read(), analyzer, server).accepted.appliedTo(cluster.namespace)
   return analyzer.questions.obstacle?.(
     stored.memo(policyObjects),
     { ...server, cluster: stored.manifests },
@@ -135,7 +140,7 @@ export function findObstacle(cluster: AskedCluster, question: Question, options:
 /** The policies that kube-apiserver rejects, and the parts that fail to build. A broken policy denies nothing. */
 export function countFaults({ candidate }: AskedCluster, question: Question, options: ExplainOptions): number {
   const { rejected } = admittedPolicies(
-    candidate.cluster(),
+    candidate.read(),
     findQuestionAnalyzer(question),
     resolveServerSettings(options),
   )
@@ -144,18 +149,23 @@ export function countFaults({ candidate }: AskedCluster, question: Question, opt
 
 /** The clusters that deny a question, the most likely one first. */
 export function* findDenyingCopies(snapshot: Snapshot, question: Question, options: ExplainOptions): Task<Copy[]> {
-  const { clusters } = yield* listClusters(snapshot, question, options)
+  const { choice, clusters, toAsked } = yield* listClusters(snapshot, question, options)
+  const [request] = question.requests
   const copiesIn = (cluster: AskedCluster): Copy[] => {
     const obstacle = findObstacle(cluster, question, options)
-    return obstacle ? [copyOf(cluster, obstacle, snapshot)] : []
+    return obstacle ? [copyOf(cluster, obstacle, snapshot, question)] : []
   }
   const denying = yield* flatMapTask(clusters, copiesIn)
-  if (denying.length > 0 || findQuestionAnalyzer(question).id !== 'network-policy') return rankCopies(denying)
+  if (denying.length > 0) return rankCopies(denying)
+  const fallbacks = 'wasDenied' in request && request.wasDenied ? yield* choice.fallbacks() : []
+  const denyingFallbacks = yield* flatMapTask(fallbacks.map(toAsked), copiesIn)
+  if (denyingFallbacks.length > 0) return rankCopies(denyingFallbacks.map(copy => ({ ...copy, isFallback: true })))
+  if (findQuestionAnalyzer(question).id !== 'network-policy') return []
 
   // Whoever asks for an edit was denied, so a policy that the files switch off is on in their cluster.
   const switchedOn = yield* mapTask(clusters, function* (cluster) {
     return (yield* switchesIn(cluster, question, snapshot))
-      .flatMap(({ title, candidate }) =>
+      .flatMap(({ title, cluster: candidate }) =>
         copiesIn({ ...cluster, candidate }).map(copy => ({ ...copy, switchTitle: title })),
       )
       .slice(0, 1)
@@ -163,12 +173,23 @@ export function* findDenyingCopies(snapshot: Snapshot, question: Question, optio
   return rankCopies(switchedOn.flat())
 }
 
-function copyOf({ candidate }: AskedCluster, { remedies }: Obstacle, { nameOf }: Snapshot): Copy {
+function copyOf(
+  { candidate }: AskedCluster,
+  { remedies }: Obstacle,
+  { nameOf }: Snapshot,
+  { requests }: Question,
+): Copy {
   const paths = candidate.deployments.map(({ path }) => path)
   const blamed = remedies.flatMap(({ edits }) => edits.flatMap(objectsOfEdit))
   const home = findSourcePaths(blamed, candidate).find(path => paths.includes(path)) ?? paths[0] ?? ''
   const hasObjectAtFault = remedies.some(({ edits }) => edits.some(edit => 'object' in edit))
-  return { name: nameOf(home), paths: new Set(paths), hasObjectAtFault }
+  const isBound = (subject: Subject) => candidate.deployments.some(deployment => bindsAccount(deployment, subject))
+  return {
+    name: nameOf(home),
+    paths: new Set(paths),
+    hasObjectAtFault,
+    bindsAccount: listSubjects(requests[0]).some(isBound),
+  }
 }
 
 /**
@@ -179,6 +200,7 @@ function rankCopies(copies: readonly Copy[]): Copy[] {
   const depthOf = ({ name }: Copy) => name.split('/').length
   return distinctBy(copies, ({ name }) => name).sort(
     (a, b) =>
+      Number(b.bindsAccount) - Number(a.bindsAccount) ||
       Number(b.hasObjectAtFault) - Number(a.hasObjectAtFault) ||
       depthOf(a) - depthOf(b) ||
       a.name.length - b.name.length,
@@ -192,9 +214,14 @@ export function* findOtherDenyingDeployments(
   options: ExplainOptions,
 ): Task<string[]> {
   const { choice, clusters, toAsked } = yield* listClusters(snapshot, question, options)
-  const outranked = (yield* choice.outranked()).map(({ cluster }) => toAsked(cluster))
-  return yield* flatMapTask([...clusters, ...outranked], cluster => {
+  const copies = choice.clusters
+    .slice(0, 1)
+    .flatMap(choice.leftOut)
+    .filter(({ isCopy }) => isCopy)
+  const groups = choice.selected.length > 0 ? [] : yield* mapTask(copies, ({ group }) => group())
+  const leftOut = groups.map(group => toAsked(joinGroup(snapshot, group)))
+  return yield* flatMapTask([...clusters, ...leftOut], cluster => {
     const obstacle = findObstacle(cluster, question, options)
-    return obstacle ? [copyOf(cluster, obstacle, snapshot).name] : []
+    return obstacle ? [copyOf(cluster, obstacle, snapshot, question).name] : []
   })
 }

@@ -88,14 +88,14 @@ function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deploymen
 }
 
 /**
- * The clusters of one version. A chart that the user has not named is a cluster of its own, and is only rendered if one
- * of its files has changed.
+ * The clusters of one version. A chart that the user has not named starts a cluster if one of its files has changed.
+ * joined-pairs.ts adds what is relevant to each.
  */
 function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
   const snapshot = snapshots[version]
-  const { charts, cover } = yield* snapshot.deployments()
+  const { charts, grouped } = yield* snapshot.deployments()
   if (options.deployment !== undefined || charts.some(({ isNamed }) => isNamed)) {
-    const { clusters, selected } = yield* chooseClusters(snapshot, { targets: [] }, options)
+    const { clusters, selected } = yield* chooseClusters(snapshot, { subjects: [] }, options)
     const groups = clusters.map(({ deployments }) => deployments)
     if (options.deployment === undefined) return groups
     // A chart is a cluster of its own, as it is without a selection.
@@ -104,7 +104,7 @@ function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: Expla
   const others = (yield* snapshots[otherVersion(version)].deployments()).charts
   const changed = charts.filter(chart => !others.some(otherChart => hasSameFiles(chart, otherChart, snapshots)))
   const releases = yield* mapTask(changed, chart => chart.deploy(toReleaseChoice(options)))
-  return [...(yield* cover()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]
+  return [...(yield* grouped()).groups.filter(group => group.some(isSwitchedOn)), ...releases.map(release => [release])]
 }
 
 function hasSameFiles(a: InstallableChart, b: InstallableChart, snapshots: Versions<Snapshot>): boolean {

@@ -20,14 +20,14 @@ import {
 } from '../../objects/changes.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
+import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
 import { admittedPolicies, validatePolicies } from '../../workspace/choice/admitted.ts'
-import { type ClusterCandidate, createClusterCandidate } from '../../workspace/choice/candidate.ts'
+import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chosen-cluster.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { getClusterPart, placeInNamespace, policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
-import { findSourcePaths } from '../../workspace/scenarios/alternatives.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { isSameFile } from '../../workspace/source-file.ts'
@@ -39,9 +39,9 @@ import {
   isOfHalfDownloadedChart,
   withBuildFailures,
 } from './changed-gaps.ts'
-import { withoutOtherCharts } from './chart-scope.ts'
 import { type ClusterPair, pairClusters } from './cluster-pairs.ts'
-import { type ChangedLine, findHiddenChanges, type SwitchedPair } from './hidden-changes.ts'
+import { type ChangedLine, findHiddenChanges } from './hidden-changes.ts'
+import { findJoinedPairs } from './joined-pairs.ts'
 import { withoutOtherNamespaces } from './namespace-scope.ts'
 import { pairStandalonePolicies, type StandalonePair } from './standalone-pairs.ts'
 import { pairValuesFiles } from './values-files.ts'
@@ -62,10 +62,7 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
   const snapshots = mapVersions(version => snapshotForDeployment(given[version], settings))
   const notCompared = (settings.unreadChanges ?? []).map(describeUnread)
   if (!hasChanges(snapshots)) return joinDiffs([{ notCompared }])
-  const concerned =
-    settings.deployment === undefined
-      ? yield* withoutOtherNamespaces(withoutOtherCharts(snapshots), settings)
-      : snapshots
+  const concerned = settings.deployment === undefined ? yield* withoutOtherNamespaces(snapshots, settings) : snapshots
   return joinDiffs([yield* diffEverything(concerned, settings), { notCompared }])
 }
 
@@ -135,7 +132,7 @@ type ClusterDiff = Partial<Diff> & { rejectedCount: number }
  * not compared, and a changed object that kube-apiserver rejects gets a note.
  */
 function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<ClusterDiff> {
-  const candidates = mapVersions(version => createClusterCandidate(snapshots[version], pair[version], pair.parts ?? []))
+  const candidates = mapVersions(version => joinDeployments(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
   const givenNamespace =
     pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
@@ -191,7 +188,7 @@ const toNotCompared = (
  * The analyzers whose answers can have changed. A changed binding cannot change a connection, and comparing all
  * connections of a large cluster takes seconds.
  */
-function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Snapshot): readonly Analyzer[] {
+function affectedAnalyzers(clusters: Versions<ChosenCluster>, { reader }: Snapshot): readonly Analyzer[] {
   const gaps = mapVersions(version =>
     clusters[version].deployments.flatMap(deployment => deployment.gaps.map(({ reason }) => reason)).join(),
   )
@@ -217,15 +214,15 @@ function affectedAnalyzers(clusters: Versions<ClusterCandidate>, { reader }: Sna
  */
 function* compareWithAnalyzer(
   analyzer: Analyzer,
-  candidates: Versions<ClusterCandidate>,
+  candidates: Versions<ChosenCluster>,
   settings: DiffSettings & { namespace: string },
   common: Pick<Compared, 'changes' | 'except'>,
 ) {
   if (!analyzer.questions.diff || !analyzer.storage) return { draft: {}, rejected: [] }
   const { namespace } = settings
   const server = resolveServerSettings(settings)
-  for (const version of VERSIONS) yield* validatePolicies(candidates[version].cluster(), analyzer, server)
-  const stored = mapVersions(version => admittedPolicies(candidates[version].cluster(), analyzer, server))
+  for (const version of VERSIONS) yield* validatePolicies(candidates[version].read(), analyzer, server)
+  const stored = mapVersions(version => admittedPolicies(candidates[version].read(), analyzer, server))
   yield
   const versions = mapVersions(version => {
     const cluster = stored[version].accepted.appliedTo(namespace)
@@ -238,18 +235,34 @@ function* compareWithAnalyzer(
  * Compares a cluster, together with what the change opens once the values or the files that hide it are switched on.
  */
 function* diffWithHidden(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<Diff> {
-  const plain = yield* diffCluster(snapshots, pair, settings)
+  const plain = yield* diffWithJoined(snapshots, pair, settings)
   const diffs: Partial<Diff>[] = [plain]
   const { switched, notCompared } = yield* findHiddenChanges(snapshots, pair)
   const broken: ChangedLine[] = []
   for (const switchedPair of switched) {
-    const diff = yield* diffCluster(snapshots, switchedPair, settings)
+    const diff = yield* diffWithJoined(snapshots, switchedPair, settings)
     const { place } = switchedPair
     if (place && isBrokenByValues(diff, plain)) broken.push(place)
-    else diffs.push(keepNewEntries(joinDiffs([diff]), joinDiffs(diffs), switchedPair))
+    else diffs.push(keepNewEntries(joinDiffs([diff]), joinDiffs(diffs), [switchedPair.condition]))
   }
   const firstOfEachFile = distinctBy(broken, ({ path }) => path)
   return joinDiffs([...diffs, { notCompared: [...notCompared, ...firstOfEachFile.map(asNotCompared)] }])
+}
+
+/**
+ * Compares a cluster, and again with the other deployments that its changes concern. They may not be applied, so they
+ * only add entries, and never hide one.
+ */
+function* diffWithJoined(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<ClusterDiff> {
+  const alone = yield* diffCluster(snapshots, pair, settings)
+  let diff = joinDiffs([alone])
+  for (const joinedPair of settings.deployment === undefined ? yield* findJoinedPairs(snapshots, pair, settings) : []) {
+    const joined = joinDiffs([yield* diffCluster(snapshots, joinedPair, settings)])
+    // A note such as "no binding in these files grants it" may no longer be true.
+    const notes = diff.notes.filter(note => joined.notes.includes(note))
+    diff = joinDiffs([{ ...diff, notes }, keepNewEntries(joined, diff, [])])
+  }
+  return { ...diff, rejectedCount: alone.rejectedCount }
 }
 
 /** A template that prints its values as they are needs real ones. The entries would only be about those that were made up. */
@@ -271,15 +284,17 @@ function serializeEffect(entry: DiffEntry | ConnectionChange): string {
   return JSON.stringify(effect)
 }
 
-/** What a switch adds to a diff. */
-function keepNewEntries(diff: Diff, known: Diff, { condition }: SwitchedPair): Partial<Diff> {
+/** What a further comparison adds to a diff. Its entries depend on `conditions`. */
+function keepNewEntries(diff: Diff, known: Diff, conditions: readonly string[]): Partial<Diff> {
   const knownReasons = new Set(known.notCompared.map(({ reason }) => reason))
   const notCompared = diff.notCompared.filter(({ reason }) => !knownReasons.has(reason))
   const knownEffects = new Set([...known.permissions, ...known.connections, ...known.drivers].map(serializeEffect))
   const added = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
     entries
       .filter(entry => !knownEffects.has(serializeEffect(entry)))
-      .map(entry => ({ ...entry, dependsOn: [condition, ...(entry.dependsOn ?? [])] }))
+      .map(entry =>
+        conditions.length > 0 ? { ...entry, dependsOn: [...conditions, ...(entry.dependsOn ?? [])] } : entry,
+      )
   return {
     permissions: added(diff.permissions),
     connections: added(diff.connections),
@@ -317,7 +332,7 @@ export function* diffStandalone(
 }
 
 /** Gives drafts their deployments and ranges. */
-function createPlacer(snapshots: Versions<Snapshot>, candidates: Versions<ClusterCandidate>, settings: DiffSettings) {
+function createPlacer(snapshots: Versions<Snapshot>, candidates: Versions<ChosenCluster>, settings: DiffSettings) {
   const paths = new Set<string>()
   const deploymentOf = memoize((object: KubernetesObject) => {
     const [path = candidates.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>

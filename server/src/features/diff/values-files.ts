@@ -2,7 +2,6 @@
 
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Version, Versions } from '../../objects/changes.ts'
@@ -11,6 +10,7 @@ import {
   type InstallableChart,
   toReleaseChoice,
 } from '../../workspace/charts/chart-deployment.ts'
+import { findShareOfKeys, isValuesFileOf } from '../../workspace/charts/values-files.ts'
 import { foldersAround, isInsideFolder } from '../../workspace/gitops/repository.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -31,13 +31,7 @@ export function* pairValuesFiles(
     )
   const isNamed = (path: string) =>
     charts.some(({ definition }) => definition.values?.some(file => resolvePath(file) === path))
-  const files = findChangedFiles(snapshots, 'after').filter(
-    file =>
-      /\.ya?ml$/.test(file.path) &&
-      !snapshots.after.project().charts.isOfChart(file.path) &&
-      !isRead(file.path) &&
-      !isNamed(file.path),
-  )
+  const files = findChangedFiles(snapshots, 'after').filter(({ path }) => !isRead(path) && !isNamed(path))
   const uses = files.flatMap(file =>
     chartsReading(file, charts, snapshots.after).map(({ folder }) => ({ file, folder })),
   )
@@ -55,34 +49,16 @@ export function* pairValuesFiles(
   )
 }
 
-/** The innermost chart around the file, or else the nearest ones that nothing installs and that know most of its keys. */
+/** The chart around the file, or else the nearest ones that nothing installs and that know most of its keys. */
 function chartsReading(file: SourceFile, installable: readonly InstallableChart[], { project }: Snapshot): Chart[] {
-  const keys = topKeysOf(file.text())
-  if (keys.length === 0 || keys.includes('apiVersion')) return []
-  const shareOf = (chart: Chart) => keys.filter(key => keysOfChart(chart).has(key)).length / keys.length
   for (const folder of foldersAround(file.path)) {
     const around = project().charts.at(folder)
-    if (around) return shareOf(around) > 0 ? [around] : []
-    const near = installable
-      .map(({ chart }) => chart)
-      .filter(chart => isInsideFolder(chart.folder, folder) && shareOf(chart) > 1 / 2)
-    const best = Math.max(...near.map(shareOf))
-    if (near.length > 0) return near.filter(chart => shareOf(chart) === best)
+    const below = installable.map(({ chart }) => chart).filter(chart => isInsideFolder(chart.folder, folder))
+    const reading = (around ? [around] : below).filter(chart => isValuesFileOf(chart, file, project()))
+    const best = Math.max(...reading.map(chart => findShareOfKeys(chart, file)))
+    if (around || reading.length > 0) return reading.filter(chart => findShareOfKeys(chart, file) === best)
   }
   return []
 }
 
 type Chart = InstallableChart['chart']
-
-const topKeysOf = (text: string): string[] =>
-  Array.from(text.matchAll(/^["']?([\w.-]+)["']?:/gm), ([, key = '']) => key)
-
-/** A chart can read a key that its values.yaml lacks. */
-const keysOfChart = memoizeByObject((chart: Chart): ReadonlySet<string> => {
-  const files = [...chart.loaded.files]
-  const declared = files.flatMap(([path, file]) => (path === 'values.yaml' ? topKeysOf(file.text()) : []))
-  const used = files.flatMap(([path, file]) =>
-    path.startsWith('templates/') ? Array.from(file.text().matchAll(/\.Values\.(\w+)/g), ([, key = '']) => key) : [],
-  )
-  return new Set([...declared, ...used, ...chart.dependencies, 'global'])
-})

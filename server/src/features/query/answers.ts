@@ -14,11 +14,12 @@ import { completedTask, mapTask, type Task } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isLoopbackConnection } from '../../request/connection.ts'
-import { listQueryTargets } from '../../workspace/choice/targets.ts'
+import { askSnapshot, type SnapshotAnswer } from '../../workspace/answers/ask.ts'
+import type { SnapshotQuery } from '../../workspace/answers/context.ts'
+import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
+import { listSubjects } from '../../workspace/choice/subjects.ts'
 import { type Cluster, createCluster, policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
-import { askSnapshot, type SnapshotAnswer, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
-import { hasObjectWithoutNamespace, listRequestNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { preloadWritten } from '../../workspace/snapshot.ts'
@@ -28,7 +29,7 @@ import {
   describeAlternatives,
   readAllowedOutcome,
   serializeAllowedPorts,
-  withAssumptions,
+  withConditions,
   withoutPolicies,
   withRejection,
 } from './conditional-answers.ts'
@@ -82,7 +83,7 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const answer = yield* askSnapshot(snapshot, question, options)
   const { rejected } = answer
   const about = function* () {
-    const described = yield* answer.about()
+    const described = yield* answer.provenance()
     const inferred = 'from' in request ? (request.assumption ?? []) : []
     return { ...described, assumptions: [inferred, described.assumptions].flat() }
   }
@@ -92,9 +93,9 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const noteRejection = (drafts: ExplanationDraft[]) => (rejected ? withRejection(drafts, rejected) : drafts)
   if (question.isObserved) return withAbout(noteRejection(value).map(draft => withEvidence(draft, answer, snapshot)))
   if (answer.hasNoDeployment && !question.isFinal?.(value))
-    return withAbout(value.map(draft => withoutVerdict(draft, question.targets, answer, snapshot)))
+    return withAbout(value.map(draft => withoutVerdict(draft, question.subjects, answer, snapshot)))
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
-  const drafts = shown.flatMap(({ value, assumptions }) => value.map(draft => withAssumptions(draft, assumptions)))
+  const drafts = shown.flatMap(({ value, conditions }) => value.map(draft => withConditions(draft, conditions)))
   const { wordFor } = question
   const named = drafts.map(draft => ({
     ...draft,
@@ -111,10 +112,10 @@ function* answerWithoutObjects(
   request: Request,
   analyzer: Analyzer,
   snapshot: Snapshot,
-  { assumptions, hasNoDeployment }: SnapshotAnswer<unknown>,
+  { conditions, hasNoDeployment }: SnapshotAnswer<unknown>,
   options: AnswerOptions,
 ): Task<ExplanationDraft[]> {
-  if (assumptions.length === 0 && !hasNoDeployment) return []
+  if (conditions.length === 0 && !hasNoDeployment) return []
   const written = yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
   return snapshot.project().charts.folders.size > 0 ? written.flatMap(withoutPolicies) : written
 }
@@ -127,11 +128,11 @@ function createQuestion(
   request: Request,
   analyzer: Analyzer,
   options: AnswerOptions,
-): SnapshotQuestion<ExplanationDraft[]> {
+): SnapshotQuery<ExplanationDraft[]> {
   const common = {
     analyzer,
     request,
-    targets: listQueryTargets(request),
+    subjects: listSubjects(request),
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
     namespaces: listRequestNamespaces(request),
     decidingObjects: (answers: ExplanationDraft[]) =>

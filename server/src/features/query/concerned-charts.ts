@@ -3,8 +3,8 @@ import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
-import { hasTarget } from '../../workspace/choice/question.ts'
-import { listQueryTargets } from '../../workspace/choice/targets.ts'
+import { hasSubject } from '../../workspace/choice/query.ts'
+import { listSubjects } from '../../workspace/choice/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findAnsweringAnalyzers } from './answers.ts'
 
@@ -17,14 +17,14 @@ export function* findConcernedCharts(
   const { charts } = yield* snapshot.deployments()
   if (requests.length === 0 || charts.length === 1) return [...new Set(charts.map(({ chart }) => chart.folder))]
   const byRequest = yield* mapTask(requests, function* (request) {
-    const targets = listQueryTargets(request)
+    const subjects = listSubjects(request)
     const { clusters } = yield* chooseClusters(
       snapshot,
-      { analyzer: findAnsweringAnalyzers(request).at(-1), targets, request },
+      { analyzer: findAnsweringAnalyzers(request).at(-1), subjects, request },
       options,
     )
     const releases = clusters.flatMap(({ deployments }) => deployments.filter(isChart))
-    return releases.filter(release => targets.some(target => hasTarget(release, target)))
+    return releases.filter(release => subjects.some(subject => hasSubject(release, subject)))
   })
   return [...new Set(byRequest.flat().map(({ chart }) => chart.folder))]
 }

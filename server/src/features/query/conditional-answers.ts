@@ -6,10 +6,10 @@ import { groupBy } from '../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { capitalize } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isBindingObject } from '../../workspace/choice/targets.ts'
+import { type NamedValue, titleOfDeployment } from '../../workspace/answers/alternatives.ts'
+import type { Condition } from '../../workspace/answers/compare.ts'
+import { isBindingObject } from '../../workspace/choice/subjects.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
-import { type NamedValue, titleOfDeployment } from '../../workspace/scenarios/alternatives.ts'
-import type { Assumption } from '../../workspace/scenarios/scenario.ts'
 import { atValue } from '../../yaml/path.ts'
 import { answerInWords, chooseVerdictWord } from './verdict.ts'
 
@@ -20,25 +20,25 @@ export const readAllowedOutcome = (answer: ExplanationDraft | undefined): boolea
 export const serializeAllowedPorts = (answer: ExplanationDraft | undefined): string | undefined =>
   answer?.kind === 'network-policy' ? JSON.stringify(answer.outcome.ports) : undefined
 
-/** The reasons of the assumptions, and then those that an evaluator has given. */
-export const listDependsOn = (assumptions: readonly Assumption[], ofEvaluator: readonly string[] = []): string[] => [
-  ...new Set([...assumptions.map(({ reason }) => reason), ...ofEvaluator]),
+/** The reasons of the conditions, and then those that an evaluator has given. */
+export const listDependsOn = (conditions: readonly Condition[], ofEvaluator: readonly string[] = []): string[] => [
+  ...new Set([...conditions.map(({ reason }) => reason), ...ofEvaluator]),
 ]
 
 /**
  * Turns an answer into "depends" if something unknown can change it. The answer from the files alone is kept as the
  * likely one.
  */
-export function withAssumptions(answer: ExplanationDraft, assumptions: readonly Assumption[]): ExplanationDraft {
-  if (assumptions.length === 0 || answer.kind === 'audit-policy') return answer
-  const dependsOn = listDependsOn(assumptions, answer.outcome.dependsOn)
+export function withConditions(answer: ExplanationDraft, conditions: readonly Condition[]): ExplanationDraft {
+  if (conditions.length === 0 || answer.kind === 'audit-policy') return answer
+  const dependsOn = listDependsOn(conditions, answer.outcome.dependsOn)
   const reason = () => {
     const definite = answer.reason()
     return {
       ...definite,
       ...(chooseVerdictWord(answer).word !== 'Depends' && { likely: answerInWords(answer) }),
-      conditions: [...assumptions.flatMap(({ condition }) => condition ?? []), ...(definite.conditions ?? [])],
-      gaps: assumptions.flatMap(assumption => (assumption.condition === undefined ? assumption.reason : [])),
+      conditions: [...conditions.flatMap(({ holdsIf }) => holdsIf ?? []), ...(definite.conditions ?? [])],
+      gaps: conditions.flatMap(({ holdsIf, reason }) => (holdsIf === undefined ? reason : [])),
     }
   }
   if (answer.kind === 'csi-driver')

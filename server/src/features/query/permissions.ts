@@ -15,11 +15,12 @@ import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
 import { findMeantUser } from '../../workspace/account-names.ts'
-import { listQueryTargets, type QueryTarget } from '../../workspace/choice/targets.ts'
+import type { NamedValue } from '../../workspace/answers/alternatives.ts'
+import { askSnapshot } from '../../workspace/answers/ask.ts'
+import type { SnapshotQuery } from '../../workspace/answers/context.ts'
+import { listSubjects, type Subject } from '../../workspace/choice/subjects.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
-import type { NamedValue } from '../../workspace/scenarios/alternatives.ts'
-import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
@@ -46,7 +47,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
   const { rows, ...rest } = yield* findWidestList(
     snapshot,
     settings,
-    listQueryTargets({ verb: '', user }),
+    listSubjects({ verb: '', user }),
     (rbac, ...given) => {
       const draft = rbac.questions.permissions?.(...given, { user, groups })
       return draft && { ...draft, rows: draft.permissions }
@@ -57,8 +58,8 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 
 /** Who can send a request, whatever its user is. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
-  const targets = [{ type: 'namespace' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
-  const { rows, ...rest } = yield* findWidestList(snapshot, settings, targets, (rbac, ...given) => {
+  const subjects = [{ type: 'namespace' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
+  const { rows, ...rest } = yield* findWidestList(snapshot, settings, subjects, (rbac, ...given) => {
     const draft = rbac.questions.holders?.(...given, request)
     return draft && { ...draft, rows: draft.holders }
   })
@@ -104,21 +105,21 @@ type AskList<R extends Row, Default> = (
 function* findWidestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
-  targets: readonly QueryTarget[],
+  subjects: readonly Subject[],
   ask: AskList<R, Default>,
 ) {
   const { locate = object => object } = settings
-  const answer = yield* askSnapshot(snapshot, createListQuestion(targets, ask, settings), settings)
+  const answer = yield* askSnapshot(snapshot, createListQuestion(subjects, ask, settings), settings)
   const { byDefault, dependsOn, notes = [] } = answer.value
   const rows = mergeRows(
     answer.value.rows,
     answer.alternatives.flatMap(({ value }) => value.rows),
   )
-  const about = yield* answer.about()
+  const about = yield* answer.provenance()
   return {
     rows: withDeployments(rows, answer.byName()).map(createRangeAdder(locate)),
     byDefault,
-    dependsOn: listDependsOn(answer.assumptions, [
+    dependsOn: listDependsOn(answer.conditions, [
       ...(answer.hasNoDeployment && snapshot.files.size > 0 ? [NOT_IN_FILES] : []),
       ...dependsOn,
     ]),
@@ -131,16 +132,16 @@ function* findWidestList<R extends Row, Default>(
  * Describes a list of permissions or holders for `askSnapshot`. Of alternatives that differ, the longest list is shown.
  */
 function createListQuestion<R extends Row, Default>(
-  targets: readonly QueryTarget[],
+  subjects: readonly Subject[],
   askList: AskList<R, Default>,
   settings: Settings,
-): SnapshotQuestion<Compared<R, Default>> {
+): SnapshotQuery<Compared<R, Default>> {
   const analyzer = analyzerById('rbac')
   const server = resolveServerSettings(settings)
   return {
     analyzer,
-    targets,
-    namespaces: targets.flatMap(({ namespace }) => namespace || []),
+    subjects,
+    namespaces: subjects.flatMap(({ namespace }) => namespace || []),
     *ask(cluster) {
       yield
       const list = askList(analyzer, cluster.memo(policyObjects), { ...server, cluster: cluster.manifests })

@@ -4,20 +4,20 @@ import type { ReachDraft } from '../../analyzers/reach.ts'
 import { withoutDeployments } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import { completedTask, runSync, type Task } from '../../base/task.ts'
-import { listAnd } from '../../base/wording.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
-import { mergeCandidates } from '../../workspace/choice/candidate.ts'
+import { askSnapshot } from '../../workspace/answers/ask.ts'
+import type { SnapshotQuery } from '../../workspace/answers/context.ts'
 import { chooseClusters } from '../../workspace/choice/clusters.ts'
-import type { QueryTarget } from '../../workspace/choice/targets.ts'
+import type { Subject } from '../../workspace/choice/subjects.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import { resolveServerSettings } from '../../workspace/options.ts'
-import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
@@ -27,11 +27,11 @@ import { parseScope, resolveReachScope } from './reach-scope.ts'
 /** The workloads of the deployments that are asked, which can be the scope. */
 export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
   const snapshot = snapshotForDeployment(given, options)
-  const merged = mergeCandidates(
-    snapshot,
-    runSync(chooseClusters(snapshot, { analyzer: 'network-policy', targets: [] }, options)).clusters,
+  const { clusters } = runSync(chooseClusters(snapshot, { analyzer: 'network-policy', subjects: [] }, options))
+  const workloads = clusters.flatMap(
+    cluster => cluster.read().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads,
   )
-  return merged.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+  return distinctBy(workloads, ({ kind, namespace, name }) => `${kind} ${namespace}/${name}`)
 }
 
 /** The number of connections that take a few seconds. People read much shorter lists. */
@@ -44,27 +44,23 @@ interface ReachSettings extends ReachOptions {
 }
 
 /**
- * The connections that are allowed between workloads. That takes long, so it is only computed for the largest scenario, and
+ * The connections that are allowed between workloads. That takes long, so it is only computed for the largest cluster, and
  * the others are compared by their objects.
  */
 export function* listConnections(snapshot: Snapshot, settings: ReachSettings): Task<Reach> {
   const { locate = object => object, mostConnections = Infinity } = settings
   const analyzer = analyzerById('network-policy')
-  const answer = yield* askSnapshot(snapshot, createClusterQuestion(analyzer, listScopeTargets(settings)), settings)
+  const answer = yield* askSnapshot(snapshot, createClusterQuery(analyzer, listScopeSubjects(settings)), settings)
   const context = { ...resolveServerSettings(settings), cluster: answer.value.manifests }
   const connections = analyzer.questions.reach?.(policyObjects(answer.value), context, {
     ...resolveReachScope(settings.workload, context.cluster),
     mostConnections,
   })
   if (!connections) return EMPTY_REACH
-  const about = yield* answer.about()
-  const names = answer.byName().find(({ value }) => value === answer.value)?.names ?? []
-  const note = `This list is for ${names.length > 0 ? `${listAnd(names)} only` : 'the deployments together'}. To see one of them, select it.`
   return {
     ...withRanges(yield* connections, locate),
-    dependsOn: listDependsOn(answer.assumptions),
-    ...about,
-    notes: [...(answer.alternatives.length > 0 ? [note] : []), ...about.notes],
+    dependsOn: listDependsOn(answer.shownConditions),
+    ...(yield* answer.provenance()),
   }
 }
 
@@ -72,12 +68,11 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
  * A question that only chooses the cluster. The answer is the cluster itself. Two clusters count as the same if they
  * have the same policies, workloads and Services.
  */
-function createClusterQuestion(analyzer: Analyzer, targets: readonly QueryTarget[]): SnapshotQuestion<Cluster> {
+function createClusterQuery(analyzer: Analyzer, subjects: readonly Subject[]): SnapshotQuery<Cluster> {
   const objectsIn = (cluster: Cluster) => cluster.memo(collectNetworkObjects)
   return {
     analyzer,
-    targets,
-    isOverview: targets.length === 0,
+    subjects,
     namespaces: [],
     ask: cluster => completedTask(cluster),
     isSame: (a, b) =>
@@ -136,7 +131,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   }
 }
 
-function listScopeTargets({ workload }: Pick<ReachOptions, 'workload'>): QueryTarget[] {
+function listScopeSubjects({ workload }: Pick<ReachOptions, 'workload'>): Subject[] {
   if (workload === undefined) return []
   const { namespace, name } = parseScope(workload)
   return [{ type: 'pods', namespace, name }]

@@ -5,15 +5,15 @@ import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
-import type { QueryTarget } from '../../workspace/choice/targets.ts'
-import { notesOnUnread } from '../../workspace/scenarios/about.ts'
-import type { SnapshotAnswer } from '../../workspace/scenarios/ask.ts'
+import type { SnapshotAnswer } from '../../workspace/answers/ask.ts'
+import { notesOnUnread } from '../../workspace/answers/provenance.ts'
+import type { Subject } from '../../workspace/choice/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** What an answer without a deployment depends on. */
 export const NOT_IN_FILES = 'objects that are not in these files'
 
-type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'assumptions' | 'hasNoDeployment'>
+type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'conditions' | 'hasNoDeployment'>
 
 /**
  * Replaces an answer by "These files have nothing about…". `draft` is the answer of all deployments together. It only
@@ -21,7 +21,7 @@ type Answered = Pick<SnapshotAnswer<unknown>, 'gaps' | 'assumptions' | 'hasNoDep
  */
 export function withoutVerdict(
   draft: ExplanationDraft,
-  targets: readonly QueryTarget[],
+  subjects: readonly Subject[],
   { gaps }: Answered,
   snapshot: Snapshot,
 ): ExplanationDraft {
@@ -29,7 +29,7 @@ export function withoutVerdict(
   const reason = (): Reason => {
     const { suggestion } = draft.reason()
     return {
-      text: `These files have nothing about ${listOr(titlesOf(targets))}`,
+      text: `These files have nothing about ${listOr(titlesOf(subjects))}`,
       remarks: [...(suggestion ? [`Did you mean ${suggestion.names}?`] : []), ...unreadRemarks(gaps, snapshot)],
       suggestion,
     }
@@ -44,8 +44,8 @@ export function withoutVerdict(
   return { ...draft, ...common, outcome: { ...open, ...sides, byPolicies: [], defaultAllow: [], assumes: [] } }
 }
 
-function titlesOf(targets: readonly QueryTarget[]): string[] {
-  const titles = targets.flatMap(({ type, namespace, name, labels = {} }) => {
+function titlesOf(subjects: readonly Subject[]): string[] {
+  const titles = subjects.flatMap(({ type, namespace, name, labels = {} }) => {
     const pairs = Object.entries(labels).map(([key, value]) => `${key}=${value}`)
     const title = [namespace ?? [], name ?? `(${pairs.join(',')})`].flat().join('/')
     return type === 'namespace' ? [] : `${TITLES[type]}${title}`
@@ -84,7 +84,7 @@ const EVIDENCE = {
  */
 export function withEvidence(draft: ExplanationDraft, answered: Answered, snapshot: Snapshot): ExplanationDraft {
   if (draft.kind !== 'rbac' && draft.kind !== 'network-policy') return draft
-  const { gaps, assumptions, hasNoDeployment } = answered
+  const { gaps, conditions, hasNoDeployment } = answered
   const words = EVIDENCE[draft.kind]
   // Without a deployment, a connection is only allowed because no file has a policy for it.
   if (draft.outcome.allowed === true && (draft.kind === 'rbac' || !hasNoDeployment)) {
@@ -95,7 +95,7 @@ export function withEvidence(draft: ExplanationDraft, answered: Answered, snapsh
     const remarks = [`But ${words.event}, so the cluster must differ from these files`, ...causes]
     return { ...draft, reason: () => withRemarks(draft.reason(), ...remarks) }
   }
-  const unknown = assumptions.map(({ reason }) => reason)
+  const unknown = conditions.map(({ reason }) => reason)
   const notes = [
     ...(unknown.length > 0 ? [`${words.source} shows that it is denied, whatever is in ${listAnd(unknown)}`] : []),
     ...(hasNoDeployment ? [`These files have nothing about ${words.about}`, ...notesOnUnread(snapshot)] : []),

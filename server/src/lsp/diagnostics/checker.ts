@@ -161,10 +161,10 @@ export function createFileContext(
 ): FileContext {
   const { snapshot: workspaceSnapshot, isRead } = workspace.current(uri)
   const snapshot = snapshotWithDeployment(selections.selectionFor(uri)?.choice, workspaceSnapshot, uri)
-  const { cover, charts } = runSync(snapshot.deployments())
-  const { layout } = runSync(cover())
+  const { grouped, charts, includedCharts } = runSync(snapshot.deployments())
+  const { layout } = runSync(grouped())
   // A values file looks like a plain one, but has the problems of the objects that print its lines.
-  const isOfChart = once(() => charts.some(chart => isFileOfChart(chart, resolvePath(uri))))
+  const isOfChart = once(() => [...charts, ...includedCharts].some(chart => isFileOfChart(chart, resolvePath(uri))))
   return {
     options: optionsWithApiServerVersion(uri, snapshot, options),
     snapshot,

@@ -112,8 +112,8 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   function* build(uri: string): Task<true> {
     for (;;) {
       const snapshot = takeSnapshot(uri)
-      const { cover } = yield* snapshot.deployments()
-      yield* cover()
+      const { grouped } = yield* snapshot.deployments()
+      yield* grouped()
       // After the first build, all objects are parsed here, with pauses. Otherwise the first hover would have to parse
       // them.
       if (!currentReading.store.groupOf(uri).lastBuilt) yield* preloadWritten(snapshot)

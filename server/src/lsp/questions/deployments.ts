@@ -3,9 +3,9 @@
 import type { CancellationToken } from 'vscode-languageserver'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { addDeploymentToConfig } from '../../config/add-deployment.ts'
-import { findValuesFiles } from '../../features/editor/values-files.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
 import { relativePath } from '../../workspace/charts/find-charts.ts'
+import { isValuesFileOf } from '../../workspace/charts/values-files.ts'
 import { openDeployment } from '../../workspace/choice/open-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { folderPath, resolvePath } from '../../workspace/kustomize/kustomization.ts'
@@ -47,7 +47,9 @@ export function registerDeploymentRequests(
   })
   answer(ValuesFilesRequest, async params => {
     const snapshot = await workspace.whenRead(readUriParam(params))
-    return findValuesFiles(snapshot, folderPath(readTextParam(params, 'helm'))).map(({ uri }) => uri)
+    const project = snapshot.project()
+    const chart = project.charts.at(folderPath(readTextParam(params, 'helm')))
+    return project.files.filter(file => chart && isValuesFileOf(chart, file, project)).map(({ uri }) => uri)
   })
   answer(RenderedTextRequest, params => ({ text: selections.selectionFor(readUriParam(params))?.cluster?.text ?? '' }))
   answer(SaveDeploymentRequest, params => {

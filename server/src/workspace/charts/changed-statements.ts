@@ -4,6 +4,7 @@ import { diffArrays } from 'diff'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { findLastIndexBefore } from '../../base/search.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import {
   buildCallGraph,
   type CallGraph,
@@ -17,6 +18,7 @@ import type { Statement } from '../../helm/template/parse.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { findChangedInputKeys, valuesTextInput } from '../gap-inputs.ts'
+import { findTemplateKinds } from './template-kinds.ts'
 import { isAtReadField } from './workload-fields.ts'
 
 /** The text of a file in the other version; undefined if it has none. */
@@ -235,16 +237,11 @@ const isTestHook = memoizeByObject(
     !/^---/m.test(template.text().slice(4)),
 )
 
-const WORKLOAD_KINDS = /^(?:Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|Job|CronJob|Service|Namespace)$/
-
 /** The most important thing that a template can print. */
 const classifyContent = memoizeByObject((template: ChartFile): 'policy' | 'workload' | 'nothing' => {
-  const text = template.text()
   if (template.path.endsWith('NOTES.txt') || isTestHook(template)) return 'nothing'
-  const written = Array.from(text.matchAll(/^kind: *(.*)/gm), ([, kind = '']) => kind.replace(/["'\s]/g, ''))
+  const kinds = findTemplateKinds(template.text())
   const isPolicy = (kind: string) => /Role|NetworkPolicy|CSIDriver/.test(kind)
-  if (written.length === 0 || written.some(isPolicy) || /^items:|audit\.k8s\.io/m.test(text)) return 'policy'
-  if (written.some(kind => kind.includes('{{')))
-    return /^(?:rules|roleRef):|podSelector:/m.test(text) ? 'policy' : 'workload'
-  return written.some(kind => WORKLOAD_KINDS.test(kind)) ? 'workload' : 'nothing'
+  if (!kinds || kinds.some(isPolicy) || template.text().includes('audit.k8s.io')) return 'policy'
+  return kinds.some(kind => [...WORKLOAD_KINDS, 'Service', 'Namespace'].includes(kind)) ? 'workload' : 'nothing'
 })

@@ -6,9 +6,9 @@ import { memoize, memoizeLast } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
-import { type Chart, findArgumentsToSwitchOn } from '../../helm/chart.ts'
+import type { Chart } from '../../helm/chart.ts'
 import { type Coverage, coverStatements } from '../../helm/cover.ts'
-import { coverTemplates, findSwitchArguments } from '../../helm/offered-values.ts'
+import { coverTemplates, findArgumentsToSwitchOn, findSwitchArguments } from '../../helm/offered-values.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import type { Deployment } from '../deployment.ts'
@@ -19,6 +19,7 @@ import { type CounterpartOf, findChangedStatements } from './changed-statements.
 import { relativePath, toFolderPrefix } from './find-charts.ts'
 import { type Installation, installRelease } from './install.ts'
 import { searchInTemplates } from './policy-templates.ts'
+import { listWrittenKinds } from './template-kinds.ts'
 
 export type { PlacedStatement } from '../../helm/call-graph.ts'
 export { compareChartVersions } from '../../helm/chart.ts'
@@ -32,6 +33,8 @@ export interface ReleaseChoice {
   namespace?: string | undefined
   /** Further arguments of --set. */
   set?: readonly string[] | undefined
+  /** The release only has the output of the templates that can print one of these kinds. */
+  onlyKinds?: readonly string[] | undefined
 }
 
 export const toReleaseChoice = ({
@@ -51,6 +54,8 @@ export interface ChartDeployment extends Deployment {
   hasOwnNamespace: boolean
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
+  /** The same in another namespace. */
+  inNamespace(namespace: string): Task<ChartDeployment>
   /** The same with further arguments of --set. */
   withValues(set: readonly string[]): Task<ChartDeployment>
   /** The same with the values that make one of these print something; undefined if none are found. */
@@ -59,8 +64,8 @@ export interface ChartDeployment extends Deployment {
   coverChanges(counterpartOf: CounterpartOf): Task<Coverage>
   /** The further values with which it runs all conditional statements of its templates for these kinds. */
   coverKinds(kinds: readonly string[]): Task<Coverage>
-  /** For each service account that its values switch off, the arguments of --set that switch it on. */
-  accountSwitches(): Task<string[][]>
+  /** For each object of these kinds that its values switch off, the arguments of --set that switch it on. */
+  findSwitches(kinds: readonly string[]): Task<string[][]>
 }
 
 export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
@@ -115,10 +120,10 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     choiceAsJson => onceTask(() => deployRelease(inputs, JSON.parse(choiceAsJson))),
     RELEASES_KEPT,
   )
-  function deploy({ kubernetesVersion, set = [], ...choice }: ReleaseChoice): Task<ChartDeployment> {
+  function deploy({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseChoice): Task<ChartDeployment> {
     const release = definition.release ?? choice.release ?? chart.name
     const namespace = definition.namespace ?? choice.namespace ?? 'default'
-    return releases(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
+    return releases(JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds }))()
   }
   return { chart, definition, isNamed, path, files: new Set(files.keys()), deploy }
 }
@@ -134,13 +139,17 @@ function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Insta
   const knownFiles = valuesFiles.filter(file => typeof file !== 'string')
   const values = [...knownFiles.map(file => ({ file })), ...set.map(argument => ({ set: argument }))]
   const release: Release = { name, namespace, kubernetesVersion, values }
-  const built = yield* installRelease(chart, release, filePath => files.get(filePath), { base })
+  const built = yield* installRelease(chart, release, filePath => files.get(filePath), {
+    base,
+    onlyKinds: choice.onlyKinds,
+  })
   const variants = memoize((setAsJson: string) =>
     onceTask(() => deployRelease(inputs, { ...choice, set: [...added, ...JSON.parse(setAsJson)] }, built)),
   )
   return {
     ...built,
     ...createValueSearches(chart, release, further => variants(JSON.stringify(further))()),
+    inNamespace: otherNamespace => deployRelease(inputs, { ...choice, namespace: otherNamespace }),
     source: 'chart',
     path,
     files: new Set(files.keys()),
@@ -173,9 +182,12 @@ function createValueSearches(
   chart: Chart,
   release: Release,
   withValues: ChartDeployment['withValues'],
-): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'coverChanges' | 'coverKinds' | 'accountSwitches'> {
+): Pick<ChartDeployment, 'withValues' | 'withTemplate' | 'coverChanges' | 'coverKinds' | 'findSwitches'> {
   const switches = memoize((template: ChartFile) => onceTask(() => findArgumentsToSwitchOn(chart, release, template)))
-  const printsAccount = (output: string) => /^kind: ServiceAccount/m.test(output)
+  const switchesOfKinds = memoize((kinds: readonly string[]) => {
+    const startsObject = (text: string) => listWrittenKinds(text).some(kind => kinds.includes(kind))
+    return onceTask(() => findSwitchArguments(searchInTemplates({ chart, release }, kinds), startsObject))
+  })
   return {
     withValues,
     *withTemplate(template) {
@@ -185,9 +197,7 @@ function createValueSearches(
     coverChanges: counterpartOf =>
       coverStatements(chart.loaded, release, findChangedStatements(chart, counterpartOf), chart.budget),
     coverKinds: kinds => coverTemplates(searchInTemplates({ chart, release }, kinds), () => true),
-    accountSwitches: onceTask(() =>
-      findSwitchArguments(searchInTemplates({ chart, release }, ['ServiceAccount']), printsAccount),
-    ),
+    findSwitches: kinds => switchesOfKinds(kinds)(),
   }
 }
 

@@ -18,6 +18,7 @@ import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../kustomize/resource.ts'
 import { chartFoldersAround, toFolderPrefix } from './find-charts.ts'
 import { type FileAt, readRenderedObjects } from './rendered-objects.ts'
+import { canChangeValues, canPrintKind, findTemplateKinds } from './template-kinds.ts'
 
 export interface Installation extends Build {
   /** About the dependencies that are missing, or taken from elsewhere in the files, and about APIs of add-ons. */
@@ -58,6 +59,8 @@ interface InstallSettings extends Pick<InstalledChart, 'inlineValues'> {
   keepsNamespaces?: boolean
   /** The same release before a template was switched on. It has the output of all files that no answer reads. */
   base?: Installation | undefined
+  /** Only the templates that can print one of these kinds are rendered. */
+  onlyKinds?: readonly string[] | undefined
 }
 
 /**
@@ -71,11 +74,12 @@ export function* installRelease(
   fileAt: FileAt,
   settings: InstallSettings = {},
 ): Task<Installation> {
-  const { base, inlineValues } = settings
-  const rendering = yield* renderChart(chart, {
-    ...release,
-    skips: file => (base !== undefined || file.download !== undefined) && printsOnlyIrrelevantKinds(file),
-  })
+  const { base, inlineValues, onlyKinds } = settings
+  const skips = (file: ChartFile) => {
+    if (onlyKinds) return !canPrintKind(file, onlyKinds) && !canChangeValues(file)
+    return (base !== undefined || file.download !== undefined) && printsOnlyIrrelevantKinds(file)
+  }
+  const rendering = yield* renderChart(chart, { ...release, skips })
   const installed = { chart, release, inlineValues }
   const reusedOutputs = [...(base?.printed ?? [])].flatMap(([file, outputs]) =>
     printsOnlyIrrelevantKinds(file) ? outputs : [],
@@ -191,7 +195,7 @@ const printsOnlyIrrelevantKinds = memoizeByObject((file: ChartFile): boolean => 
     kinds?.every(kind => IRRELEVANT_KINDS.includes(kind)) === true &&
     !file.text().includes('audit.k8s.io') &&
     !UNINDENTED_OUTPUT.test(file.text()) &&
-    !/\b(?:set|unset|merge\w*) +\(?\$?\.Values\b/.test(file.text())
+    !canChangeValues(file)
   )
 })
 
@@ -233,7 +237,9 @@ function toGap(
   const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
   const templateKinds = template === undefined ? undefined : findTemplateKinds(template)
   const kinds = printsNothing ? [] : templateKinds
-  return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true }
+  // What the budget of the repository has left out can belong to any cluster.
+  const scope = Object.values(OVER_BUDGET).includes(reason) && { isClusterWide: true, isForAll: true }
+  return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true, ...scope }
 }
 
 /** A dependency gets the values below its name, and the global ones. */
@@ -243,14 +249,4 @@ function valuesOfDependency(dependency: string, { loaded }: Chart, { defaults, v
     ...input,
     only: [dependency, 'global'],
   }))
-}
-
-/** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */
-export function findTemplateKinds(template: string): string[] | undefined {
-  const kinds = Array.from(template.matchAll(/^kind: *["']?(\w*)/gm), ([, kind = '']) => kind)
-  const documents = template
-    .split(/^---/m)
-    .filter(part => /^[^{#\s]|^ *\{\{-? *(?:include|template|tpl|toYaml)\b/m.test(part))
-  const isKnown = !kinds.includes('') && !/^items:/m.test(template) && documents.every(part => /^kind:/m.test(part))
-  return isKnown && kinds.length > 0 ? kinds : undefined
 }

@@ -15,91 +15,99 @@
  * 4. Group: the overlays define the same objects, so they are two clusters. platform/roles joins each of them.
  * 5. Compare: both clusters have the account, so both are asked. If they disagree, the answer is "depends".
  *
- * For `list secrets --as blog/web`, nothing is chosen, and there is no verdict.
+ * For `list secrets --as blog/web`, nothing is chosen, and there is no verdict. README.md lists where the steps guess.
  */
 
 import type { ExplainOptions } from '../../api/explanation.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { type ClusterCandidate, createClusterCandidate } from './candidate.ts'
 import { chooseDeployments } from './choose.ts'
-import { type DeploymentGroup, groupDeployments } from './group.ts'
+import { type ChosenCluster, joinDeployments } from './chosen-cluster.ts'
+import type { DeploymentGroup } from './conflicts.ts'
+import { groupDeployments } from './group.ts'
+import { findFallbackGroups, findLeftOut, type LeftOut } from './left-out.ts'
 import { listDeploymentsFor } from './list.ts'
-import { type ClusterQuestion, hasAnyTarget, hasTarget, mayHaveTarget, withAddressesResolved } from './question.ts'
-import { rankDeployments } from './rank.ts'
-import { isNamedTarget, type QueryTarget } from './targets.ts'
+import { bindsAccount, hasSubject, mayHaveSubject, type Query, withAddressesResolved } from './query.ts'
+import { rankDeployments, without } from './rank.ts'
+import { isNamedSubject, type Subject } from './subjects.ts'
 
 /** The clusters to ask. They are alternatives. */
 export interface ClusterChoice {
   /** At least one. */
-  clusters: readonly ClusterCandidate[]
+  clusters: readonly ChosenCluster[]
   /** No deployment is about the question. The only cluster then has all of them, to find similar names and gaps. */
   isEmpty: boolean
   /** False if there are more possible clusters than were tried. */
   isComplete: boolean
   /** The deployments that the user has selected. */
   selected: readonly Deployment[]
-  /** The deployments that have something of the question and lost, each in a cluster that would be asked without the winners. */
-  outranked(): Task<{ deployment: Deployment; cluster: ClusterCandidate }[]>
-  /** There are entry points, and the clusters are not among them. */
-  isUnreached: boolean
+  /** Whether the files have an entry point of Flux or Argo CD that is switched on. */
+  hasEntryPoints: boolean
+  /** What is in none of the clusters, and could change the answer of this one. */
+  leftOut(shown: ChosenCluster): LeftOut[]
+  /** The clusters to ask if all of `clusters` allow a request that was denied. */
+  fallbacks(): Task<ChosenCluster[]>
 }
 
 /** Runs the five steps that the top of this file describes. Each `yield` is a pause for the language server. */
-export function* chooseClusters(
-  snapshot: Snapshot,
-  asked: ClusterQuestion,
-  options: ExplainOptions,
-): Task<ClusterChoice> {
+export function* chooseClusters(snapshot: Snapshot, asked: Query, options: ExplainOptions): Task<ClusterChoice> {
   const listed = yield* listDeploymentsFor(snapshot, asked, options)
-  const question = withAddressesResolved(asked, listed.deployments)
-  const chosen = chooseDeployments(listed, question)
+  const query = withAddressesResolved(asked, listed.deployments)
+  const chosen = chooseDeployments(listed, query)
   yield
-  const ranking = rankDeployments(listed, chosen, question)
+  const ranking = rankDeployments(listed, chosen, query)
   yield
-  const { groups, isComplete } = yield* groupDeployments(ranking, question)
-  const compared = clustersToCompare(groups, question)
+  const { groups, isComplete } = yield* groupDeployments(ranking, query)
+  const compared = findGroupsToCompare(groups, query)
   yield
 
-  const toCandidate = (deployments: readonly Deployment[]) =>
-    createClusterCandidate(
-      snapshot,
-      deployments,
-      deployments.flatMap(({ openParts = [] }) => openParts),
-    )
-  const isEmpty = compared.length === 0
+  const [first] = compared
+  const switchedOn = listed.deployments.filter(isSwitchedOn)
+  const searchNextTo = (shown: DeploymentGroup) => {
+    const unasked = first ? without(listed.deployments, [...shown, ...compared.flat()]) : []
+    return { unasked, shown, ranking, query }
+  }
   return {
-    clusters: isEmpty ? [toCandidate(listed.deployments.filter(isSwitchedOn))] : compared.map(toCandidate),
-    isEmpty,
+    clusters: (first ? compared : [switchedOn]).map(group => joinGroup(snapshot, group)),
+    isEmpty: first === undefined,
     isComplete,
     selected: listed.selected,
-    outranked: () =>
-      mapTask(
-        ranking.losers.filter(loser => hasAnyTarget(loser, question)),
-        function* (deployment) {
-          const alone = yield* groupDeployments({ ...ranking, winners: [deployment], required: [deployment] }, question)
-          return { deployment, cluster: toCandidate(alone.groups[0] ?? [deployment]) }
-        },
-      ),
-    isUnreached: !isEmpty && listed.deployments.some(isActiveEntryPoint) && !compared.flat().some(isActiveEntryPoint),
+    hasEntryPoints: switchedOn.some(isEntryPoint),
+    leftOut: shown => findLeftOut(searchNextTo(shown.deployments)),
+    *fallbacks() {
+      if (!first || listed.selected.length > 0) return []
+      return (yield* findFallbackGroups(searchNextTo(first))).map(group => joinGroup(snapshot, group))
+    },
   }
 }
 
-const isActiveEntryPoint = (deployment: Deployment): boolean => isEntryPoint(deployment) && isSwitchedOn(deployment)
+/** The cluster of a group, with the optional parts that step 1 has switched on. */
+export const joinGroup = (snapshot: Snapshot, group: DeploymentGroup): ChosenCluster =>
+  joinDeployments(
+    snapshot,
+    group,
+    group.flatMap(({ openParts = [] }) => openParts),
+  )
 
 /**
  * Keeps the groups that have most of what the question names. This is step 5. An overlay with both ends of a connection
- * is meant, and not one that lacks an end.
+ * is meant, and not one that lacks an end. Of those that have as many, the ones whose gaps may have the most stay.
  */
-function clustersToCompare(groups: readonly DeploymentGroup[], question: ClusterQuestion): DeploymentGroup[] {
-  const targets = question.targets.filter(isNamedTarget)
-  const weigh = (group: DeploymentGroup, target: QueryTarget): number => {
-    // To have one more target counts more than any number that a gap may have.
-    if (group.some(deployment => hasTarget(deployment, target))) return targets.length + 1
-    return group.some(deployment => mayHaveTarget(deployment, target)) ? 1 : 0
+function findGroupsToCompare(groups: readonly DeploymentGroup[], query: Query): DeploymentGroup[] {
+  const subjects = query.subjects.filter(isNamedSubject)
+  const countSubjects = (group: DeploymentGroup, has: SubjectTest) =>
+    subjects.filter(subject => group.some(deployment => has(deployment, subject))).length
+  const keepMost = (candidates: readonly DeploymentGroup[], has: SubjectTest) => {
+    const counts = candidates.map(group => countSubjects(group, has))
+    const most = Math.max(...counts)
+    return candidates.filter((_, i) => counts[i] === most)
   }
-  const scores = groups.map(group => targets.reduce((sum, target) => sum + weigh(group, target), 0))
-  const best = Math.max(...scores)
-  return groups.filter((_, i) => scores[i] === best)
+  const canHave: SubjectTest = (deployment, subject) =>
+    hasSubject(deployment, subject) || mayHaveSubject(deployment, subject)
+  const best = keepMost(keepMost(groups, hasSubject), canHave)
+  // One that lacks the binding is still asked, because that can be the fault. But it is not shown or edited first.
+  return best.sort((a, b) => countSubjects(b, bindsAccount) - countSubjects(a, bindsAccount))
 }
+
+type SubjectTest = (deployment: Deployment, subject: Subject) => boolean

@@ -11,7 +11,7 @@ import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
 import { isApplied } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
-import { RBAC_KINDS } from './alternatives.ts'
+import { RBAC_KINDS } from './conflicts.ts'
 
 /** The namespace of an object that can be applied to any. */
 export const ANYWHERE = ''
@@ -28,9 +28,11 @@ export const appliedObjects = memoizeByObject((deployment: Deployment): Kubernet
 /** The namespace of a release is only assumed, unless the user has set it. */
 export function findDeployedNamespace(object: KubernetesObject, deployment: Deployment): string {
   const { namespace } = readObjectName(object)
-  const isAssumed = isChart(deployment) && !deployment.hasOwnNamespace && namespace === deployment.namespace
-  return isAssumed || hasPlaceholder(namespace) ? ANYWHERE : namespace
+  return isAssumedNamespace(namespace, deployment) || hasPlaceholder(namespace) ? ANYWHERE : namespace
 }
+
+export const isAssumedNamespace = (namespace: string, deployment: Deployment): boolean =>
+  isChart(deployment) && !deployment.hasOwnNamespace && namespace === deployment.namespace
 
 /** The kinds whose objects can matter to each answer of an analyzer, and those that only do if the question names them. */
 export const KINDS_READ: Partial<
@@ -50,13 +52,10 @@ export const KINDS_READ: Partial<
 export const listPolicyKinds = (analyzer: AnalyzerId | undefined): readonly string[] =>
   (analyzer && KINDS_READ[analyzer]?.always) ?? []
 
-/** Whether it has an object that an answer of this analyzer can read. */
-export function hasKindForAnalyzer(analyzer: AnalyzerId | undefined, deployment: Deployment): boolean {
+/** Whether answers of an analyzer read objects of this kind. Without an analyzer, every kind is of interest. */
+export function isKindRead(analyzer: AnalyzerId | undefined, object: KubernetesObject): boolean {
   if (analyzer === undefined) return true
   const { always = [], named } = KINDS_READ[analyzer] ?? {}
-  return (
-    appliedObjects(deployment).some(object => always.includes(object.kind ?? '') || named?.(object)) ||
-    (analyzer === 'network-policy' &&
-      deployment.resources.some(({ object }) => getClusterPart(object).otherPolicies.length > 0))
-  )
+  if (always.includes(object.kind ?? '') || named?.(object)) return true
+  return analyzer === 'network-policy' && getClusterPart(object).otherPolicies.length > 0
 }

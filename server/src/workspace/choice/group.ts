@@ -2,13 +2,10 @@
 
 import type { Task } from '../../base/task.ts'
 import { type Deployment, isEntryPoint } from '../deployment.ts'
-import { combineAlternatives } from './alternatives.ts'
-import { createDecisiveTest, findJoiners } from './joiners.ts'
-import type { ClusterQuestion } from './question.ts'
+import { createDefinitionLister, type DeploymentGroup, findCompatibleSets } from './conflicts.ts'
+import type { Query } from './query.ts'
 import type { Ranking } from './rank.ts'
-
-/** Deployments without a common object. */
-export type DeploymentGroup = readonly Deployment[]
+import { createReadTest, createRelevanceTest } from './relevance.ts'
 
 export interface Grouping {
   groups: readonly DeploymentGroup[]
@@ -17,27 +14,37 @@ export interface Grouping {
 }
 
 /**
- * Combines the winners into clusters. An entry point of Flux or Argo CD is a cluster of its own. The others are joined
- * by the bystanders that add something to the answer, in every combination that defines no object twice.
+ * Combines the winners into clusters. An entry point of Flux or Argo CD is a cluster of its own. The rest is joined by
+ * the relevant deployments, in every combination without a conflict.
  */
-export function* groupDeployments(
-  { winners, bystanders, required }: Ranking,
-  question: ClusterQuestion,
-): Task<Grouping> {
-  const chosen = winners.filter(deployment => !isEntryPoint(deployment))
-  const joiners = findJoiners(chosen, bystanders, question)
-  // The first of two alternatives is the one that stays in a set, so those that a group needs come first.
-  const members = [...new Set([...required.filter(deployment => !isEntryPoint(deployment)), ...chosen, ...joiners])]
-  // Only the combinations of those that add something to the answer can differ in it.
-  const isDecisive = question.request ? createDecisiveTest(members, question) : () => false
-  const { sets, isComplete } = chosen.length > 0 ? yield* combineAlternatives(members, { isDecisive }) : NO_SETS
-  const groups = [...winners.filter(isEntryPoint).map(entryPoint => [entryPoint]), ...sets]
+export function* groupDeployments(ranking: Ranking, query: Query): Task<Grouping> {
+  const { winners, required, joinedEntryPoints } = ranking
+  const { groups, isComplete } = yield* groupRest(ranking, query)
+  const joined = joinedEntryPoints.flatMap(entryPoint => groups.map(group => [entryPoint, ...group]))
+  const allGroups = [
+    ...winners.filter(isEntryPoint).map(entryPoint => [entryPoint]),
+    ...(joinedEntryPoints.length > 0 ? joined : groups),
+  ]
   const hasAny = (group: DeploymentGroup, wanted: readonly Deployment[]) =>
     wanted.some(deployment => group.includes(deployment))
   return {
-    groups: groups.filter(group => hasAny(group, winners) && (required.length === 0 || hasAny(group, required))),
+    groups: allGroups.filter(group => hasAny(group, winners) && (required.length === 0 || hasAny(group, required))),
     isComplete,
   }
 }
 
-const NO_SETS = { sets: [], isComplete: true }
+function* groupRest({ winners, others, required, joinedEntryPoints }: Ranking, query: Query): Task<Grouping> {
+  const isRest = (deployment: Deployment) => !isEntryPoint(deployment)
+  const chosen = winners.filter(isRest)
+  if (chosen.length === 0) return { groups: [], isComplete: true }
+  const isRead = createReadTest([...joinedEntryPoints, ...chosen, ...others], query)
+  const isRelevant = createRelevanceTest(query, isRead)
+  // The first of two that conflict is the one that stays in a set, so those that a group needs come first.
+  const deployments = [...new Set([...required.filter(isRest), ...chosen, ...others.filter(isRelevant)])]
+  const { sets, isComplete } = yield* findCompatibleSets(deployments, {
+    definitionsOf: createDefinitionLister(isRead),
+    // For a list, it is enough that each deployment is in one cluster.
+    ...(query.request && { isRelevant }),
+  })
+  return { groups: sets, isComplete }
+}

@@ -8,9 +8,10 @@ import type { Deployment } from '../deployment.ts'
 import { isSwitchedOn } from '../deployment.ts'
 import { folderPath, resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
-import type { ClusterQuestion } from './question.ts'
+import { withMissingAccount } from './missing-account.ts'
+import type { Query } from './query.ts'
 import { renderChartsFor } from './rendered-charts.ts'
-import { preloadObjects } from './targets.ts'
+import { preloadObjects } from './subjects.ts'
 
 export interface ListedDeployments {
   /** All that are built, and a release of each chart that can matter to the question. */
@@ -27,10 +28,10 @@ export interface ListedDeployments {
  */
 export function* listDeploymentsFor(
   snapshot: Snapshot,
-  question: ClusterQuestion,
+  query: Query,
   options: ExplainOptions,
 ): Task<ListedDeployments> {
-  const { charts, ...withoutCharts } = yield* snapshot.deployments()
+  const { charts, includedCharts, ...withoutCharts } = yield* snapshot.deployments()
   const openFile = options.openFile === undefined ? undefined : resolvePath(options.openFile)
   const built = withoutCharts.built.map(deployment =>
     openFile !== undefined && deployment.files.has(openFile) ? withOpenFile(deployment)(openFile) : deployment,
@@ -40,14 +41,17 @@ export function* listDeploymentsFor(
   const selectedCharts = charts.filter(chart => isSelected({ source: 'chart', path: chart.path, files: chart.files }))
   const openCharts = charts.filter(chart => openFile !== undefined && isFileOfChart(chart, openFile))
   const hasSelection = selectedCharts.length > 0 || built.some(isSelected)
-  const releases = yield* renderChartsFor(question, toReleaseChoice(options), {
+  const choice = toReleaseChoice(options)
+  const releases = yield* renderChartsFor(query, choice, {
     charts: selectedCharts.length > 0 ? selectedCharts : charts,
     built,
     needed: [...selectedCharts, ...openCharts],
     isNarrowed: hasSelection || built.some(({ files }) => openFile !== undefined && files.has(openFile)),
   })
   const deployments = [...built, ...(yield* mapTask(releases, release => withOpenTemplate(release, openFile)))]
-  return { deployments, selected: deployments.filter(isSelected), openFile }
+  if (hasSelection) return { deployments, selected: deployments.filter(isSelected), openFile }
+  const search = { deployments, includedCharts, choice, nameOf: snapshot.nameOf }
+  return { deployments: yield* withMissingAccount(query, search), selected: [], openFile }
 }
 
 type SelectionTest = (deployment: Pick<Deployment, 'source' | 'path' | 'files'>) => boolean

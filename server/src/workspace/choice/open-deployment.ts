@@ -8,10 +8,10 @@ import { type Cluster, placeInNamespace } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { createClusterCandidate } from './candidate.ts'
+import { joinDeployments } from './chosen-cluster.ts'
 import { type ClusterChoice, chooseClusters } from './clusters.ts'
-import type { ClusterQuestion } from './question.ts'
-import { readObjectMembers } from './targets.ts'
+import type { Query } from './query.ts'
+import { readDeclaredSubjects } from './subjects.ts'
 
 export interface OpenDeployment {
   snapshot: Snapshot
@@ -22,7 +22,7 @@ export interface OpenDeployment {
   cluster(): Cluster
 }
 
-const EVERYTHING: ClusterQuestion = { targets: [] }
+const EVERYTHING: Query = { subjects: [] }
 
 /** Renders only the charts that are selected or open, because a repository can have a hundred. */
 export function* openDeployment(snapshot: Snapshot, options: ExplainOptions): Task<OpenDeployment> {
@@ -36,7 +36,7 @@ export function* openDeployment(snapshot: Snapshot, options: ExplainOptions): Ta
 /** The same for names to suggest. If only charts have any, as for a question in an audit policy, they are all rendered. */
 export function* deploymentWithNames(snapshot: Snapshot, options: ExplainOptions): Task<OpenDeployment> {
   const open = yield* openDeployment(snapshot, options)
-  if (open.objects().some(object => object.rendered || object.memo(readObjectMembers).length > 0)) return open
+  if (open.objects().some(object => object.rendered || object.memo(readDeclaredSubjects).length > 0)) return open
   const choice = yield* chooseClusters(snapshot, EVERYTHING, { ...options, openFile: undefined })
   return { ...toOpenDeployment(snapshot, choice, options), chosen: open.chosen }
 }
@@ -56,11 +56,11 @@ function toOpenDeployment(
       ? selected
       : deployments.filter(({ files }) => openFile !== undefined && files.has(resolvePath(openFile)))
   const parts = [...new Set(clusters.flatMap(cluster => cluster.parts))]
-  const merged = once(() => createClusterCandidate(snapshot, [...new Set([...chosen, ...deployments])], parts))
+  const merged = once(() => joinDeployments(snapshot, [...new Set([...chosen, ...deployments])], parts))
   return {
     snapshot,
     chosen,
     objects: once(() => Array.from(merged().sources.keys(), object => placeInNamespace(object, namespace))),
-    cluster: () => (namespace === undefined ? merged().cluster() : merged().cluster().appliedTo(namespace)),
+    cluster: () => (namespace === undefined ? merged().read() : merged().read().appliedTo(namespace)),
   }
 }

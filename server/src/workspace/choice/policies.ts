@@ -8,14 +8,16 @@ import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
 import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
-import { createReader } from '../../objects/struct-reader.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { deref } from '../../yaml/fields.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { Node } from '../../yaml/tree.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
 import { readSpec, structAt } from '../gitops/kinds.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
-import { findTargetMembers, listDeploymentMembers, type Member, type QueryTarget } from './targets.ts'
+import { type DeclaredSubject, findMatches, listDeclaredSubjects, type Subject } from './subjects.ts'
 
 /** What is known about the pods at one end. */
 export interface EndPods {
@@ -24,39 +26,36 @@ export interface EndPods {
   /** The labels of each workload that can be meant; none if they are not known. */
   labels: readonly Labels[]
   /** Those of the deployments that have the end. */
-  homes: readonly Deployment[]
-  /** The workloads or Services that the end names. */
-  members: readonly Member[]
+  deployments: readonly Deployment[]
 }
 
 /**
  * Collects the namespaces and labels that one end of a connection can have. A Service is represented by the pods that
  * it selects.
  */
-export function describeEnd(target: QueryTarget, deployments: readonly Deployment[]): EndPods {
-  const homes = deployments.filter(deployment => hasMember(deployment, target))
-  const members = homes.flatMap(deployment => findTargetMembers(target, deployment))
-  const namespaces = target.namespace === undefined ? members.map(({ namespace }) => namespace) : [target.namespace]
-  const workloads = members.some(({ labels }) => labels)
-    ? members
-    : members.flatMap(service => podsOfService(service, deployments))
+export function describeEnd(subject: Subject, deployments: readonly Deployment[]): EndPods {
+  const containing = deployments.filter(deployment => findMatches(subject, deployment).length > 0)
+  const matches = containing.flatMap(deployment => findMatches(subject, deployment))
+  const namespaces = subject.namespace === undefined ? matches.map(({ namespace }) => namespace) : [subject.namespace]
+  const workloads = matches.some(({ labels }) => labels)
+    ? matches
+    : matches.flatMap(service => podsOfService(service, deployments))
   return {
     namespaces: namespaces.length > 0 ? namespaces : [ANYWHERE],
-    labels: target.labels
-      ? [new Map(Object.entries(target.labels))]
+    labels: subject.labels
+      ? [new Map(Object.entries(subject.labels))]
       : workloads.flatMap(({ labels }) => (labels ? [labels] : [])),
-    homes,
-    members,
+    deployments: containing,
   }
 }
 
-const hasMember = (deployment: Deployment, target: QueryTarget): boolean =>
-  findTargetMembers(target, deployment).length > 0
-
-export function podsOfService({ selector, namespace }: Member, deployments: readonly Deployment[]): Member[] {
+export function podsOfService(
+  { selector, namespace }: DeclaredSubject,
+  deployments: readonly Deployment[],
+): DeclaredSubject[] {
   if (!selector || selector.size === 0) return []
   return deployments
-    .flatMap(listDeploymentMembers)
+    .flatMap(listDeclaredSubjects)
     .filter(
       pods =>
         canBeSameNamespace(pods.namespace, namespace) &&
@@ -90,7 +89,7 @@ export function canSelectEnd(policy: KubernetesObject, end: EndPods, deployment:
   const requirements = policy.memo(podRequirements)
   const isMet = (labels: Labels) =>
     [...labels].flat().some(hasPlaceholder) || requirements.every(requirement => meetsRequirement(labels, requirement))
-  if (isChart(deployment) && namespace === ANYWHERE && !end.homes.includes(deployment))
+  if (isChart(deployment) && namespace === ANYWHERE && !end.deployments.includes(deployment))
     return requirements.some(({ operator }) => operator === 'In') && end.labels.some(isMet)
   return end.labels.length === 0 || end.labels.some(isMet)
 }
@@ -101,17 +100,40 @@ const ADDED_LABEL =
 
 /** What a policy's selector requires of the labels of a pod. If that is not known, it requires nothing, and selects any pod. */
 function podRequirements(policy: KubernetesObject) {
+  // A template can choose between selectors, and a policy of Cilium can have further ones in "specs".
+  if (!isFinalObject(policy) || createReader(policy.root, policy.path).given('specs')) return []
   const spec = readSpec(policy)
-  const selector = spec.struct('podSelector') ?? structAt(spec, 'endpointSelector')
+  return readRequirements(spec.struct('podSelector') ?? structAt(spec, 'endpointSelector'))
+}
+
+function readRequirements(selector: StructReader) {
   const requirements = [
     ...Array.from(selector.textMap('matchLabels'), ([key, value]) => ({ key, operator: 'In', values: [value] })),
     ...selector
       .structs('matchExpressions')
       .map(item => ({ key: item.text('key'), operator: item.text('operator'), values: item.texts('values') })),
   ]
-  // A template can choose between selectors, and a policy of Cilium can have further ones in "specs".
-  if (!isFinalObject(policy) || createReader(policy.root, policy.path).given('specs')) return []
   return requirements
     .map(requirement => ({ ...requirement, key: requirement.key.replace(/^(?:k8s|any):/, '') }))
     .filter(({ key, operator }) => !ADDED_LABEL.test(key) && /^(?:In|NotIn|Exists|DoesNotExist)$/.test(operator))
+}
+
+/** Whether any selector of a policy, also that of a peer, asks for one of these labels and selects them. */
+export const namesLabels = (policy: KubernetesObject, labels: Labels): boolean =>
+  policy
+    .memo(listSelectors)
+    .some(
+      requirements =>
+        requirements.some(({ key }) => labels.has(key)) &&
+        requirements.every(requirement => meetsRequirement(labels, requirement)),
+    )
+
+/** The requirements of each selector, wherever the policy's API has it. */
+function listSelectors({ root }: KubernetesObject) {
+  const nodes = new Set<Node | undefined>([root])
+  for (const node of nodes) {
+    if (node?.type === 'mapping') for (const { value } of node.entries) nodes.add(deref(value))
+    if (node?.type === 'sequence') for (const { value } of node.items) nodes.add(deref(value))
+  }
+  return [...nodes].flatMap(node => (node?.type === 'mapping' ? [readRequirements(createReader(node, []))] : []))
 }

@@ -4,85 +4,101 @@ import { groupBy } from '../../base/group-by.ts'
 import { compareChartVersions } from '../../helm/chart.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
-import { createRepetitionTest } from './alternatives.ts'
-import { findJoiners } from './joiners.ts'
+import { createRepetitionTest } from './conflicts.ts'
 import type { ListedDeployments } from './list.ts'
-import { type ClusterQuestion, hasTarget, mayHaveTarget } from './question.ts'
-import type { QueryTarget } from './targets.ts'
+import { bindsAccount, hasInWrittenNamespace, hasSubject, mayHaveSubject, type Query } from './query.ts'
+import { createReadTest, createRelevanceTest } from './relevance.ts'
+import type { Subject } from './subjects.ts'
 
 export interface Ranking {
   /** Each cluster has at least one of them. */
   winners: readonly Deployment[]
-  /** Chosen ones that never change the verdict. */
-  losers: readonly Deployment[]
-  /** They have not lost, and can join a winner. */
-  bystanders: readonly Deployment[]
+  /** They were not chosen and have not lost. Those that are relevant join a winner. */
+  others: readonly Deployment[]
   /** If there are any, each cluster has one of them too. They contain the open file. */
   required: readonly Deployment[]
+  /** Entry points that have the account, but no binding for it. The winners bind it, and join each of them. */
+  joinedEntryPoints: readonly Deployment[]
 }
 
 /**
  * Sorts out the chosen deployments that must not change the verdict: what no entry point applies, plain copies of a
  * built source, and older versions of a chart. A deployment with the open file never loses.
  */
-export function rankDeployments(
-  listed: ListedDeployments,
-  chosen: readonly Deployment[],
-  question: ClusterQuestion,
-): Ranking {
-  const nonEntryPoints = listed.deployments.filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment))
-  if (listed.selected.length > 0)
-    return { winners: chosen, losers: [], bystanders: without(nonEntryPoints, chosen), required: [] }
+export function rankDeployments(listed: ListedDeployments, chosen: readonly Deployment[], query: Query): Ranking {
+  const joinable = listed.deployments.filter(deployment => isSwitchedOn(deployment) && !isEntryPoint(deployment))
+  const others = without(joinable, chosen)
+  if (listed.selected.length > 0) return { winners: chosen, others, required: [], joinedEntryPoints: [] }
 
   const hasOpenFile = ({ files }: Deployment) => files.has(listed.openFile ?? '')
-  // Plain files only lose to another source, so among themselves the joiners only matter if one has the open file.
-  const canJoinersMatter =
-    nonEntryPoints.some(({ source }) => source !== 'files') || without(nonEntryPoints, chosen).some(hasOpenFile)
-  const concerned = [
-    ...chosen,
-    ...(canJoinersMatter ? findJoiners(chosen, without(nonEntryPoints, chosen), question) : []),
-  ]
+  // Plain files only lose to another source, so among themselves the others only matter if one has the open file.
+  const canOthersMatter = joinable.some(({ source }) => source !== 'files') || others.some(hasOpenFile)
+  const concerned = canOthersMatter ? [...chosen, ...findRelevant(others, chosen, query)] : chosen
   const required = concerned.filter(hasOpenFile)
-  const lost = new Set([
-    ...outrankedBySource(chosen, required, question),
-    ...without(repeatedFiles(concerned), required),
-    ...without(olderCharts(concerned), required),
-  ])
-  const hasLost = (deployment: Deployment) => lost.has(deployment)
-  return {
-    winners: chosen.filter(deployment => !hasLost(deployment)),
-    losers: chosen.filter(hasLost),
-    bystanders: without(nonEntryPoints, chosen).filter(deployment => !hasLost(deployment)),
-    required,
-  }
+  const { losers, joinedEntryPoints = [] } = compareSources(chosen, required, query)
+  const allLosers = [...losers, ...without([...findPlainCopies(concerned), ...findOlderCharts(concerned)], required)]
+  return { winners: without(chosen, allLosers), others: without(others, allLosers), required, joinedEntryPoints }
 }
 
-const without = (deployments: readonly Deployment[], excluded: readonly Deployment[]): Deployment[] => {
+/** Those of `others` that add something to an answer about the chosen deployments. */
+export function findRelevant(others: readonly Deployment[], chosen: readonly Deployment[], query: Query): Deployment[] {
+  if (chosen.length === 0 || others.length === 0) return []
+  return others.filter(createRelevanceTest(query, createReadTest([...chosen, ...others], query)))
+}
+
+export function without(deployments: readonly Deployment[], excluded: readonly Deployment[]): Deployment[] {
   const isExcluded = new Set(excluded)
   return deployments.filter(deployment => !isExcluded.has(deployment))
 }
 
 /**
- * The chosen deployments that lose to an entry point, or the entry points that lose to the open file. What Flux or Argo
- * CD applies is what runs. The rest only counts if it has something that they cannot have.
+ * Decides between the entry points and the rest. What Flux or Argo CD applies is what runs, so the rest loses unless
+ * it has something that they lack.
  */
-function outrankedBySource(
+function compareSources(
   chosen: readonly Deployment[],
   required: readonly Deployment[],
-  { targets }: ClusterQuestion,
-): Deployment[] {
+  { analyzer, subjects, request }: Query,
+): { losers: readonly Deployment[]; joinedEntryPoints?: readonly Deployment[] } {
   const entryPoints = chosen.filter(isEntryPoint)
   const rest = without(chosen, entryPoints)
-  if (entryPoints.length === 0) return []
-  if (required.length > 0) return required.some(isEntryPoint) ? rest : entryPoints
-  const isOnlyInRest = (target: QueryTarget) =>
-    rest.some(deployment => hasTarget(deployment, target)) &&
-    !entryPoints.some(deployment => hasTarget(deployment, target) || mayHaveTarget(deployment, target))
-  return targets.some(isOnlyInRest) ? [] : rest
+  if (entryPoints.length === 0 || rest.length === 0) return { losers: [] }
+  if (required.length > 0) return { losers: required.some(isEntryPoint) ? rest : entryPoints }
+
+  const copies = rest.filter(createRepetitionTest(entryPoints))
+  const isListOfAllConnections = analyzer === 'network-policy' && request === undefined && subjects.length === 0
+  if (isListOfAllConnections) return { losers: copies }
+  const additions = without(rest, copies)
+  const account = subjects.find(subject => isOnlyBoundIn(additions, entryPoints, subject))
+  if (account) {
+    const joinedEntryPoints = entryPoints.filter(entryPoint => hasSubject(entryPoint, account))
+    return { losers: [...entryPoints, ...copies], joinedEntryPoints }
+  }
+  return { losers: subjects.some(subject => isOnlyKnownIn(rest, entryPoints, subject)) ? [] : rest }
+}
+
+/** Whether an entry point has an account, and only the rest binds it. A script often applies such a binding. */
+export function isOnlyBoundIn(
+  rest: readonly Deployment[],
+  entryPoints: readonly Deployment[],
+  account: Subject,
+): boolean {
+  return (
+    entryPoints.some(entryPoint => hasSubject(entryPoint, account)) &&
+    !entryPoints.some(entryPoint => bindsAccount(entryPoint, account)) &&
+    rest.some(deployment => bindsAccount(deployment, account) && hasInWrittenNamespace(deployment, account))
+  )
+}
+
+/** Whether only the rest has a subject. Against a gap that may have it, a namespace that is only assumed is too weak. */
+function isOnlyKnownIn(rest: readonly Deployment[], entryPoints: readonly Deployment[], subject: Subject): boolean {
+  if (entryPoints.some(entryPoint => hasSubject(entryPoint, subject))) return false
+  const has = entryPoints.some(entryPoint => mayHaveSubject(entryPoint, subject)) ? hasInWrittenNamespace : hasSubject
+  return rest.some(deployment => has(deployment, subject))
 }
 
 /** Plain files with the objects of a kustomization or chart are usually its output, or a test of it. */
-function repeatedFiles(concerned: readonly Deployment[]): Deployment[] {
+function findPlainCopies(concerned: readonly Deployment[]): Deployment[] {
   const sources = concerned.filter(({ source }) => source === 'kustomization' || source === 'chart')
   if (sources.length === 0) return []
   const repeats = createRepetitionTest(sources)
@@ -90,7 +106,7 @@ function repeatedFiles(concerned: readonly Deployment[]): Deployment[] {
 }
 
 /** Some repositories keep a folder for each release of their chart. */
-function olderCharts(concerned: readonly Deployment[]): Deployment[] {
+function findOlderCharts(concerned: readonly Deployment[]): Deployment[] {
   const byName = groupBy(concerned.filter(isChart), ({ chart }) => chart.name)
   return [...byName.values()].flatMap(releases =>
     releases.filter(({ chart }) => releases.some(newer => compareChartVersions(newer.chart, chart) > 0)),

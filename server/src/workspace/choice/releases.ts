@@ -1,171 +1,220 @@
-/** Finds the charts that a question is about, with the release name and the namespace that it tells. */
+/**
+ * Finds the release of a chart that a question tells. No file states it, so this is a heuristic.
+ *
+ * The question names the account blog/diary-notes, and the chart is called notes:
+ *
+ * 1. The default release, in the namespace blog, has the account "notes". That is not the one.
+ * 2. A release with the name "zq0x" has the account "zq0x-notes". This shows where the chart prints its release name.
+ * 3. So the release is "diary". It is rendered, and it is taken because it has more of the question than the default one.
+ */
 
 import { mapTask, type Task } from '../../base/task.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
 import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
-import { hasTarget, isProgramTarget, isSelectedByLabels } from './question.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import { listPolicyKinds } from './contents.ts'
+import { listNetworkPolicies } from './policies.ts'
+import { hasSubject, isProgram, isSelectedByLabels } from './query.ts'
 import {
-  findSimilarMembers,
-  isNamedTarget,
-  listDeploymentMembers,
+  findMatchesInAnyNamespace,
+  isNamedSubject,
+  listDeclaredSubjects,
   listPossibleNames,
-  type QueryTarget,
-} from './targets.ts'
+  type Subject,
+} from './subjects.ts'
 
 /** A release name that shows where templates put theirs. It is short, because they cut names at 63 characters. */
 const PROBE = 'zq0x'
 
-const countIn = (release: ChartDeployment, targets: readonly QueryTarget[]): number =>
-  targets.filter(target => hasTarget(release, target)).length
+const countSubjects = (release: ChartDeployment, subjects: readonly Subject[]): number =>
+  subjects.filter(subject => hasSubject(release, subject)).length
+
+/** Users and groups are named by people, and not after a release. */
+export const canBeNamedAfterRelease = (subject: Subject): boolean => isNamedSubject(subject) && isProgram(subject)
 
 /**
- * Only an account or an end that is in the chart tells its namespace, or the request of a person. A chart that has none of them
- * stays in the first namespace of the question, where a dependency that it lacks may have them.
+ * One release of each chart. Many templates name something just like their release, so a name is only made up for a
+ * subject that nothing else has. It goes to the charts that then have the most subjects, with the shortest name.
  */
-export function* deployForTargets(
-  chart: InstallableChart,
-  targets: readonly QueryTarget[],
+export function* chooseReleases(
+  charts: readonly InstallableChart[],
+  subjects: readonly Subject[],
   choice: ReleaseChoice,
-): Task<ChartDeployment> {
-  if (choice.namespace !== undefined) return yield* chart.deploy(choice)
-  const isPerson = targets.some(({ type }) => type === 'user')
-  const placed = targets.filter(target => target.namespace && (isProgramTarget(target) || isPerson))
-  const first = yield* chart.deploy({ ...choice, namespace: placed[0]?.namespace })
-  const inChart = targets
-    .filter(isProgramTarget)
-    .filter(target => findSimilarMembers(target, first).length > 0 || isSelectedByLabels(target, first))
-  return inChart.length === 0
-    ? first
-    : yield* chart.deploy({ ...choice, namespace: inChart.find(({ namespace }) => namespace)?.namespace })
+  isKnown: (subject: Subject) => boolean,
+): Task<ChartDeployment[]> {
+  const named = subjects.filter(isNamedSubject)
+  const defaults = yield* mapTask(charts, chart => deployForSubjects(chart, subjects, choice))
+  const missing = named
+    .filter(subject => canBeNamedAfterRelease(subject) && !isKnown(subject))
+    .filter(subject => !defaults.some(release => hasSubject(release, subject)))
+  if (missing.length === 0) return defaults
+  const renamed = yield* mapTask(charts, chart => chooseRelease(chart, subjects, choice))
+  const explaining = renamed
+    .filter(release => countSubjects(release, missing) > 0)
+    .sort((a, b) => countSubjects(b, named) - countSubjects(a, named) || a.release.length - b.release.length)
+  const [first] = explaining
+  const best = explaining.filter(
+    release => release.release === first?.release && countSubjects(release, named) === countSubjects(first, named),
+  )
+  return defaults.map((byDefault, i) => {
+    const release = renamed[i] ?? byDefault
+    // A chart that has one subject under any name can still get its release from the labels of another.
+    return best.includes(release) || countSubjects(byDefault, named) > 0 ? release : byDefault
+  })
 }
 
-/** The release name that turns a text of the probe into this one. */
-function releaseIn(text: string, probed: string): string[] {
+/**
+ * The release of one chart that has the most subjects, with the values that switch them on. The account "vault-csi" can be
+ * one that the chart vault switches off, or the main account of a release with that whole name. The shorter name wins.
+ */
+export function* chooseRelease(
+  chart: InstallableChart,
+  subjects: readonly Subject[],
+  choice: ReleaseChoice,
+): Task<ChartDeployment> {
+  const withDefaultValues = yield* findNamedRelease(chart, subjects, choice)
+  const prefix = `${chart.chart.name}-`
+  const components = subjects.filter(subject => isProgram(subject) && subject.name?.includes(prefix))
+  const isExplained = (subject: Subject) =>
+    hasSubject(withDefaultValues, subject) && !withDefaultValues.release.includes(prefix)
+  const [unexplained] = components.filter(subject => !isExplained(subject))
+  if (!unexplained) return withDefaultValues
+  const switches = yield* withDefaultValues.findSwitches(
+    unexplained.type === 'account' ? ACCOUNT_KINDS : WORKLOAD_KINDS,
+  )
+  const switchedOn = yield* mapTask(switches, set => findNamedRelease(chart, subjects, { ...choice, set }))
+  const [best = withDefaultValues] = [withDefaultValues, ...switchedOn]
+    .filter(release => countSubjects(release, components) > 0)
+    .sort((a, b) => countSubjects(b, subjects) - countSubjects(a, subjects) || a.release.length - b.release.length)
+  return best
+}
+
+const ACCOUNT_KINDS = ['ServiceAccount']
+
+/**
+ * The first release that has more subjects than the default one. Otherwise it is the first whose pods have a label of a
+ * subject, or the default one.
+ */
+function* findNamedRelease(
+  chart: InstallableChart,
+  subjects: readonly Subject[],
+  choice: ReleaseChoice,
+): Task<ChartDeployment> {
+  const byDefault = yield* deployForSubjects(chart, subjects, choice)
+  const named = subjects.filter(canBeNamedAfterRelease)
+  const defaultCount = countSubjects(byDefault, named)
+  if (chart.definition.release !== undefined || defaultCount === named.length) return byDefault
+  const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE, set: choice.set })
+  const missing = named.filter(subject => !hasSubject(byDefault, subject))
+  let withLabel: ChartDeployment | undefined
+  for (const name of listReleaseNames(named, byDefault, probe)) {
+    const release = yield* deployForSubjects(chart, subjects, { ...choice, release: name })
+    const count = countSubjects(release, named)
+    if (count > defaultCount) return release
+    if (count === defaultCount && missing.some(subject => hasReleaseLabel(release, subject, probe)))
+      withLabel ??= release
+  }
+  return withLabel ?? byDefault
+}
+
+/** The names to try: first those that both subjects tell, then those of one. In each half, the shortest comes first. */
+function listReleaseNames(subjects: readonly Subject[], byDefault: ChartDeployment, probe: ChartDeployment): string[] {
+  const namesBySubject = new Map(subjects.map(subject => [subject, readReleaseNames(subject, probe)]))
+  const byLength = (names: readonly string[]) => names.toSorted((a, b) => a.length - b.length)
+  const [ofFirst = [], ofSecond = []] = namesBySubject.values()
+  const ofBoth = ofFirst.filter(name => ofSecond.includes(name))
+  // A name that only one subject tells would take the other one away.
+  const needsDefaultName = (subject: Subject) =>
+    hasSubject(byDefault, subject) && findMatchesInAnyNamespace(subject, probe).length === 0
+  const ofOne = subjects.some(needsDefaultName)
+    ? []
+    : subjects.flatMap(subject => (isMisspelled(subject, byDefault) ? [] : (namesBySubject.get(subject) ?? [])))
+  return [...new Set([...byLength(ofBoth), ...byLength(ofOne)])]
+}
+
+/** "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not. "my-shop-web" is. */
+function isMisspelled({ name }: Subject, byDefault: ChartDeployment): boolean {
+  if (name === undefined) return false
+  const defaultNames = listDeclaredSubjects(byDefault).map(declared => declared.name)
+  if (defaultNames.includes(name)) return true
+  const hasPrefix = defaultNames.some(defaultName => name.endsWith(`-${defaultName}`))
+  return !hasPrefix && findNearestWord(name, defaultNames) !== undefined
+}
+
+/** The release names that would give an object of the chart the name or a label of the subject. */
+function readReleaseNames(subject: Subject, probe: ChartDeployment): string[] {
+  const { chart } = probe
+  // The helper that "helm create" writes leaves out the name of the chart if the release has it already.
+  const readNames = (text: string, probed: string) => [
+    ...readReleaseName(text, probed),
+    ...[chart.name, ...chart.dependencies].flatMap(name =>
+      readReleaseName(text, probed.replace(`${PROBE}-${name}`, PROBE)).filter(release =>
+        `-${release}-`.includes(`-${name}-`),
+      ),
+    ),
+  ]
+  const declarations = listDeclaredSubjects(probe).filter(({ type }) => type === subject.type)
+  const byName = listPossibleNames(subject).flatMap(name =>
+    declarations.flatMap(declared => readNames(name, declared.name)),
+  )
+  const byLabel = Object.entries(subject.labels ?? {}).flatMap(([key, value]) =>
+    declarations.flatMap(declared => readNames(value, declared.labels?.get(key) ?? '')),
+  )
+  return [...new Set([...byName, ...byLabel])]
+}
+
+/** "diary-notes" and "zq0x-notes" to ["diary"]; none if no release name turns the second into the first. */
+function readReleaseName(text: string, probed: string): string[] {
   const [before = '', after, ...more] = probed.split(PROBE)
   const fits = after !== undefined && more.length === 0 && text.startsWith(before) && text.endsWith(after)
   const release = fits ? text.slice(before.length, text.length - after.length) : ''
   return /^[a-z\d](?:[a-z\d.-]{0,51}[a-z\d])?$/.test(release) ? [release] : []
 }
 
-/** The release names that would explain a target, the shortest first. */
-function candidatesFor(target: QueryTarget, probe: ChartDeployment, { chart }: InstallableChart): string[] {
-  // The helper that "helm create" writes leaves out the name of the chart if the release has it already.
-  const releasesIn = (text: string, probed: string) => [
-    ...releaseIn(text, probed),
-    ...[chart.name, ...chart.dependencies].flatMap(name =>
-      releaseIn(text, probed.replace(`${PROBE}-${name}`, PROBE)).filter(release =>
-        `-${release}-`.includes(`-${name}-`),
-      ),
-    ),
-  ]
-  const members = listDeploymentMembers(probe).filter(({ type }) => type === target.type)
-  const byName = listPossibleNames(target).flatMap(name => members.flatMap(member => releasesIn(name, member.name)))
-  const byLabel = Object.entries(target.labels ?? {}).flatMap(([key, value]) =>
-    members.flatMap(member => releasesIn(value, member.labels?.get(key) ?? '')),
-  )
-  return [...new Set([...byName, ...byLabel])].sort((a, b) => a.length - b.length)
-}
-
 /** Pods that a controller starts are in no template, but have labels of the release: "release=blog". */
-const hasLabelOf = (deployment: ChartDeployment, { labels = {} }: QueryTarget, probe: ChartDeployment): boolean =>
+const hasReleaseLabel = (release: ChartDeployment, { labels = {} }: Subject, probe: ChartDeployment): boolean =>
   Object.entries(labels).some(
     ([key, value]) =>
-      listDeploymentMembers(probe).some(member => member.labels?.get(key)?.includes(PROBE)) &&
-      listDeploymentMembers(deployment).some(member => member.labels?.get(key) === value),
+      listDeclaredSubjects(probe).some(declared => declared.labels?.get(key)?.includes(PROBE)) &&
+      listDeclaredSubjects(release).some(declared => declared.labels?.get(key) === value),
   )
 
 /**
- * The release that explains most of the targets. An account that the default values switch off, such as "vault-csi", could also be
- * the main account of a release with that whole name. The release with the shorter name is the more likely one.
+ * Installs a chart into the namespace that the question tells: that of an account or an end in the chart, or that of a
+ * person's request. A chart that has no subject goes into the first namespace of the question, where a dependency that it
+ * lacks may have one.
  */
-export function* chooseRelease(
+export function* deployForSubjects(
   chart: InstallableChart,
-  targets: readonly QueryTarget[],
+  subjects: readonly Subject[],
   choice: ReleaseChoice,
 ): Task<ChartDeployment> {
-  let best = yield* tellRelease(chart, targets, choice)
-  const { name: chartName } = chart.chart
-  const accounts = targets.filter(({ type, name }) => type === 'account' && name?.includes(`${chartName}-`))
-  const isExplained = countIn(best, accounts) === accounts.length && !best.release.includes(`${chartName}-`)
-  if (accounts.length === 0 || isExplained) return best
-  for (const set of yield* best.accountSwitches()) {
-    const candidate = yield* tellRelease(chart, targets, { ...choice, set })
-    const gain = countIn(candidate, accounts) - countIn(best, accounts)
-    const isShorter = countIn(candidate, accounts) > 0 && candidate.release.length < best.release.length
-    if (gain > 0 || (gain === 0 && isShorter)) best = candidate
-  }
-  return best
+  if (choice.namespace !== undefined) return yield* chart.deploy(choice)
+  const isPerson = subjects.some(({ type }) => type === 'user')
+  const namespace = subjects.find(subject => subject.namespace && (isProgram(subject) || isPerson))?.namespace
+  const release = yield* chart.deploy({ ...choice, namespace })
+  const inChart = subjects
+    .filter(isProgram)
+    .filter(subject => findMatchesInAnyNamespace(subject, release).length > 0 || isSelectedByLabels(subject, release))
+  if (inChart.length > 0)
+    return yield* chart.deploy({ ...choice, namespace: inChart.find(subject => subject.namespace)?.namespace })
+  if (namespace === undefined || !hasNetworkPolicyIn(namespace, release)) return release
+  // A chart that prints a policy for each tenant is not installed into a tenant's namespace.
+  const elsewhere = inOtherNamespace(chart, subjects, choice)
+  const policies = yield* chart.deploy({ ...elsewhere, onlyKinds: listPolicyKinds('network-policy') })
+  return hasNetworkPolicyIn(namespace, policies) ? yield* chart.deploy(elsewhere) : release
 }
 
-/**
- * Guesses the release name from the targets. If several releases explain as many targets, it is the one named like the
- * chart, or the shortest name.
- */
-function* tellRelease(
-  chart: InstallableChart,
-  targets: readonly QueryTarget[],
-  choice: ReleaseChoice,
-): Task<ChartDeployment> {
-  let best = yield* deployForTargets(chart, targets, choice)
-  const named = targets.filter(canBeNamedAfterRelease)
-  if (chart.definition.release !== undefined || countIn(best, named) === named.length) return best
-  const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE, set: choice.set })
-  const scoreOf = (release: ChartDeployment) =>
-    named.reduce(
-      (sum, target) => sum + (countIn(release, [target]) || (hasLabelOf(release, target, probe) ? 0.25 : 0)),
-      0,
-    )
-  const candidates = named.map(target => candidatesFor(target, probe, chart))
-  const votesFor = (release: string) => candidates.filter(releaseNames => releaseNames.includes(release)).length
-  // "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not.
-  const names = listDeploymentMembers(best).map(({ name }) => name)
-  const isMisspelled = ({ name }: QueryTarget) =>
-    name !== undefined && (names.includes(name) || findNearestWord(name, names))
-  const likely = named.flatMap(
-    (target, i) => candidates[i]?.filter(release => votesFor(release) > 1 || !isMisspelled(target)) ?? [],
-  )
-  const ranked = [...new Set(likely)].sort((a, b) => votesFor(b) - votesFor(a) || a.length - b.length)
-  const fixed = named.filter(target => findSimilarMembers(target, probe).length > 0).length
-  for (const release of ranked) {
-    if (votesFor(release) + fixed <= scoreOf(best)) break
-    const deployment = yield* deployForTargets(chart, targets, { ...choice, release })
-    if (scoreOf(deployment) > scoreOf(best)) best = deployment
-  }
-  return best
-}
+const hasNetworkPolicyIn = (namespace: string, release: ChartDeployment): boolean =>
+  listNetworkPolicies(release).some(policy => readObjectName(policy).namespace === namespace)
 
-/** Users and groups are named by people, and not after a release. */
-export const canBeNamedAfterRelease = (target: QueryTarget): boolean => isNamedTarget(target) && isProgramTarget(target)
-
-/**
- * One release of each chart. Many templates name something just like their release, so a release name is only made up for a
- * target that nothing else has, and only for the charts that explain the most targets with the shortest name.
- */
-export function* chooseReleases(
-  charts: readonly InstallableChart[],
-  targets: readonly QueryTarget[],
+/** A release in a namespace that the question does not name. What it has in one that is named, the chart has written. */
+export function inOtherNamespace(
+  { chart }: InstallableChart,
+  subjects: readonly Subject[],
   choice: ReleaseChoice,
-  isKnown: (target: QueryTarget) => boolean,
-): Task<ChartDeployment[]> {
-  const named = targets.filter(isNamedTarget)
-  const byDefault = yield* mapTask(charts, chart => deployForTargets(chart, targets, choice))
-  const unknown = named.filter(
-    target =>
-      canBeNamedAfterRelease(target) && !isKnown(target) && !byDefault.some(release => hasTarget(release, target)),
-  )
-  if (unknown.length === 0) return byDefault
-  const told = yield* mapTask(charts, chart => chooseRelease(chart, targets, choice))
-  const explaining = told.filter(release => countIn(release, unknown) > 0)
-  const [best] = explaining.toSorted(
-    (a, b) => countIn(b, named) - countIn(a, named) || a.release.length - b.release.length,
-  )
-  const isBest = (release: ChartDeployment) =>
-    best !== undefined &&
-    explaining.includes(release) &&
-    release.release === best.release &&
-    countIn(release, named) === countIn(best, named)
-  // A chart that has one target under any name can still get its release from the labels of another.
-  return told.map((release, i) =>
-    isBest(release) || countIn(byDefault[i] ?? release, named) > 0 ? release : (byDefault[i] ?? release),
-  )
+): ReleaseChoice {
+  const isDefaultNamed = subjects.some(({ namespace }) => namespace === 'default')
+  return { ...choice, namespace: choice.namespace ?? (isDefaultNamed ? chart.name : 'default') }
 }

@@ -1,28 +1,27 @@
 /**
- * Decides which charts are rendered for a question. A repository can have a hundred, and only rendering shows what one has.
- * So this is a heuristic: a search of their texts comes first, and all are only rendered if that leaves the question open.
+ * Decides which charts are rendered whole for a question. A repository can have a hundred. Those that may have a subject
+ * come first. Of all others, only the templates that can print a kind which the answer reads are rendered, to see
+ * whether they are relevant.
  */
 
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { CLUSTER_WIDE_KINDS, NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
-import { type ChartDeployment, type InstallableChart, isChart, type ReleaseChoice } from '../charts/chart-deployment.ts'
+import { isNamespaced } from '../../objects/applied-to.ts'
+import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
+import { canChartPrintKind } from '../charts/template-kinds.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
-import { readObjectName } from '../kustomize/resource.ts'
-import { RBAC_KINDS } from './alternatives.ts'
-import { appliedObjects } from './contents.ts'
-import { findReferredRoles } from './joiners.ts'
-import { describeEnd } from './policies.ts'
+import type { ReadTest } from './conflicts.ts'
+import { ANYWHERE, findDeployedNamespace, listPolicyKinds } from './contents.ts'
+import { hasAnySubject, hasSubject, isAboutEverything, isProgram, mayHaveSubject, type Query } from './query.ts'
 import {
-  type ClusterQuestion,
-  hasAnyTarget,
-  hasTarget,
-  isAboutEverything,
-  isProgramTarget,
-  mayHaveTarget,
-} from './question.ts'
-import { canBeNamedAfterRelease, chooseRelease, chooseReleases, deployForTargets } from './releases.ts'
-import { findTargetMembers, listTargetGroups, type QueryTarget } from './targets.ts'
+  canBeNamedAfterRelease,
+  chooseRelease,
+  chooseReleases,
+  deployForSubjects,
+  inOtherNamespace,
+} from './releases.ts'
+import { createReadTest, createRelevanceTest, readsAllObjects } from './relevance.ts'
+import { findMatches, findMatchesInAnyNamespace, type Subject } from './subjects.ts'
 
 export interface ChartSearch {
   charts: readonly InstallableChart[]
@@ -38,121 +37,122 @@ export interface ChartSearch {
  * Returns one release of each chart that can matter: the selected and open charts, those whose text mentions what the
  * question names, and those that can add a role or policy to them.
  */
-export function* renderChartsFor(
-  question: ClusterQuestion,
-  choice: ReleaseChoice,
-  search: ChartSearch,
-): Task<ChartDeployment[]> {
+export function* renderChartsFor(query: Query, choice: ReleaseChoice, search: ChartSearch): Task<ChartDeployment[]> {
   const { charts, needed } = search
   if (charts.length === 0) return []
   const built = search.built.filter(isSwitchedOn)
-  const targets = question.targets.map(target => withKnownNamespace(target, built))
-  const isKnown = (target: QueryTarget) =>
+  const subjects = query.subjects.map(subject => withKnownNamespace(subject, built))
+  const isKnown = (subject: Subject) =>
     built.some(
-      deployment => hasTarget(deployment, target) || (isEntryPoint(deployment) && mayHaveTarget(deployment, target)),
+      deployment =>
+        hasSubject(deployment, subject) || (isEntryPoint(deployment) && mayHaveSubject(deployment, subject)),
     )
 
   const neededReleases = yield* mapTask(
     charts.filter(chart => needed.includes(chart)),
-    chart => chooseRelease(chart, targets, choice),
+    chart => chooseRelease(chart, subjects, choice),
   )
-  const isInNeeded = (target: QueryTarget) => neededReleases.some(release => hasTarget(release, target))
-  const others = question.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
+  const isInNeeded = (subject: Subject) => neededReleases.some(release => hasSubject(release, subject))
+  const others = query.skipsCharts ? [] : charts.filter(chart => !needed.includes(chart))
   const render = function* (wantedCharts: readonly InstallableChart[]) {
     return [
       ...neededReleases,
-      ...(yield* chooseReleases(wantedCharts, targets, choice, target => isKnown(target) || isInNeeded(target))),
+      ...(yield* chooseReleases(wantedCharts, subjects, choice, subject => isKnown(subject) || isInNeeded(subject))),
     ]
   }
 
-  const mentioning = others.filter(chart => chart.isNamed || mentionsTarget(chart, targets))
+  const mentioning = others.filter(chart => chart.isNamed || mentionsSubject(chart, subjects))
   const likelyReleases = yield* render(mentioning)
-  if (needsAllCharts(question, [...built, ...likelyReleases], search)) return yield* render(others)
-  const canJoin = createJoinerSearch([...built, ...likelyReleases], question)
-  const joiners = others.filter(chart => !mentioning.includes(chart) && canJoin(chart))
-  return [...likelyReleases, ...(yield* mapTask(joiners, chart => deployForTargets(chart, targets, choice)))]
+  if (needsAllCharts(query, [...built, ...likelyReleases], search)) return yield* render(others)
+  const remaining = others.filter(chart => !mentioning.includes(chart))
+  const relevant = yield* findRelevantCharts(remaining, [...built, ...likelyReleases], { ...query, subjects }, choice)
+  return [...likelyReleases, ...(yield* mapTask(relevant, chart => deployForSubjects(chart, subjects, choice)))]
+}
+
+/** The charts that add something to an answer about these deployments. */
+function* findRelevantCharts(
+  charts: readonly InstallableChart[],
+  deployments: readonly Deployment[],
+  query: Query,
+  choice: ReleaseChoice,
+): Task<InstallableChart[]> {
+  const { analyzer, subjects } = query
+  // Nearly every chart has a ClusterRole, and that does not make it a part of the cluster that the user has chosen.
+  if (analyzer === 'rbac' && readsAllObjects(query)) return []
+  const parts = yield* renderKinds(charts, listPolicyKinds(analyzer), subjects, choice)
+  if (parts.size === 0) return []
+  const isRead = createReadTest([...deployments, ...parts.values()], query)
+  const isOutsideRelease: ReadTest = (object, release) =>
+    !isNamespaced(object) || findDeployedNamespace(object, release) !== ANYWHERE
+  const readsByKind = readsAllObjects(query) || analyzer === 'csi-driver'
+  const isRelevant = createRelevanceTest(
+    query,
+    (object, release) => isRead(object, release) && (!readsByKind || isOutsideRelease(object, release)),
+  )
+  const bindsSubject = (release: Deployment) =>
+    subjects.some(subject => findMatchesInAnyNamespace(subject, release).length > 0)
+  return [...parts].flatMap(([chart, release]) => (isRelevant(release) || bindsSubject(release) ? chart : []))
+}
+
+/** For each chart that can print one of these kinds, a default release with only the templates that can. */
+export function* renderKinds(
+  charts: readonly InstallableChart[],
+  kinds: readonly string[],
+  subjects: readonly Subject[],
+  choice: ReleaseChoice,
+): Task<Map<InstallableChart, ChartDeployment>> {
+  const releases = new Map<InstallableChart, ChartDeployment>()
+  for (const chart of kinds.length > 0 ? charts : []) {
+    if (!canChartPrintKind(chart.chart, kinds)) continue
+    releases.set(chart, yield* chart.deploy({ ...inOtherNamespace(chart, subjects, choice), onlyKinds: kinds }))
+  }
+  return releases
 }
 
 /**
  * A chart has no namespace of its own. If the question names none either, and the other files have the workload in exactly
  * one, the chart is installed there. In "default", its copy of the workload would escape the policies of those files.
  */
-function withKnownNamespace(target: QueryTarget, built: readonly Deployment[]): QueryTarget {
-  if (target.namespace !== undefined || target.name === undefined || !isProgramTarget(target)) return target
-  const members = built.flatMap(deployment => findTargetMembers(target, deployment))
-  const [namespace, ...further] = new Set(members.map(member => member.namespace).filter(name => name !== ''))
-  return further.length === 0 ? { ...target, namespace } : target
+function withKnownNamespace(subject: Subject, built: readonly Deployment[]): Subject {
+  if (subject.namespace !== undefined || subject.name === undefined || !isProgram(subject)) return subject
+  const matches = built.flatMap(deployment => findMatches(subject, deployment))
+  const [namespace, ...further] = new Set(matches.map(match => match.namespace).filter(name => name !== ''))
+  return further.length === 0 ? { ...subject, namespace } : subject
 }
 
 /** Whether any chart can have what the question is about. */
 function needsAllCharts(
-  question: ClusterQuestion,
+  query: Query,
   deployments: readonly Deployment[],
   { needed, isNarrowed }: ChartSearch,
 ): boolean {
-  const hasAny = deployments.some(deployment => hasAnyTarget(deployment, question))
-  if (isAboutEverything(question) && !question.targets.some(canBeNamedAfterRelease))
-    return !hasAny && !isNarrowed && needed.length === 0 && !deployments.some(isEntryPoint)
-  const isMissing = (target: QueryTarget) =>
+  const hasAny = deployments.some(deployment => hasAnySubject(deployment, query))
+  if (isAboutEverything(query) && !query.subjects.some(canBeNamedAfterRelease)) {
+    // A list names the charts that lose to an entry point.
+    const isList = query.analyzer !== undefined && query.request === undefined
+    return !hasAny && !isNarrowed && needed.length === 0 && (isList || !deployments.some(isEntryPoint))
+  }
+  const isMissing = (subject: Subject) =>
     !deployments.some(
-      deployment => hasTarget(deployment, target) || (isEntryPoint(deployment) && mayHaveTarget(deployment, target)),
+      deployment =>
+        hasSubject(deployment, subject) || (isEntryPoint(deployment) && mayHaveSubject(deployment, subject)),
     )
   // Every cluster has pods in kube-system, and others can be known by their labels alone.
-  const canBeAbsent = ({ namespace, name }: QueryTarget) =>
-    hasAny && (namespace === 'kube-system' || name === undefined)
-  return question.targets.filter(canBeNamedAfterRelease).some(target => isMissing(target) && !canBeAbsent(target))
+  const canBeAbsent = ({ namespace, name }: Subject) => hasAny && (namespace === 'kube-system' || name === undefined)
+  return query.subjects.filter(canBeNamedAfterRelease).some(subject => isMissing(subject) && !canBeAbsent(subject))
 }
 
 /**
- * Whether the text of a chart suggests that it has a target. A name is written in the chart, as after "name:" or
+ * Whether the text of a chart suggests that it has a subject. A name is written in the chart, as after "name:" or
  * "fullName:", or it is made from the name of the chart, like most labels.
  */
-function mentionsTarget(chart: InstallableChart, targets: readonly QueryTarget[]): boolean {
-  return targets.some(target => {
-    const { name = '', labels = {} } = target
-    if (!isProgramTarget(target)) return name !== '' && hasText(chart, name)
+function mentionsSubject(chart: InstallableChart, subjects: readonly Subject[]): boolean {
+  return subjects.some(subject => {
+    const { name = '', labels = {} } = subject
+    if (!isProgram(subject)) return name !== '' && hasText(chart, name)
     const isWritten = name !== '' && hasText(chart, `ame: ${name}\n`)
     return isWritten || [name, ...Object.values(labels)].some(text => text.includes(chart.chart.name))
   })
-}
-
-/** Whether the text of a chart suggests that it adds something to an answer about these deployments. */
-function createJoinerSearch(
-  deployments: readonly Deployment[],
-  question: ClusterQuestion,
-): (chart: InstallableChart) => boolean {
-  const { analyzer, targets, request } = question
-  const prints = (chart: InstallableChart, kinds: readonly string[]) =>
-    kinds.some(kind => hasText(chart, `kind: ${kind}`))
-  const mentions = (chart: InstallableChart, words: readonly string[]) =>
-    words.some(word => word !== '' && hasText(chart, word))
-  const names = targets.flatMap(({ name }) => name ?? [])
-  if (analyzer === 'csi-driver') return chart => prints(chart, ['CSIDriver', 'StorageClass'])
-  if (analyzer === 'rbac') {
-    const defined = new Set(
-      deployments
-        .filter(deployment => hasAnyTarget(deployment, question))
-        .flatMap(appliedObjects)
-        .map(object => `${object.kind} ${readObjectName(object).name}`),
-    )
-    const roles = [...findReferredRoles(deployments, question)].filter(
-      role => !defined.has(`Role ${role}`) && !defined.has(`ClusterRole ${role}`),
-    )
-    const words = [
-      ...names,
-      ...listTargetGroups(targets, request),
-      ...roles.flatMap(role => [`name: ${role}`, `aggregate-to-${role}`]),
-    ]
-    return chart =>
-      prints(chart, RBAC_KINDS) && (mentions(chart, words) || roles.some(role => role.includes(chart.chart.name)))
-  }
-  const plain = deployments.filter(deployment => !isChart(deployment))
-  const ends = request ? targets.map(target => describeEnd(target, plain)) : []
-  const labels = ends.flatMap(end => end.labels.flatMap(pairs => [...pairs].map(([key, value]) => `${key}: ${value}`)))
-  const namespaces = targets.flatMap(({ namespace }) => (namespace ? `namespace: ${namespace}` : []))
-  return chart =>
-    prints(chart, CLUSTER_WIDE_KINDS) ||
-    (prints(chart, NETWORK_POLICY_KINDS) && mentions(chart, [...labels, ...namespaces]))
 }
 
 const hasText = (chart: InstallableChart, word: string): boolean => searchedText(chart).includes(word)

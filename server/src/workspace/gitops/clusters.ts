@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { combineAlternatives } from '../choice/alternatives.ts'
+import { findCompatibleSets } from '../choice/conflicts.ts'
 import { listPartResources, type Part } from './follow.ts'
 import { foldersAround, isInsideFolder } from './repository.ts'
 import type { Start } from './starts.ts'
@@ -20,6 +20,8 @@ export interface Entry {
   isCluster: boolean
   /** Its applications apply no further ones. */
   isLeaf: boolean
+  /** Flux applies it. A cluster of Flux has one root, while people add Applications to Argo CD one by one. */
+  isFlux: boolean
 }
 
 export interface Group {
@@ -48,7 +50,7 @@ export function* groupEntries(entries: readonly Entry[]): Task<Grouping> {
   // The first Application often excludes its own file from the folder that it applies, so only a leaf counts as retired.
   const isRetired = ({ start, isLeaf }: Entry) => isLeaf && start.files.every(path => excluded.has(path))
   const activeEntries = entries.filter(entry => !isRetired(entry))
-  const foreignGroups = activeEntries.filter(({ root }) => root === undefined).map(toGroup)
+  const foreignGroups = activeEntries.filter(({ root, isFlux }) => root === undefined && !isFlux).map(toGroup)
   const byRepository = groupBy(
     activeEntries.filter(({ root }) => root !== undefined),
     ({ root }) => root,
@@ -69,7 +71,8 @@ function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Gro
   const unused = entries.filter(entry => isUnused(entry, entries, clusters))
   const looseEntries = entries.filter(entry => !entry.isCluster && !unused.includes(entry))
   const looseGroups = yield* mergeByFolder(looseEntries.map(toGroup))
-  const clusterGroups = yield* mapTask(clusters, cluster => withCompatibleGroups(toGroup(cluster), looseGroups))
+  const joinableGroups = looseGroups.filter(group => !group.entries.every(({ isFlux }) => isFlux))
+  const clusterGroups = yield* mapTask(clusters, cluster => withCompatibleGroups(toGroup(cluster), joinableGroups))
   const isInCluster = ({ entries: [firstEntry] }: Group) =>
     clusterGroups.some(group => firstEntry && group.entries.includes(firstEntry))
   // If an application applies others, one that it does not reach is likely a leftover, unless its objects can be anywhere.
@@ -101,13 +104,13 @@ function isInSiblingFolder(entry: Entry, { path, root = '' }: Entry): boolean {
 }
 
 /** The sets of groups that define no common object. The first one has the first group. */
-function* findCompatibleSets(groups: readonly Group[], most: number): Task<Group[][]> {
+function* findCompatibleGroups(groups: readonly Group[], most: number): Task<Group[][]> {
   const units = groups.map(group => ({
     group,
     path: group.path,
     resources: group.entries.flatMap(({ parts }) => parts.flatMap(listPartResources)),
   }))
-  return (yield* combineAlternatives(units, { mostSets: most })).sets.map(set => set.map(({ group }) => group))
+  return (yield* findCompatibleSets(units, { mostSets: most })).sets.map(set => set.map(({ group }) => group))
 }
 
 const countParts = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)
@@ -118,7 +121,7 @@ const listEntries = (groups: readonly Group[]): Entry[] => [...new Set(groups.fl
 
 /** Adds the groups that define no object of this one. The result is named after its largest part. */
 function* withCompatibleGroups(group: Group, others: readonly Group[]): Task<Group> {
-  const [set = []] = others.length > 0 ? yield* findCompatibleSets([group, ...others], 1) : [[group]]
+  const [set = []] = others.length > 0 ? yield* findCompatibleGroups([group, ...others], 1) : [[group]]
   return {
     path: findLargest(set.filter(({ entries }) => entries[0]?.root !== undefined))?.path ?? group.path,
     entries: listEntries(set),
@@ -132,7 +135,7 @@ function* mergeByFolder(groups: readonly Group[], depth = 0): Task<Group[]> {
   const below = groupBy(groups, group => group.path.split('/')[depth] ?? group)
   const parts = (yield* mapTask(below.values(), subgroups => mergeByFolder(subgroups, depth + 1))).flat()
   if (below.size === 1) return parts
-  const sets = yield* findCompatibleSets(parts, parts.length)
+  const sets = yield* findCompatibleGroups(parts, parts.length)
   const unnamed = new Set(parts)
   return sets.flatMap(set => {
     // A set is named after the largest group that tells it from the other sets, or after the folder if it is the only set.

@@ -8,7 +8,7 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { createRenderBudget } from '../../helm/failure.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
-import { identifyInCluster } from '../choice/alternatives.ts'
+import { identifyInCluster } from '../choice/conflicts.ts'
 import type { Deployment } from '../deployment.ts'
 import { embeddedInFiles } from '../deployment.ts'
 import { createKustomizeBuilder } from '../kustomize/build.ts'
@@ -113,6 +113,7 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
     root: followed[0]?.application?.root ?? start.root,
     isCluster: definition ? followed.length > 0 : selfApplication !== undefined && further.length > 0,
     isLeaf: further.every(({ depth }) => depth === 1),
+    isFlux: active.every(({ application }) => !application?.object.kind?.startsWith('Application')),
   }
 }
 

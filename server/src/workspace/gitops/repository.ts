@@ -164,7 +164,9 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   const folders = listFolders(paths)
   const findRoots: FindRoots = (file, path) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
   const identifySource = createSourceIdentifier(objects)
-  const uses = objects.flatMap(object => listPathUses(object, identifySource, findRoots))
+  const namedUses = objects.flatMap(object => listPathUses(object, identifySource, findRoots))
+  const hasEvidence = namedUses.some(({ roots }) => roots.length > 0)
+  const uses = hasEvidence ? namedUses : [...namedUses, ...listWildcardUses(objects, identifySource)]
   const { votesFor, canHaveRoot } = weighEvidence(uses)
   const usersByFolder = groupBy(
     uses.flatMap(({ sourceId, file, path, roots }) =>
@@ -228,6 +230,23 @@ function listPathUses(
     // The empty path exists in any repository, so it proves nothing. But "flux bootstrap" writes this file below the root.
     const isBootstrap = `/${file}`.endsWith('/flux-system/gotk-sync.yaml')
     return isBootstrap ? { ...use, roots: foldersAround(file).slice(1, 2) } : []
+  })
+}
+
+/**
+ * An ApplicationSet that takes each folder at the top of a repository names no path. If nothing else tells which source
+ * is this repository, it is taken to include its own folder.
+ */
+function listWildcardUses(objects: readonly KubernetesObject[], identifySource: (source: Source) => string): PathUse[] {
+  return objects.flatMap(object => {
+    const file = resolvePath(object.uri)
+    const wildcards = object.memo(listSourcePaths).filter(({ path }) => path === '*')
+    return wildcards.map(({ source }) => ({
+      sourceId: identifySource(source),
+      file,
+      path: '',
+      roots: foldersAround(file).slice(1, 2),
+    }))
   })
 }
 

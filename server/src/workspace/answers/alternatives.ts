@@ -1,0 +1,100 @@
+/** Names the deployments in which the clusters of a question differ. */
+
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import type { ChosenCluster } from '../choice/chosen-cluster.ts'
+import { deploymentsContaining, isNamedSubject, type Subject } from '../choice/subjects.ts'
+import type { Deployment } from '../deployment.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
+
+const objectsByDocument = memoizeByObject(({ sources }: ChosenCluster) => groupBy(sources.keys(), ({ outer }) => outer))
+
+/** The objects in a cluster that these ones are made from. Overlays can build several from the same text. */
+export const findOriginObjects = (objects: readonly KubernetesObject[], cluster: ChosenCluster): KubernetesObject[] =>
+  objects.flatMap(object =>
+    (objectsByDocument(cluster).get(object.outer) ?? []).filter(built => {
+      const [writtenName, builtName] = [readObjectName(object), readObjectName(built)]
+      return (
+        isSameObject(built, object) &&
+        writtenName.name === builtName.name &&
+        ['', writtenName.namespace].includes(builtName.namespace)
+      )
+    }),
+  )
+
+/** The paths of the deployments or optional parts that have these objects. */
+export const findSourcePaths = (objects: readonly KubernetesObject[], cluster: ChosenCluster): string[] =>
+  findOriginObjects(objects, cluster).flatMap(origin => cluster.sources.get(origin) ?? [])
+
+/** Names what is applied in one cluster and not in the other, if possible the source of an object that decides. */
+export function describeDifference(
+  snapshot: Snapshot,
+  cluster: ChosenCluster,
+  otherCluster: ChosenCluster,
+  deciding: readonly KubernetesObject[],
+): Condition {
+  const onlyIn = (a: ChosenCluster, b: ChosenCluster) => [...a.sources].filter(([object]) => !b.sources.has(object))
+  const [more, fewer] = [onlyIn(cluster, otherCluster), onlyIn(otherCluster, cluster)]
+  const decisive = findOriginObjects(deciding, cluster).find(object => !otherCluster.sources.has(object))
+  const title = titleOfDeployment(
+    snapshot.nameOf((decisive && cluster.sources.get(decisive)) ?? [...more, ...fewer][0]?.[1] ?? ''),
+  )
+  return { reason: `whether ${title} is applied`, holdsIf: `${title} is ${more.length > 0 ? '' : 'not '}applied` }
+}
+
+export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
+
+export interface NamedValue<T> {
+  value: T
+  isDefinite: boolean
+  /** Empty for the deployments that lack what decides in the others. */
+  names: string[]
+}
+
+/** The different values, each with the deployments that lead to it. */
+export function groupValuesByDeployment<T>(
+  snapshot: Snapshot,
+  asked: readonly ChosenCluster[],
+  { byCluster, alternatives }: ComparedAnswer<T>,
+  { subjects, isSame, decidingObjects }: ClusterQuery<T> & { subjects: readonly Subject[] },
+): NamedValue<T>[] {
+  if (alternatives.length === 0) return []
+  const values: NamedValue<T>[] = []
+  const occurrences = groupBy(
+    asked.flatMap(({ deployments }) => deployments),
+    deployment => deployment,
+  )
+  for (const [i, { value, conditions }] of byCluster.entries()) {
+    const cluster = asked[i] as ChosenCluster
+    const distinctive = cluster.deployments.filter(deployment => occurrences.get(deployment)?.length !== asked.length)
+    const telling = findTellingDeployments(distinctive, findSourcePaths(decidingObjects(value), cluster), subjects)
+    const isDefinite = conditions.length === 0
+    const same = values.find(known => known.isDefinite === isDefinite && isSame(known.value, value))
+    const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
+    if (same) same.names = names
+    else values.push({ value, isDefinite, names })
+  }
+  // With independent choices, one deployment can be a part of different results. Names would then mislead.
+  const allNames = values.flatMap(({ names }) => names)
+  const isClear =
+    new Set(allNames).size === allNames.length && values.filter(({ names }) => names.length === 0).length < 2
+  return isClear ? values.sort(byFirstName) : []
+}
+
+/** Of the deployments that not every cluster has, those that contain what decides or what is asked about. */
+function findTellingDeployments(
+  distinctive: readonly Deployment[],
+  decidingPaths: readonly string[],
+  subjects: readonly Subject[],
+): readonly Deployment[] {
+  if (distinctive.length === 1) return distinctive
+  const withSubject = subjects.filter(isNamedSubject).flatMap(subject => deploymentsContaining(subject, distinctive))
+  return distinctive.filter(deployment => decidingPaths.includes(deployment.path) || withSubject.includes(deployment))
+}
+
+/** Those without a name come last. */
+const byFirstName = ({ names: [a] }: NamedValue<unknown>, { names: [b] }: NamedValue<unknown>): number =>
+  b === undefined || (a !== undefined && a < b) ? -1 : 1

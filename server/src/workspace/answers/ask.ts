@@ -1,0 +1,204 @@
+/**
+ * Answers a question about a snapshot. It is asked in each chosen cluster, and there in each namespace that the files can
+ * be applied to. Gaps and rejected objects are added to the result.
+ */
+
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { withoutDeployments } from '../../api/answer-notes.ts'
+import type { AboutDeployments } from '../../api/deployment.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import { once } from '../../base/memoize.ts'
+import { completedTask, type Task } from '../../base/task.ts'
+import { capitalize } from '../../base/wording.ts'
+import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import type { ChosenCluster } from '../choice/chosen-cluster.ts'
+import { type ClusterChoice, chooseClusters } from '../choice/clusters.ts'
+import { listPolicyKinds } from '../choice/contents.ts'
+import { findPartsWithSubject } from '../choice/missing-account.ts'
+import { createBindingTest } from '../choice/relevance.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import { type Snapshot, snapshotForDeployment } from '../snapshot.ts'
+import { groupValuesByDeployment, type NamedValue } from './alternatives.ts'
+import type { ComparedAnswer, Condition } from './compare.ts'
+import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
+import { findGapConditions } from './gaps.ts'
+import { describeDeployments, notesOnUnread } from './provenance.ts'
+import { describeLeftOut, describeSwitches, type Outcome } from './remarks.ts'
+import { WITH_CONDITIONS, withoutConditions } from './template-conditions.ts'
+
+export interface SnapshotAnswer<T> extends ComparedAnswer<T> {
+  /** The conditions that remain in the cluster whose value this is. */
+  shownConditions: readonly Condition[]
+  /** The different values of deployments that are alternatives; empty if they agree, or names cannot tell them apart. */
+  byName(): NamedValue<T>[]
+  provenance(): Task<AboutDeployments>
+  /** Nothing in the files is about the question, so the value is not a verdict. */
+  hasNoDeployment: boolean
+  /** All gaps of the clusters that can have a kind which the answer reads. */
+  gaps: readonly Gap[]
+  /** An object that kube-apiserver rejects, and the answer if it did not. */
+  rejected?: { object: KubernetesObject; value: T; isSame?: boolean } | undefined
+}
+
+/**
+ * Answers a question from all files. It chooses the clusters that the question is about, asks each, and adds what makes
+ * the answer uncertain: alternatives that disagree, conditions of templates, and gaps. The provenance is only computed on
+ * request, because it needs further evaluations.
+ */
+export function* askSnapshot<T>(
+  given: Snapshot,
+  query: SnapshotQuery<T>,
+  options: ExplainOptions,
+): Task<SnapshotAnswer<T>> {
+  const snapshot = snapshotForDeployment(given, options)
+  const choice = yield* chooseClusters(snapshot, { ...query, analyzer: query.analyzer.id }, options)
+  const context = createQueryContext(snapshot, query, options)
+  const asked = yield* selectClusters(context, choice)
+  const answer = yield* context.ask(asked)
+  const gapsByCluster = findGapConditions({ ...choice, clusters: asked }, answer, query)
+  const answersWithGaps = answer.byCluster.map((ofCluster, i) => ({
+    ...ofCluster,
+    conditions: [...ofCluster.conditions, ...(gapsByCluster[i] ?? [])],
+  }))
+  const byName = once(() => groupValuesByDeployment(snapshot, asked, { ...answer, byCluster: answersWithGaps }, query))
+  // One gap is enough to make the answer "depends". That of the cluster which is shown is preferred.
+  const namedGaps = [gapsByCluster[answer.shownIndex] ?? [], ...gapsByCluster].flat().slice(0, 1)
+  const ofTemplates = yield* findTemplateConditions(context, asked, answer)
+  const allGaps = asked.flatMap(({ deployments }) => deployments.flatMap(deployment => deployment.gaps))
+  const hasNoVerdict = choice.isEmpty && !query.isFinal?.(answer.value)
+  const shown = asked[answer.shownIndex] as ChosenCluster
+  const outcome = { choice, asked, shown, answer, gapsByCluster, namedGaps, byName }
+  return {
+    ...answer,
+    conditions: [...answer.conditions, ...ofTemplates, ...namedGaps],
+    shownConditions: [...(answersWithGaps[answer.shownIndex]?.conditions ?? []), ...ofTemplates],
+    rejected: yield* findRejected(context, asked, answer),
+    hasNoDeployment: choice.isEmpty,
+    gaps: allGaps.filter(gap => canGapHaveKind(gap, listPolicyKinds(query.analyzer.id))),
+    byName,
+    provenance: () =>
+      hasNoVerdict
+        ? completedTask(describeAbsence(context, shown, allGaps))
+        : describeProvenance(context, outcome, options),
+  }
+}
+
+/**
+ * Picks the clusters to ask. If the request has happened, these are the alternatives that agree with what was observed.
+ * If none does, they are the clusters that agree once something that was left out is applied.
+ */
+function* selectClusters<T>({ query, ask }: QueryContext<T>, choice: ClusterChoice): Task<readonly ChosenCluster[]> {
+  const { isObserved, wordFor } = query
+  if (!isObserved) return choice.clusters
+  const keepAgreeing = function* (clusters: readonly ChosenCluster[], agrees: (value: T) => boolean) {
+    const answers = clusters.length > 0 ? (yield* ask(clusters)).byCluster : []
+    return clusters.filter((_, i) => answers[i]?.values.some(agrees))
+  }
+  const agreeing = yield* keepAgreeing(choice.clusters, isObserved)
+  if (agreeing.length > 0) return agreeing
+  const fallbacks = yield* keepAgreeing(yield* choice.fallbacks(), value => wordFor?.(value) === 'denied')
+  return fallbacks.length > 0 ? fallbacks : choice.clusters
+}
+
+/** No deployment is about the question. An answer to a request names the unread files in its reason, and a list in its notes. */
+function describeAbsence<T>(
+  { snapshot, query }: QueryContext<T>,
+  { deployments }: ChosenCluster,
+  gaps: readonly Gap[],
+): AboutDeployments {
+  const parts = query.subjects.flatMap(subject =>
+    deployments.flatMap(deployment => findPartsWithSubject(deployment, subject)),
+  )
+  const switchedOff = formatShortList([...new Set(parts.map(snapshot.nameOf))], unquoted)
+  const notes = [
+    ...(query.request ? [] : notesOnUnread(snapshot)),
+    ...(parts.length > 0 ? [`Only what is switched off has it: ${switchedOff}`] : []),
+  ]
+  return { ...withoutDeployments(), notes, ...(gaps.some(({ remote }) => remote) && { needsDownload: true }) }
+}
+
+interface OutcomeWithGaps<T> extends Outcome<T> {
+  gapsByCluster: readonly Condition[][]
+  namedGaps: readonly Condition[]
+  byName(): NamedValue<T>[]
+}
+
+/** The lines that accompany a verdict: the deployments that were asked, the assumptions, and what would change the answer. */
+function* describeProvenance<T>(
+  context: QueryContext<T>,
+  outcome: OutcomeWithGaps<T>,
+  options: ExplainOptions,
+): Task<AboutDeployments> {
+  const { snapshot, query } = context
+  const { asked, answer, gapsByCluster, namedGaps, byName } = outcome
+  const clusters = asked.map((cluster, i) => ({
+    cluster,
+    deciding: query.decidingObjects((answer.byCluster[i] ?? answer).value),
+    namespaces: options.namespace === undefined ? context.namespacesFor(cluster) : [],
+  }))
+  const { deployments, ...described } = yield* describeDeployments(snapshot, clusters, query.subjects)
+  const names = [...new Set([...deployments, ...byName().flatMap(value => value.names)])].sort()
+  // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
+  const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
+  const switchRemarks = yield* describeSwitches(context, outcome)
+  const switches = switchRemarks.flatMap(({ values }) => values ?? [])
+  const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
+  return {
+    deployments: names,
+    ...described,
+    notes: [...causes, ...switchRemarks.map(({ text }) => text), ...(yield* describeLeftOut(context, outcome))],
+    ...(switches.length > 0 && { switches }),
+    ...(needsDownload && { needsDownload }),
+  }
+}
+
+/** Asks again as if kube-apiserver accepted every policy, to tell whether a rejected one would have mattered. */
+function* findRejected<T>(
+  { query, admittedIn, ask }: QueryContext<T>,
+  asked: readonly ChosenCluster[],
+  answer: ComparedAnswer<T>,
+) {
+  const rejected = asked.flatMap(cluster => admittedIn(cluster).rejected)
+  const [first] = rejected
+  if (!first) return undefined
+  const { value } = yield* ask(asked, cluster => admittedIn(cluster).asIfAccepted)
+  if (query.isSame(value, answer.value)) {
+    // What makes it invalid can also be why it would not allow the request.
+    const { allowed, byPolicies = [] } = query.connectionOf?.(value) ?? {}
+    const denying = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
+    const isolates = (policy: KubernetesObject) => denying.some(decision => isNameOf(decision.policy, policy))
+    const bindsUser = query.isFinal?.(value) ? () => false : createBindingTest({ subjects: query.subjects })
+    const object = rejected.find(policy => isolates(policy) || (query.request && bindsUser(policy)))
+    return object && { object, value, isSame: true }
+  }
+  const deciding = query.decidingObjects(value)
+  return {
+    object: rejected.find(rejectedObject => deciding.some(same => isSameObject(same, rejectedObject))) ?? first,
+    value,
+  }
+}
+
+function isNameOf(policy: string, object: KubernetesObject): boolean {
+  const { name, namespace } = readObjectName(object)
+  return policy === name || policy.endsWith(`${namespace}/${name}`)
+}
+
+/** Whether the answer depends on the conditions of a template that is not rendered. */
+function* findTemplateConditions<T>(
+  context: QueryContext<T>,
+  asked: readonly ChosenCluster[],
+  answer: ComparedAnswer<T>,
+): Task<Condition[]> {
+  const { snapshot, query, admittedIn, ask } = context
+  const restOf = (cluster: ChosenCluster) => withoutConditions(admittedIn(cluster).accepted, snapshot)
+  const rests = asked.flatMap(cluster => restOf(cluster) ?? [])
+  // The answer about a mount has its own words for a template.
+  if (rests.length === 0 || query.analyzer.id === 'csi-driver') return []
+  const { value } = yield* ask(asked, cluster => restOf(cluster)?.cluster ?? admittedIn(cluster).accepted)
+  // One condition can add a policy that isolates a pod, and another one the rule that allows the connection.
+  const isMixed = ({ branches, changed }: (typeof rests)[number]) =>
+    branches > 1 && query.decidingObjects(answer.value).some(({ outer }) => changed.has(outer))
+  const canDiffer = query.analyzer.id === 'network-policy' && rests.some(isMixed)
+  return canDiffer || !query.isSame(value, answer.value) ? [WITH_CONDITIONS] : []
+}

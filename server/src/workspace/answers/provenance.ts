@@ -1,0 +1,95 @@
+/** Says which deployments an answer is about, and what it takes for granted. */
+
+import type { AboutDeployments } from '../../api/deployment.ts'
+import { findOtherToolByFileName } from '../../base/file-names.ts'
+import type { Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
+import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { ChosenCluster } from '../choice/chosen-cluster.ts'
+import { createRepetitionTest } from '../choice/conflicts.ts'
+import { deploymentsContaining, findMatches, isNamedSubject, type Subject } from '../choice/subjects.ts'
+import type { Deployment } from '../deployment.ts'
+import { resolvePath } from '../kustomize/kustomization.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { findStoredCluster } from '../source-file.ts'
+import { findOriginObjects, findSourcePaths } from './alternatives.ts'
+
+/** A cluster that was asked, and what of it the answer has used. */
+interface ClusterUse {
+  cluster: ChosenCluster
+  deciding: readonly KubernetesObject[]
+  /** The namespaces that were tried for its objects without a namespace; none if the user has named one. */
+  namespaces: readonly string[]
+}
+
+/**
+ * The "Deployments" and "Assumes" lines of an answer. If there are only plain files in one cluster, and they repeat no
+ * object, no deployment is named.
+ */
+export function* describeDeployments(
+  snapshot: Snapshot,
+  uses: readonly ClusterUse[],
+  subjects: readonly Subject[],
+): Task<Omit<AboutDeployments, 'notes'>> {
+  const { built, charts } = yield* snapshot.deployments()
+  const hasOnlyPlainFiles = charts.length === 0 && built.every(({ source }) => source === 'files')
+  const isAsWritten = hasOnlyPlainFiles && uses.length === 1 && !uses.some(({ cluster }) => hasRepeatedObject(cluster))
+  const concerned = uses.flatMap(use => findConcernedDeployments(use, subjects))
+  const assumptions = [
+    ...concerned.flatMap(deployment => deployment.assumptions),
+    ...uses.flatMap(use => listClusterAssumptions(use, subjects, snapshot)),
+  ]
+  const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
+  return {
+    ...(context !== undefined && { context }),
+    deployments: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
+    assumptions: [...new Set(assumptions)],
+  }
+}
+
+const hasRepeatedObject = ({ deployments }: ChosenCluster): boolean =>
+  deployments.length > 1 && deployments.some(createRepetitionTest(deployments))
+
+/** The deployments that contain a subject or an object that decides. If there are none, the only one that is built. */
+function findConcernedDeployments({ cluster, deciding }: ClusterUse, subjects: readonly Subject[]): Deployment[] {
+  const { deployments } = cluster
+  const paths = new Set(findSourcePaths(deciding, cluster))
+  const withSubject = subjects
+    .filter(subject => isNamedSubject(subject) || subject.type === 'pods')
+    .flatMap(subject => deploymentsContaining(subject, deployments))
+  const concerned = deployments.filter(deployment => paths.has(deployment.path) || withSubject.includes(deployment))
+  if (concerned.length > 0) return concerned
+  const built = deployments.filter(({ source }) => source !== 'files')
+  return [built, deployments].find(({ length }) => length === 1)?.slice() ?? []
+}
+
+/**
+ * What was assumed to ask one cluster: optional parts are applied, templates count as written, and objects without a
+ * namespace are in that of the question. The last is only said if such an object took part.
+ */
+function listClusterAssumptions(
+  { cluster, deciding, namespaces }: ClusterUse,
+  subjects: readonly Subject[],
+  { nameOf }: Snapshot,
+): string[] {
+  const [namespace = FILES_NAMESPACE, ...others] = namespaces
+  const matches = subjects.flatMap(subject =>
+    cluster.deployments.flatMap(deployment => findMatches(subject, deployment)),
+  )
+  const usesAssumedNamespace =
+    matches.some(match => match.namespace === '' && ['account', 'pods'].includes(match.type)) ||
+    findOriginObjects(deciding, cluster).some(dependsOnTargetNamespace)
+  const isToldByQuestion = namespace !== FILES_NAMESPACE && others.length === 0 && usesAssumedNamespace
+  return [
+    ...cluster.parts.map(part => `${nameOf(part)} is applied`),
+    ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(resolvePath(uri))} as written` : [])),
+    ...(isToldByQuestion ? [`namespace ${namespace}`] : []),
+  ]
+}
+
+/** For an answer without a deployment: the files that may have what it is about. */
+export function notesOnUnread({ files }: Snapshot): string[] {
+  const tools = new Set([...files.keys()].flatMap(uri => findOtherToolByFileName(uri) ?? []))
+  return tools.size > 0 ? [`The files of ${listAnd([...tools])} are not read`] : []
+}

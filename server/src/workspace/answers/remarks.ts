@@ -1,0 +1,179 @@
+/** The lines that say what would change a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security too: denied". */
+
+import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
+import type { ChosenCluster } from '../choice/chosen-cluster.ts'
+import { type ClusterChoice, joinGroup } from '../choice/clusters.ts'
+import { listPolicyKinds } from '../choice/contents.ts'
+import type { LeftOut } from '../choice/left-out.ts'
+import { hasSubject, mayHaveSubject } from '../choice/query.ts'
+import { isNamedSubject } from '../choice/subjects.ts'
+import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { titleOfDeployment } from './alternatives.ts'
+import type { ComparedAnswer } from './compare.ts'
+import type { QueryContext } from './context.ts'
+import { findGapConditions } from './gaps.ts'
+import { findSwitchedOffParts, type Switch } from './switches.ts'
+
+/** An answer, and where it comes from. */
+export interface Outcome<T> {
+  choice: ClusterChoice
+  asked: readonly ChosenCluster[]
+  shown: ChosenCluster
+  answer: ComparedAnswer<T>
+}
+
+export type SwitchRemark = { text: string } & Partial<Pick<Switch, 'values'>>
+
+/** What is switched off, and would change the answer. */
+export function* describeSwitches<T>(
+  { snapshot, query, ask }: QueryContext<T>,
+  { shown, answer }: Outcome<T>,
+): Task<SwitchRemark[]> {
+  const { wordFor, analyzer, subjects } = query
+  if (!wordFor || answer.conditions.length > 0 || query.isFinal?.(answer.value)) return []
+  // An end that nothing has leaves the answer open, and the values may only have switched it off.
+  const lacksEnd = subjects.some(
+    end => end.type === 'pods' && end.name && !shown.deployments.some(deployment => hasSubject(deployment, end)),
+  )
+  const needsEnd = lacksEnd && wordFor(answer.value) === 'depends'
+  const kinds = [...listPolicyKinds(analyzer.id), ...(needsEnd ? WORKLOAD_KINDS : [])]
+  const { switches, together, untried } = yield* findSwitchedOffParts(snapshot, shown, kinds)
+  const describe = function* ({ title, cluster, values }: Switch): Task<SwitchRemark[]> {
+    const { value } = yield* ask([cluster])
+    const isOther = !query.isSame(value, answer.value) && wordFor(value) !== 'depends'
+    return isOther ? [{ text: `With ${title}: ${wordFor(value)}`, ...(values && { values }) }] : []
+  }
+  const alone = (yield* mapTask(switches, describe)).flat()
+  const remarks = alone.length === 0 && together ? yield* describe(together) : alone
+  return untried > 0 ? [...remarks, { text: `Not tried: ${untried} more of the files that are switched off` }] : remarks
+}
+
+/** The remarks on the deployments that were not asked, and on those that were asked although no entry point applies them. */
+export function* describeLeftOut<T>(context: QueryContext<T>, outcome: Outcome<T>): Task<string[]> {
+  const { choice, shown } = outcome
+  const { query } = context
+  if (choice.isEmpty || (query.request && !query.wordFor)) return describeUnreached(context, outcome, [])
+  const isSelection = choice.selected.length > 0
+  // Whoever selects a deployment knows that it has alternatives.
+  const leftOut = choice.leftOut(shown).filter(({ isCopy }) => !(isSelection && isCopy))
+  const remarks = query.request
+    ? yield* describeOtherVerdicts(context, outcome, leftOut)
+    : describeNotShown(context, outcome, isSelection ? [] : leftOut)
+  return [...remarks, ...describeUnreached(context, outcome, leftOut)]
+}
+
+/** "With install.yaml instead: denied" for a copy, and "With k8s/security too: denied" for anything else. */
+function* describeOtherVerdicts<T>(
+  context: QueryContext<T>,
+  outcome: Outcome<T>,
+  leftOut: readonly LeftOut[],
+): Task<string[]> {
+  const { snapshot } = context
+  const { choice, shown } = outcome
+  const tried = leftOut.slice(0, INPUT_LIMITS.alternatives)
+  const trials = yield* mapTask(tried, function* ({ deployment, isCopy, group }) {
+    return { deployments: [deployment], isCopy, cluster: joinGroup(snapshot, yield* group()) }
+  })
+  // After a denial, another cluster can have taken the place of the chosen ones.
+  const replaced = choice.clusters.includes(shown) ? [] : choice.clusters
+  const replacedTrials = replaced.flatMap(cluster => {
+    const deployments = cluster.deployments.filter(deployment => !shown.deployments.includes(deployment))
+    return deployments.length > 0 ? { deployments, isCopy: true, cluster } : []
+  })
+  const alone = yield* describeTrials(context, outcome, [...replacedTrials, ...trials])
+  // A role and its binding can lie in two folders.
+  const additions = tried.flatMap(({ deployment, isCopy }) => (isCopy || isEntryPoint(deployment) ? [] : deployment))
+  const together = () => {
+    const cluster = joinGroup(snapshot, [...shown.deployments, ...additions])
+    return describeTrials(context, outcome, [{ deployments: additions, isCopy: false, cluster }])
+  }
+  const remarks = alone.length === 0 && additions.length > 1 ? yield* together() : alone
+  const untried = leftOut.length - tried.length
+  return untried > 0 ? [...remarks, `Not tried: ${untried} more of the deployments that were left out`] : remarks
+}
+
+/** A cluster with deployments that were left out. */
+interface Trial {
+  deployments: readonly Deployment[]
+  isCopy: boolean
+  cluster: ChosenCluster
+}
+
+/** One remark for each definite verdict that the answer does not have. */
+function* describeTrials<T>(
+  { snapshot, query, ask }: QueryContext<T>,
+  { answer }: Outcome<T>,
+  trials: readonly Trial[],
+): Task<string[]> {
+  const differing: { deployments: readonly Deployment[]; result: string }[] = []
+  for (const { deployments, isCopy, cluster } of trials) {
+    const trialAnswer = yield* ask([cluster])
+    if (answer.values.some(value => query.isSame(value, trialAnswer.value))) continue
+    const word = query.wordFor?.(trialAnswer.value)
+    const gaps = findGapConditions({ clusters: [cluster], isComplete: true }, trialAnswer, query).flat()
+    if (word !== 'depends' && gaps.length === 0)
+      differing.push({ deployments, result: `${isCopy ? 'instead' : 'too'}: ${word}` })
+  }
+  return Array.from(
+    groupBy(differing, ({ result }) => result),
+    ([result, same]) => {
+      const deployments = same.flatMap(trial => trial.deployments)
+      return `With ${formatNames(deployments, snapshot)} ${result}`
+    },
+  )
+}
+
+/** A list of permissions has the rows of all clusters that were asked, and a list of connections only those of one. */
+function describeNotShown<T>(
+  { snapshot, query }: QueryContext<T>,
+  { asked, shown, answer }: Outcome<T>,
+  leftOut: readonly LeftOut[],
+): string[] {
+  const isOfOneCluster = query.analyzer.id === 'network-policy'
+  const listed = (isOfOneCluster ? [shown] : asked).flatMap(({ deployments }) => deployments)
+  const differing = asked.filter((_, i) => !query.isSame(answer.byCluster[i]?.value as T, answer.value))
+  const notShown = [
+    ...differing.flatMap(({ deployments }) => deployments.filter(deployment => !listed.includes(deployment))),
+    ...leftOut.map(({ deployment }) => deployment),
+  ]
+  if (notShown.length === 0) return []
+  return [`This list is for ${formatNames(listed, snapshot)}. Not shown: ${formatNames(notShown, snapshot)}`]
+}
+
+/** Names what was asked and no entry point applies, and the entry points that lost because they only may have a subject. */
+function describeUnreached<T>(
+  { snapshot, query }: QueryContext<T>,
+  { choice, asked }: Outcome<T>,
+  leftOut: readonly LeftOut[],
+): string[] {
+  if (choice.isEmpty || !choice.hasEntryPoints) return []
+  const isActiveEntryPoint = (deployment: Deployment) => isEntryPoint(deployment) && isSwitchedOn(deployment)
+  const withEntryPoint = asked.filter(({ deployments }) => deployments.some(isActiveEntryPoint))
+  if (withEntryPoint.length > 0) {
+    const joined = withEntryPoint.flatMap(({ deployments }) =>
+      deployments.filter(deployment => !isEntryPoint(deployment)),
+    )
+    return joined.length > 0 ? [`No entry point of Flux or Argo CD reaches ${formatNames(joined, snapshot)}`] : []
+  }
+  const subjects = choice.selected.length > 0 ? [] : query.subjects.filter(isNamedSubject)
+  const mayHave = leftOut
+    .map(({ deployment }) => deployment)
+    .filter(
+      deployment => isActiveEntryPoint(deployment) && subjects.some(subject => mayHaveSubject(deployment, subject)),
+    )
+  return [
+    'No entry point of Flux or Argo CD reaches this',
+    ...(mayHave.length > 0
+      ? [`${formatNames(mayHave, snapshot)} may have it too, in a source that is not in these files`]
+      : []),
+  ]
+}
+
+function formatNames(deployments: readonly Deployment[], { nameOf }: Snapshot): string {
+  return formatShortList([...new Set(deployments.map(({ path }) => titleOfDeployment(nameOf(path))))], unquoted)
+}

@@ -1,0 +1,68 @@
+/** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
+
+import { joinShortList } from '../../analyzers/quoting.ts'
+import type { ValuesSwitch } from '../../api/deployment.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import type { Task } from '../../base/task.ts'
+import { isChart } from '../charts/chart-deployment.ts'
+import { canPrintKind } from '../charts/template-kinds.ts'
+import { type ChosenCluster, joinDeployments } from '../choice/chosen-cluster.ts'
+import { isEntryPoint, isSwitchedOn } from '../deployment.ts'
+import type { Snapshot } from '../snapshot.ts'
+
+/** A cluster with one more thing switched on. */
+export interface Switch {
+  /** "networkPolicy.enabled=true", "base/network-policy.yaml" */
+  title: string
+  cluster: ChosenCluster
+  /** Only for a chart. */
+  values?: ValuesSwitch
+}
+
+interface Switches {
+  switches: Switch[]
+  /** All optional files at once, because a role and its binding can be in different ones. */
+  together: Switch | undefined
+  /** The number of those above the limit. */
+  untried: number
+}
+
+/** Finds the optional parts and templates that are switched off, and that add objects of these kinds. */
+export function* findSwitchedOffParts(
+  snapshot: Snapshot,
+  { deployments: asked, parts }: ChosenCluster,
+  kinds: readonly string[],
+): Task<Switches> {
+  const { built } = yield* snapshot.deployments()
+  const components = built.filter(deployment => !isSwitchedOn(deployment) && !isEntryPoint(deployment))
+  const deployments = [...new Set([...asked, ...components])]
+  const optional = new Set(
+    deployments.flatMap(({ resources }) =>
+      resources.flatMap(({ object, optional }) =>
+        optional !== undefined && !parts.includes(optional) && kinds.includes(object.kind ?? '') ? optional : [],
+      ),
+    ),
+  )
+  const templates = deployments
+    .filter(isChart)
+    .flatMap(chart => chart.silent.map(template => ({ chart, template })))
+    .filter(({ template }) => canPrintKind(template, kinds))
+  const switches: Switch[] = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
+    title: snapshot.nameOf(part),
+    cluster: joinDeployments(snapshot, deployments, [...parts, part]),
+  }))
+  for (const { chart, template } of templates.slice(0, INPUT_LIMITS.alternatives)) {
+    const changed = yield* chart.withTemplate(template)
+    const title = changed?.set.join(' and ')
+    if (!changed || title === undefined || changed.deployment.gaps.length > chart.gaps.length) continue
+    if (switches.some(known => known.title === title)) continue
+    const others = deployments.map(deployment => (deployment === chart ? changed.deployment : deployment))
+    const values = { deployment: chart.path, set: changed.set }
+    switches.push({ title, cluster: joinDeployments(snapshot, others, parts), values })
+  }
+  const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
+  const title = joinShortList([...optional], 'and', snapshot.nameOf)
+  const together =
+    optional.size > 1 ? { title, cluster: joinDeployments(snapshot, deployments, [...parts, ...optional]) } : undefined
+  return { switches, together, untried: over(optional.size) + over(templates.length) }
+}

@@ -1,0 +1,39 @@
+/** Guesses which files have values for a chart, such as values-prod.yaml or ci/rbac.yaml. No file says so. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { Chart } from '../../helm/chart.ts'
+import type { ChartFile } from '../../helm/types.ts'
+import { foldersAround } from '../gitops/repository.ts'
+import { isKustomization } from '../kustomize/kustomization.ts'
+import type { Project } from '../project.ts'
+
+/** Whether a file has values for a chart. In the chart's folder, one key of the chart is enough. Outside of all charts, most keys must be. */
+export function isValuesFileOf(chart: Chart, file: ChartFile, { charts }: Project): boolean {
+  const { path } = file
+  if (!/\.ya?ml$/.test(path) || charts.isOfChart(path) || isKustomization(path)) return false
+  const chartAround = foldersAround(path).find(folder => charts.folders.has(folder))
+  if (chartAround === undefined) return findShareOfKeys(chart, file) > 1 / 2
+  return chartAround === chart.folder && findShareOfKeys(chart, file) > 0
+}
+
+/** The share of a file's top-level keys that a chart reads, from 0 to 1. It is 0 for a manifest. */
+export function findShareOfKeys(chart: Chart, file: ChartFile): number {
+  const keys = listTopKeys(file)
+  if (keys.length === 0 || keys.includes('apiVersion')) return 0
+  return keys.filter(key => listChartKeys(chart).has(key)).length / keys.length
+}
+
+/** Without parsing, because there can be thousands of files. */
+const listTopKeys = memoizeByObject((file: ChartFile): string[] =>
+  Array.from(file.text().matchAll(/^["']?([\w.-]+)["']?:(?:\s|$)/gm), ([, key = '']) => key),
+)
+
+/** A chart can read a key that its values.yaml lacks. */
+const listChartKeys = memoizeByObject((chart: Chart): ReadonlySet<string> => {
+  const files = [...chart.loaded.files]
+  const declared = files.flatMap(([path, file]) => (path === 'values.yaml' ? listTopKeys(file) : []))
+  const used = files.flatMap(([path, file]) =>
+    path.startsWith('templates/') ? Array.from(file.text().matchAll(/\.Values\.(\w+)/g), ([, key = '']) => key) : [],
+  )
+  return new Set([...declared, ...used, ...chart.dependencies, 'global'])
+})

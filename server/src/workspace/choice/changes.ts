@@ -1,0 +1,104 @@
+/** A diff has no subject. Its question is the changed objects, and an object is relevant if one answer reads it together with them. */
+
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { isWorkload } from '../../cluster/pod-places.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Labels } from '../../objects/selectors.ts'
+import { getClusterPart } from '../cluster.ts'
+import type { Deployment } from '../deployment.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import { RBAC_KINDS, type ReadTest } from './conflicts.ts'
+import { appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
+import { canSelectEnd, namesLabels } from './policies.ts'
+import { createRoleTest, readRoleName } from './relevance.ts'
+import { isBindingObject } from './subjects.ts'
+
+export interface DeployedObject {
+  object: KubernetesObject
+  deployment: Deployment
+}
+
+const isRbacObject = ({ kind = '' }: KubernetesObject): boolean => RBAC_KINDS.includes(kind)
+
+const isNetworkPolicy = ({ kind = '' }: KubernetesObject): boolean => NETWORK_POLICY_KINDS.includes(kind)
+
+/** Whether network policies can select an object by its labels. */
+const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Namespace' || isWorkload(object)
+
+/** The kinds of the policies that can be relevant to changes of these objects. */
+export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
+  ...(changed.some(({ object }) => isRbacObject(object)) ? RBAC_KINDS : []),
+  ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
+]
+
+/** Tests whether an object is relevant to the changed ones. `deployments` can have roles that aggregate others. */
+export function createChangeTest(changed: readonly DeployedObject[], deployments: readonly Deployment[]): ReadTest {
+  const changedObjects = new Set(changed.map(({ object }) => object))
+  const isRelevantToRbac = createRbacChangeTest([...changedObjects].filter(isRbacObject), deployments)
+  const isRelevantToNetwork = createNetworkChangeTest(changed)
+  return (object, deployment) =>
+    changedObjects.has(object) || isRelevantToRbac(object) || isRelevantToNetwork({ object, deployment })
+}
+
+/** The role of a changed binding is relevant, and so is a binding of a changed role. */
+function createRbacChangeTest(changed: readonly KubernetesObject[], deployments: readonly Deployment[]) {
+  const isRoleOfChangedBinding = createRoleTest(changed.filter(isBindingObject).map(readRoleName), deployments)
+  const changedRoles = changed.filter(object => !isBindingObject(object))
+  const grantsChangedRole = memoize(
+    (roleName: string) => changedRoles.length > 0 && changedRoles.some(createRoleTest([roleName], deployments)),
+  )
+  return (object: KubernetesObject) =>
+    isBindingObject(object) ? grantsChangedRole(readRoleName(object)) : isRoleOfChangedBinding(object)
+}
+
+/** The pods that a changed policy is about are relevant. So is a policy that is about changed pods, or about those of a changed policy. */
+function createNetworkChangeTest(changed: readonly DeployedObject[]): (candidate: DeployedObject) => boolean {
+  const policies = changed.filter(({ object }) => isNetworkPolicy(object))
+  const selectedPods = policies.flatMap(policy =>
+    listWorkloads(policy.deployment).filter(workload => canSelect(policy, workload)),
+  )
+  const affected = [...changed.filter(({ object }) => isSelectable(object)), ...new Set(selectedPods)]
+  return candidate => {
+    if (isNetworkPolicy(candidate.object)) return affected.some(selectable => isAbout(candidate, selectable))
+    return isSelectable(candidate.object) && policies.some(policy => isAbout(policy, candidate))
+  }
+}
+
+const listWorkloads = memoizeByObject((deployment: Deployment): DeployedObject[] =>
+  appliedObjects(deployment)
+    .filter(isWorkload)
+    .map(object => ({ object, deployment })),
+)
+
+/** The pods of a chart can be in any namespace, so a policy is only about them if it names their labels. */
+function isAbout(policy: DeployedObject, selectable: DeployedObject): boolean {
+  const { object, deployment } = selectable
+  if (listLabels(object).some(labels => namesLabels(policy.object, labels))) return true
+  const hasOwnNamespace = !isAssumedNamespace(readObjectName(object).namespace, deployment)
+  return hasOwnNamespace && isWorkload(object) && canSelect(policy, selectable)
+}
+
+function canSelect(policy: DeployedObject, { object, deployment }: DeployedObject): boolean {
+  const namespaces = [findDeployedNamespace(object, deployment)]
+  return canSelectEnd(
+    policy.object,
+    { namespaces, labels: listLabels(object), deployments: [deployment] },
+    policy.deployment,
+  )
+}
+
+function listLabels(object: KubernetesObject): Labels[] {
+  const { workloads, namespaces } = getClusterPart(object)
+  return [...workloads, ...namespaces].map(({ labels }) => labels)
+}
+
+/** What policies can see of a workload. A new image changes nothing for them. */
+export const serializePods = (object: KubernetesObject): string =>
+  JSON.stringify(
+    getClusterPart(object).workloads.map(({ labels, ports, hostNetwork }) => [
+      [...labels],
+      ports.map(({ name, port, protocol }) => [name, port, protocol]),
+      hostNetwork,
+    ]),
+  )

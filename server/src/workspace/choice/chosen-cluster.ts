@@ -1,0 +1,81 @@
+import { memoize, once } from '../../base/memoize.ts'
+import { createReuse } from '../../base/reuse.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Deployment } from '../deployment.ts'
+import type { Resource } from '../kustomize/resource.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { identifyInCluster } from './conflicts.ts'
+
+/** Deployments that share a cluster, with their objects. */
+export interface ChosenCluster {
+  deployments: readonly Deployment[]
+  /** The optional parts that are switched on. */
+  parts: readonly string[]
+  /** Each object, with the path of the deployment or the optional part that has to be applied to get it. */
+  sources: ReadonlyMap<KubernetesObject, string>
+  read(): Cluster
+}
+
+/**
+ * Joins deployments into one cluster that can be asked. It is kept with the snapshot, so that a second question reads
+ * no object again. `parts` are switched on.
+ */
+export function joinDeployments(
+  snapshot: Snapshot,
+  deployments: readonly Deployment[],
+  parts: readonly string[] = [],
+): ChosenCluster {
+  const { numberOf, reuse } = snapshot.memo(createClusterStore)
+  return reuse(JSON.stringify([deployments.map(numberOf), parts]), [], () => {
+    const sources = once(() => sourcesIn(deployments, parts))
+    const read = () => {
+      const objects = [...sources().keys(), ...deployments.flatMap(({ embedded = [] }) => embedded)]
+      const gaps = deployments.flatMap(deployment => deployment.gaps)
+      return isAsWritten(snapshot, objects, gaps)
+        ? snapshot.written()
+        : snapshot.reader.read(objects, '', createReuse(), gaps)
+    }
+    return {
+      deployments,
+      parts,
+      get sources() {
+        return sources()
+      },
+      read: once(read),
+    }
+  })
+}
+
+/** Whether a cluster has exactly the objects of the files. It then shares what is read from them with the editor's features. */
+export function isAsWritten(snapshot: Snapshot, objects: readonly KubernetesObject[], gaps: readonly Gap[]): boolean {
+  const { plainFiles, files, entryFiles } = snapshot.project()
+  if (gaps.length > 0 || plainFiles.length < files.length || entryFiles().length > 0) return false
+  return objects.length === snapshot.writtenObjects().length
+}
+
+function createClusterStore(_: Snapshot) {
+  let count = 0
+  return { numberOf: memoize((_: Deployment) => count++), reuse: createReuse() }
+}
+
+/**
+ * Maps each object of the deployments to where it comes from. If several deployments have an object, the first counts,
+ * and optional parts come last. All copies of a Namespace stay, because their labels add up.
+ */
+function sourcesIn(deployments: readonly Deployment[], parts: readonly string[]): ChosenCluster['sources'] {
+  const sources = new Map<KubernetesObject, string>()
+  const owners = new Map<string | undefined, string>()
+  const add = ({ object }: Resource, source: string) => {
+    const identity = object.kind === 'Namespace' ? undefined : object.memo(identifyInCluster)
+    if (identity !== undefined && (owners.get(identity) ?? source) !== source) return
+    owners.set(identity, source)
+    sources.set(object, source)
+  }
+  for (const { resources, path } of deployments)
+    for (const resource of resources) if (resource.optional === undefined) add(resource, path)
+  for (const resource of parts.length > 0 ? deployments.flatMap(({ resources }) => resources) : [])
+    if (resource.optional !== undefined && parts.includes(resource.optional)) add(resource, resource.optional)
+  return sources
+}

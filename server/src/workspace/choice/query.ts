@@ -1,0 +1,98 @@
+/** What a question names, and which deployments have it. */
+
+import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
+import { type ChartDeployment, isChart } from '../charts/chart-deployment.ts'
+import type { Deployment } from '../deployment.ts'
+import { readObjectName } from '../kustomize/resource.ts'
+import { ANYWHERE, appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
+import { canSelectEnd, describeEnd, listNetworkPolicies } from './policies.ts'
+import { findMatches, isNamedSubject, type Subject } from './subjects.ts'
+
+export interface Query {
+  /** Absent if all objects are of interest. */
+  analyzer?: AnalyzerId
+  subjects: readonly Subject[]
+  /** Absent for a list. */
+  request?: Request | undefined
+  /** Of the charts, only those that are selected or open are listed. */
+  skipsCharts?: boolean
+}
+
+/** Nothing tells where the answer is for a person, a mount, or a list that names no account or workload. */
+export const isAboutEverything = ({ analyzer, subjects, request }: Query): boolean =>
+  analyzer === 'csi-driver' ||
+  !subjects.some(subject => isProgram(subject) && (request !== undefined || isNamedSubject(subject)))
+
+/** A service account or pods. Their names and namespaces come from manifests, unlike those of people. */
+export const isProgram = ({ type }: Subject): boolean => type === 'account' || type === 'pods'
+
+export const hasAnySubject = (deployment: Deployment, { subjects }: Query): boolean =>
+  subjects.some(subject => hasSubject(deployment, subject))
+
+export const hasSubject = (deployment: Deployment, subject: Subject): boolean =>
+  findMatches(subject, deployment).length > 0 || (isChart(deployment) && isSelectedByLabels(subject, deployment))
+
+/** Whether a binding of the deployment names this account. */
+export function bindsAccount(deployment: Deployment, subject: Subject): boolean {
+  return subject.type === 'account' && findMatches(subject, deployment).some(({ isBound }) => isBound)
+}
+
+/** Whether the files say that the subject is in its namespace. The namespace of a release is only assumed. */
+export const hasInWrittenNamespace = (deployment: Deployment, subject: Subject): boolean =>
+  findMatches(subject, deployment).some(
+    ({ namespace }) => namespace !== ANYWHERE && !isAssumedNamespace(namespace, deployment),
+  )
+
+/** Pods that a controller starts are in no template. If a policy of a chart selects their labels, they belong to that chart. */
+export function isSelectedByLabels(subject: Subject, chart: ChartDeployment): boolean {
+  if (subject.type !== 'pods' || subject.labels === undefined) return false
+  const end = describeEnd(subject, [])
+  return listNetworkPolicies(chart).some(
+    policy => findDeployedNamespace(policy, chart) === ANYWHERE && canSelectEnd(policy, end, chart),
+  )
+}
+
+/** Whether a gap, such as a remote chart, installs into the namespace of an account or an end. */
+export function mayHaveSubject({ gaps }: Deployment, subject: Subject): boolean {
+  const { type, namespace } = subject
+  if (!isProgram(subject) || namespace === undefined) return false
+  const kinds =
+    type === 'account' ? ['ServiceAccount'] : ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']
+  return gaps.some(gap => canGapHaveKind(gap, kinds) && destinationsOf(gap).includes(namespace))
+}
+
+/** The namespace in which an ApplicationSet itself lies says nothing about where it installs. */
+function destinationsOf({ namespace, near = [], isClusterWide }: Gap): readonly string[] {
+  if (namespace !== undefined) return [namespace]
+  return isClusterWide ? [] : near
+}
+
+/**
+ * Adds the objects that have an address of the request to its subjects. An end that is an address can be a Service, or a
+ * pod that was exported from a cluster.
+ */
+export function withAddressesResolved(query: Query, deployments: readonly Deployment[]): Query {
+  const { request } = query
+  const addresses =
+    request && 'from' in request ? [request.from, request.to].flatMap(end => ('ip' in end ? end.ip : [])) : []
+  if (addresses.length === 0) return query
+  const owners = deployments
+    .flatMap(appliedObjects)
+    .filter(
+      ({ kind, document }) =>
+        (kind === 'Service' || kind === 'Pod') && addresses.some(ip => hasWord(document.text, ip)),
+    )
+  const subjects = owners.map(
+    (object): Subject => ({
+      type: 'pods',
+      name: readObjectName(object).name,
+      namespace: readObjectName(object).namespace || undefined,
+    }),
+  )
+  return { ...query, subjects: [...query.subjects, ...subjects] }
+}
+
+const hasWord = (text: string, word: string): boolean =>
+  text.includes(word) && text.split(/[\s"',[\]{}]+/).includes(word)
