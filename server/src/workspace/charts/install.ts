@@ -17,7 +17,7 @@ import { inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../kustomize/resource.ts'
 import { chartFoldersAround, toFolderPrefix } from './find-charts.ts'
-import { type FileAt, readRenderedObjects } from './rendered-objects.ts'
+import { type FileAt, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
 import { canChangeValues, canPrintKind, findTemplateKinds } from './template-kinds.ts'
 
 export interface Installation extends Build {
@@ -113,11 +113,14 @@ function parseOutput(
   output: Output,
   installed: InstalledChart,
   fileAt: FileAt,
-  { base, keepsNamespaces }: InstallSettings,
+  { base, keepsNamespaces, onlyKinds }: InstallSettings,
 ): PrintedObjects {
   const unchanged = base?.printed.get(output.origin.file)?.find(({ text }) => text === output.text)
   if (unchanged) return unchanged
-  const objects = readRenderedObjects(output, fileAt, installed.chart.budget)
+  const { budget } = installed.chart
+  const objects = onlyKinds
+    ? readObjectsOfKinds(output, onlyKinds, budget)
+    : readRenderedObjects(output, fileAt, budget)
   for (const { rendered } of objects ?? []) if (rendered) installedCharts.set(rendered, installed)
   const valid = (objects ?? []).filter(({ document }) => document.problems.length === 0)
   const resources = valid.map(object =>

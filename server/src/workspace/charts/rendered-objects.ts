@@ -13,6 +13,7 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Span } from '../../yaml/tree.ts'
 import type { SourceFile } from '../source-file.ts'
 import { mayBeManifest } from '../supported-objects.ts'
+import { findTemplateKinds } from './template-kinds.ts'
 
 export type FileAt = (path: string) => SourceFile | undefined
 
@@ -40,6 +41,27 @@ export function readRenderedObjects(
     return readDocumentObjects(parsed.get(text) as YamlDocument, toWritten, output.origin, fileAt)
   })
 }
+
+/**
+ * The same for a first look at a chart: only objects of these kinds, and they do not lead back to their templates. To
+ * find those lines takes a fifth of the time.
+ */
+export function readObjectsOfKinds(
+  output: Output,
+  kinds: readonly string[],
+  budget: RepositoryBudget,
+): KubernetesObject[] | undefined {
+  const texts = cutDocuments(output.text)
+    .map(({ start, end }) => output.text.slice(start, end))
+    .filter(text => findTemplateKinds(text)?.some(kind => kinds.includes(kind)) ?? true)
+  if (!texts.every(text => budget.charge('output', estimateValues(text)))) return undefined
+  return texts.flatMap(text => listInstalledObjects(output.origin.file.path, parseDocument(text), 0))
+}
+
+const listInstalledObjects = (uri: string, document: YamlDocument, index: number): KubernetesObject[] =>
+  objectsOfDocument(uri, { document, index, offset: 0, line: 0 }).filter(
+    object => object.outerPath.length === 0 && object.kind !== undefined && isInstalled(object),
+  )
 
 /** About how many values a YAML text has, without parsing it: each needs a line, or one of these signs. */
 function estimateValues(text: string): number {
@@ -76,9 +98,9 @@ function readDocumentObjects(
     const written = rendered.sourceOf(span)
     return head.object.toRange((written.object.outer === outer ? written : head).span)
   }
-  return objectsOfDocument(uri, { document, index, offset: 0, line: 0 })
-    .filter(object => object.outerPath.length === 0 && object.kind !== undefined && isInstalled(object))
-    .map(object => createKubernetesObject({ ...object, outer, rendered, toRange }))
+  return listInstalledObjects(uri, document, index).map(object =>
+    createKubernetesObject({ ...object, outer, rendered, toRange }),
+  )
 }
 
 function isInstalled({ root }: KubernetesObject): boolean {

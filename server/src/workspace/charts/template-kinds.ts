@@ -36,10 +36,11 @@ const KINDS_BY_FIELD: readonly (readonly [RegExp, readonly string[]])[] = [
 export const listWrittenKinds = (text: string): string[] =>
   Array.from(text.matchAll(/^kind: *["']?(\w*)(\{\{)?/gm), ([, kind = '', action]) => (action ? '' : kind))
 
-const kindsOfFile = memoizeByObject((file: ChartFile): string[] | undefined => {
-  const isTemplate = /(?:^|\/)templates\//.test(file.path) && !/\/(?:_[^/]*|NOTES\.txt)$/.test(file.path)
-  return isTemplate ? findTemplateKinds(file.text()) : []
-})
+/** Whether Helm prints its output. */
+const isTemplate = ({ path }: ChartFile): boolean =>
+  /(?:^|\/)templates\//.test(path) && !/\/(?:_[^/]*|NOTES\.txt)$/.test(path)
+
+const kindsOfFile = memoizeByObject((file: ChartFile) => (isTemplate(file) ? findTemplateKinds(file.text()) : []))
 
 export const canPrintKind = (file: ChartFile, kinds: readonly string[]): boolean =>
   kindsOfFile(file)?.some(kind => kinds.includes(kind)) ?? true
@@ -49,5 +50,6 @@ export const canChartPrintKind = ({ files }: Chart, kinds: readonly string[]): b
   files.some(file => file.path.endsWith('.tgz') || canPrintKind(file, kinds))
 
 /** Whether a template can change the values for later ones, so that it has to run whatever it prints. */
-export const canChangeValues = (file: ChartFile): boolean =>
-  /\b(?:set|unset|merge\w*) +\(?\$?\.Values\b/.test(file.text())
+export const canChangeValues = memoizeByObject(
+  (file: ChartFile): boolean => isTemplate(file) && /\b(?:set|unset|merge\w*) +\(?\$?\.Values\b/.test(file.text()),
+)

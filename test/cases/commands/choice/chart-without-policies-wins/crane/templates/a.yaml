@@ -1,0 +1,21 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: winch
+spec:
+  selector: {matchLabels: {app: winch}}
+  template:
+    metadata: {labels: {app: winch}}
+    spec:
+      containers: [{name: main, image: "x:1"}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: hold
+spec:
+  selector: {matchLabels: {app: hold}}
+  template:
+    metadata: {labels: {app: hold}}
+    spec:
+      containers: [{name: main, image: "x:1"}]
