@@ -121,7 +121,8 @@ function createInstallable(inputs: ChartInputs): InstallableChart {
     RELEASES_KEPT,
   )
   function deploy({ kubernetesVersion, set = [], onlyKinds, ...choice }: ReleaseChoice): Task<ChartDeployment> {
-    const release = definition.release ?? choice.release ?? chart.name
+    // Helm accepts capitals in the name of a chart, but not in that of a release.
+    const release = definition.release ?? choice.release ?? chart.name.toLowerCase()
     const namespace = definition.namespace ?? choice.namespace ?? 'default'
     return releases(JSON.stringify({ kubernetesVersion, release, namespace, set, onlyKinds }))()
   }
