@@ -37,13 +37,14 @@ export interface Server {
   restart(): Promise<void>
   /** undefined: the server is not running, or could not answer. */
   ask<R>(method: string, params: object, token?: CancellationToken): Promise<R | undefined>
-  /** For a request without parameters that reports its progress. */
+  /** For a request that reports its progress. A failure is written to the output. */
   askWithProgress<R>(
     method: string,
+    params: object,
     token: CancellationToken,
     report: (message: string) => void,
   ): Promise<R | undefined>
-  /** Helm and kubectl would contact the servers that the files name, so the user has to trust these. */
+  /** Helm, kubectl and Git would contact the servers that the files name, so the user has to trust these. */
   canDownload(): boolean
   /** The URI at which the editor opens a file that the server names. */
   uriOf(serverUri: string): Uri
@@ -53,6 +54,8 @@ export interface Server {
   readonly onDidStart: Event<void>
   /** Answers can be different, because the server has started, or because of settings, the deployment or files that are not open. */
   readonly onDidChangeAnswers: Event<void>
+  /** Writes a line to the output channel, without showing it. */
+  logError(line: string): void
   showOutput(): void
 }
 
@@ -127,9 +130,14 @@ export function createServerHandle(
       await start()
     },
     ask,
-    askWithProgress: async <R>(method: string, token: CancellationToken, report: (message: string) => void) => {
+    askWithProgress: async <R>(
+      method: string,
+      params: object,
+      token: CancellationToken,
+      report: (message: string) => void,
+    ) => {
       const client = (await server)?.client
-      return client?.isRunning() ? await requestWithProgress<R>(client, method, token, report) : undefined
+      return client?.isRunning() ? await requestWithProgress<R>(client, method, params, token, report) : undefined
     },
     canDownload: () => door.runsPrograms && workspace.isTrusted,
     uriOf,
@@ -139,6 +147,7 @@ export function createServerHandle(
     },
     onDidStart: started.event,
     onDidChangeAnswers: changed.event,
+    logError: line => output?.error(line),
     showOutput: () => output?.show(),
   }
 }
@@ -146,6 +155,7 @@ export function createServerHandle(
 async function requestWithProgress<R>(
   client: BaseLanguageClient,
   method: string,
+  params: object,
   token: CancellationToken,
   report: (message: string) => void,
 ): Promise<R | undefined> {
@@ -156,7 +166,7 @@ async function requestWithProgress<R>(
     if (message !== undefined) report(message)
   })
   try {
-    return await client.sendRequest<R>(method, { workDoneToken }, token)
+    return await client.sendRequest<R>(method, { ...params, workDoneToken }, token)
   } catch (error) {
     if (!token.isCancellationRequested) client.error(`${method} has failed.`, error, false)
     return undefined

@@ -44,6 +44,13 @@ const pageOf = (code: VsCode) => code.page.frameLocator('iframe.webview').frameL
 
 async function download(code: VsCode): Promise<void> {
   await code.clickTree('Whichrule', BUTTON)
+  await eventually(async () => {
+    const { placeholder, rows } = await code.input.read()
+    assert.equal(placeholder, 'Press Enter to download from charts.example.com')
+    assert.match(rows.join('\n'), /^kiln 1\.2\.0 ?charts\.example\.com/)
+  })
+  await code.screenshot('download-list')
+  await code.page.keyboard.press('Enter')
   await eventually(async () => assert.match((await labelsOf(code))[0] ?? '', /^Allowed/))
   assert(!(await labelsOf(code)).includes(BUTTON))
   await eventually(async () =>

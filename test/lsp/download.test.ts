@@ -7,6 +7,7 @@ import {
   CancellationTokenSource,
   CodeLensRequest,
   CodeLensResolveRequest,
+  ErrorCodes,
   LSPErrorCodes,
   WorkDoneProgress,
 } from 'vscode-languageserver'
@@ -18,6 +19,7 @@ import {
   DOWNLOAD_SCHEME,
   DownloadRequest,
   ExplainRequest,
+  MissingSourcesRequest,
   WorkloadsRequest,
 } from '../../server/src/lsp/protocol.ts'
 import { eventually } from '../editor/vscode/gestures/eventually.ts'
@@ -90,6 +92,30 @@ test('the server stays offline until it is asked to download, and then the answe
   assert.deepEqual(await editor.download(), { downloaded: [], failures: [] })
 })
 
+test('the server lists the missing sources with their hosts, and only downloads the chosen ones', async () => {
+  const glazeRelease = releaseOf('glaze').replace('charts.example.com', 'user:hunter2@example.org')
+  const { connection, cache } = await openEditor({ 'glaze.yaml': glazeRelease })
+  const listMissing = () => connection.sendRequest(MissingSourcesRequest, {})
+  const sources = await listMissing()
+  assert.deepEqual(sources.map(({ title, host, address }) => [title, host, address]).sort(), [
+    ['glaze 1.2.0', 'example.org', 'https://example.org/glaze 1.2.0'],
+    ['kiln 1.2.0', 'charts.example.com', KILN],
+  ])
+  assert.doesNotMatch(JSON.stringify(sources), /hunter2/)
+  assert.deepEqual(await connection.sendRequest(DownloadRequest, { ids: [] }), { downloaded: [], failures: [] })
+  await assert.rejects(connection.sendRequest(DownloadRequest.method, { ids: 'kiln' }), {
+    code: ErrorCodes.InvalidParams,
+  })
+  assert.equal(existsSync(cache), false)
+
+  const ids = sources.filter(({ address }) => address === KILN).map(({ id }) => id)
+  assert.deepEqual(await connection.sendRequest(DownloadRequest, { ids }), { downloaded: [KILN], failures: [] })
+  assert.deepEqual(
+    (await listMissing()).map(({ title }) => title),
+    ['glaze 1.2.0'],
+  )
+})
+
 test('the server notices a download of another process, also if the cache did not exist', async () => {
   const editor = await openEditor()
   assert.equal((await editor.explain()).word, 'Depends')
@@ -121,6 +147,7 @@ test('a download covers all groups of files, reports its progress, and names eac
     ['https://charts.example.com/glaze 1.2.0'],
   )
   assert.match(failures[0]?.reason ?? '', /chart "glaze" not found/)
+  assert.equal(failures[0]?.cause, 'The server does not have this name or version.')
   assert.deepEqual([...new Set(reports)], ['begin', '0 of 2', '1 of 2', '2 of 2', 'end'])
   assert.equal(editor.countChanges(), changesBefore + 1)
 })
@@ -128,7 +155,7 @@ test('a download covers all groups of files, reports its progress, and names eac
 test('without Helm, the failure says what to install', async () => {
   const editor = await openEditor()
   vi.stubEnv('PATH', folderWith({}))
-  assert.match((await editor.download()).failures[0]?.reason ?? '', /install.*helm/i)
+  assert.match((await editor.download()).failures[0]?.cause ?? '', /install.*helm/i)
 })
 
 test('a canceled download keeps the charts that have arrived', async () => {
@@ -145,6 +172,7 @@ test('a canceled download keeps the charts that have arrived', async () => {
 test('a server in a browser offers no download', async () => {
   const { server, connection } = await startClient()
   assert.equal(server.capabilities.experimental, undefined)
+  await assert.rejects(connection.sendRequest(MissingSourcesRequest, {}), { code: LSPErrorCodes.RequestFailed })
   await assert.rejects(connection.sendRequest(DownloadRequest, {}), { code: LSPErrorCodes.RequestFailed })
 })
 

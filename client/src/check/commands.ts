@@ -24,7 +24,7 @@ async function checkWorkspace(server: Server): Promise<CheckWorkspaceResult | un
   const title = l10n.t('Checking files')
   return await showProgress(ProgressLocation.Window, title, async (token, report) => {
     await server.start()
-    const result = await server.askWithProgress<CheckWorkspaceResult>('whichrule/checkWorkspace', token, report)
+    const result = await server.askWithProgress<CheckWorkspaceResult>('whichrule/checkWorkspace', {}, token, report)
     if (!result && !token.isCancellationRequested)
       notify('error', l10n.t('The check has failed. See the output for details.'))
     return result

@@ -1,6 +1,7 @@
 import { DOWNLOAD_ADVICE } from '../../../server/src/api/answer-notes.ts'
-import { countInWords } from '../../../server/src/base/wording.ts'
-import type { DownloadResult } from '../../../server/src/lsp/protocol.ts'
+import { groupBy } from '../../../server/src/base/group-by.ts'
+import { countInWords, cutList, listAnd } from '../../../server/src/base/wording.ts'
+import type { DownloadResult, FailedDownload, MissingSource } from '../../../server/src/lsp/protocol.ts'
 
 /** The command and the text of the button on an answer that a download would complete. */
 export const DOWNLOAD = { command: 'whichrule.download', title: 'Download Remote Charts' } as const
@@ -14,18 +15,45 @@ export function withDownloadButton(
   return { notes: hasButton ? notes.filter(note => note !== DOWNLOAD_ADVICE) : notes, hasButton }
 }
 
-/** A reason that all failures share is part of the summary, such as that Helm is not installed. */
-export function summarizeDownload({ downloaded, failures }: DownloadResult): string {
-  const success = downloaded.length > 0 ? `Downloaded ${nameOrCount(downloaded)}.` : undefined
-  if (failures.length === 0) return success ?? 'There is nothing to download.'
-  const reasons = [...new Set(failures.map(({ reason }) => reason))]
-  const failure = `Cannot download ${nameOrCount(failures.map(({ address }) => address))}.`
-  const sharedReason = reasons.length === 1 ? reasons[0] : undefined
-  return [success, failure, sharedReason].filter(sentence => sentence !== undefined).join(' ')
+/** Returns the rows of the list in which the user chooses the sources. All are checked, and those of one host are together. */
+export const toSourceItems = (sources: readonly MissingSource[]) =>
+  sources
+    .map(({ id, title, host, address }) => ({ id, label: title, description: host, detail: address, picked: true }))
+    .sort(
+      (first, second) => first.description.localeCompare(second.description) || first.label.localeCompare(second.label),
+    )
+
+/** Returns the text above that list, which names the hosts. */
+export function formatSourcesPrompt(sources: readonly MissingSource[]): string {
+  const hosts = [...new Set(sources.map(({ host }) => host))].filter(host => host !== '').sort()
+  if (hosts.length === 0) return 'Press Enter to download'
+  return `Press Enter to download from ${hosts.length > 2 ? countInWords(hosts.length, 'host') : listAnd(hosts)}`
 }
 
-export const formatDownloadFailures = ({ failures }: DownloadResult): string =>
-  failures.map(({ address, reason }) => `Cannot download ${address}\n  ${reason}\n`).join('\n')
+export const NOTHING_TO_DOWNLOAD = 'There is nothing to download.'
+
+/** Returns the message after a download: what has arrived, what has failed and why, and how many sources the downloads name. */
+export function summarizeDownload({ downloaded, failures }: DownloadResult, furtherCount: number): string {
+  const sentences = summarizeFailures(failures)
+  if (downloaded.length > 0) sentences.unshift(`Downloaded ${nameOrCount(downloaded)}.`)
+  if (furtherCount > 0) sentences.push(`The downloads name ${countInWords(furtherCount, 'more source')}.`)
+  return sentences.join(' ') || NOTHING_TO_DOWNLOAD
+}
+
+/** Returns a text for each cause, with the most frequent first. */
+function summarizeFailures(failures: readonly FailedDownload[]): string[] {
+  const groups = [...groupBy(failures, ({ cause }) => cause)].sort(
+    ([, first], [, second]) => second.length - first.length,
+  )
+  const { shown, more } = cutList(groups, { most: 2, noun: 'cause' })
+  const texts = shown.map(
+    ([cause, group]) => `Cannot download ${nameOrCount(group.map(({ address }) => address))}. ${cause}`,
+  )
+  return more === undefined ? texts : [...texts, `The output has ${more}.`]
+}
+
+export const formatDownloadFailure = ({ address, reason }: FailedDownload): string =>
+  `Cannot download ${address}. ${reason}`
 
 const nameOrCount = (addresses: readonly string[]): string =>
   addresses.length === 1 ? addresses.join() : countInWords(addresses.length, 'remote source')

@@ -1,5 +1,5 @@
 /** Something that a deployment gets from a server. The texts are those of the repository, and are not validated. */
-export type RemoteSource = RemoteChart | RemoteResources
+export type RemoteSource = RemoteChart | RemoteResources | RemoteRepository
 
 export interface RemoteChart {
   type: 'chart'
@@ -16,7 +16,19 @@ export interface RemoteResources {
   url: string
 }
 
-/** What `whichrule download` has got for a source: the files of a chart, or one YAML file with what kustomize builds. */
+/** A Git source of Flux or Argo CD at a revision that does not move. */
+export interface RemoteRepository {
+  type: 'git'
+  /** As it is written: "https://github.com/example/app", "ssh://git@example.com/app.git", "git@example.com:app.git". */
+  url: string
+  /** The name of a tag, or the 40 digits of a commit. */
+  revision: string
+}
+
+/**
+ * What `whichrule download` has got for a source: the files of a chart, those of a repository, or one YAML file with what
+ * kustomize builds.
+ */
 export interface Download {
   /** That of its folder, in the same form as the URIs of the other files. */
   uri: string

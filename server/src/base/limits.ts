@@ -32,10 +32,19 @@ export const INPUT_LIMITS = {
     archiveBytes: 50_000_000,
   },
   /**
-   * One run of `whichrule download`. A server can invent further sources in each answer. `seconds` is for one run of Helm or
-   * kubectl, and `bytes` and `files` are for one source after it is unpacked.
+   * One run of `whichrule download`. A server can invent further sources in each answer. `seconds` is for one run of Helm,
+   * kubectl or Git, and `bytes` and `files` are for one source after it is unpacked. Of a Git repository, larger files than
+   * `generatorInputBytes` are only kept if they are manifests or in a chart.
    */
-  download: { rounds: 10, sources: 1_000, atOnce: 6, seconds: 120, bytes: 200_000_000, files: 20_000 },
+  download: {
+    rounds: 10,
+    sources: 1_000,
+    atOnce: 6,
+    seconds: 120,
+    bytes: 200_000_000,
+    files: 20_000,
+    generatorInputBytes: 100_000,
+  },
   /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. Also the values
    * that are tried for one changed line of a chart, and the renderings that a diff compares for one chart. */
   alternatives: 64,

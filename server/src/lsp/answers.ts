@@ -47,6 +47,7 @@ import {
   ExplainRequest,
   HoldersRequest,
   MarkerFixesRequest,
+  MissingSourcesRequest,
   PermissionsRequest,
   QuestionsRequest,
   ReachRequest,
@@ -59,7 +60,7 @@ import { handleAllow } from './questions/allow.ts'
 import { handleAuditLog } from './questions/audit-log.ts'
 import { handleCoverage } from './questions/coverage.ts'
 import { handleDiff } from './questions/diff.ts'
-import { handleDownload } from './questions/download.ts'
+import { handleDownload, handleMissingSources } from './questions/download.ts'
 import { handleExplain, handleRequestExamples } from './questions/explain.ts'
 import { handleMarkerFixes } from './questions/markers.ts'
 import { handleHolders, handlePermissions, handleSubjects } from './questions/permissions.ts'
@@ -102,6 +103,7 @@ export function registerFileRequests({ answer, answerText, answerItem }: Request
   answerText(WorkloadsRequest, null, handleWorkloads)
   answerText(CoverageRequest, null, handleCoverage)
   answer(DiffRequest, (_, token) => handleDiff(session, token))
+  answer(MissingSourcesRequest, (_, token) => handleMissingSources(session, token))
   answer(DownloadRequest, (params, token) => handleDownload(session, params, token))
   answer(CheckWorkspaceRequest, (params, token) => handleCheckWorkspace(session, params, token))
   answerText(AuditLogRequest, null, handleAuditLog)

@@ -3,7 +3,7 @@ import type { LogReader } from '../node/audit-log/read-log.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { FindConfiguration } from './files/configurations.ts'
 import type { FileSource } from './files/file-source.ts'
-import type { DownloadResult } from './protocol.ts'
+import type { DownloadResult, MissingSource } from './protocol.ts'
 
 /** What the server needs from its environment. main.ts provides it. */
 export interface Environment {
@@ -39,9 +39,9 @@ export interface Downloads {
   readStamp(): string
   /** Returns a function that finds downloads in the current state of the cache. It contacts no server. */
   open(): FindDownload
-  /**
-   * Runs Helm and kubectl until each missing source was downloaded or has failed. A download can name further sources.
-   */
+  /** Describes a source for a user who chooses what to download. */
+  describe(source: RemoteSource): MissingSource
+  /** Runs Helm, kubectl and Git until each missing source was downloaded or has failed. A download can name further sources. */
   downloadAll(run: DownloadRun): Promise<DownloadResult>
 }
 

@@ -28,6 +28,13 @@ export function readOptionalTextParam(params: unknown, key: string): string | un
   return typeof value === 'string' ? value : rejectParams(key)
 }
 
+/** Reads a list of texts. Returns undefined if the member is absent or null. */
+export function readOptionalTextsParam(params: unknown, key: string): string[] | undefined {
+  const value = readObjectParam(params, 'params')[key]
+  if (value === undefined || value === null) return undefined
+  return Array.isArray(value) && value.every(item => typeof item === 'string') ? value : rejectParams(key)
+}
+
 /** Reads `params.textDocument.uri`. */
 export function readUriParam(params: unknown): string {
   const { textDocument } = readObjectParam(params, 'params')

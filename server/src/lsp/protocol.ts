@@ -358,17 +358,46 @@ export const CheckWorkspaceRequest = new RequestType<WorkDoneProgressParams, Che
   'whichrule/checkWorkspace',
 )
 
-/** Each source is named by its address. `reason` is one line for the user. */
+/** A remote chart, resource or Git repository that is not in the cache. No member has credentials. */
+export interface MissingSource {
+  /** Names it in the `ids` of whichrule/download. */
+  id: string
+  /** "cert-manager v1.16.0" */
+  title: string
+  address: string
+  /** The host that a download contacts first, or "" if the address names none. */
+  host: string
+}
+
+/** Lists what the workspace's deployments lack, and contacts nothing. */
+export const MissingSourcesRequest = new RequestType<WorkDoneProgressParams, MissingSource[], void>(
+  'whichrule/missingSources',
+)
+
+export interface DownloadParams extends WorkDoneProgressParams {
+  /** Only these sources are downloaded. Without it, all are, and also those that the downloads name. */
+  ids?: string[]
+}
+
+/** Each source is named by its address. */
 export interface DownloadResult {
   downloaded: string[]
-  failures: { address: string; reason: string }[]
+  failures: FailedDownload[]
+}
+
+export interface FailedDownload {
+  address: string
+  /** One line for the user, with the program's own words. */
+  reason: string
+  /** The reason in short, such as "No such host." */
+  cause: string
 }
 
 /**
- * Runs Helm and kubectl to get the remote charts and resources that the workspace's deployments lack. They contact the servers
+ * Runs Helm, kubectl and Git to get the remote sources that the workspace's deployments lack. They contact the servers
  * that the files name, so a client must only send it if the user asks for it and trusts the workspace.
  */
-export const DownloadRequest = new RequestType<WorkDoneProgressParams, DownloadResult, void>('whichrule/download')
+export const DownloadRequest = new RequestType<DownloadParams, DownloadResult, void>('whichrule/download')
 
 /** The server's `experimental` capabilities. They are absent if it cannot download. */
 export interface DownloadCapabilities {

@@ -26,8 +26,10 @@ const findNothing: FindDownload = () => undefined
 export const getDownloads = (findDownload: FindDownload = findNothing): Downloads => openDownloads(findDownload)
 
 /** The same for sources that share an entry of the cache. */
-export const keyOfSource = (source: RemoteSource): string =>
-  JSON.stringify(source.type === 'chart' ? [source.repository, source.name, source.version] : [source.url])
+export function keyOfSource(source: RemoteSource): string {
+  if (source.type === 'chart') return JSON.stringify([source.repository, source.name, source.version])
+  return JSON.stringify(source.type === 'git' ? [source.url, source.revision] : [source.url])
+}
 
 const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads => {
   const foldersBySource = new Map<string, string | undefined>()

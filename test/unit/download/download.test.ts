@@ -9,8 +9,9 @@ import { cacheFolder, openCache } from '../../../server/src/cache.ts'
 import { openWorkspace } from '../../../server/src/index.ts'
 import { cacheEntriesFolder } from '../../../server/src/node/download/cache.ts'
 import { isLoopbackRegistry } from '../../../server/src/node/download/chart.ts'
-import { addressOf, downloadRemoteSources } from '../../../server/src/node/download/download.ts'
-import { isMutableSource } from '../../../server/src/node/download/source.ts'
+import { downloadRemoteSources } from '../../../server/src/node/download/download.ts'
+import { summarizeFailureReason } from '../../../server/src/node/download/failure-cause.ts'
+import { formatRemoteSource, hostOfSource, isMutableSource } from '../../../server/src/node/download/source.ts'
 import { storeCacheEntry } from '../../../server/src/node/download/store.ts'
 import { unpackChart } from '../../../server/src/node/download/unpack.ts'
 import { toSafeUrl, validateRemoteChart } from '../../../server/src/node/download/validate.ts'
@@ -152,7 +153,29 @@ test('plain HTTP is only used for a registry on the loopback interface', () => {
 
 test('an address has no credentials', () => {
   const url = 'https://a:p@ss@example.com/a?ref=v1&private_token=x'
-  assert.equal(addressOf({ type: 'resources', url }), 'https://example.com/a?ref=v1&private_token=***')
+  assert.equal(formatRemoteSource({ type: 'resources', url }), 'https://example.com/a?ref=v1&private_token=***')
+})
+
+test('the host of a source is the one that is contacted', () => {
+  assert.equal(hostOfSource({ ...WEB, repository: 'oci://registry.example.com:5000/a' }), 'registry.example.com:5000')
+  const urls = ['git@example.com:a.git', 'ssh://git@example.com:22/a', 'https://github.com:x@example.com/a']
+  for (const url of urls) assert.equal(hostOfSource({ type: 'git', url, revision: 'v1' }), 'example.com')
+  assert.equal(hostOfSource({ type: 'resources', url: '/etc' }), '')
+})
+
+test.for([
+  ['helm failed: Get "https://a/index.yaml": dial tcp: lookup a on 10.0.0.1:53: no such host', 'No such host.'],
+  ["git failed: fatal: unable to access 'https://a/': Could not resolve host: a", 'No such host.'],
+  ['helm failed: dial tcp 127.0.0.1:1: connect: connection refused', 'The server cannot be reached.'],
+  ['helm failed: x509: certificate signed by unknown authority', "The server's certificate is not trusted."],
+  [
+    'helm failed: failed to fetch https://a/index.yaml : 401 Unauthorized',
+    'The server requires a login, or denies access.',
+  ],
+  ['The archive is damaged.', 'The archive is damaged.'],
+  ['helm failed: exit status 3', 'helm failed: exit status 3.'],
+] as const)('the cause of "%s" is "%s"', ([reason, cause]) => {
+  assert.equal(summarizeFailureReason(reason), cause)
 })
 
 test('--update only gets what can change', () => {
@@ -161,6 +184,7 @@ test('--update only gets what can change', () => {
     versions.filter(version => isMutableSource({ ...WEB, version })),
     ['', '1.x', '^1.0.0', 'latest'],
   )
+  assert.ok(!isMutableSource({ type: 'git', url: 'https://example.com/a', revision: 'v1' }))
   assert.ok(isMutableSource({ type: 'resources', url: 'github.com/a/b?ref=v1' }))
   assert.ok(!isMutableSource({ type: 'resources', url: `github.com/a/b?ref=${'0'.repeat(40)}` }))
 })

@@ -38,14 +38,14 @@ import {
 import { BUILDING, runWithProgress } from '../progress.ts'
 import type { Terminal } from '../terminal.ts'
 
-const HELP = `whichrule download: get the remote charts and resources that the deployments lack.
+const HELP = `whichrule download: get the remote charts, resources and Git repositories that the deployments lack.
 
 Usage: whichrule download [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
-Runs your Helm and kubectl, which contact the servers that the files name. The downloads go into a cache,
-which all other commands read offline. WHICHRULE_CACHE sets its folder.
+Runs your Helm, kubectl and Git, which contact the servers that the files name. The downloads go into a
+cache, which all other commands read offline. WHICHRULE_CACHE sets its folder.
 
 Options:
   --baseline git:REV|PATH    Also get those of this earlier version, for "whichrule diff".

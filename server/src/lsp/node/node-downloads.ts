@@ -1,7 +1,9 @@
 import { statSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
-import { cacheEntriesFolder, openDownloadCache } from '../../node/download/cache.ts'
-import { addressOf, downloadRemoteSources } from '../../node/download/download.ts'
+import { cacheEntriesFolder, cacheEntryName, openDownloadCache } from '../../node/download/cache.ts'
+import { downloadRemoteSources } from '../../node/download/download.ts'
+import { summarizeFailureReason } from '../../node/download/failure-cause.ts'
+import { formatRemoteSource, hostOfSource, titleOfSource } from '../../node/download/source.ts'
 import { isPathWithin } from '../../node/files/boundary.ts'
 import type { Downloads } from '../environment.ts'
 import { pathOfFileUri } from './node-files.ts'
@@ -19,6 +21,12 @@ export function createNodeDownloads(folder: string): Downloads {
     },
     readStamp: () => readFolderStamp(entries),
     open: () => openDownloadCache(folder, toUri),
+    describe: source => ({
+      id: cacheEntryName(source),
+      title: titleOfSource(source),
+      address: formatRemoteSource(source),
+      host: hostOfSource(source),
+    }),
     async downloadAll({ findMissing, signal, onProgress }) {
       const { downloaded, failed } = await downloadRemoteSources({
         folder,
@@ -28,8 +36,12 @@ export function createNodeDownloads(folder: string): Downloads {
         onProgress: ({ finished, total }) => onProgress(`${finished} of ${total}`),
       })
       return {
-        downloaded: downloaded.map(addressOf),
-        failures: failed.map(({ source, reason }) => ({ address: addressOf(source), reason })),
+        downloaded: downloaded.map(formatRemoteSource),
+        failures: failed.map(({ source, reason }) => ({
+          address: formatRemoteSource(source),
+          reason,
+          cause: summarizeFailureReason(reason),
+        })),
       }
     },
   }

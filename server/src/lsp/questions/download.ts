@@ -1,22 +1,37 @@
-/** The only request that contacts the servers that a repository names. */
-import { type CancellationToken, LSPErrorCodes, type WorkDoneProgressParams } from 'vscode-languageserver'
+/** Lists and gets remote sources. whichrule/download is the only request that contacts the servers that a repository names. */
+import { type CancellationToken, LSPErrorCodes } from 'vscode-languageserver'
 import type { FindDownload, RemoteSource } from '../../api/download.ts'
+import { distinctBy } from '../../base/distinct-by.ts'
 import { findMissingSources } from '../../features/query/missing-sources.ts'
+import { keyOfSource } from '../../workspace/downloads.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
-import type { DownloadResult } from '../protocol.ts'
+import type { Downloads } from '../environment.ts'
+import { readOptionalTextsParam } from '../params.ts'
+import type { DownloadParams, DownloadResult, MissingSource } from '../protocol.ts'
 import { createResponseError, requestCancelledError } from '../requests.ts'
 import { deploymentOptionForFiles } from '../selection.ts'
 import type { Session } from '../session.ts'
 import { runCancellable } from '../turn.ts'
 
+/** Answers whichrule/missingSources for the whole workspace. */
+export async function handleMissingSources(session: Session, token: CancellationToken): Promise<MissingSource[]> {
+  const downloads = requireDownloads(session)
+  // With the function that answers use, the deployments are not built again.
+  const findDownload = session.downloadCache.findDownload() ?? downloads.open()
+  const sources = await findMissingInWorkspace(session, findDownload, token)
+  if (token.isCancellationRequested) throw requestCancelledError()
+  return distinctBy(sources, keyOfSource).map(downloads.describe)
+}
+
 /** Answers whichrule/download for the whole workspace. After a cancellation, finished downloads stay in the cache. */
 export async function handleDownload(
   session: Session,
-  params: WorkDoneProgressParams | undefined,
+  params: DownloadParams | undefined,
   token: CancellationToken,
 ): Promise<DownloadResult> {
-  const { downloads } = session.host
-  if (!downloads) throw createResponseError(LSPErrorCodes.RequestFailed, 'Helm and kubectl cannot run here.')
+  const downloads = requireDownloads(session)
+  const ids = readOptionalTextsParam(params ?? {}, 'ids')
+  const isChosen = (source: RemoteSource) => ids === undefined || ids.includes(downloads.describe(source).id)
   const controller = new AbortController()
   token.onCancellationRequested(() => controller.abort())
   const progress = session.progress.attach(params?.workDoneToken)
@@ -24,7 +39,8 @@ export async function handleDownload(
   try {
     const result = await session.downloadCache.fill(() =>
       downloads.downloadAll({
-        findMissing: findDownload => findMissingInWorkspace(session, findDownload, token),
+        findMissing: async findDownload =>
+          (await findMissingInWorkspace(session, findDownload, token)).filter(isChosen),
         signal: controller.signal,
         onProgress: message => progress.report(message),
       }),
@@ -36,6 +52,11 @@ export async function handleDownload(
   } finally {
     progress.done()
   }
+}
+
+function requireDownloads({ host }: Session): Downloads {
+  if (host.downloads) return host.downloads
+  throw createResponseError(LSPErrorCodes.RequestFailed, 'Helm, kubectl and Git cannot run here.')
 }
 
 async function findMissingInWorkspace(

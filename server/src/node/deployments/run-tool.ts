@@ -6,7 +6,11 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { findProgram, programFolders } from '../files/program.ts'
 import { describeSystemError, readStream } from '../files/read-file.ts'
 
-const INSTALL = { kubectl: 'https://kubernetes.io/docs/tasks/tools/', helm: 'https://helm.sh/docs/intro/install/' }
+const INSTALL = {
+  kubectl: 'https://kubernetes.io/docs/tasks/tools/',
+  helm: 'https://helm.sh/docs/intro/install/',
+  git: 'https://git-scm.com/downloads',
+}
 
 /** Something could not be rendered. `details` are the program's own words, `output` is what it printed before. */
 export class RenderError extends Error {
@@ -62,6 +66,8 @@ export interface Isolation {
   cwd: string
   /** Changes to the environment. undefined removes a variable. */
   env?: NodeJS.ProcessEnv
+  /** The standard input, which is otherwise empty. */
+  input?: string | undefined
   timeoutSeconds: number
   signal?: AbortSignal | undefined
 }
@@ -70,17 +76,19 @@ export interface Isolation {
  * The same for a program that contacts servers, and starts others such as Git. They form a process group without a terminal, so
  * all can be stopped together. Ctrl-C does not reach that group, so the caller has to abort the signal.
  */
-export async function runToolIsolated(program: Tool, args: readonly string[], isolation: Isolation): Promise<string> {
-  const { cwd, env, timeoutSeconds, signal } = isolation
+export async function runToolIsolated(program: Tool, args: readonly string[], isolation: Isolation): Promise<Buffer> {
+  const { cwd, env, input, timeoutSeconds, signal } = isolation
   const { file, PATH } = locateTool(program)
   signal?.throwIfAborted()
   const child = spawn(file, args, {
     cwd,
     env: { ...process.env, ...env, PATH, TMPDIR: cwd, TMP: cwd, TEMP: cwd },
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: 'pipe',
     detached: process.platform !== 'win32',
     windowsHide: true,
   })
+  // A program that ends before it has read its input fails by its exit status.
+  child.stdin.on('error', () => {}).end(input)
   let isTimedOut = false
   const stop = () => killTree(child)
   const timer = setTimeout(() => {
@@ -95,7 +103,7 @@ export async function runToolIsolated(program: Tool, args: readonly string[], is
       readStream(child.stderr, INPUT_LIMITS.download.bytes),
       once(child, 'close'),
     ])
-    if (status === 0) return stdout.toString()
+    if (status === 0) return stdout
     throw new RenderError(`${program} failed:`, stderr.toString().replace(LOG, '').trim() || `exit status ${status}`)
   } catch (error) {
     if (isTimedOut) throw new RenderError(`${program} did not finish within ${timeoutSeconds} seconds.`)

@@ -3,6 +3,7 @@
  *
  *   downloads/app-template-4.1.1-3f9a…/Chart.yaml      an unpacked chart
  *   downloads/install.yaml-07c2…/resources.yaml        what kustomize builds from a URL
+ *   downloads/podinfo-6.7.0-b41e…/deploy/role.yaml     the files of a Git repository that a build can read
  *   incomplete/                                        entries while they are written
  */
 
@@ -14,6 +15,7 @@ import type { DownloadedFile, FindDownload, RemoteSource } from '../../api/downl
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
 import { readRegularFile } from '../files/read-file.ts'
+import { titleOfSource } from './source.ts'
 
 export const CHART_FILE = 'Chart.yaml'
 export const RESOURCES_FILE = 'resources.yaml'
@@ -42,19 +44,16 @@ function homeFolder(): string {
 /** Its time of modification changes whenever an entry is added or replaced. It does not exist before the first one. */
 export const cacheEntriesFolder = (folder: string): string => resolve(folder, 'downloads')
 
-export function cacheEntryPath(folder: string, source: RemoteSource): string {
-  const words = titleOf(source).match(/[A-Za-z0-9]+(?:\.[A-Za-z0-9]+)*/g) ?? []
+export const cacheEntryPath = (folder: string, source: RemoteSource): string =>
+  join(cacheEntriesFolder(folder), cacheEntryName(source))
+
+/** Returns a name that identifies a source, and has none of its credentials. */
+export function cacheEntryName(source: RemoteSource): string {
+  const words = titleOfSource(source).match(/[A-Za-z0-9]+(?:\.[A-Za-z0-9]+)*/g) ?? []
   const title = words.join('-').slice(0, 48)
   // A repository must not be able to choose a source with the same hash as the source of another repository.
   const hash = createHash('sha256').update(keyOfSource(source)).digest('hex').slice(0, 20)
-  return join(cacheEntriesFolder(folder), `${title || source.type}-${hash}`)
-}
-
-/** The user and the parameters of a URL are left out, because they can have a token. */
-function titleOf(source: RemoteSource): string {
-  if (source.type === 'chart') return `${source.name} ${source.version.replace(/^(sha256:.{8}).*/, '$1')}`
-  const [withoutParameters = ''] = source.url.split(/[?#]/)
-  return withoutParameters.split(/[/@]/).findLast(segment => segment !== '') ?? ''
+  return `${title || source.type}-${hash}`
 }
 
 export type ToUri = (path: string) => string
@@ -66,9 +65,15 @@ export function openDownloadCache(folder: string = downloadCacheFolder(), toUri:
   return source => {
     const entry = cacheEntryPath(folder, source)
     const paths = listEntry(entry)
-    if (!paths.includes(source.type === 'chart' ? CHART_FILE : RESOURCES_FILE)) return undefined
+    if (!isEntryOf(source, paths)) return undefined
     return { uri: toUri(entry), files: paths.map(path => fileOf(entry, path)) }
   }
+}
+
+/** Tells whether these files can be a download of the source. A repository has no file that must exist. */
+function isEntryOf({ type }: RemoteSource, paths: readonly string[]): boolean {
+  if (type === 'git') return paths.length > 0
+  return paths.includes(type === 'chart' ? CHART_FILE : RESOURCES_FILE)
 }
 
 function listEntry(entry: string): string[] {

@@ -33,7 +33,7 @@ function createHelm(isolation: Isolation): Helm {
     HELM_CONTENT_CACHE: join(cwd, 'cache', 'content'),
     HELM_DEBUG: undefined,
   }
-  return args => runToolIsolated('helm', args, { ...isolation, env })
+  return async args => String(await runToolIsolated('helm', args, { ...isolation, env }))
 }
 
 /** Helm only uses the login and the certificates of "helm repo add" if the repository is named as it was there. */

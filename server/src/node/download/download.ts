@@ -1,4 +1,4 @@
-/** Fills the cache. This is the only code that makes Helm or kubectl contact the servers that a repository names. */
+/** Fills the cache. This is the only code that makes Helm, kubectl or Git contact the servers that a repository names. */
 
 import { mkdtempSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,15 +9,14 @@ import { hideCredentials } from '../../base/hide-credentials.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import { formatCount, truncate } from '../../base/wording.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
-import { MissingToolError, RenderError } from '../deployments/run-tool.ts'
+import { type Isolation, MissingToolError, RenderError } from '../deployments/run-tool.ts'
 import { runUninterrupted } from '../files/uninterrupted.ts'
 import { openDownloadCache, type ToUri } from './cache.ts'
 import { downloadChart } from './chart.ts'
+import { downloadRepository } from './repository.ts'
 import { downloadResources } from './resources.ts'
 import { isMutableSource } from './source.ts'
-import { removeFolder, storeCacheEntry } from './store.ts'
-
-export { formatRemoteSource as addressOf } from './source.ts'
+import { type EntryFiles, removeFolder, storeCacheEntry } from './store.ts'
 
 export interface DownloadOptions {
   /** The cache. */
@@ -30,7 +29,7 @@ export interface DownloadOptions {
   /** Stops the programs and removes their files, as Ctrl-C does. The result then has what was finished before. */
   signal?: AbortSignal
   onProgress?(progress: DownloadProgress): void
-  /** The time for one run of Helm or kubectl. */
+  /** The time for one run of Helm, kubectl or Git. */
   timeoutSeconds?: number
 }
 
@@ -116,13 +115,16 @@ async function downloadSource(source: RemoteSource, options: DownloadOptions): P
   const { folder, signal, timeoutSeconds = LIMITS.seconds } = options
   const cwd = mkdtempSync(join(resolve(tmpdir()), 'whichrule-'))
   try {
-    const isolation = { cwd, signal, timeoutSeconds }
-    const files =
-      source.type === 'chart' ? await downloadChart(source, isolation) : await downloadResources(source, isolation)
-    storeCacheEntry(folder, source, files)
+    storeCacheEntry(folder, source, await downloadFiles(source, { cwd, signal, timeoutSeconds }))
   } finally {
     removeFolder(cwd)
   }
+}
+
+function downloadFiles(source: RemoteSource, isolation: Isolation): Promise<EntryFiles> {
+  if (source.type === 'chart') return downloadChart(source, isolation)
+  if (source.type === 'git') return downloadRepository(source, isolation)
+  return downloadResources(source, isolation)
 }
 
 function describeFailure(error: unknown): string {

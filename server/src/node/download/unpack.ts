@@ -4,6 +4,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { untar } from '../../helm/archive.ts'
 import { CHART_FILE } from './cache.ts'
 import type { EntryFiles } from './store.ts'
+import { isSafeSegment } from './validate.ts'
 
 const { bytes: MAX_BYTES, files: MAX_FILES } = INPUT_LIMITS.download
 
@@ -32,9 +33,3 @@ function pathsInChart(name: string): string[] {
   if (!segments.every(isSafeSegment)) throw new Error(`The archive has a file with the invalid path ${name}.`)
   return segments.length === 0 ? [] : [segments.join('/')]
 }
-
-/** On Windows, these name a stream of another file or a device, or lose their last character. */
-const SPECIAL_ON_WINDOWS = /:|^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)|[. ]$/i
-
-const isSafeSegment = (segment: string): boolean =>
-  segment !== '' && segment !== '..' && !(process.platform === 'win32' && SPECIAL_ON_WINDOWS.test(segment))

@@ -1,7 +1,7 @@
-/** Keeps the text of a repository from becoming an option, a local path or a plugin. Each function throws the reason. */
+/** Keeps the text of a repository from becoming an option, a local path or a plugin. A validation throws the reason. */
 import type { RemoteChart } from '../../api/download.ts'
 import { listOr } from '../../base/wording.ts'
-import { isDigest } from './source.ts'
+import { isDigest, rewriteToHttps } from './source.ts'
 
 /** An optional user, a host that does not start like an option, and an optional port. */
 const AUTHORITY = /^(?:[\w.~%!$&+=:][\w.~%!$&+=:-]*@)?(?:[A-Za-z0-9][\w.-]*|\[[0-9A-Fa-f:]+\])(?::\d+)?$/
@@ -31,16 +31,26 @@ export function validateRemoteChart({ repository, name, version }: RemoteChart):
   if (!isValidVersion) throw new Error('The version is not valid.')
 }
 
-/** The entry of "resources" as a URL with HTTPS or HTTP, which kustomize cannot take for a local path. */
-export function toSafeUrl(entry: string): string {
-  const url = entry
-    .replace(/^git::/i, '')
-    .replace(/^ssh:\/\/(?:[\w.-]+@)?([^/:]+)(?::\d+)?\//, 'https://$1/')
-    .replace(/^\w[\w.-]*@([^/:]+)[:/]/, 'https://$1/')
-    .replace(/^github\.com[:/]/i, 'https://github.com/')
+/** The name of a tag, or a commit. With ":", "*" or a leading "+", it would become another kind of refspec. */
+const REVISION = /^\w[\w.+@/-]*$/
+
+export function validateRevision(revision: string): void {
+  if (!REVISION.test(revision) || revision.includes('..')) throw new Error('The tag or commit is not valid.')
+}
+
+/** Returns an address as a URL with HTTPS or HTTP, which kustomize and Git cannot take for a local path. */
+export function toSafeUrl(address: string): string {
+  const url = rewriteToHttps(address)
   validateUrl(url, ['https://', 'http://'])
   const parameters = new URLSearchParams(url.slice(url.indexOf('?') + 1))
   const revisions = [...parameters.getAll('ref'), ...parameters.getAll('version')]
   if (!revisions.every(revision => /^(?:\w[\w./@+ -]*)?$/.test(revision))) throw new Error('The ref is not valid.')
   return url
 }
+
+/** On Windows, these name another folder, a stream of another file or a device, or lose their last character. */
+const SPECIAL_ON_WINDOWS = /[:\\]|^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)|[. ]$/i
+
+/** Tells whether a part of a downloaded path names an ordinary file or folder inside its parent. */
+export const isSafeSegment = (segment: string): boolean =>
+  !['', '.', '..'].includes(segment) && !(process.platform === 'win32' && SPECIAL_ON_WINDOWS.test(segment))
