@@ -1,8 +1,9 @@
 /** Regular expressions and globs of charts. RE2 takes linear time, and has Go's syntax. */
-import { RE2JS } from 're2js'
 import { INPUT_LIMITS } from '../base/limits.ts'
-import { memoizeLast } from '../base/memoize.ts'
+import { memoize, memoizeLast } from '../base/memoize.ts'
 import { failAsUnsupported, failRendering, spendCharacters, spendSteps } from './failure.ts'
+import { compilePatternProgram, type PatternProgram } from './pattern-program.ts'
+import { containsText } from './text-search.ts'
 
 /** RE2 copies the table of each Unicode class. To ignore case, it visits each character of a range, which can be 125,000. */
 function stepsToParse(pattern: string): number {
@@ -12,14 +13,21 @@ function stepsToParse(pattern: string): number {
   return 4 * pattern.length + 500 * classes + 10_000 * wideRanges
 }
 
-const compile = memoizeLast((pattern): RE2JS | Error => {
-  if (pattern.length > INPUT_LIMITS.chart.patternLength) failAsUnsupported('a regular expression of this length')
-  spendSteps(stepsToParse(pattern))
+function compileOrError(pattern: string): PatternProgram | Error {
   try {
-    return RE2JS.compile(pattern)
+    return compilePatternProgram(pattern)
   } catch (error) {
     return error as Error
   }
+}
+
+const compile = memoizeLast((pattern): PatternProgram | Error => {
+  if (pattern.length > INPUT_LIMITS.chart.patternLength) failAsUnsupported('a regular expression of this length')
+  spendSteps(stepsToParse(pattern))
+  const program = compileOrError(pattern)
+  // A short pattern such as "a{900}" has many instructions.
+  if (!(program instanceof Error)) spendSteps(4 * program.compiled.programSize())
+  return program
 }, 100)
 
 export const isValidGoPattern = (pattern: string): boolean => !(compile(pattern) instanceof Error)
@@ -31,14 +39,47 @@ export interface Match {
   group(name: string): string
 }
 
+/** Charts try many patterns on one long text. Most of them name a word that it lacks, which a plain search shows. */
+function hasRequiredTexts({ requiredTexts }: PatternProgram, text: string): boolean {
+  return requiredTexts.every(required => {
+    spendCharacters(required.length + text.length)
+    return containsText(text, required)
+  })
+}
+
+/**
+ * Counts the characters that a search can have read after the end of its match. With "a*b|a" in a text of "a", that is all
+ * the rest.
+ */
+function createReadAheadCounter(pattern: string, program: PatternProgram, text: string): (end: number) => number {
+  const instructions = program.compiled.programSize()
+  // Without a loop, a search reads at most a character for each instruction.
+  const limit = /[*+}]./s.test(pattern) ? text.length : instructions
+  const accepts = memoize((codePoint: number) => {
+    spendSteps(instructions / 4)
+    return program.accepts(codePoint)
+  })
+  return end => {
+    const last = Math.min(end + limit, text.length)
+    let at = end
+    while (at < last) {
+      const codePoint = text.codePointAt(at) ?? 0
+      if (!accepts(codePoint)) break
+      at += codePoint > 0xffff ? 2 : 1
+    }
+    return at - end
+  }
+}
+
 /** Like Go's FindAll, it skips an empty match directly after another match. */
 export function* findPatternMatches(pattern: string, text: string): Generator<Match, undefined> {
-  const compiled = compile(pattern)
-  if (compiled instanceof Error) failRendering(compiled.message)
+  const program = compile(pattern)
+  if (program instanceof Error) failRendering(program.message)
+  if (!hasRequiredTexts(program, text)) return
+  const { compiled } = program
   // Each instruction can run for each character, and copies the offsets of all groups.
   spendCharacters(compiled.programSize() * (64 + text.length) * Math.max(1, compiled.groupCount() / 16))
-  // With "a*b|a", each search reads the rest of the text. Without a loop, it reads at most a character for each instruction.
-  const readAhead = /[*+}]./s.test(pattern) ? text.length : compiled.programSize()
+  const countReadAhead = createReadAheadCounter(pattern, program, text)
   const stepsPerCharacter = Math.max(1, compiled.programSize() / 16) / 8
   const matcher = compiled.matcher(text)
   const group = (name: string): string => {
@@ -47,7 +88,7 @@ export function* findPatternMatches(pattern: string, text: string): Generator<Ma
   }
   for (let last = -1; matcher.find(); last = matcher.end()) {
     const [start, end] = [matcher.start(), matcher.end()]
-    spendSteps(4 + Math.min(readAhead, text.length - end) * stepsPerCharacter)
+    spendSteps(4 + countReadAhead(end) * stepsPerCharacter)
     if (end > start || start !== last) yield { start, end, group }
   }
 }

@@ -22,6 +22,8 @@ const TEMPLATES: [template: string, reason: RegExp][] = [
   ['{{ uniq (until 100000) }}', STEPS],
   [`${LONG}{{ replace "a" $s $s }}`, STEPS],
   [`${LONG}{{ regexReplaceAll "a*b|a" $s "" }}`, STEPS],
+  [`${LONG}{{ range 1000000 }}{{ $_ := regexMatch "^aaab." $s }}{{ end }}`, STEPS],
+  ['{{ regexReplaceAll "(?i)bk{50}|1*g|я" (repeat 100000 "я") "" }}', STEPS],
   [`${LONG}{{ range 1000000 }}{{ $_ := sha512sum $s }}{{ end }}`, STEPS],
   [`${LONG}{{ range 1000000 }}{{ $_ := quote $s | title }}{{ end }}`, STEPS],
   ['{{ $s := repeat 10000 "- a\\n" }}{{ range 1000000 }}{{ $_ := fromYamlArray $s }}{{ end }}', STEPS],
