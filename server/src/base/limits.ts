@@ -46,7 +46,8 @@ export const INPUT_LIMITS = {
     generatorInputBytes: 100_000,
   },
   /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. Also the values
-   * that are tried for one changed line of a chart, and the renderings that a diff compares for one chart. */
+   * that are tried for one changed line of a chart, the renderings that a diff compares for one chart, and the labels that
+   * are tried on a namespace that no file has. */
   alternatives: 64,
   /** The clusters that are asked for one request. Independent choices between deployments multiply. */
   clusters: 256,

@@ -26,6 +26,10 @@ export interface PodEndpoint extends Labeled, EndpointBase {
   isNamespaceUnknown?: boolean
   /** A template may add labels to its namespace. */
   isNamespaceIncomplete?: boolean
+  /** No file has its namespace, which is assumed to have only the label with its name. */
+  isNamespaceAssumed?: boolean
+  /** ipBlocks are compared with its unknown address. By default, they are assumed not to match. */
+  mayMatchIpBlocks?: boolean
   ports: readonly ContainerPort[]
   /** False if its ports are unknown. */
   portsKnown: boolean

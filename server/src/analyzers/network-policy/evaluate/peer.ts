@@ -1,5 +1,5 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
+import { type Cidr, containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { allHold, anyHolds, dependsOnTemplate, FILLED_IN, holdsOnlyIf, type Truth } from '../../truth.ts'
@@ -97,12 +97,13 @@ function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }
   return isOutside === true ? matches : allHold([isOutside, matches])
 }
 
-/** A pod whose address is unknown is assumed to match no block. */
+/** A pod whose address is unknown is assumed to match no block, unless it has `mayMatchIpBlocks`. */
 function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth {
   if (!parseIpBlock(block).cidr) return isIncomplete && [FILLED_IN]
   if (isApiServer(end) && isOnlyApiServiceIp(block)) return false
-  if (end.type === 'address' && end.unknown) {
-    if (hasAllIpv4(block)) return !isIncomplete || dependsOnTemplate(true)
+  if (end.type === 'address' ? end.unknown : end.mayMatchIpBlocks) {
+    if (end.type === 'address' ? hasAllIpv4(block) : hasAllPodAddresses(block))
+      return !isIncomplete || dependsOnTemplate(true)
     const on = `the address of ${end.title}`
     return [
       { on, holds: () => `${block.cidr} contains ${on}${block.except.length > 0 ? ' and it is not excluded' : ''}` },
@@ -113,6 +114,13 @@ function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth
 
 /** An unknown address is taken to be IPv4, which all but IPv6-only clusters have, so "::/0" stays a condition. */
 export const hasAllIpv4 = ({ cidr, except }: IPBlock): boolean => cidr === '0.0.0.0/0' && except.length === 0
+
+/** Whether a block contains a pod, whatever its IPv4 address is. No pod has a link-local one, like a cloud's metadata service. */
+function hasAllPodAddresses(block: IPBlock): boolean {
+  const isLinkLocal = (range: Cidr | undefined) =>
+    range !== undefined && range.prefix >= 16 && range.text.startsWith('169.254.')
+  return block.cidr === '0.0.0.0/0' && parseIpBlock(block).except.every(isLinkLocal)
+}
 
 export function isInIpBlock(block: IPBlock, ip: IpAddress): boolean {
   const { cidr, except } = parseIpBlock(block)

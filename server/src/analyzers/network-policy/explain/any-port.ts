@@ -18,7 +18,8 @@ import {
   unionOfPorts,
 } from '../evaluate/port-set.ts'
 import { type EvaluatedConnection, evaluateResolvedConnection } from './outcome.ts'
-import { resolveDestination, resolveEndpoints } from './resolve-ends.ts'
+import { type AdjustPod, resolveDestination, resolveEndpoints } from './resolve-ends.ts'
+import type { ResolvedConnection } from './side-result.ts'
 
 type Ports = PortSet<unknown>
 
@@ -35,17 +36,20 @@ export function evaluateAnyPort(
   asked: Connection,
   evaluator: Evaluator,
   cluster: ManifestCluster,
+  adjustPod?: AdjustPod,
 ): EvaluatedConnection {
   const { end, service } = resolveDestination(asked, cluster)
   const ofProtocol = EVERY_PORT.filter(({ protocol }) => protocol === (asked.protocol ?? protocol))
   const servicePorts = isApiServer(end) ? apiServerPorts(cluster) : service?.ports
   const declared = intersectPorts(ofProtocol, toSet(servicePorts ?? (end.type === 'pod' ? end.ports : [])))
+  const resolveAt = (protocol: Required<Connection>['protocol'], port: number) =>
+    resolveEndpoints({ ...asked, protocol, port }, cluster, adjustPod)
   const at = ({ protocol, first }: PortRange<unknown>) =>
-    evaluateResolvedConnection(resolveEndpoints({ ...asked, protocol, port: first }, cluster), evaluator, cluster)
+    evaluateResolvedConnection(resolveAt(protocol, first), evaluator, cluster)
   // A Service only forwards its own ports, each to another port of the pods.
   const isForwarded = servicePorts !== undefined && declared.length > 0
   const candidates = isForwarded ? declared : ofProtocol
-  const decided = isForwarded ? decideEach(declared, at) : decideAll(asked, ofProtocol, evaluator, cluster)
+  const decided = isForwarded ? decideEach(declared, at) : decideAll(resolveAt('TCP', 0), ofProtocol, evaluator)
   const { allowed, uncertain, halfOpen, isUniform } = decided
   const telling = [allowed, uncertain, halfOpen, candidates].find(set => set.length > 0) ?? candidates
   const example = (intersectPorts(declared, telling)[0] ?? telling[0]) as PortRange<unknown>
@@ -93,8 +97,7 @@ function decideEach(ports: Ports, at: (port: PortRange<unknown>) => EvaluatedCon
   return { allowed: where(true), uncertain: where('depends'), halfOpen: [], isUniform: false }
 }
 
-function decideAll(asked: Connection, ports: Ports, evaluator: Evaluator, cluster: ManifestCluster): Decided {
-  const { from, to } = resolveEndpoints({ ...asked, protocol: 'TCP', port: 0 }, cluster)
+function decideAll({ from, to }: ResolvedConnection, ports: Ports, evaluator: Evaluator): Decided {
   const direct = evaluator.connection(from, to)
   const asSent = <Reason>(set: PortSet<Reason>) => (isTunneled(from, to) ? applyMeshTunnel(set) : set)
   const decision = { mayAllow: asSent(direct.mayAllow), mayDeny: asSent(direct.mayDeny) }

@@ -12,8 +12,10 @@ import { createEvaluator } from '../evaluate/evaluator.ts'
 import { indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
 import { evaluateAnyPort } from './any-port.ts'
+import { describeOppositeVerdicts, type Reevaluate } from './opposite-assumptions.ts'
 import { otherCausesOfFailure } from './other-causes.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
+import type { AdjustPod } from './resolve-ends.ts'
 import { suggestConnections } from './suggested-ends.ts'
 import { buildSideStep } from './trace/side-step.ts'
 import { listDenyingPolicies, policyAllows } from './trace/side-words.ts'
@@ -42,17 +44,17 @@ export function createConnectionExplainer(
         isRead.add(end.namespace)
       }
       const { protocol = 'TCP', port } = connection
-      const evaluated =
+      const evaluate = (adjustPod?: AdjustPod) =>
         port === undefined
-          ? evaluateAnyPort(connection, evaluator, cluster)
-          : evaluateConnection({ ...connection, protocol, port }, evaluator, cluster)
-      answers.push({ evaluated, condition })
+          ? evaluateAnyPort(connection, evaluator, cluster, adjustPod)
+          : evaluateConnection({ ...connection, protocol, port }, evaluator, cluster, adjustPod)
+      answers.push({ evaluated: evaluate(), reevaluate: evaluate, condition })
       yield
     }
     const chosen = chooseAnswer(answers)
     const object = chosen && (answering(chosen.evaluated) ?? objects[0] ?? anyOf(cluster))
     if (!object) return []
-    const draft = explanationOf(request, chosen.evaluated, object, cluster, chosen.condition)
+    const draft = explanationOf(request, chosen, object, cluster)
     const remarks = () => [...otherCausesOfFailure(chosen.evaluated, evaluator, cluster), ...chosen.remarks]
     return [{ ...draft, reason: () => withRemarks(draft.reason(), ...remarks()) }]
   }
@@ -61,6 +63,7 @@ export function createConnectionExplainer(
 /** The answer if the ends are in the namespaces that `condition` names. */
 interface PlacedAnswer {
   evaluated: EvaluatedConnection
+  reevaluate: Reevaluate
   condition: string
 }
 
@@ -86,10 +89,9 @@ const resultOf = ({ outcome }: EvaluatedConnection): string => JSON.stringify([o
 
 function explanationOf(
   request: Connection,
-  evaluated: EvaluatedConnection,
+  { evaluated, reevaluate, condition }: PlacedAnswer,
   object: KubernetesObject,
   cluster: ManifestCluster,
-  condition: string,
 ): ExplanationDraft {
   const { egress, ingress, asking } = evaluated
   const unknown = findUnknownEnds(request, asking, cluster)
@@ -101,8 +103,11 @@ function explanationOf(
   return {
     kind: 'network-policy',
     object,
-    reason: () =>
-      describeConnectionVerdict(evaluated, { unknown, meant: withSuggestedEnds(request, unknown) }, cluster, condition),
+    reason() {
+      const names = { unknown, meant: withSuggestedEnds(request, unknown) }
+      const opposites = outcome.allowed === 'depends' ? {} : describeOppositeVerdicts(evaluated, reevaluate, cluster)
+      return describeConnectionVerdict(evaluated, names, opposites, cluster, condition)
+    },
     outcome,
     trace() {
       if (unknown.some(({ isMistake }) => isMistake)) return []

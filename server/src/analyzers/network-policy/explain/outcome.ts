@@ -8,7 +8,7 @@ import type { Evaluator } from '../evaluate/evaluator.ts'
 import { actionOfRule } from '../model.ts'
 import { listPluginAssumptions } from './assumptions.ts'
 import { isUnresolvedPortName } from './port-result.ts'
-import { resolveEndpoints } from './resolve-ends.ts'
+import { type AdjustPod, resolveEndpoints } from './resolve-ends.ts'
 import type { PolicyResult, SideResult } from './results.ts'
 import { explainSideDecision, type ResolvedConnection } from './side-result.ts'
 
@@ -98,8 +98,9 @@ export function evaluateConnection(
   connection: Required<Connection>,
   evaluator: Evaluator,
   cluster: ManifestCluster,
+  adjustPod?: AdjustPod,
 ): EvaluatedConnection {
-  const asking = resolveEndpoints(connection, cluster)
+  const asking = resolveEndpoints(connection, cluster, adjustPod)
   const evaluate = dialsApiService(asking.to, asking.connection) ? evaluateApiService : evaluateResolvedConnection
   return evaluate(asking, evaluator, cluster)
 }

@@ -8,19 +8,27 @@ import { isLoopbackIp, parseIp } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE, formatNamespacedName } from '../../../objects/applied-to.ts'
 import { canDifferFromText } from '../../../objects/object.ts'
 import { type Labels, selectsLabels } from '../../../objects/selectors.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { API_SERVER, API_SERVER_NAMESPACE, findApiService, isApiService, isUsualApiServiceIp } from '../api-server.ts'
 import { DNS_POD, isClusterDnsName } from '../dns-pod.ts'
 import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
 import { NODES, OWN_NODE } from '../reach/named-ends.ts'
 
+/** Changes what is assumed about the pods at the ends of a connection. */
+export type AdjustPod = (pod: PodEndpoint) => PodEndpoint
+
 /** The ends, and the connection with the port of the pods if the request names that of their Service, or with that of a mesh. */
 export function resolveEndpoints(
   connection: Required<Connection>,
   cluster: ManifestCluster,
+  adjustPod: AdjustPod = pod => pod,
 ): { connection: Required<Connection>; from: Endpoint; to: Endpoint } {
   const { protocol, port } = connection
-  const [from, to] = [endpointOf(connection.from, cluster), resolveDestination(connection, cluster)]
+  const adjust = (resolved: ResolvedEnd): ResolvedEnd =>
+    resolved.end.type === 'pod' ? { ...resolved, end: adjustPod(resolved.end) } : resolved
+  const from = adjust(endpointOf(connection.from, cluster))
+  const to = adjust(resolveDestination(connection, cluster))
   if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
@@ -63,6 +71,7 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
     end: {
       ...pod,
       isNamespaceIncomplete: false,
+      isNamespaceAssumed: false,
       namespaceLabels: withNameLabel(namespace, new Map(Object.entries(namespaceLabels))),
     },
   }
@@ -99,7 +108,8 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
 function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
   const service = cluster.servicesIn(namespace).find(candidateService => candidateService.name === name)
   const title = formatNamespacedName(namespace, name)
-  if (!service && isClusterDnsName(namespace, name)) return { end: { ...DNS_POD, title } }
+  if (!service && isClusterDnsName(namespace, name))
+    return { end: { ...DNS_POD, title, isNamespaceAssumed: isAssumedNamespace(namespace, cluster) } }
   if (isApiService(namespace, name) && !service?.selector.size) return { end: { ...API_SERVER, title } }
   if (service?.selector.size === 0 && !service.incomplete)
     return { end: { type: 'address', title, ip: undefined, unknown: true } }
@@ -147,6 +157,10 @@ interface KnownPod {
   podName?: string | undefined
 }
 
+/** Whether the name of a namespace is known, and no file shows its labels. */
+const isAssumedNamespace = (namespace: string, cluster: ManifestCluster): boolean =>
+  namespace !== FILES_NAMESPACE && !hasPlaceholder(namespace) && !cluster.namespaces.has(namespace)
+
 function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, cluster: ManifestCluster): PodEndpoint {
   const running = workload && !given ? labelsOfRunningPods(workload, podName) : undefined
   const written = cluster.namespaces.get(namespace)
@@ -157,6 +171,7 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
     namespaceLabels: cluster.namespaceLabels(namespace),
     isNamespaceUnknown: namespace === FILES_NAMESPACE,
     isNamespaceIncomplete: written?.incomplete === true && canDifferFromText(written.object),
+    isNamespaceAssumed: isAssumedNamespace(namespace, cluster),
     labels: given ?? running?.labels ?? new Map(),
     openKeys: running?.openKeys ?? [],
     ports: workload?.ports ?? [],

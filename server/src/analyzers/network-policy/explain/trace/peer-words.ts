@@ -21,7 +21,7 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
         ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
         : `selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${formatNamespaceName(cause.had)}`
     case 'namespace-labels':
-      return `${fitting('pod', peer, end)}the namespace has ${unmetRequirementInWords(cause.unmet)}${byNameInWords(cause.unmet, end)}`
+      return `${fitting('pod', peer, end)}the namespace ${unmetByNamespaceInWords(cause.unmet, end)}${byNameInWords(cause.unmet, end)}`
     case 'pod-labels':
       return `${fitting('namespace', peer, end)}the pod has ${unmetRequirementInWords(cause.unmet)}`
     case 'outside':
@@ -57,6 +57,12 @@ export const peerTargetInWords = (target: PeerTarget): string =>
     : target.type === 'entity'
       ? `the entity ${quoteIfNeeded(target.name)}`
       : `the name ${quoteIfNeeded(target.written)}`
+
+/** Words what the namespace of an end has instead of a label. If no file has the namespace, that is only assumed. */
+export function unmetByNamespaceInWords(unmet: FailedRequirement, end: Endpoint): string {
+  const isAssumed = end.type === 'pod' && end.isNamespaceAssumed && unmet.had === undefined
+  return `${isAssumed ? 'is assumed to have' : 'has'} ${unmetRequirementInWords(unmet)}`
+}
 
 /** "app=web, expected app=api"; follows the word "has". */
 export function unmetRequirementInWords({ wanted, had, isDropped }: FailedRequirement): string {

@@ -13,7 +13,7 @@ import { findRequirementUnmetByPod, findUnmetRequirement } from '../peer-result.
 import type { NetworkPolicyRuleResult, PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { buildMisspelledPolicyStep, findMisspelledPolicies } from './misspelled-policies.ts'
-import { unmetRequirementInWords } from './peer-words.ts'
+import { unmetByNamespaceInWords, unmetRequirementInWords } from './peer-words.ts'
 import { buildNetworkRuleStep, EFFECTS, findClosestNetworkRule } from './rule-step.ts'
 import { policyAllows, policyRankInWords, sideInWords } from './side-words.ts'
 
@@ -152,7 +152,7 @@ function otherSteps(
       reason: unmet
         ? `${subject.title} has ${unmetRequirementInWords(unmet)}${isNear ? ' (near miss)' : ''}`
         : elsewhere
-          ? `its namespace has ${unmetRequirementInWords(elsewhere)}`
+          ? `its namespace ${unmetByNamespaceInWords(elsewhere, subject)}`
           : 'does not select it',
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
       ...(isNear && { near: true }),

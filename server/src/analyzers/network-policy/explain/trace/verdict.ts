@@ -5,6 +5,7 @@ import type { Reason } from '../../../explanation.ts'
 import { conditionsInWords } from '../../../truth.ts'
 import { type UnknownName, withUnknownNames } from '../../../unknown-names.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
+import type { OppositeVerdicts } from '../opposite-assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
@@ -38,6 +39,7 @@ export function findDecidingSides({ egress, ingress }: EvaluatedConnection): Sid
 export function describeConnectionVerdict(
   evaluated: EvaluatedConnection,
   { unknown, meant }: { unknown: readonly UnknownName[]; meant: Connection },
+  opposites: OppositeVerdicts,
   cluster: ManifestCluster,
   condition?: string,
 ): Reason {
@@ -49,12 +51,14 @@ export function describeConnectionVerdict(
   const [text = '', ...details] = isUnread
     ? [unreadInWords(first)]
     : likely === 'denied'
-      ? deciding.flatMap(side => denialInWords(side, asking))
+      ? deciding.flatMap(side => denialInWords(side, asking, opposites))
       : [allowedInWords(deciding)]
   const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
   const conditions = [...(condition ? [condition] : []), ...(open.length > 0 ? [conditionsInWords(open)] : [])]
   const assumed = sides.flatMap(side =>
-    assumptionsOfSide(side, cluster).map(assumption => assumptionInWords(assumption, side)),
+    assumptionsOfSide(side, cluster)
+      .filter(assumption => assumption !== 'ipBlock-pod-ip' || !opposites.ipBlocks)
+      .map(assumption => assumptionInWords(assumption, side)),
   )
   const reason = {
     text,
@@ -63,6 +67,7 @@ export function describeConnectionVerdict(
       ...(isUnread ? [] : deciding.flatMap(remarksOn)),
       ...new Set(sides.flatMap(rejectionsOf)),
       ...(ports?.notes ?? []),
+      ...[opposites.ipBlocks, opposites.namespaceLabels, opposites.untried].filter(line => line !== undefined),
       ...new Set(assumed.filter(assumption => !text.includes(assumption)).map(capitalize)),
     ],
     conditions,
@@ -120,8 +125,8 @@ function allowedInWords(sides: readonly SideResult[]): string {
   )
 }
 
-/** The rule to change, and then what its peer lacks. */
-function denialInWords(evaluated: SideResult, asking: ResolvedConnection): string[] {
+/** The rule to change, and then what its peer lacks, unless a line of `opposites` says so. */
+function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposites: OppositeVerdicts): string[] {
   const { side, subject, otherEnd: peerEndpoint, ruling } = evaluated
   if (ruling) return [`${capitalize(side)} ${rulingInWords(ruling)}`]
   const closest = findClosestNetworkRule(evaluated)
@@ -146,10 +151,11 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection): strin
   if (peerMatches !== false)
     return [`${title} ${describePortMismatch(closest.evaluation, asking, 'matches the peer, but ')}`]
   const near = peers.find(peer => isNearPeer(peer, peerEndpoint))
+  const isRepeated = near?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
   const direction = side === 'egress' ? 'to' : 'from'
   return [
     `${title} allows ${ports.length > 0 ? requestedPortInWords(asking.connection) : 'every port'}, but not ${direction} ${peerEndpoint.title}`,
-    ...(near ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, peerEndpoint)}`] : []),
+    ...(near && !isRepeated ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, peerEndpoint)}`] : []),
   ]
 }
 
