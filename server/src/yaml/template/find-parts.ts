@@ -56,7 +56,7 @@ function variableAt(text: string, at: number): TemplatePart | undefined {
 }
 
 /** A part that only writes text. */
-const OUTPUT = { kind: 'output', loop: false, indent: -1, newLine: false } as const
+export const OUTPUT = { kind: 'output', loop: false, indent: -1, newLine: false } as const
 
 /** FreeMarker writes conditions and loops as "<#if …>" and "</#if>". */
 function directiveAt(tag: string, start: number): TemplatePart {
@@ -81,7 +81,7 @@ function placeholdersAt(text: string, start: number): TemplatePart {
 const IN_NAMESPACE = String.raw`(?=[_<@%#({])(?<=^[ -]{0,80}namespace: ["']?[a-z\d-]{0,63})${SCRIPT_PLACEHOLDER.source}`
 /** YAML rejects these at the start of a value, or reads them as a mapping or a comment. "#@" is code of ytt. */
 const AS_VALUE = String.raw`(?=[@%#{])(?<=^[ -]{0,80}(?:name|namespace|cidr|port): )(?:(?![^}\n]{0,60}: )${SCRIPT_PLACEHOLDER.source}|#@ .{1,200})`
-/** "$NAME" of a shell and "%s" of printf are only variables in a name or a namespace. */
+/** "$NAME" of a shell and "%s" of printf in a name or a namespace. `bare-variables.ts` finds "$NAME" in other values. */
 const NAME_VARIABLE = /(?=[$%])(?<=\bname(?:space)?: ["']?[\w.-]{0,63})(?:\$[A-Z][A-Z0-9_]*|%s\b)/
 const DIRECTIVE =
   /<\/?#(?<!# .{0,200})(?:if|list|else|elseif|assign)\b[^<\n]{0,200}?>(?![^<(\n]{0,80}\))|<#--[^<]{0,2000}?-->/

@@ -2,22 +2,33 @@
  * kubectl applies valid YAML as it is, also if "{#" in one string or comment and "#}" in another look like a template. So
  * in valid YAML, nothing that looks like a template part may hide other content, and comments alone do not make a template.
  */
+
 import { findLastIndexBefore } from '../../base/search.ts'
 import { readValidYaml } from '../read-text.ts'
 import { childrenOf, isCollection, type Node, type Span } from '../tree.ts'
-import { findTemplateParts } from './find-parts.ts'
+import { findBareVariables, mayHaveBareVariables } from './bare-variables.ts'
+import { findTemplateParts, OUTPUT } from './find-parts.ts'
 import type { TemplatePart } from './part.ts'
 
 /** The template parts of a whole document. None if it is plain YAML. */
 export function findRealTemplateParts(text: string): TemplatePart[] {
   const parts = findTemplateParts(text)
-  const plain = parts.length > 0 ? readValidYaml(text) : undefined
+  const plain = parts.length > 0 || mayHaveBareVariables(text) ? readValidYaml(text) : undefined
   if (!plain) return parts
   const { root, comments } = plain
   const texts = [...leavesOf(root), ...comments].sort((a, b) => a.start - b.start)
-  const harmless = parts.filter(part => !hidesContent(part, texts))
+  const harmless = withVariables(
+    parts.filter(part => !hidesContent(part, texts)),
+    findBareVariables(text, root),
+  )
   // A part that starts with the "#" is a value that ytt or a script fills in.
   return harmless.every(({ start }) => endOfLast(comments, start - 1) > start) ? [] : harmless
+}
+
+/** Adds the variables that are not in a part yet, and keeps the order. */
+function withVariables(parts: readonly TemplatePart[], variables: readonly Span[]): TemplatePart[] {
+  const newVariables = variables.filter(({ start }) => endOfLast(parts, start) <= start)
+  return [...parts, ...newVariables.map(span => ({ ...span, ...OUTPUT }))].sort((a, b) => a.start - b.start)
 }
 
 /** Whether the part reaches out of the key, value or comment in which it starts, or from one of these to another. */
