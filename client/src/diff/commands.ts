@@ -8,7 +8,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { withoutDownloadCache } from '../../../server/src/api/answer-notes.ts'
+import { formatFileLine } from '../../../server/src/api/answer-notes.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
 import { isBaselineEnabled, type LastCommit } from '../baseline/last-commit.ts'
 import { createPagePanel } from '../page/panel.ts'
@@ -34,7 +34,7 @@ export function registerDiffCommand(context: ExtensionContext, server: Server, l
       if (!diff) return undefined
       commands.executeCommand('setContext', 'whichrule.compared', true)
       return renderDiffPage(title, diff, nonce, place => ({
-        text: `${withoutDownloadCache(workspace.asRelativePath(Uri.parse(place.uri)))}:${place.range.start.line + 1}`,
+        text: formatFileLine(workspace.asRelativePath(Uri.parse(place.uri)), place.range),
         place: { uri: place.isRemoved ? lastCommit.uriOf(place.uri) : place.uri, range: place.range },
       }))
     },

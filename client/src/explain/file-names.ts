@@ -1,7 +1,14 @@
-/** The shortest unique name of each file: the last part of its path, with as many parent folders as needed. */
+import { withoutDownloadCache } from '../../../server/src/api/answer-notes.ts'
+
+/**
+ * The shortest unique name of each file: the last part of its path, with as many parent folders as needed. The name of a
+ * downloaded file starts at its chart.
+ */
 export function shortestUniqueFileNames(uris: readonly string[]): Map<string, string> {
   const distinctUris = [...new Set(uris)]
   const nameOf = (uri: string): string => {
+    const downloadedPath = withoutDownloadCache(uri)
+    if (downloadedPath !== uri) return decoded(downloadedPath)
     const paths = distinctUris.filter(otherUri => otherUri !== uri).map(uriSegments)
     const segments = uriSegments(uri)
     const isTaken = (length: number) =>

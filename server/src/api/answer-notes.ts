@@ -3,6 +3,7 @@
 import type { AboutDeployments } from './deployment.ts'
 import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
 import type { Holder } from './permissions.ts'
+import type { Range } from './text.ts'
 
 /** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
 export const formatDeploymentLines = ({
@@ -79,7 +80,11 @@ export const formatHeadline = ({ word, extent }: Pick<Explanation, 'word' | 'ext
 
 /**
  * Shortens the path of a downloaded file to "app-1.2.0/templates/rbac.yaml". The folder of the cache means nothing to the
- * reader of a pull request. `cacheEntryPath` makes the names that this recognizes.
+ * reader. `cacheEntryPath` makes the names that this recognizes.
  */
 export const withoutDownloadCache = (path: string): string =>
   path.replace(/^.*[/\\]downloads[/\\]([^/\\]+)-[0-9a-f]{20}(?=[/\\])/, '$1')
+
+/** Words a place for people: "deploy/rbac.yaml:12". */
+export const formatFileLine = (path: string, { start }: Range): string =>
+  `${withoutDownloadCache(path)}:${start.line + 1}`

@@ -1,5 +1,5 @@
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
-import { withoutDownloadCache } from '../../api/answer-notes.ts'
+import { formatFileLine } from '../../api/answer-notes.ts'
 import type { Diff } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { inlineCode } from '../../base/markdown.ts'
@@ -37,7 +37,7 @@ export function formatDiff(
 const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends', '=': 'match' } as const
 
 function linesOf({ location, deployments, lines }: Block, paint: Paint): string[] {
-  const file = location && `${withoutDownloadCache(location.uri)}:${location.range.start.line + 1}`
+  const file = location && formatFileLine(location.uri, location.range)
   const place = location && `${location.isRemoved ? 'removed ' : ''}${location.object} at ${file}`
   // The name of a file already shows the folder or chart that it is in.
   const isEvident =

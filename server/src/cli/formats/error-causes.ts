@@ -1,3 +1,4 @@
+import { formatFileLine } from '../../api/answer-notes.ts'
 import type { RequestProblem } from '../../api/request.ts'
 import { toPrintableLine } from '../../base/printable.ts'
 import type { NameObject } from '../report.ts'
@@ -10,7 +11,7 @@ export function formatErrorCauses(
 ): string {
   if (format !== 'text') return `${JSON.stringify({ causes })}\n`
   const lines = causes.map(({ uri, range, message }) => {
-    const place = nameObject?.(uri, range) ?? `${uri}:${range.start.line + 1}`
+    const place = nameObject?.(uri, range) ?? formatFileLine(uri, range)
     return `${toPrintableLine(`${place}: ${message}`)}\n`
   })
   return lines.join('')

@@ -1,4 +1,11 @@
-import { formatDeploymentLines, formatHeadline, RESULT_OF_WORD, SIGNS, withPeriod } from '../../api/answer-notes.ts'
+import {
+  formatDeploymentLines,
+  formatFileLine,
+  formatHeadline,
+  RESULT_OF_WORD,
+  SIGNS,
+  withPeriod,
+} from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import { type OutlineRow, outlineAnswer } from '../../api/outline.ts'
 import type { Request } from '../../api/request.ts'
@@ -77,7 +84,7 @@ function text({ request, explanations }: AnsweredRequest, view: View): string {
 /** Conditions are next to their rule, and groups and notes have no line of their own. */
 function placeOf({ role, uri, range }: TraceStep, { nameObject }: View): string {
   if (role !== 'policy' && role !== 'rule') return ''
-  return toPrintableLine(nameObject?.(uri, range) ?? `${uri}:${range.start.line + 1}`)
+  return toPrintableLine(nameObject?.(uri, range) ?? formatFileLine(uri, range))
 }
 
 interface Branch {

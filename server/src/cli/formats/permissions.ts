@@ -2,6 +2,7 @@ import {
   formatBindingVia,
   formatDependsOnLines,
   formatDeploymentLines,
+  formatFileLine,
   formatHolderName,
   namespaceInWords,
   sourceInWords,
@@ -91,6 +92,6 @@ function table(rows: readonly TableRow[], paint: Paint): string[] {
 }
 
 const formatLocation = ({ uri, range }: { uri: string; range: Range }, nameObject: View['nameObject']): string =>
-  nameObject?.(uri, range) ?? `${uri}:${range.start.line + 1}`
+  nameObject?.(uri, range) ?? formatFileLine(uri, range)
 
 const lines = (texts: readonly string[]): string => `${texts.join('\n')}\n`

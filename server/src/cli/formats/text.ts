@@ -1,3 +1,4 @@
+import { withoutDownloadCache } from '../../api/answer-notes.ts'
 import type { Problem, RelatedPlace } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -88,7 +89,10 @@ function notes({ versions, related = [], uri }: Problem, nameObject?: NameObject
 }
 
 function relatedNote(place: RelatedPlace, uri: string, nameObject?: NameObject): string {
-  const where = place.uri === uri ? `line ${place.range.start.line + 1}` : `${place.uri}:${position(place.range)}`
+  const where =
+    place.uri === uri
+      ? `line ${place.range.start.line + 1}`
+      : `${withoutDownloadCache(place.uri)}:${position(place.range)}`
   return `${toPrintableLine(nameObject?.(place.uri, place.range) ?? where)}: ${toPrintableLine(place.message)}`
 }
 

@@ -1,4 +1,4 @@
-import { formatDeploymentLines, withoutDeployments } from '../../api/answer-notes.ts'
+import { formatDeploymentLines, formatFileLine, withoutDeployments } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listFirstTexts } from '../../base/wording.ts'
@@ -50,9 +50,7 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObje
   const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
     `    ${SIGN[allowed]} ${padPorts(ports)}  ${titlesInWords(titles)}  (${reason})`
   const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...mergeDeniedRows(lists).map(row)]
-  const head = members.map(
-    ({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? `${uri}:${range.start.line + 1}`}`,
-  )
+  const head = members.map(({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? formatFileLine(uri, range)}`)
   return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), ''].join('\n')
 }
 
