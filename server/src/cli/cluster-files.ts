@@ -17,6 +17,7 @@ import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { readProject } from '../workspace/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { openUserCache } from './cache.ts'
+import { findOtherKustomizeFiles } from './kustomize-files.ts'
 
 /** The nearest folder with .git, up to the current one. Outside of the current folder, there has to be one. */
 function repositoryAround(folder: string, cwd: string): string {
@@ -33,11 +34,13 @@ const withObjects = memoizeByObject((file: SourceFile) =>
 export function findEntryPointFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string) {
   const repositoryFiles = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
   const charts = new Set(repositoryFiles.flatMap(({ path }) => (isChartFile(path) ? resolvePath(path, '..') : [])))
+  const kustomizeFiles = findOtherKustomizeFiles(repositoryFiles, file => file.text())
+  const isManifest = (file: SourceFile) => isManifestFileName(file.path) || kustomizeFiles.has(file)
   const files = repositoryFiles.filter(
-    ({ path }) => isManifestFileName(path) || foldersAround(path).some(folder => charts.has(folder)),
+    file => isManifest(file) || foldersAround(file.path).some(folder => charts.has(folder)),
   )
   const project = readProject(
-    files.map(file => (isManifestFileName(file.path) ? withObjects(file) : file)),
+    files.map(file => (isManifest(file) ? withObjects(file) : file)),
     getDownloads(openUserCache()),
     createReuse(),
   )
@@ -48,8 +51,8 @@ export function findEntryPointFiles(definition: DeploymentDefinition, reader: Ch
   }
   const { entryPoints: deployed } = runSync(findEntryPoints(project, settings, createReuse()))
   if (deployed.length === 0) return undefined
-  const isReached = ({ path, unreadReason }: SourceFile) =>
-    unreadReason === undefined && isManifestFileName(path) && deployed.some(deployment => deployment.files.has(path))
+  const isReached = (file: SourceFile) =>
+    file.unreadReason === undefined && isManifest(file) && deployed.some(deployment => deployment.files.has(file.path))
   return {
     manifests: files.filter(isReached).map(({ uri }) => uri),
     others: files.filter(file => !isReached(file) || project.charts.isOfChart(file.path)),

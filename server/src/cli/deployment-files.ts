@@ -7,16 +7,13 @@ import { decodeText } from '../node/files/decode.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { isFileAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
-import {
-  KUSTOMIZATION_FILES,
-  listKustomizationInputs,
-  readKustomization,
-} from '../workspace/kustomize/kustomization.ts'
+import { KUSTOMIZATION_FILES } from '../workspace/kustomize/kustomization.ts'
 import { isEntryFile } from '../workspace/project.ts'
-import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
 import { findEntryPointFiles } from './cluster-files.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
 import { formatDeploymentOption, type NamedDeployment } from './deployment.ts'
+import { parseKustomizationInputs } from './kustomize-files.ts'
 
 /** The files that a deployment is built from. */
 export interface DeploymentFiles {
@@ -105,11 +102,7 @@ export function listKustomizationFiles(reader: ChartReader, folder: string, cwd:
   for (const uri of manifests) {
     if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
     const { text } = decodeText(reader.tree.read(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))
-    for (const path of fileOfText({ uri, text })
-      .documents()
-      .flatMap(readKustomization)
-      .flatMap(listKustomizationInputs))
-      add(path)
+    for (const path of parseKustomizationInputs(uri, text)) add(path)
   }
   return { manifests: [...manifests], skipped }
 }

@@ -5,10 +5,12 @@ import { compileGlob, isGlob } from '../config/glob.ts'
 import { cacheEntriesFolder, downloadCacheFolder } from '../node/download/cache.ts'
 import { createPathCheck, isPathWithin } from '../node/files/boundary.ts'
 import { withForwardSlashes } from '../node/files/configuration.ts'
+import { decodeText } from '../node/files/decode.ts'
 import { isDamagedPath } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
 import { type FoundFile, isFileAt, listFilesBelow, relativePathBelow } from '../node/files/walk.ts'
 import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
+import { findOtherKustomizeFiles } from './kustomize-files.ts'
 import type { Terminal } from './terminal.ts'
 
 /** An input: a file, or an open descriptor such as standard input. */
@@ -103,7 +105,10 @@ function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
   const prefix = withForwardSlashes(word).replace(/\/+$/, '')
   const files = filesInNamed(tree, path, cwd)
   const samples = sampleFilesOfOtherTools(files.map(file => file.path))
-  const wanted = files.filter(file => !file.isFile || isManifestFileName(file.path) || samples.has(file.path))
+  const kustomizeFiles = findOtherKustomizeFiles(files, file => readTextOrNothing(tree, file))
+  const wanted = files.filter(
+    file => !file.isFile || isManifestFileName(file.path) || samples.has(file.path) || kustomizeFiles.has(file),
+  )
   if (wanted.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
   const goFiles = files.filter(
     file => file.isFile && isGoFile(file.path) && isGoSource(relativePathBelow(path, file.path)),
@@ -113,6 +118,15 @@ function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
     if (below === '') return inputOf(withForwardSlashes(word), file, 0)
     return inputOf(prefix === '.' ? below : `${prefix}/${below}`, file, below.split('/').length)
   })
+}
+
+/** Reads a file ahead of the others. If that fails, reading the inputs reports it. */
+function readTextOrNothing(tree: FileTree, { path, problem }: FoundFile): string {
+  try {
+    return problem === undefined ? decodeText(tree.read(path, INPUT_LIMITS.foundFileBytes)).text : ''
+  } catch {
+    return ''
+  }
 }
 
 function ofGlob(tree: FileTree, word: string, cwd: string): InputFile[] {

@@ -158,10 +158,11 @@ function handleBackgroundResults(connection: Connection, session: Session, updat
   const { client, documents, scopes, reports, workspace, downloadCache, workspaceProblems } = session
   workspace.onRead(updates.refreshAll)
   downloadCache.onChanged(updates.refreshAll)
-  // A template can read a file with any name. Without charts, most of these events would be useless.
+  // A template or a kustomization can read a file with any name. Otherwise most of these events would be useless.
   const watchAllFiles = once(
     () => client.registers.watchedFiles && watchFiles(connection, 'charts', [{ globPattern: '**/*' }]),
   )
+  workspace.onKustomizeFiles(watchAllFiles)
   workspace.onListed(({ charts, configurationFor }) => {
     if (charts.chartUris.size > 0) watchAllFiles()
     // Configurations that come from the client are only known after the listing.

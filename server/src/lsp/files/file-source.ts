@@ -48,8 +48,15 @@ export interface ListedFiles {
   charts: ChartFolders
   /** Absent if the server reads configurations from its own file system. */
   configurationFor?: FindConfiguration | undefined
-  /** `isValues` says that a deployment names the file as Helm values, so its content is kept whatever its name is. */
-  read(uri: string, isValues: boolean): Promise<SourceFile | undefined>
+  read(uri: string, use?: FileUse): Promise<SourceFile | undefined>
+}
+
+/** What names a file. Its content is then kept whatever its name is. */
+export interface FileUse {
+  /** A deployment names it as Helm values. */
+  isValues?: boolean
+  /** A kustomization names it as a resource or a patch. */
+  isForKustomize?: boolean
 }
 
 export type ListFiles = (folders: readonly string[]) => Promise<ListedFiles>
@@ -106,11 +113,11 @@ const createNotices = (connection: Connection): Notices => ({
 function createLimitedReader(source: FileSource, charts: ChartFolders, notices: Notices): ListedFiles['read'] {
   const hasRoomForManifest = createManifestRoom()
   const hasRoomForData = createDataRoom()
-  return async (uri, isValues) => {
+  return async (uri, use = {}) => {
     const content = await source.read(uri).catch(error => (error instanceof Error ? error : new Error(`${error}`)))
     if (content instanceof Error) return notices.skipFile(uri, content.message)
     if (content === undefined) return undefined
-    const { file, countsAs } = toSourceFile(uri, content, charts, isValues)
+    const { file, countsAs } = toSourceFile(uri, content, charts, use)
     if (countsAs === 'data' && !hasRoomForData(uri, content.length)) {
       notices.warnOnce(TOO_MUCH_DATA)
       return notices.skipFile(uri, 'the files of the workspace are too large')
@@ -138,16 +145,19 @@ export function toSourceFile(
   uri: string,
   content: NonNullable<Content>,
   charts: ChartFolders,
-  isValues: boolean,
+  { isValues, isForKustomize }: FileUse,
 ): { file: SourceFile; countsAs?: 'manifest' | 'data' } {
   const text = typeof content === 'string' ? content : ''
   if (isGoFile(uri) && mayHaveGoMarkers(text)) return { file: savedFile(uri, text, 'none'), countsAs: 'data' }
   const isInChart = charts.chartFileOf(uri) !== undefined
   const hasObjects =
-    isManifestFileName(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
+    (isForKustomize || isManifestFileName(uri)) &&
+    mayBeManifest({ uri, text }) &&
+    (!isInChart || MAY_HAVE_OBJECT.test(text))
   // Any YAML file can have the values of a release. Other files are kept without their text, so that a kustomization
   // that lists one does not report it as missing.
-  if (!hasObjects && !isInChart && !isValues && !mayBeDataFile(uri)) return { file: savedFile(uri, '', 'none') }
+  const isData = isInChart || isValues || isForKustomize || mayBeDataFile(uri)
+  if (!hasObjects && !isData) return { file: savedFile(uri, '', 'none') }
   if (!hasObjects) return { file: savedFile(uri, content, 'none'), countsAs: 'data' }
   if (charts.isForHelm(uri)) return { file: savedFile(uri, content, 'if named'), countsAs: 'data' }
   return { file: savedFile(uri, content, 'all'), countsAs: 'manifest' }

@@ -9,13 +9,15 @@ import {
   mayHaveGoMarkers,
 } from '../../base/file-names.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
+import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
 import { editedFile, type SourceFile } from '../../workspace/source-file.ts'
 import { PREVIEW_SCHEME, RENDERED_SCHEME } from '../protocol.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import { createFileGroup, type FileGroup } from './file-groups.ts'
 import { findChartFolders, mayHaveRole } from './file-kinds.ts'
-import { type Content, isOnlyForMarkers, type ListedFiles, toSourceFile } from './file-source.ts'
+import { type Content, type FileUse, isOnlyForMarkers, type ListedFiles, toSourceFile } from './file-source.ts'
+import { createKustomizeFiles } from './kustomize-files.ts'
 import { isWalkthroughUri, WALKTHROUGH_SCHEME } from './shared-uris.ts'
 
 export interface FileStore {
@@ -39,6 +41,8 @@ export interface FileStore {
    * before a role was read.
    */
   takeUnreadGoFiles(): string[]
+  /** Returns the files with other names than manifests that kustomizations have begun or ceased to name, each only once. */
+  takeChangedKustomizeFiles(): string[]
   /** The Go files that were read and have markers. */
   markerFiles(): string[]
   /**
@@ -96,6 +100,7 @@ export function createFileStore(
   const syncedRevisions = new Map<string, number>()
   const unreadGoFiles = new Set<string>()
   const markerFiles = new Set<string>()
+  const kustomizeFiles = createKustomizeFiles(uri => isInFolders(uri))
   let hasRoles = false
 
   const folderPrefixes = folders.map(folder => folder.replace(/\/?$/, '/'))
@@ -146,6 +151,7 @@ export function createFileStore(
     const kept = file && withoutObjectsIfIgnored(file)
     groupOf(uri).put(uri, belongsInGroup(uri) ? kept : undefined)
     for (const group of groupsWithValuesFile(uri)) group.put(uri, kept)
+    if (isKustomization(uri) && !hasOwnGroup(uri)) kustomizeFiles.putKustomization(uri, groupOf(uri).fileAt(uri))
     if (file && isGoFile(uri) && mayHaveGoMarkers(file.text())) markerFiles.add(uri)
     else markerFiles.delete(uri)
   }
@@ -172,7 +178,7 @@ export function createFileStore(
       unreadGoFiles.add(uri)
       return false
     }
-    const saved = await files.read(uri, false)
+    const saved = await files.read(uri)
     const file = saved && mayHaveGoMarkers(saved.text()) ? saved : undefined
     if (file?.text() === fileAt(uri)?.text()) return false
     putInGroups(uri, file)
@@ -186,21 +192,24 @@ export function createFileStore(
     return uris
   }
 
-  /**
-   * Whether a file is worth reading: it is named like a manifest or like another tool's file, is in a chart, or is
-   * already stored.
-   */
+  const isManifest = (uri: string): boolean => isManifestFileName(uri) || kustomizeFiles.has(uri)
+
+  const useOf = (uri: string): FileUse => ({
+    isValues: groupsWithValuesFile(uri).length > 0,
+    isForKustomize: kustomizeFiles.has(uri),
+  })
+
+  /** Whether a file is worth reading: it is a manifest, is named like another tool's file, is in a chart, or is already stored. */
   const canAffectResults = (uri: string): boolean =>
-    isManifestFileName(uri) ||
+    isManifest(uri) ||
     findOtherToolByFileName(uri) !== undefined ||
     files.charts.chartFileOf(uri) !== undefined ||
     fileAt(uri) !== undefined
 
   /** Reads a saved manifest, values file or file of a chart into its groups, and returns whether it has changed. */
   async function readManifest(uri: string): Promise<boolean> {
-    const isValues = groupsWithValuesFile(uri).length > 0
-    const file =
-      isValues || (canAffectResults(uri) && belongsInGroup(uri)) ? await files.read(uri, isValues) : undefined
+    const use = useOf(uri)
+    const file = use.isValues || (canAffectResults(uri) && belongsInGroup(uri)) ? await files.read(uri, use) : undefined
     const previous = fileAt(uri)
     hasRoles ||= mayHaveRole(file?.text() ?? '')
     if (documents.get(uri)) {
@@ -212,7 +221,9 @@ export function createFileStore(
     const isChanged =
       previous?.text() !== file?.text() ||
       previous?.bytes !== file?.bytes ||
-      previous?.unreadReason !== file?.unreadReason
+      previous?.unreadReason !== file?.unreadReason ||
+      // A chart's file has the same text as before when a kustomization begins to name it.
+      (use.isForKustomize === true && previous?.objects().length !== file?.objects().length)
     putInGroups(uri, isChanged ? file : previous)
     // The objects are parsed now, between pauses. Parsing those of all files at once would block the first request.
     if (!file?.isForHelm) fileAt(uri)?.objects()
@@ -236,12 +247,10 @@ export function createFileStore(
     return [...contents].flatMap(([uri, content]) => {
       const valuesGroups = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
       const isListed =
-        isInFolders(uri) && belongsInGroup(uri) && (isManifestFileName(uri) || charts.chartFileOf(uri) !== undefined)
+        isInFolders(uri) && belongsInGroup(uri) && (isManifest(uri) || charts.chartFileOf(uri) !== undefined)
       const homeGroups = isListed || groupOf(uri).fileAt(uri) ? [groupNameOf(uri)] : []
       const file =
-        content === undefined
-          ? undefined
-          : withoutObjectsIfIgnored(toSourceFile(uri, content, charts, valuesGroups.length > 0).file)
+        content === undefined ? undefined : withoutObjectsIfIgnored(toSourceFile(uri, content, charts, useOf(uri)).file)
       return [...homeGroups, ...valuesGroups].map(group => ({ group, uri, file }))
     })
   }
@@ -253,6 +262,7 @@ export function createFileStore(
     groupOf,
     sync,
     takeUnreadGoFiles,
+    takeChangedKustomizeFiles: kustomizeFiles.takeChanges,
     versionsOf,
     read: uri => (isOnlyForMarkers(uri, files.charts) ? readGoFile(uri) : readManifest(uri)),
     markerFiles: () => [...markerFiles],
@@ -268,7 +278,7 @@ export function createFileStore(
     },
     groupNames: () => [...groups.keys()].filter(name => !hasOwnGroup(name) && !isWalkthroughUri(name)),
     uris: () => [...groups.values()].flatMap(group => group.uris()),
-    isChecked: uri => isInFolders(uri) && (isManifestFileName(uri) || isTemplate(uri)),
+    isChecked: uri => isInFolders(uri) && (isManifest(uri) || isTemplate(uri)),
     valuesFiles: () => [...groups.values()].flatMap(({ values }) => [...values]),
   }
 }

@@ -41,6 +41,8 @@ export interface Workspace {
   onRead(listener: () => void): void
   /** Calls back when the charts and the configurations of the folders are known. */
   onListed(listener: (files: ListedFiles) => void): void
+  /** Calls back when a kustomization names a file that is not named like a manifest. */
+  onKustomizeFiles(listener: () => void): void
   configurationFor: FindConfiguration
   /** The URI that the configuration of a file has, or would have. It is the same for related files. */
   groupNameOf(uri: string): string
@@ -89,6 +91,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     for (const listener of readListeners) listener()
   }
   const listListeners: ((files: ListedFiles) => void)[] = []
+  const kustomizeFileListeners: (() => void)[] = []
   const kubernetesVersions = new Map<string, string | undefined>()
   const createReading = (folders: readonly string[], hasAnsweredEarly = false): Reading => ({
     store: createFileStore(folders, host.configurationFor, documents, downloadCache.contains),
@@ -97,11 +100,26 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
   })
   let currentReading = createReading([])
 
+  /** Takes in the editor's texts, and starts to read the files that were closed or that an edited kustomization names. */
+  function syncOpenFiles(): void {
+    const reading = currentReading
+    const closedUris = reading.store.sync()
+    if (closedUris.length > 0) void readAgain(closedUris)
+    const namedUris = reading.isRead ? takeChangedKustomizeFiles(reading) : []
+    if (namedUris.length > 0) reading.done = reading.done?.then(() => readAgain(namedUris))
+  }
+
+  /** Returns the files that have to be read because kustomizations have changed, and tells the listeners of them. */
+  function takeChangedKustomizeFiles({ store }: Reading): string[] {
+    const uris = store.takeChangedKustomizeFiles()
+    if (uris.length > 0) for (const listener of kustomizeFileListeners) listener()
+    return uris
+  }
+
   /** Returns the current snapshot of a file's group, with the editor's text for open files. */
   function takeSnapshot(uri: string): Snapshot {
+    syncOpenFiles()
     const { store } = currentReading
-    const closedUris = store.sync()
-    if (closedUris.length > 0) void readAgain(closedUris)
     // Each file that is read would start the build again, so saved files only join the snapshot after all were read.
     const isIncluded = (file: string) => currentReading.isRead || documents.get(file) !== undefined
     const kubernetesVersion = kubernetesVersions.get(store.groupNameOf(uri))
@@ -142,9 +160,10 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     }
     const isChanged = await readFiles(reading, uris)
     if (!reading.isRead) return
+    const hasNewResources = await readFiles(reading, takeChangedKustomizeFiles(reading))
     // One of the files can have the first role of the workspace, and only then are the Go files read.
     const hasNewMarkers = await readFiles(reading, reading.store.takeUnreadGoFiles())
-    if (reading === currentReading && (isChanged || hasNewMarkers)) notifyRead()
+    if (reading === currentReading && (isChanged || hasNewResources || hasNewMarkers)) notifyRead()
   }
 
   async function listAgain(): Promise<void> {
@@ -173,6 +192,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     await reading.listed
     await readFiles(reading, store.files().uris)
     await readFiles(reading, store.valuesFiles())
+    await readFiles(reading, takeChangedKustomizeFiles(reading))
     await readFiles(reading, store.takeUnreadGoFiles())
     reading.isRead = true
     if (reading === currentReading && reading.hasAnsweredEarly) notifyRead()
@@ -210,6 +230,9 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
       for (let reading: Reading | undefined; reading !== currentReading; ) {
         reading = currentReading
         await reading.done
+        // An open kustomization can name further files, which are then awaited as well.
+        syncOpenFiles()
+        await reading.done
         await whenBuilt(uri)
       }
       return takeSnapshot(uri)
@@ -238,6 +261,7 @@ export function watchWorkspace({ host, list, documents, progress, downloadCache 
     isChecked: uri => currentReading.store.isChecked(uri),
     onRead: listener => void readListeners.push(listener),
     onListed: listener => void listListeners.push(listener),
+    onKustomizeFiles: listener => void kustomizeFileListeners.push(listener),
     configurationFor: uri => currentReading.store.configurationFor(uri),
     groupNameOf: uri => currentReading.store.groupNameOf(uri),
     groupsWhenRead: async () => (await storeWhenRead()).groupNames(),

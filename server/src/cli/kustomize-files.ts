@@ -1,0 +1,37 @@
+/** kustomize reads a resource or a patch whatever its name is, so the search for manifests does not find all of them. */
+
+import { isManifestFileName } from '../base/file-names.ts'
+import {
+  isKustomization,
+  listKustomizationInputs,
+  readKustomization,
+  resolvePath,
+} from '../workspace/kustomize/kustomization.ts'
+import { fileOfText } from '../workspace/source-file.ts'
+
+const splitWords = (text: string): string[] => text.match(/[^\s"',:[\]{}/\\]+/g) ?? []
+
+/**
+ * Finds the files that are not named like manifests, and that a kustomization among the files takes in. A kustomization
+ * is only parsed if its text has the name of such a file.
+ */
+export function findOtherKustomizeFiles<File extends { path: string }>(
+  files: readonly File[],
+  readText: (file: File) => string,
+): Set<File> {
+  const otherFiles = files.filter(({ path }) => !isManifestFileName(path))
+  const kustomizations = files.filter(({ path }) => isKustomization(path))
+  if (otherFiles.length === 0 || kustomizations.length === 0) return new Set()
+  const lastWords = new Set(otherFiles.map(({ path }) => splitWords(path.normalize()).at(-1)))
+  const inputPaths = new Set(
+    kustomizations.flatMap(file => {
+      const text = readText(file)
+      return splitWords(text).some(word => lastWords.has(word)) ? parseKustomizationInputs(file.path, text) : []
+    }),
+  )
+  return new Set(inputPaths.size === 0 ? [] : otherFiles.filter(({ path }) => inputPaths.has(resolvePath(path))))
+}
+
+/** Lists the files and folders that the kustomization with this text needs. */
+export const parseKustomizationInputs = (uri: string, text: string): string[] =>
+  fileOfText({ uri, text }).documents().flatMap(readKustomization).flatMap(listKustomizationInputs)

@@ -1,0 +1,63 @@
+/** kustomize reads a resource or a patch whatever its name is, so the listing of a folder does not have all of them. */
+
+import { isManifestFileName } from '../../base/file-names.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import {
+  KUSTOMIZATION_FILES,
+  listKustomizationInputs,
+  readKustomization,
+} from '../../workspace/kustomize/kustomization.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
+import { encodeUriSegment } from './file-kinds.ts'
+
+/** The files that kustomizations take in, and that are not named like manifests. They need not exist. */
+export interface KustomizeFiles {
+  has(uri: string): boolean
+  /** Notes the current version of a kustomization. Without `file`, it is gone. */
+  putKustomization(uri: string, file: SourceFile | undefined): void
+  /** Returns the files that kustomizations have begun or ceased to name since the last call. */
+  takeChanges(): string[]
+}
+
+/** Creates an empty record of what kustomizations name. It only ever has the files that `canRead` accepts. */
+export function createKustomizeFiles(canRead: (uri: string) => boolean): KustomizeFiles {
+  const kustomizations = new Map<string, SourceFile>()
+  let namedUris = new Set<string>()
+  let isStale = false
+  const hasKustomization = (folder: string) => KUSTOMIZATION_FILES.some(name => kustomizations.has(`${folder}/${name}`))
+  return {
+    has: uri => namedUris.has(uri),
+    putKustomization(uri, file) {
+      isStale ||= file !== kustomizations.get(uri)
+      if (file) kustomizations.set(uri, file)
+      else kustomizations.delete(uri)
+    },
+    takeChanges() {
+      if (!isStale) return []
+      isStale = false
+      const earlierUris = namedUris
+      const inputUris = [...kustomizations.values()].flatMap(listOtherInputUris)
+      namedUris = new Set(inputUris.filter(uri => !hasKustomization(uri) && canRead(uri)))
+      return [...earlierUris, ...namedUris].filter(uri => earlierUris.has(uri) !== namedUris.has(uri))
+    },
+  }
+}
+
+/** Lists the URIs of a kustomization's inputs that are not named like manifests. Most of them are folders. */
+const listOtherInputUris = memoizeByObject((kustomization: SourceFile): string[] =>
+  kustomization
+    .documents()
+    .flatMap(readKustomization)
+    .flatMap(listKustomizationInputs)
+    .filter(path => !isManifestFileName(path))
+    .map(path => toUriNear(kustomization, path)),
+)
+
+/** Encodes a path as a URI. The folders that it shares with the file keep the client's spelling. */
+function toUriNear(file: SourceFile, path: string): string {
+  const segments = path.split('/')
+  const sharedCount = file.path
+    .split('/')
+    .findIndex((segment, index, { length }) => segment !== segments[index] || index === length - 1)
+  return [...file.uri.split('/').slice(0, sharedCount), ...segments.slice(sharedCount).map(encodeUriSegment)].join('/')
+}
