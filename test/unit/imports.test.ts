@@ -24,8 +24,8 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers',
   node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',
-  cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: diff',
-  lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver diff',
+  cli: 'api base yaml kubernetes objects cluster request analyzers rules config workspace features output node node: diff',
+  lsp: 'api base yaml kubernetes objects cluster request analyzers rules config workspace features output node node: vscode-languageserver diff',
   generated: 'ajv',
   client: 'api base kubernetes lsp vscode vscode-languageclient',
 }
@@ -71,11 +71,17 @@ test('Folders import only what they may know', () => {
     const allowed = MAY_IMPORT[from.replace(/^analyzers\/.*/, 'analyzers/*')]?.split(' ')
     if (from === '') return []
     assert.ok(allowed, `ARCHITECTURE.md and this test have to say what ${from} may import`)
-    return (imports.get(file) ?? [])
-      .filter(name => !name.endsWith('.json'))
-      .filter(name => folderOf(name) !== from && !allowed.includes(folderOf(name)))
-      .filter(name => !(KNOW_ANALYZERS.some(path => file.startsWith(path)) && folderOf(name).startsWith('analyzers/')))
-      .map(name => `${file} imports ${name}`)
+    return (
+      (imports.get(file) ?? [])
+        .filter(name => !name.endsWith('.json'))
+        .filter(name => folderOf(name) !== from && !allowed.includes(folderOf(name)))
+        .filter(
+          name => !(KNOW_ANALYZERS.some(path => file.startsWith(path)) && folderOf(name).startsWith('analyzers/')),
+        )
+        // The choice of deployments has to know what each kind reads.
+        .filter(name => !(['workspace', 'features'].includes(from) && name.endsWith('/reads.ts')))
+        .map(name => `${file} imports ${name}`)
+    )
   })
   assert.deepEqual(crossings, [])
 })

@@ -18,7 +18,7 @@ export function registerDownloadCommand(context: ExtensionContext, server: Serve
   commands.executeCommand('setContext', 'whichrule.runsPrograms', runsPrograms)
   context.subscriptions.push(
     provideDownloadedFiles(),
-    commands.registerCommand(DOWNLOAD.command, async () => {
+    commands.registerCommand('whichrule.download', async () => {
       if (isRunning || !server.canDownload()) return
       isRunning = true
       await chooseAndDownload(server).finally(() => {

@@ -1,9 +1,10 @@
 /** Limits what is read from folders in total, because all of it is in memory at the same time. */
+
 import { resolve } from 'node:path'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { isFileAt } from '../node/files/walk.ts'
-import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
+import { CHART_FILE, chartFoldersAround } from '../workspace/charts/chart-paths.ts'
 import { resolvePath } from '../workspace/kustomize/kustomization.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
 import type { Terminal } from './terminal.ts'

@@ -5,17 +5,18 @@ import { resolve } from 'node:path'
 import { DOWNLOAD_ADVICE } from '../api/answer-notes.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
+import type { Gap } from '../cluster/gap.ts'
+import { canBeDownloaded, failedTemplateOf, isBuildError } from '../cluster/gap.ts'
 import { listAllGaps, loadAllDeployments } from '../features/query/deployments.ts'
+import { createAppliedTest } from '../features/query/missing-sources.ts'
 import type { Deployment } from '../workspace/deployment.ts'
 import { isSwitchedOn } from '../workspace/deployment.ts'
 import { isInsideFolder } from '../workspace/gitops/repository.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
-import { describeUnlisted } from '../workspace/unlisted.ts'
+import { describeUnlisted, listUnlistedKinds } from '../workspace/unlisted.ts'
 import type { OpenGroup } from './group.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
-
-type Gap = Deployment['gaps'][number]
 
 const isAbout = ({ snapshot, deployment }: OpenGroup, { path }: Deployment): boolean =>
   deployment === undefined || snapshot.nameOf(path) === deployment
@@ -41,14 +42,14 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isN
       gaps: gapsToReport(deployment, opened).filter(isNew),
     })),
   )
-  const unlisted = deploymentGaps.flatMap(({ gaps }) => gaps.flatMap(gap => gap.unlisted ?? []))
+  const unlisted = deploymentGaps.flatMap(({ gaps }) => listUnlistedKinds(gaps))
   if (unlisted.length > 0) err(`whichrule: ${describeUnlisted(unlisted).note}.`)
-  const listedDeploymentGaps = deploymentGaps.filter(({ gaps }) => !gaps.some(gap => gap.unlisted))
+  const listedDeploymentGaps = deploymentGaps.filter(({ gaps }) => listUnlistedKinds(gaps).length === 0)
   const shown = listedDeploymentGaps
     .flatMap(({ gaps, ...of }) =>
-      gaps.filter(({ object, isError }) => isError || !object).map((gap, rank) => ({ ...of, gap, rank })),
+      gaps.filter(gap => isBuildError(gap) || !gap.object).map((gap, rank) => ({ ...of, gap, rank })),
     )
-    .sort((a, b) => a.rank - b.rank || Number(!a.gap.isError) - Number(!b.gap.isError))
+    .sort((a, b) => a.rank - b.rank || Number(!isBuildError(a.gap)) - Number(!isBuildError(b.gap)))
     .slice(0, DISPLAY_LIMITS.names)
   for (const { gap, deployment, opened } of shown) err(describe(gap, deployment, opened, cwd))
   const count = listedDeploymentGaps.flatMap(({ gaps }) => gaps).length
@@ -56,7 +57,11 @@ export function reportGaps(groups: readonly OpenGroup[], terminal: Terminal, isN
     err(
       `whichrule: the deployments have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule deployments".`,
     )
-  if (listedDeploymentGaps.some(({ gaps }) => gaps.some(gap => gap.remote))) adviseDownload(terminal)
+  const isApplied = createAppliedTest(deploymentGaps.map(({ deployment }) => deployment))
+  const needsDownload = listedDeploymentGaps.some(({ deployment, gaps }) =>
+    gaps.some(gap => canBeDownloaded(gap) && isApplied(gap, deployment)),
+  )
+  if (needsDownload) adviseDownload(terminal)
 }
 
 export const adviseDownload = ({ err }: Terminal): void => err(`whichrule: ${DOWNLOAD_ADVICE}.`)
@@ -85,7 +90,8 @@ export function reportMissingBases(groups: readonly OpenGroup[], terminal: Termi
 export const reportOtherGaps = (groups: readonly OpenGroup[], terminal: Terminal): void =>
   reportGaps(groups, terminal, gap => !isOnDisk(gap, terminal.cwd))
 
-const isOnDisk = ({ missing }: Gap, cwd: string): boolean => missing !== undefined && existsSync(resolve(cwd, missing))
+const isOnDisk = ({ cause }: Gap, cwd: string): boolean =>
+  cause.type === 'missing' && existsSync(resolve(cwd, cause.path))
 
 /** Nothing is reported about the kustomizations and templates that were only read because they are around the files. */
 function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): Gap[] {
@@ -96,24 +102,24 @@ function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): G
   const templates = once(() => [...deployment.files].filter(path => path.includes('templates/')).map(fileAt))
   // A file that is skipped was reported when it was found.
   return listAllGaps(deployment, snapshot)
-    .filter(({ isUnread }) => !isUnread)
+    .filter(({ cause }) => cause.type !== 'unread')
     .filter(
-      ({ template }) =>
-        template === undefined || !templates().some(file => isAround(file) && file?.text() === template),
+      gap =>
+        !failedTemplateOf(gap) || !templates().some(file => isAround(file) && file?.text() === failedTemplateOf(gap)),
     )
 }
 
 function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: OpenGroup, cwd: string): string {
   const name = snapshot.nameOf(path)
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
-  if (source === 'chart' && gap.dependency !== undefined) {
+  if (source === 'chart' && gap.cause.type === 'dependency') {
     const isAlone = !group.definitions && snapshot.project().files.every(file => isInsideFolder(file.path, path))
     const option = `--helm ${name} if it is next to this chart`
-    if (gap.remote) return isAlone ? `${start} Use ${option}.` : start
+    if (canBeDownloaded(gap)) return isAlone ? `${start} Use ${option}.` : start
     return `${start} Run "helm dependency build"${isAlone ? `, or use ${option}` : ''}.`
   }
-  if (gap.remote) return start
-  if (gap.isError || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
-  if (gap.missing === undefined) return `${start} To let kubectl build it, use --kustomize ${name} --external.`
+  if (canBeDownloaded(gap)) return start
+  if (isBuildError(gap) || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
+  if (gap.cause.type !== 'missing') return `${start} To let kubectl build it, use --kustomize ${name} --external.`
   return isOnDisk(gap, cwd) && !group.definitions ? `${start} To include them, use --kustomize ${name} instead.` : start
 }

@@ -1,52 +1,74 @@
 import type { RemoteSource } from '../api/download.ts'
+import { isDns1123Label } from '../kubernetes/names.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { hasPlaceholder } from '../yaml/placeholder.ts'
+import { canBecomeText, hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { Node } from '../yaml/tree.ts'
 
 /** A source of further objects, which are not known. */
 export interface Gap {
   /** What an answer then depends on: "the objects from https://example.com/app.yaml". */
   reason: string
+  cause: GapCause
+  scope: GapScope
+  /** The one that makes a controller apply them. */
+  object?: KubernetesObject
+  /** What decides its content. If it has these, a diff compares nothing else. */
+  inputs?: readonly GapInput[] | undefined
+}
+
+export type GapCause =
+  /** It is on a server. `source` is set if `whichrule download` can get it. */
+  | { type: 'remote'; source?: RemoteSource | undefined }
+  /** A chart lacks this dependency. */
+  | { type: 'dependency'; name: string; source: RemoteSource | undefined }
+  /** A file or folder is not among the files. */
+  | { type: 'missing'; path: string }
+  /** A file exists, and was skipped. */
+  | { type: 'unread' }
+  /** The real tool fails too. For a chart, `template` is the text of the template. */
+  | { type: 'failure'; template?: string | undefined }
+  /** `title` is the `changedBy` of the objects that are rendered without these values. */
+  | { type: 'values'; title: string }
+  /** Only the real tool can build it. `paths` are the files that say what it contains. */
+  | { type: 'unsupported'; paths?: readonly string[] }
+  /** A rule generates objects for whatever else is in the cluster. */
+  | { type: 'generation' }
+  /** A limit has left it out. */
+  | { type: 'limit' }
+  | ({ type: 'unlisted' } & UnlistedKind)
+
+/** Objects in a running cluster that the user of a context cannot list. */
+export interface UnlistedKind {
+  context: string
+  singular: string
+  plural: string
+}
+
+/** The objects that a gap can have. */
+export interface GapScope {
+  namespaces: GapNamespaces
   /** Default: any. */
   kinds?: readonly string[] | undefined
   /** Those of its NetworkPolicies. Default: both. */
   policyTypes?: readonly string[] | undefined
-  /** Its objects are in this namespace, or about the accounts in it. Default: any. */
-  namespace?: string | undefined
-  /** Its objects are in any namespace but this one. */
-  outside?: string | undefined
-  /** The path of a file or folder that is not among the files. */
-  missing?: string
-  /** A file exists, and was skipped. */
-  isUnread?: boolean
-  /** The name of a dependency that a chart lacks. */
-  dependency?: string
-  /** Where `whichrule download` can get it. */
-  remote?: RemoteSource | undefined
-  /** What decides its content. If it has these, a diff compares nothing else. */
-  inputs?: readonly GapInput[] | undefined
-  /** A mistake in the files causes it, and not something that is elsewhere. */
-  isError?: boolean
-  /** For unknown values: the `changedBy` of the objects that are rendered without them. */
-  values?: string | undefined
-  /** The text of the template that fails. */
-  template?: string | undefined
-  /** The paths of the files that say what it contains. */
-  sources?: readonly string[]
-  /** Without a namespace, in an entry point: those of its application. It is not a gap of other applications. */
-  near?: readonly string[] | undefined
-  /** It also concerns what other deployments and applications contain. */
-  isClusterWide?: boolean
-  /** Its deployment joins every cluster, whatever else it has: for a rule that generates objects, or what a limit has left out. */
-  isForAll?: boolean
   /** It only grants permissions to the service accounts with these names. */
   accounts?: readonly string[]
-  /** The one that makes a controller apply them. */
-  object?: KubernetesObject
-  /** The objects are in a running cluster, and the user of this context cannot list them. */
-  unlisted?: { context: string; singular: string; plural: string }
 }
+
+/** Where the objects of a gap are, and the accounts that it binds. Cluster-wide objects are not restricted by this. */
+export type GapNamespaces =
+  /** The files name its namespace. Placeholders stand for what is not known of it: "preview-…". */
+  | { type: 'destination'; name: string }
+  /** The files name none, so it is taken to stay in those of the objects around it. */
+  | { type: 'nearby'; names: readonly string[] }
+  /** The same, before these are known: it stays with the other objects of its deployment. */
+  | { type: 'deployment' }
+  | { type: 'all'; except?: string }
+
+export const IN_DEPLOYMENT: GapScope = { namespaces: { type: 'deployment' } }
+
+export const IN_ALL_NAMESPACES: GapScope = { namespaces: { type: 'all' } }
 
 /** A tree of YAML or its text, whose keys are compared, or a text that is compared as a whole. */
 export type GapInput = {
@@ -54,22 +76,82 @@ export type GapInput = {
   only?: readonly string[]
 } & ({ node: Node | undefined } | { yaml: string } | { text: string })
 
-export const canGapHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>
-  kinds?.some(kind => wanted.includes(kind)) ?? true
+/** The objects that an answer or a rule reads. What is left out can be anything. */
+export interface ObjectsRead {
+  kinds?: readonly string[]
+  /** "" and a name with placeholders can be any namespace. */
+  namespaces?: readonly string[]
+  /** Only NetworkPolicies for this direction: "ingress". */
+  policyType?: string
+}
+
+/** Whether a gap can have one of these objects. Nothing else reads a scope to decide that. */
+export function canScopeHold(scope: GapScope, { kinds, namespaces, policyType }: ObjectsRead): boolean {
+  if (kinds && scope.kinds && !scope.kinds.some(kind => kinds.includes(kind))) return false
+  if (policyType && scope.policyTypes && !scope.policyTypes.some(type => type.toLowerCase() === policyType))
+    return false
+  return namespaces?.some(namespace => includesNamespace(scope.namespaces, namespace)) ?? true
+}
+
+function includesNamespace(namespaces: GapNamespaces, name: string): boolean {
+  if (name === '' || name === FILES_NAMESPACE || hasPlaceholder(name)) return true
+  switch (namespaces.type) {
+    case 'destination':
+      return canBecomeText(namespaces.name, name)
+    case 'nearby':
+      return namespaces.names.includes(name)
+    case 'deployment':
+      return true
+    case 'all':
+      return name !== namespaces.except
+  }
+}
 
 /**
  * Whether a gap can contain an object of one of these kinds. Then nothing of the sort is missing, or misspelled. Without a
  * namespace, the object can be anywhere.
  */
-export function mayBeInGap({ gaps }: { gaps: readonly Gap[] }, kinds: readonly string[], namespace = ''): boolean {
-  const isAnywhere = namespace === '' || namespace === FILES_NAMESPACE || hasPlaceholder(namespace)
-  return gaps.some(gap => {
-    const places = gap.namespace === undefined ? (gap.isClusterWide ? undefined : gap.near) : [gap.namespace]
-    return (
-      canGapHaveKind(gap, kinds) && namespace !== gap.outside && (isAnywhere || (places?.includes(namespace) ?? true))
-    )
-  })
+export const mayBeInGap = ({ gaps }: { gaps: readonly Gap[] }, kinds: readonly string[], namespace = ''): boolean =>
+  gaps.some(({ scope }) => canScopeHold(scope, { kinds, namespaces: [namespace] }))
+
+/**
+ * The scope of what is installed into a namespace, as far as its name is fixed: "preview-{{number}}" is any that starts
+ * with "preview-". If nothing of it is fixed, the result is `fallback`.
+ */
+export function scopeOfDestination(namespace: string, fallback = IN_DEPLOYMENT): GapScope {
+  const name = namespace.replace(/\{\{.*\}\}|\$\{.*\}/s, PLACEHOLDER)
+  const isFixed = /[a-z\d]/.test(name) && isDns1123Label(name.replaceAll(PLACEHOLDER, 'x'))
+  return isFixed ? { ...fallback, namespaces: { type: 'destination', name } } : fallback
 }
+
+/** Adds the namespaces of the objects around a gap, unless its scope does not depend on them. */
+export function placeNear(gap: Gap, names: readonly string[]): Gap {
+  const { namespaces } = gap.scope
+  if (namespaces.type === 'destination' || namespaces.type === 'all') return gap
+  const earlierNames = namespaces.type === 'nearby' ? namespaces.names : []
+  return { ...gap, scope: { ...gap.scope, namespaces: { type: 'nearby', names: [...earlierNames, ...names] } } }
+}
+
+/** The one namespace into which the files install it, if they name one. */
+export const destinationOf = ({ scope: { namespaces } }: Gap): string | undefined =>
+  namespaces.type === 'destination' && !hasPlaceholder(namespaces.name) ? namespaces.name : undefined
+
+/** Where `whichrule download` can get it. */
+export const remoteSourceOf = ({ cause }: Gap): RemoteSource | undefined =>
+  cause.type === 'remote' || cause.type === 'dependency' ? cause.source : undefined
+
+export const canBeDownloaded = (gap: Gap): boolean => remoteSourceOf(gap) !== undefined
+
+/** The `changedBy` of the objects that are rendered without some of their values. */
+export const listUnknownValues = (gaps: readonly Gap[]): string[] =>
+  gaps.flatMap(({ cause }) => (cause.type === 'values' ? cause.title : []))
+
+/** Whether a deployment lacks objects that it should have, and not only what is elsewhere. */
+export const isBuildError = ({ cause }: Gap): boolean => cause.type === 'failure' || cause.type === 'limit'
+
+/** The text of the template that fails. */
+export const failedTemplateOf = ({ cause }: Gap): string | undefined =>
+  cause.type === 'failure' ? cause.template : undefined
 
 /** Where objects of these kinds were looked for: "is not in these files". */
 export function searchScopeInWords(

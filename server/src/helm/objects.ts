@@ -27,7 +27,7 @@ const servedApis = memoize((minor: Minor): string[] => {
 
 /** `asked` gets each API that a template asks for. */
 export function createSharedObjects(
-  { name, namespace, kubernetesVersion }: Release,
+  { name, namespace, kubernetesVersion, apis = [] }: Release,
   asked: string[],
 ): Record<string, Value> {
   const [Major = '', Minor = '', patch = '0'] = kubernetesVersion.split('.')
@@ -43,7 +43,7 @@ export function createSharedObjects(
     }),
     Capabilities: createStruct('*common.Capabilities', {
       KubeVersion: createStruct('common.KubeVersion', { Version: `v${Major}.${Minor}.${patch}`, Major, Minor }),
-      APIVersions: Object.assign(createList(servedApis(Number(Minor)), 'common.VersionSet'), { asked }),
+      APIVersions: Object.assign(createList([...servedApis(Number(Minor)), ...apis], 'common.VersionSet'), { asked }),
       HelmVersion: createStruct('version.BuildInfo', build),
     }),
   }

@@ -40,6 +40,8 @@ export interface Release {
   namespace: string
   /** "1.34" */
   kubernetesVersion: string
+  /** The APIs that the cluster has next to those of Kubernetes, as for "helm template --api-versions". */
+  apis?: readonly string[]
   /** The lowest first. They come after values.yaml. */
   values: readonly ValuesLayer[]
   /** Files that replace values.yaml, as Flux's "valuesFiles" do. */

@@ -78,8 +78,7 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
 type SwitchedOn = boolean | string
 
 /** Whether a gap says which namespaces it concerns. */
-const hasPlace = ({ namespace, near, isClusterWide = false }: Gap): boolean =>
-  isClusterWide || (namespace ?? near) !== undefined
+const hasPlace = ({ scope }: Gap): boolean => scope.namespaces.type !== 'deployment'
 
 /** `isWide` leaves out the gaps without a place. One remote resource anywhere would otherwise hide everything that is missing. */
 type ReadCluster = (deployments: readonly Deployment[], switchedOn?: SwitchedOn, isWide?: boolean) => Cluster

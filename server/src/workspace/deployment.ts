@@ -13,12 +13,14 @@ export interface Deployment extends Build {
   path: string
   /** The paths of the files that it is built from. */
   files: ReadonlySet<string>
-  /** What the files do not say, and the build takes for granted. */
+  /** What the build takes for granted for all of its objects. Each resource can have further assumptions. */
   assumptions: readonly string[]
   /** The objects in the strings of its objects, such as a policy in a ConfigMap. */
   embedded?: readonly KubernetesObject[]
   /** It is a component that nothing uses, or an application that the cluster next to it does not reach. */
   isSwitchedOff?: boolean
+  /** It is an entry point that applies itself, and so has all applications of its cluster. */
+  isCluster?: boolean
   /** Its optional parts that count as applied, because they contain the open file. */
   openParts?: readonly string[]
 }
@@ -41,3 +43,11 @@ const listEmbeddedObjects = memoizeByObject((file: SourceFile) => {
 
 export const isApplied = ({ optional }: Resource, { openParts }: Deployment): boolean =>
   optional === undefined || openParts?.includes(optional) === true
+
+/** The assumptions of a deployment and of these of its objects. Without `isRead`, those of all objects. */
+export function collectAssumptions(deployment: Deployment, isRead = (_: KubernetesObject) => true): string[] {
+  const ofObjects = deployment.resources.flatMap(resource =>
+    resource.assumptions && isApplied(resource, deployment) && isRead(resource.object) ? resource.assumptions : [],
+  )
+  return [...new Set([...deployment.assumptions, ...ofObjects])]
+}

@@ -151,7 +151,7 @@ const createUnknownDeployment = (path: string): Deployment => ({
   path,
   files: new Set(),
   resources: [],
-  gaps: [createGapForSource(path)],
+  gaps: [createGapForSource(path, { type: 'unsupported' })],
   assumptions: [],
 })
 

@@ -6,16 +6,21 @@
 import type { FindDownload, RemoteSource } from '../api/download.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
 import type { DownloadOrigin } from '../helm/types.ts'
-import { folderPath, resolvePath } from './kustomize/kustomization.ts'
+import { CHART_FILE, chartFoldersAround } from './charts/chart-paths.ts'
+import { folderPath, listFolders, resolvePath } from './kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from './source-file.ts'
 
 export interface Downloads {
   /** The path of the folder with the files of a source; undefined if it was not downloaded. */
-  folderOf(source: RemoteSource): string | undefined
+  folderOf(source: RemoteSource | undefined): string | undefined
   /** Only knows the files of the sources that were asked for. */
   fileAt(path: string): SourceFile | undefined
-  /** undefined if the folder is not that of a download. */
+  /** The files at any depth; undefined if the folder is not that of a download, or in a downloaded repository. */
   filesIn(folder: string): readonly SourceFile[] | undefined
+  /** The files and folders directly in a folder of a downloaded repository. */
+  list(folder: string): readonly string[] | undefined
+  /** Whether a file of a downloaded repository belongs to a chart. */
+  isOfChart(path: string): boolean
   /** The size of the files that were needed so far. */
   bytesRead(): number
 }
@@ -35,7 +40,13 @@ const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads =>
   const foldersBySource = new Map<string, string | undefined>()
   const filesByFolder = new Map<string, readonly SourceFile[]>()
   const filesByPath = new Map<string, SourceFile>()
+  const childrenByFolder = new Map<string, readonly string[]>()
   let bytesRead = 0
+  const isOfChart = (path: string) =>
+    filesByPath.get(path)?.download?.source.type === 'git' &&
+    chartFoldersAround(path).some(folder => filesByPath.has(`${folder}/${CHART_FILE}`))
+  const listFilesBelow = (folder: string): SourceFile[] =>
+    (childrenByFolder.get(folder) ?? []).flatMap(path => filesByPath.get(path) ?? listFilesBelow(path))
 
   function open(source: RemoteSource): string | undefined {
     const download = findDownload(source)
@@ -47,21 +58,27 @@ const openDownloads = memoizeByObject((findDownload: FindDownload): Downloads =>
         bytesRead += bytes.length
         return bytes
       })
-      return downloadedFile(uriBelow(download.uri, path), content, { folder, source })
+      return downloadedFile(uriBelow(download.uri, path), content, { folder, source }, isOfChart)
     })
     filesByFolder.set(folder, files)
     for (const file of files) filesByPath.set(file.path, file)
+    if (source.type === 'git')
+      for (const [path, children] of listFolders(files.map(file => file.path)))
+        if (`${path}/`.startsWith(`${folder}/`)) childrenByFolder.set(path, children)
     return folder
   }
 
   return {
     folderOf(source) {
+      if (!source) return undefined
       const key = keyOfSource(source)
       if (!foldersBySource.has(key) && findDownload !== findNothing) foldersBySource.set(key, open(source))
       return foldersBySource.get(key)
     },
     fileAt: path => filesByPath.get(path),
-    filesIn: folder => filesByFolder.get(folder),
+    filesIn: folder => filesByFolder.get(folder) ?? (childrenByFolder.has(folder) ? listFilesBelow(folder) : undefined),
+    list: folder => childrenByFolder.get(folder),
+    isOfChart,
     bytesRead: () => bytesRead,
   }
 })
@@ -73,7 +90,12 @@ function uriBelow(folder: string, path: string): string {
 }
 
 /** The files of a chart have no objects before they are rendered. */
-function downloadedFile(uri: string, content: () => Uint8Array, download: DownloadOrigin): SourceFile {
+function downloadedFile(
+  uri: string,
+  content: () => Uint8Array,
+  download: DownloadOrigin,
+  isOfChart: (path: string) => boolean,
+): SourceFile {
   const file = once(() => fileOfText({ uri, text: uri.endsWith('.tgz') ? '' : new TextDecoder().decode(content()) }))
   return {
     uri,
@@ -85,6 +107,6 @@ function downloadedFile(uri: string, content: () => Uint8Array, download: Downlo
     },
     stream: () => file().stream(),
     documents: () => file().documents(),
-    objects: () => (download.source.type === 'resources' ? file().objects() : []),
+    objects: () => (download.source.type === 'chart' || isOfChart(resolvePath(uri)) ? [] : file().objects()),
   }
 }

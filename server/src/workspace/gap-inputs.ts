@@ -33,10 +33,8 @@ export function inputsOfValues(layers: readonly ValuesLayer[]): GapInput[] {
 }
 
 /** Everything in a gap that a cached result can differ in, for comparing by identity. */
-export const identityOfGap = ({ reason, namespace, remote, inputs = [] }: Gap): unknown[] => [
-  reason,
-  namespace,
-  JSON.stringify(remote),
+export const identityOfGap = ({ reason, cause, scope, inputs = [] }: Gap): unknown[] => [
+  JSON.stringify([reason, cause, scope]),
   ...inputs.flatMap(input => Object.values(input).flat()),
 ]
 

@@ -18,6 +18,7 @@ import { listHelmChartFiles } from './kustomize/helm-charts.ts'
 import {
   folderPath,
   isKustomization,
+  KUSTOMIZATION_FILES,
   type Kustomization,
   listKustomizationInputs,
   readKustomization,
@@ -44,6 +45,7 @@ export interface Project {
   fileAt(path: string): SourceFile | undefined
   /** undefined if the source was not downloaded. */
   downloadedFiles(source: RemoteSource | undefined): readonly SourceFile[] | undefined
+  downloads: Pick<Downloads, 'folderOf' | 'list'>
   documentsAt(path: string): readonly SourceDocument[]
   resourcesAt(path: string): readonly Resource[]
   /** What is meant for a kustomization, although none takes it in: the files next to it, and what its comments name. */
@@ -100,6 +102,10 @@ export function readProject(
   const charts = findCharts(files, downloads, reuse)
   const index = indexKustomizations(sourceFiles)
   const fileAt = (path: string) => files.get(path) ?? downloads.fileAt(path)
+  const findDownloadedKustomization = (folder: string) =>
+    downloads.list(folder) &&
+    KUSTOMIZATION_FILES.flatMap(name => downloads.fileAt(`${folder}/${name}`) ?? []).flatMap(readKustomizationFile)[0]
+  const kustomizationAt = (folder: string) => index.byFolder.get(folder) ?? findDownloadedKustomization(folder)
   const roles = assignFileRoles(sourceFiles, index, charts)
   return {
     ...roles,
@@ -110,19 +116,20 @@ export function readProject(
       sourceFiles.flatMap(file => (!charts.isOfChart(file.path) && isEntryFile(file) ? file.path : [])),
     ),
     read: document => document,
-    kustomizationAt: folder => index.byFolder.get(folder),
+    kustomizationAt,
     fileAt,
+    downloads,
     downloadedFiles(source) {
-      const folder = source && downloads.folderOf(source)
+      const folder = downloads.folderOf(source)
       return folder === undefined ? undefined : downloads.filesIn(folder)
     },
-    documentsAt: path => files.get(path)?.documents() ?? [],
+    documentsAt: path => fileAt(path)?.documents() ?? [],
     resourcesAt(path) {
       const file = fileAt(path)
       return file ? listFileResources(file) : []
     },
-    filesFor: overlay => listBuildInputs(overlay, index, { charts, fileAt, optionalFor: roles.optionalFor }),
-    has: path => files.has(path),
+    filesFor: overlay => listBuildInputs(overlay, { charts, fileAt, kustomizationAt, optionalFor: roles.optionalFor }),
+    has: path => fileAt(path) !== undefined,
     isLeftOut: path => files.has(path) && roles.isLeftOut(path),
   }
 }
@@ -190,15 +197,19 @@ function assignFileRoles(files: readonly SourceFile[], index: KustomizationIndex
  */
 function listBuildInputs(
   overlay: Kustomization,
-  { byFolder }: KustomizationIndex,
-  { charts, fileAt, optionalFor }: Pick<Project, 'charts' | 'fileAt' | 'optionalFor'>,
+  {
+    charts,
+    fileAt,
+    optionalFor,
+    kustomizationAt: writtenAt,
+  }: Pick<Project, 'charts' | 'fileAt' | 'optionalFor' | 'kustomizationAt'>,
 ): ReturnType<Project['filesFor']> {
-  const kustomizationAt = (path: string) => (path === overlay.folder ? overlay : byFolder.get(path))
+  const kustomizationAt = (path: string) => (path === overlay.folder ? overlay : writtenAt(path))
   const listNamedPaths = (kustomization: Kustomization) => [
     ...listKustomizationInputs(kustomization),
     ...optionalFor(kustomization),
     ...listGeneratorFiles(kustomization),
-    ...(byFolder.has(kustomization.folder) ? listHelmChartFiles(kustomization, charts) : []),
+    ...(writtenAt(kustomization.folder) ? listHelmChartFiles(kustomization, charts) : []),
   ]
   const paths = new Set([overlay.folder])
   for (const path of paths) {

@@ -1,10 +1,22 @@
 /** What the user of a context cannot list in a running cluster. */
+
 import { listAnd, listOr } from '../base/wording.ts'
+import type { UnlistedKind } from '../cluster/gap.ts'
 import { type Gap, searchScopeInWords } from '../cluster/gap.ts'
 import type { StoredCluster } from './source-file.ts'
 
+/** The gap for objects of these kinds. With `outside`, those in that namespace are known. */
+export const createUnlistedGap = (unlisted: UnlistedKind, kinds: readonly string[], outside?: string): Gap => ({
+  reason: describeUnlisted([unlisted]).reason,
+  cause: { type: 'unlisted', ...unlisted },
+  scope: { kinds, namespaces: { type: 'all', ...(outside !== undefined && { except: outside }) } },
+})
+
+export const listUnlistedKinds = (gaps: readonly Gap[]): UnlistedKind[] =>
+  gaps.flatMap(({ cause }) => (cause.type === 'unlisted' ? cause : []))
+
 /** The words for several gaps together. */
-export function describeUnlisted(unlistedKinds: readonly NonNullable<Gap['unlisted']>[]) {
+export function describeUnlisted(unlistedKinds: readonly UnlistedKind[]) {
   const plurals = listAnd([...new Set(unlistedKinds.map(({ plural }) => plural))])
   return {
     reason: `${plurals}, which context ${unlistedKinds[0]?.context} cannot list`,

@@ -111,7 +111,11 @@ test('Only a user with bind can bind a role that does not exist', () => {
 })
 
 test('What the user cannot list only matters to questions outside of the namespace', () => {
-  const gap = { reason: 'the objects elsewhere', kinds: ['RoleBinding'], outside: 'shop', isClusterWide: true }
+  const gap: Gap = {
+    reason: 'the objects elsewhere',
+    cause: { type: 'remote' },
+    scope: { kinds: ['RoleBinding'], namespaces: { type: 'all', except: 'shop' } },
+  }
   const opened = open([...DEFAULTS, ...IN_SHOP], [gap])
   assert.match(verdictOf('list pods -n shop --as carol', opened), /^Denied: /)
   assert.match(

@@ -48,7 +48,7 @@ test('the other commands find what was downloaded', async () => {
   })
   assert.equal((await runIn(repository, ['download'])).stderr, 'whichrule: nothing to download.\n')
   const { stdout } = await runIn(repository, ['explain', 'get pods -n shop --as web'])
-  assert.match(stdout, /Allowed.*downloads\/web-1\.0\.0-\w+\/templates\/objects\.yaml/s)
+  assert.match(stdout, /Allowed.* web-1\.0\.0\/templates\/objects\.yaml/s)
 })
 
 test('the library reads the cache through an option', () => {

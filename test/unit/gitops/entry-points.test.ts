@@ -163,9 +163,9 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
     'home: /ada=d${a}ABCbaxcabc',
   ],
   [
-    'An undefined variable is unknown if a source is missing',
-    withRole('${role}-${x:=d}', FROM, A),
-    'home: /ada=a-{{…}}',
+    'If a source is missing, an undefined variable is unknown or has its default',
+    withRole('${role}-${x:=d}-${y}', FROM, A),
+    'home: /ada=a-d-{{…}}',
   ],
   [
     'Or encrypted',

@@ -32,7 +32,12 @@ describe('There is one evaluator of connections', () => {
 
   it('explain and reach compare no labels themselves, except to word a cause and to find the pods of a Service', () => {
     const own = filesWith(/\b(?:selectsLabels|meetsRequirement)\(/).filter(name => /^(?:explain|reach)\//.test(name))
-    assert.deepEqual(own, ['explain/peer-result.ts', 'explain/resolve-ends.ts', 'explain/trace/peer-words.ts'])
+    assert.deepEqual(own, [
+      'explain/opposite-assumptions.ts',
+      'explain/peer-result.ts',
+      'explain/resolve-ends.ts',
+      'explain/trace/peer-words.ts',
+    ])
   })
 })
 

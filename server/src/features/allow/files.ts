@@ -3,6 +3,7 @@
 import type { NewObjects, ObjectEdit } from '../../analyzers/remedy.ts'
 import { type ChangedObject, zipAlternatives } from '../../analyzers/remedy.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { destinationOf } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { toFolderPrefix } from '../../workspace/charts/find-charts.ts'
@@ -133,7 +134,7 @@ function installerOfAccount(
   { namespace, name }: { namespace: string; name: string },
   deployments: readonly Deployment[],
 ): KubernetesObject | undefined {
-  const gaps = deployments.flatMap(deployment => deployment.gaps).filter(gap => gap.namespace === namespace)
+  const gaps = deployments.flatMap(deployment => deployment.gaps).filter(gap => destinationOf(gap) === namespace)
   const installers = [...new Set(gaps.flatMap(({ object }) => object ?? []))]
   const namesakes = installers.filter(
     object => name.includes(readObjectName(object).name) && readObjectName(object).name !== '',

@@ -5,6 +5,7 @@ import type { AllowOptions } from '../../api/allow.ts'
 import { formatDeploymentLines } from '../../api/answer-notes.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { canBeDownloaded, destinationOf } from '../../cluster/gap.ts'
 import { resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { adviseOnMarkers } from '../markers/marker-edits.ts'
@@ -47,7 +48,9 @@ function* adviseDownload({ remedies }: Attempt, { start, questions, options }: S
     findAskedCluster(start, question, options),
   )
   const gaps = clusters.flatMap(({ candidate }) => candidate.deployments.flatMap(deployment => deployment.gaps))
-  const isMissing = gaps.some(gap => gap.remote && accounts.some(({ namespace }) => namespace === gap.namespace))
+  const isMissing = gaps.some(
+    gap => canBeDownloaded(gap) && accounts.some(({ namespace }) => namespace === destinationOf(gap)),
+  )
   return isMissing
     ? ['The chart of this account may have a value for this. Run "whichrule download", and ask again.']
     : []

@@ -2,12 +2,14 @@
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import { analyzerById } from '../../analyzers/index.ts'
+import type { Subject } from '../../analyzers/reads.ts'
 import { type Obstacle, objectsOfEdit } from '../../analyzers/remedy.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
+import { isBuildError } from '../../cluster/gap.ts'
 import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import { findSwitchedOffParts, type Switch } from '../../workspace/answers/switches.ts'
 import { findTargetNamespaces, listRequestNamespaces } from '../../workspace/answers/target-namespaces.ts'
@@ -16,7 +18,7 @@ import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chos
 import { chooseClusters, joinGroup } from '../../workspace/choice/clusters.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { bindsAccount, hasSubject, mayHaveSubject } from '../../workspace/choice/query.ts'
-import { listSubjects, type Subject } from '../../workspace/choice/subjects.ts'
+import { listSubjects } from '../../workspace/choice/subjects.ts'
 import { policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
@@ -144,7 +146,7 @@ export function countFaults({ candidate }: AskedCluster, question: Question, opt
     findQuestionAnalyzer(question),
     resolveServerSettings(options),
   )
-  return rejected.length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(({ isError }) => isError).length
+  return rejected.length + candidate.deployments.flatMap(({ gaps }) => gaps).filter(isBuildError).length
 }
 
 /** The clusters that deny a question, the most likely one first. */

@@ -4,6 +4,7 @@ import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { DiffEntry } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
+import { canBeDownloaded, destinationOf, failedTemplateOf, isBuildError, remoteSourceOf } from '../../cluster/gap.ts'
 import {
   type Cause,
   mapVersions,
@@ -75,26 +76,27 @@ function describeGap(
   details: string,
   { snapshots, changes }: Comparison,
 ): ChangedGap {
-  const lacksRemoteDependency = deployment.gaps.some(({ dependency, remote }) => dependency && remote)
+  const lacksRemoteDependency = deployment.gaps.some(gap => gap.cause.type === 'dependency' && canBeDownloaded(gap))
   return {
     deployment: snapshots.after.nameOf(deployment.path),
     reason: gap.reason + details,
     cause: gap.object && changes.causes([{ version, object: gap.object, path: [...gap.object.path, 'spec'] }])[0],
-    needsDownload: gap.remote !== undefined || (gap.template !== undefined && lacksRemoteDependency),
+    needsDownload: canBeDownloaded(gap) || (failedTemplateOf(gap) !== undefined && lacksRemoteDependency),
   }
 }
 
 /** A gap that only one version has. It is an error if the change breaks a build. */
 function describeOneSidedGap(version: Version, same: SameGaps, comparison: Comparison): ChangedGap {
-  const { isError, template, dependency, missing, remote, namespace, object } = same.first
+  const { cause, object } = same.first
+  const [template, remote] = [failedTemplateOf(same.first), remoteSourceOf(same.first)]
   // A template can fail only because a dependency is missing, which is not the fault of the change.
-  const lacksDependency = template !== undefined && same.deployment.gaps.some(gap => gap.dependency !== undefined)
-  const isFailure = isError || (template ?? missing) !== undefined
-  const hidesObjects = isFailure || (dependency ?? remote) !== undefined
+  const lacksDependency = template !== undefined && same.deployment.gaps.some(gap => gap.cause.type === 'dependency')
+  const isFailure = isBuildError(same.first) || cause.type === 'missing'
+  const hidesObjects = isFailure || cause.type === 'dependency' || remote !== undefined
   const details = remote?.type === 'chart' ? `: version ${formatVersions(same.inputs ?? [])}` : ''
   return {
     ...describeGap(version, same, details, comparison),
-    ...(hidesObjects && { hidesIn: version, namespace: isFailure ? undefined : namespace }),
+    ...(hidesObjects && { hidesIn: version, namespace: isFailure ? undefined : destinationOf(same.first) }),
     isOfKeptSource:
       !object || isKustomization(object.uri) || comparison.changes.counterpart(version, object) !== undefined,
     isError: isFailure && !lacksDependency && version === 'after',
@@ -118,13 +120,17 @@ function compareGaps(before: SameGaps, after: SameGaps, comparison: Comparison):
   if (details === undefined) return []
   // An object that is gone from the files can have moved into the values.
   return [
-    { ...describeGap('after', after, `: ${details}`, comparison), hidesIn: 'after', namespace: after.first.namespace },
+    {
+      ...describeGap('after', after, `: ${details}`, comparison),
+      hidesIn: 'after',
+      namespace: destinationOf(after.first),
+    },
   ]
 }
 
 /** The same while the line in its reason moves, or the version of a missing dependency changes. */
-const keyOfGap = ({ reason, dependency }: Gap): string =>
-  dependency === undefined ? reason.replace(/:\d+\b/g, '') : reason.replace(/ \(.*/s, '')
+const keyOfGap = ({ reason, cause }: Gap): string =>
+  cause.type !== 'dependency' ? reason.replace(/:\d+\b/g, '') : reason.replace(/ \(.*/s, '')
 
 /**
  * Groups the gaps of one version by a key that is the same in the other version. Their inputs then show whether they
@@ -139,7 +145,7 @@ function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<
     const key = keyOfGap(gap)
     const same = byKey.get(key) ?? { first: gap, inputs: gap.inputs && [], templates: [], deployment }
     same.inputs?.push(...(gap.inputs ?? []))
-    same.templates.push(gap.template)
+    same.templates.push(failedTemplateOf(gap))
     byKey.set(key, same)
   }
   return byKey
@@ -147,12 +153,13 @@ function gapsByKey(deployments: readonly Deployment[], snapshot: Snapshot): Map<
 
 function hasChangedSource(
   version: Version,
-  { object, sources = [] }: Gap,
+  { object, cause }: Gap,
   snapshots: Versions<Snapshot>,
   changes: ObjectChanges,
 ): boolean {
   // A kustomization is not among the objects of the cluster.
   const isPaired = object !== undefined && changes.counterpart(version, object) !== undefined
+  const sources = cause.type === 'unsupported' ? (cause.paths ?? []) : []
   const paths = [...sources, ...(object && !isPaired ? [resolvePath(object.uri)] : [])]
   return (isPaired && changes.isChanged(version, object)) || paths.some(path => !isFileUnchanged(path, snapshots))
 }

@@ -20,13 +20,14 @@ import {
 } from '../../objects/changes.ts'
 import { findWrittenPlace, type KubernetesObject, type Locate } from '../../objects/object.ts'
 import { createRangeFinder } from '../../objects/ranges.ts'
-import { findSourcePaths } from '../../workspace/answers/alternatives.ts'
+import { findOriginObjects, findSourcePaths } from '../../workspace/answers/alternatives.ts'
 import { isChart } from '../../workspace/charts/chart-deployment.ts'
 import { admittedPolicies, validatePolicies } from '../../workspace/choice/admitted.ts'
 import { type ChosenCluster, joinDeployments } from '../../workspace/choice/chosen-cluster.ts'
 import { listPolicyKinds } from '../../workspace/choice/contents.ts'
 import { getClusterPart, placeInNamespace, policyObjects } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { collectAssumptions } from '../../workspace/deployment.ts'
 import { resolveServerSettings, resolveVersionRange } from '../../workspace/options.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { snapshotForDeployment } from '../../workspace/snapshot.ts'
@@ -334,7 +335,9 @@ export function* diffStandalone(
 /** Gives drafts their deployments and ranges. */
 function createPlacer(snapshots: Versions<Snapshot>, candidates: Versions<ChosenCluster>, settings: DiffSettings) {
   const paths = new Set<string>()
+  const causes = new Set<KubernetesObject>()
   const deploymentOf = memoize((object: KubernetesObject) => {
+    for (const origin of findOriginObjects([object], candidates.after)) causes.add(origin)
     const [path = candidates.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
       findSourcePaths([object], candidates[version]),
     )
@@ -342,7 +345,9 @@ function createPlacer(snapshots: Versions<Snapshot>, candidates: Versions<Chosen
     return snapshots.after.nameOf(path)
   })
   const assumptions = () =>
-    candidates.after.deployments.flatMap(deployment => (paths.has(deployment.path) ? deployment.assumptions : []))
+    candidates.after.deployments.flatMap(deployment =>
+      paths.has(deployment.path) ? collectAssumptions(deployment, object => causes.has(object)) : [],
+    )
   return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
 }
 

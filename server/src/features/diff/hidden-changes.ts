@@ -1,9 +1,11 @@
 /** The default values of a chart can hide a change, and so can a kustomization that leaves a file out. */
+
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
 import type { NotCompared } from '../../api/diff.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
+import { canBeDownloaded, remoteSourceOf } from '../../cluster/gap.ts'
 import { otherVersion, type Versions } from '../../objects/changes.ts'
 import type { PlacedStatement } from '../../workspace/charts/chart-deployment.ts'
 import { type ChartDeployment, isChart } from '../../workspace/charts/chart-deployment.ts'
@@ -92,7 +94,7 @@ function* findChangesBehindValues(
         deployment,
         reason: `${path}:${line}, for which no values were found that switch it on`,
         // A template that includes a helper of a missing dependency fails with any values.
-        ...(charts.after.gaps.some(({ remote }) => remote) && { needsDownload: true as const }),
+        ...(charts.after.gaps.some(canBeDownloaded) && { needsDownload: true as const }),
       })),
       ...describeChangedDependencies(charts).map(reason => ({ deployment, reason, needsDownload: true as const })),
     ],
@@ -117,7 +119,7 @@ function describeChangedDependencies({
   after: ChartDeployment
 }): string[] {
   const known = new Set(
-    [...(before?.chart.missingSources ?? []), ...after.gaps.flatMap(({ remote }) => remote ?? [])].map(keyOfSource),
+    [...(before?.chart.missingSources ?? []), ...after.gaps.flatMap(gap => remoteSourceOf(gap) ?? [])].map(keyOfSource),
   )
   return after.chart.missingSources
     .filter(source => !known.has(keyOfSource(source)))

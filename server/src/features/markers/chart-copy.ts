@@ -3,13 +3,14 @@
 import { createGrantTest, splitGrantedRules, withoutResourceNames } from '../../analyzers/rbac/markers/permissions.ts'
 import type { IndexedRole } from '../../analyzers/rbac/model.ts'
 import { indexRbac } from '../../analyzers/rbac/rbac-index.ts'
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { GrantedRule } from '../../api/request.ts'
 import { isSkippedByGo } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { failedTemplateOf } from '../../cluster/gap.ts'
 import { type ChartDeployment, compareChartVersions, toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
-import { RBAC_KINDS } from '../../workspace/choice/conflicts.ts'
 import { appliedObjects } from '../../workspace/choice/contents.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type GeneratedRole, listGeneratedRoles } from './generated-roles.ts'
@@ -53,7 +54,7 @@ const permissionsOfRole = ({ role }: GeneratedRole): GrantedRule[] =>
 
 /** The roles that a chart offers to people, such as those for "view" and "edit", do not help the operator. */
 const boundRoles = memoizeByObject((release: ChartDeployment): IndexedRole[] => {
-  const index = indexRbac(appliedObjects(release).filter(({ kind = '' }) => RBAC_KINDS.includes(kind)))
+  const index = indexRbac(appliedObjects(release).filter(({ kind = '' }) => ROLES_AND_BINDINGS.includes(kind)))
   const bindings = index.bindings.filter(({ model }) => model.subjects.some(({ kind }) => kind === 'ServiceAccount'))
   const granted = bindings.map(index.roleOf)
   return [
@@ -79,13 +80,13 @@ export function* findMissingInCharts(
   let missing = releases.reduce(withoutGranted, permissionsOfRole(generated))
   for (const release of releases) {
     if (missing.length === 0) break
-    const { renderings, unreached } = yield* release.coverKinds(RBAC_KINDS)
+    const { renderings, unreached } = yield* release.coverKinds(ROLES_AND_BINDINGS)
     for (const { set } of renderings)
       if (missing.length > 0) missing = withoutGranted(missing, yield* release.withValues(set))
     // A text that no values switch on, or a template that fails, may still have the permission.
     const unknownTexts = [
       ...unreached.map(({ file, statement }) => file.text().slice(statement.start, statement.end)),
-      ...release.gaps.flatMap(({ template }) => template ?? []),
+      ...release.gaps.flatMap(gap => failedTemplateOf(gap) ?? []),
     ]
     missing = missing.filter(
       ({ resources = [] }) => !unknownTexts.some(text => resources.some(name => text.includes(name))),

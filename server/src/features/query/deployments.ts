@@ -2,8 +2,10 @@ import type { DeploymentSummary } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import { canBeDownloaded, IN_DEPLOYMENT, listUnknownValues } from '../../cluster/gap.ts'
 import { toReleaseChoice } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { collectAssumptions } from '../../workspace/deployment.ts'
 import { formatFolderTitle, resolvePath } from '../../workspace/kustomize/kustomization.ts'
 import { readObjectName } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -21,12 +23,13 @@ export function* loadAllDeployments(snapshot: Snapshot, options: ExplainOptions)
 export function listAllGaps({ gaps, resources }: Deployment, { reader, project }: Snapshot): Gap[] {
   const sourcesIn = (folder: string) =>
     [project().kustomizationAt(folder)?.object.uri ?? []].flat().map(uri => resolvePath(uri))
-  const values = new Set(gaps.map(gap => gap.values))
-  const changes = resources.flatMap(({ object, optional }) =>
+  const values = new Set(listUnknownValues(gaps))
+  const changes = resources.flatMap(({ object, optional }): Gap | [] =>
     object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && reader.policyOf(object)
       ? {
           reason: `the changes that ${formatFolderTitle(object.changedBy)} makes to ${object.kind} ${readObjectName(object).name}`,
-          sources: sourcesIn(object.changedBy),
+          cause: { type: 'unsupported', paths: sourcesIn(object.changedBy) },
+          scope: IN_DEPLOYMENT,
         }
       : [],
   )
@@ -36,7 +39,7 @@ export function listAllGaps({ gaps, resources }: Deployment, { reader, project }
 /** The rows of "whichrule deployments". Folders without Kubernetes objects are left out. */
 export function* listDeployments(snapshot: Snapshot, options: ExplainOptions): Task<DeploymentSummary[]> {
   return (yield* loadAllDeployments(snapshot, options)).flatMap(deployment => {
-    const { source, path, resources, assumptions } = deployment
+    const { source, path, resources } = deployment
     const gaps = listAllGaps(deployment, snapshot)
     const objects = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
     if (source === 'files' && objects.length + gaps.length === 0) return []
@@ -45,9 +48,9 @@ export function* listDeployments(snapshot: Snapshot, options: ExplainOptions): T
       source,
       path,
       objects: objects.length,
-      assumptions: [...assumptions],
+      assumptions: collectAssumptions(deployment),
       gaps: gaps.map(({ reason }) => reason),
-      ...(gaps.some(({ remote }) => remote) && { needsDownload: true as const }),
+      ...(gaps.some(canBeDownloaded) && { needsDownload: true as const }),
     }
   })
 }

@@ -2,8 +2,12 @@ import type { RemoteSource } from '../../api/download.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { distinctBy } from '../../base/distinct-by.ts'
 import type { Task } from '../../base/task.ts'
-import { isSwitchedOn } from '../../workspace/deployment.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import { remoteSourceOf } from '../../cluster/gap.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { isEntryPoint, isSwitchedOn } from '../../workspace/deployment.ts'
 import { keyOfSource } from '../../workspace/downloads.ts'
+import { deployerKindOf } from '../../workspace/gitops/kinds.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** What `whichrule download` has to get. The downloads can name further sources. */
@@ -13,11 +17,20 @@ export function* findMissingSources(
 ): Task<RemoteSource[]> {
   const { built, charts } = yield* snapshot.deployments()
   const isAsked = ({ path }: { path: string }) => typeof name !== 'string' || snapshot.nameOf(path) === name
+  const isWanted = name === undefined ? createAppliedTest(built) : () => true
   const sources = [
     ...built
-      .filter(deployment => isAsked(deployment) && (isSwitchedOn(deployment) || name !== undefined))
-      .flatMap(({ gaps }) => gaps.flatMap(({ remote }) => remote ?? [])),
+      .filter(isAsked)
+      .flatMap(deployment => deployment.gaps.filter(gap => isWanted(gap, deployment)))
+      .flatMap(gap => remoteSourceOf(gap) ?? []),
     ...charts.filter(isAsked).flatMap(({ chart }) => chart.missingSources),
   ]
   return distinctBy(sources, keyOfSource)
+}
+
+/** Tests whether a cluster can get a gap. If an entry point applies itself, no cluster gets the applications next to it. */
+export function createAppliedTest(deployments: readonly Deployment[]): (gap: Gap, deployment: Deployment) => boolean {
+  const hasCluster = deployments.some(deployment => deployment.isCluster && isSwitchedOn(deployment))
+  return ({ object }, deployment) =>
+    isSwitchedOn(deployment) && (!hasCluster || isEntryPoint(deployment) || !object || !deployerKindOf(object))
 }

@@ -2,12 +2,12 @@
 
 import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import type { Subject } from '../../analyzers/reads.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { SnapshotAnswer } from '../../workspace/answers/ask.ts'
 import { notesOnUnread } from '../../workspace/answers/provenance.ts'
-import type { Subject } from '../../workspace/choice/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** What an answer without a deployment depends on. */

@@ -1,4 +1,5 @@
 import type { Task } from '../../base/task.ts'
+import { canBeDownloaded } from '../../cluster/gap.ts'
 import { findDeployedObjectsAt } from '../../features/editor/deployed-objects.ts'
 import {
   findManifestAt,
@@ -32,7 +33,7 @@ function* listWorkloads({ snapshot, options }: QueryContext, text: OpenText, par
   const object = findObjectAtCursor(text, deployed, params)
   const { namespace, workload } = findWorkloadScopes(object, options.namespace)
   const addresses = workloads.map(formatWorkloadAddress).sort()
-  const needsDownload = deployed.chosen.some(({ gaps }) => gaps.some(({ remote }) => remote !== undefined))
+  const needsDownload = deployed.chosen.some(({ gaps }) => gaps.some(canBeDownloaded))
   return {
     namespaces,
     workloads: addresses,

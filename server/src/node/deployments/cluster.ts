@@ -1,9 +1,10 @@
 /** Reads a running cluster with kubectl. It only lists objects, and never Secrets or ConfigMaps. */
+
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
 import type { StoredCluster } from '../../workspace/source-file.ts'
-import { describeUnlisted } from '../../workspace/unlisted.ts'
+import { createUnlistedGap } from '../../workspace/unlisted.ts'
 import {
   definitionsFromDiscovery,
   parseApiResourcesTable,
@@ -188,13 +189,15 @@ function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] 
   const kinds = partial.flatMap(({ resource: { kind } }) => (kind === 'Namespace' ? [] : kind))
   const [singular, plural] = [`object outside of namespace ${outside}`, `objects outside of namespace ${outside}`]
   return [
-    ...missing.map(resource => ({
-      unlisted: { context, singular: resource.kind, plural: pluralKind(resource) },
-      // Like the labels of a Namespace, the policy of a network plugin can change any answer about a connection.
-      kinds: [!resource.isBuiltIn && resource.kind.endsWith('NetworkPolicy') ? 'Namespace' : resource.kind],
-    })),
-    ...(outside === undefined ? [] : [{ unlisted: { context, singular, plural }, kinds, outside }]),
-  ].map(gap => ({ ...gap, reason: describeUnlisted([gap.unlisted]).reason, isClusterWide: true }))
+    ...missing.map(resource =>
+      createUnlistedGap(
+        { context, singular: resource.kind, plural: pluralKind(resource) },
+        // Like the labels of a Namespace, the policy of a network plugin can change any answer about a connection.
+        [!resource.isBuiltIn && resource.kind.endsWith('NetworkPolicy') ? 'Namespace' : resource.kind],
+      ),
+    ),
+    ...(outside === undefined ? [] : [createUnlistedGap({ context, singular, plural }, kinds, outside)]),
+  ]
 }
 
 /** The names of the contexts that kubectl knows; none without kubectl. */

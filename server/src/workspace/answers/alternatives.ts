@@ -1,10 +1,12 @@
 /** Names the deployments in which the clusters of a question differ. */
 
+import type { Subject } from '../../analyzers/reads.ts'
+import { isNamedSubject } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { deploymentsContaining, isNamedSubject, type Subject } from '../choice/subjects.ts'
+import { deploymentsContaining } from '../choice/subjects.ts'
 import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'

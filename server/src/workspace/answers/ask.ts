@@ -10,7 +10,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { once } from '../../base/memoize.ts'
 import { completedTask, type Task } from '../../base/task.ts'
 import { capitalize } from '../../base/wording.ts'
-import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
+import { canBeDownloaded, canScopeHold, type Gap } from '../../cluster/gap.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { type ClusterChoice, chooseClusters } from '../choice/clusters.ts'
@@ -20,6 +20,7 @@ import { createBindingTest } from '../choice/relevance.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { type Snapshot, snapshotForDeployment } from '../snapshot.ts'
 import { groupValuesByDeployment, type NamedValue } from './alternatives.ts'
+import { describeAuditMode } from './audit-mode.ts'
 import type { ComparedAnswer, Condition } from './compare.ts'
 import { createQueryContext, type QueryContext, type SnapshotQuery } from './context.ts'
 import { findGapConditions } from './gaps.ts'
@@ -75,7 +76,7 @@ export function* askSnapshot<T>(
     shownConditions: [...(answersWithGaps[answer.shownIndex]?.conditions ?? []), ...ofTemplates],
     rejected: yield* findRejected(context, asked, answer),
     hasNoDeployment: choice.isEmpty,
-    gaps: allGaps.filter(gap => canGapHaveKind(gap, listPolicyKinds(query.analyzer.id))),
+    gaps: allGaps.filter(({ scope }) => canScopeHold(scope, { kinds: listPolicyKinds(query.analyzer.id) })),
     byName,
     provenance: () =>
       hasNoVerdict
@@ -115,7 +116,7 @@ function describeAbsence<T>(
     ...(query.request ? [] : notesOnUnread(snapshot)),
     ...(parts.length > 0 ? [`Only what is switched off has it: ${switchedOff}`] : []),
   ]
-  return { ...withoutDeployments(), notes, ...(gaps.some(({ remote }) => remote) && { needsDownload: true }) }
+  return { ...withoutDeployments(), notes, ...(gaps.some(canBeDownloaded) && { needsDownload: true }) }
 }
 
 interface OutcomeWithGaps<T> extends Outcome<T> {
@@ -141,13 +142,19 @@ function* describeProvenance<T>(
   const names = [...new Set([...deployments, ...byName().flatMap(value => value.names)])].sort()
   // An answer to a request names the condition of a gap, so the cause is a note. A list names the cause itself.
   const causes = query.request ? namedGaps.flatMap(({ note }) => (note ? capitalize(note) : [])) : []
+  const isDenied = query.connectionOf?.(answer.value)?.allowed === false && !query.isObserved
   const switchRemarks = yield* describeSwitches(context, outcome)
   const switches = switchRemarks.flatMap(({ values }) => values ?? [])
   const needsDownload = gapsByCluster.flat().some(gap => gap.needsDownload)
   return {
     deployments: names,
     ...described,
-    notes: [...causes, ...switchRemarks.map(({ text }) => text), ...(yield* describeLeftOut(context, outcome))],
+    notes: [
+      ...causes,
+      ...(isDenied ? describeAuditMode(snapshot, outcome.shown) : []),
+      ...switchRemarks.map(({ text }) => text),
+      ...(yield* describeLeftOut(context, outcome)),
+    ],
     ...(switches.length > 0 && { switches }),
     ...(needsDownload && { needsDownload }),
   }

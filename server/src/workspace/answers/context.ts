@@ -1,12 +1,12 @@
 /** What the steps of one answer have in common. */
 
 import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { Subject } from '../../analyzers/reads.ts'
 import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { type AdmittedPolicies, admittedPolicies, validatePolicies } from '../choice/admitted.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import type { Subject } from '../choice/subjects.ts'
 import type { Cluster } from '../cluster.ts'
 import { resolveServerSettings } from '../options.ts'
 import type { Snapshot } from '../snapshot.ts'

@@ -6,14 +6,16 @@ import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { formatMore } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import { canBeDownloaded, destinationOf, listUnknownValues } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import type { ClusterChoice } from '../choice/clusters.ts'
-import { KINDS_READ, listPolicyKinds } from '../choice/contents.ts'
+import { listPolicyKinds, READS } from '../choice/contents.ts'
 import { formatFolderTitle } from '../kustomize/kustomization.ts'
 import { readObjectName } from '../kustomize/resource.ts'
-import { describeUnlisted } from '../unlisted.ts'
+import { describeUnlisted, listUnlistedKinds } from '../unlisted.ts'
+import { findOriginObjects } from './alternatives.ts'
 import type { ClusterQuery, ComparedAnswer, Condition } from './compare.ts'
 import { findRelevantGaps, isNearSubjects, type QueryWithOutcome } from './relevant-gaps.ts'
 
@@ -38,13 +40,14 @@ function findUncertainObjects(
     subjects.some(({ name }) => name?.includes(readObjectName(object).name)) ||
     (object.kind !== 'Service' &&
       services.some(service => readObjectName(service).namespace === readObjectName(object).namespace))
-  const { always = [], named } = KINDS_READ[analyzer] ?? {}
+  const { kinds = [], isReadIfNamed } = READS[analyzer] ?? {}
   const isElsewhere = (object: KubernetesObject) =>
     object.kind === 'Namespace' &&
     request &&
     subjects.every(({ namespace }) => namespace && namespace !== readObjectName(object).name)
   return listChangedObjects(cluster).filter(
-    object => (always.includes(object.kind ?? '') && !isElsewhere(object)) || (named?.(object) && isSubject(object)),
+    object =>
+      (kinds.includes(object.kind ?? '') && !isElsewhere(object)) || (isReadIfNamed?.(object) && isSubject(object)),
   )
 }
 
@@ -71,8 +74,34 @@ export function findGapConditions<T>(
     const uncertain = findUncertainObjects(cluster, query).filter(object => canApplyTo(object, request))
     // Further objects cannot change a final answer, but a change of the objects that decide it can.
     if (isFinal?.(value)) return describeGap(uncertain.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
-    return describeUnknowns(cluster, uncertain, query)
+    return describeUnknowns(
+      cluster,
+      withoutCoveredPolicies(uncertain, cluster, query.analyzer, () => values.flatMap(decidingObjects)),
+      query,
+    )
   })
+}
+
+/**
+ * Leaves out the policies that a chart prints without some of its values, unless they decide. The gap for these values can
+ * have any policy in their namespace, so it has been asked for them. Otherwise a download would make an answer less certain.
+ */
+function withoutCoveredPolicies(
+  uncertain: readonly KubernetesObject[],
+  cluster: ChosenCluster,
+  analyzer: AnalyzerId,
+  listDeciding: () => readonly KubernetesObject[],
+): readonly KubernetesObject[] {
+  if (uncertain.length === 0) return uncertain
+  const gaps = cluster.deployments.flatMap(deployment => deployment.gaps)
+  const deciding = findOriginObjects(listDeciding(), cluster)
+  const isCovered = (object: KubernetesObject) => {
+    const { namespace } = readObjectName(object)
+    const isInGap = (gap: Gap) =>
+      listUnknownValues([gap]).includes(object.changedBy ?? '') && destinationOf(gap) === namespace
+    return listPolicyKinds(analyzer).includes(object.kind ?? '') && !deciding.includes(object) && gaps.some(isInGap)
+  }
+  return uncertain.filter(object => !isCovered(object))
 }
 
 /** One condition for the uncertain objects of a cluster and its gaps together. */
@@ -82,15 +111,15 @@ function describeUnknowns(
   query: QueryWithOutcome,
 ): Condition[] {
   const gaps = findRelevantGaps(deployments, listPolicyKinds(query.analyzer), query)
-  const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
+  const unlisted = listUnlistedKinds(gaps)
   if (uncertain.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
   // An object that is only uncertain because of missing values is covered by the gap for these values.
-  const missingValues = new Set(deployments.flatMap(deployment => deployment.gaps.flatMap(gap => gap.values ?? [])))
+  const missingValues = new Set(deployments.flatMap(deployment => listUnknownValues(deployment.gaps)))
   const relevantObjects = uncertain.filter(
     object =>
       !missingValues.has(object.changedBy ?? '') || (gaps.length === 0 && isNearSubjects(object, deployments, query)),
   )
-  const needsDownload = gaps.some(({ remote }) => remote)
+  const needsDownload = gaps.some(canBeDownloaded)
   return describeGap(relevantObjects, summarizeGaps(gaps)).map(condition => ({ ...condition, needsDownload }))
 }
 

@@ -1,5 +1,7 @@
 /** Says which deployments an answer is about, and what it takes for granted. */
 
+import type { Subject } from '../../analyzers/reads.ts'
+import { isNamedSubject } from '../../analyzers/reads.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
 import { findOtherToolByFileName } from '../../base/file-names.ts'
 import type { Task } from '../../base/task.ts'
@@ -8,8 +10,9 @@ import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
 import { createRepetitionTest } from '../choice/conflicts.ts'
-import { deploymentsContaining, findMatches, isNamedSubject, type Subject } from '../choice/subjects.ts'
+import { deploymentsContaining, findMatches, readDeclaredSubjects } from '../choice/subjects.ts'
 import type { Deployment } from '../deployment.ts'
+import { collectAssumptions } from '../deployment.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { findStoredCluster } from '../source-file.ts'
@@ -37,7 +40,7 @@ export function* describeDeployments(
   const isAsWritten = hasOnlyPlainFiles && uses.length === 1 && !uses.some(({ cluster }) => hasRepeatedObject(cluster))
   const concerned = uses.flatMap(use => findConcernedDeployments(use, subjects))
   const assumptions = [
-    ...concerned.flatMap(deployment => deployment.assumptions),
+    ...uses.flatMap(use => listAssumptionsOfObjects(use, subjects)),
     ...uses.flatMap(use => listClusterAssumptions(use, subjects, snapshot)),
   ]
   const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(findStoredCluster)) || {}
@@ -62,6 +65,17 @@ function findConcernedDeployments({ cluster, deciding }: ClusterUse, subjects: r
   if (concerned.length > 0) return concerned
   const built = deployments.filter(({ source }) => source !== 'files')
   return [built, deployments].find(({ length }) => length === 1)?.slice() ?? []
+}
+
+/** The assumptions of the objects that decide, and of those that have what the question names. */
+function listAssumptionsOfObjects(use: ClusterUse, subjects: readonly Subject[]): string[] {
+  const deciding = new Set(findOriginObjects(use.deciding, use.cluster))
+  return findConcernedDeployments(use, subjects).flatMap(deployment => {
+    const matches = new Set(subjects.flatMap(subject => findMatches(subject, deployment)))
+    const hasSubject = (object: KubernetesObject) =>
+      object.memo(readDeclaredSubjects).some(declared => matches.has(declared))
+    return collectAssumptions(deployment, object => deciding.has(object) || hasSubject(object))
+  })
 }
 
 /**

@@ -1,20 +1,14 @@
 /** Finds the gaps that can change an answer. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import type { GapQuestion, Subject } from '../../analyzers/reads.ts'
+import { isNamedSubject } from '../../analyzers/reads.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
-import type { Connection, Request } from '../../api/request.ts'
-import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
-import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
-import { isDns1123Label } from '../../kubernetes/names.ts'
+import type { Request } from '../../api/request.ts'
+import { canScopeHold, type Gap, IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import {
-  deploymentsContaining,
-  findMatches,
-  isNamedSubject,
-  listDeclaredSubjects,
-  type Subject,
-  toPodsSubject,
-} from '../choice/subjects.ts'
+import { READS } from '../choice/contents.ts'
+import { deploymentsContaining, findMatches, listDeclaredSubjects } from '../choice/subjects.ts'
 import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 
@@ -36,38 +30,25 @@ export function findRelevantGaps(
   kinds: readonly string[],
   query: QueryWithOutcome,
 ): Gap[] {
-  const { subjects } = query
+  const { analyzer, subjects } = query
   if (deployments.every(({ gaps }) => gaps.length === 0)) return []
-  const candidates = findNearbyGaps(deployments, subjects).filter(
-    gap => canGapHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, subjects, deployments)),
+  const candidates = settleScopes(deployments, subjects).filter(
+    gap =>
+      canScopeHold(gap.scope, { kinds }) &&
+      (gap.cause.type !== 'dependency' || canHaveSubject(gap, subjects, deployments)),
   )
-  const gaps = filterGapsByQuery(candidates, deployments, query)
+  const question: GapQuestion = {
+    ...query,
+    namespacesOf: subject => listPossibleNamespaces(subject, deployments),
+    listPodNamespaces: () =>
+      deployments
+        .flatMap(listDeclaredSubjects)
+        .flatMap(({ type, namespace }) => (type === 'pods' && namespace !== '' ? namespace : [])),
+  }
+  const gaps = READS[analyzer]?.findDecidingGaps(candidates, question) ?? candidates
   const isLikely = ({ object }: Gap) =>
     object && subjects.some(({ name }) => name?.includes(readObjectName(object).name || '/'))
   return [...gaps.filter(isLikely), ...gaps.filter(gap => !isLikely(gap))]
-}
-
-/**
- * Keeps the gaps that can change the answer: those that can grant the request, or that can have objects where the pods
- * are.
- */
-function filterGapsByQuery(
-  gaps: readonly Gap[],
-  deployments: readonly Deployment[],
-  query: QueryWithOutcome,
-): readonly Gap[] {
-  const { analyzer, subjects, request, connection } = query
-  if (analyzer === 'rbac') return gaps.filter(gap => canGrant(gap, query))
-  if (request && 'from' in request) return findConnectionGaps(gaps, request, connection, deployments)
-  if (subjects.length === 0) return gaps
-  // A list of connections has the pods of all namespaces, and the policies on their side count too.
-  const isList = analyzer === 'network-policy' && request === undefined
-  const members = isList ? deployments.flatMap(listDeclaredSubjects) : []
-  const namespaces = [
-    ...subjects.flatMap(subject => listPossibleNamespaces(subject, deployments)),
-    ...members.flatMap(({ type, namespace }) => (type === 'pods' && namespace !== '' ? namespace : [])),
-  ]
-  return gaps.filter(gap => canBeInNamespaces(gap, namespaces))
 }
 
 /**
@@ -84,7 +65,8 @@ export function isNearSubjects(
   if (subjects.length === 0) return true
   if (namespace === '') return subjects.some(({ name }) => name && object.document.text.includes(name))
   if (request && 'verb' in request) return namespace === request.namespace
-  return subjects.some(subject => canBeInNamespaces({ namespace }, listPossibleNamespaces(subject, deployments)))
+  const namespaces = subjects.flatMap(subject => listPossibleNamespaces(subject, deployments))
+  return canScopeHold(scopeOfDestination(namespace), { namespaces })
 }
 
 /** "" means any namespace. */
@@ -95,14 +77,6 @@ function listPossibleNamespaces(subject: Subject, deployments: readonly Deployme
     .map(({ namespace }) => namespace)
   return namespaces.length > 0 ? namespaces : ['']
 }
-
-const canBeInNamespaces = (
-  { namespace, outside }: Pick<Gap, 'namespace' | 'outside'>,
-  places: readonly string[],
-): boolean =>
-  outside !== undefined
-    ? places.some(place => place !== outside)
-    : namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
 
 /**
  * Whether a gap can contain what the question names. A missing dependency of a chart is only a gap for its own
@@ -116,120 +90,29 @@ function canHaveSubject(gap: Gap, subjects: readonly Subject[], deployments: rea
     named.some(
       subject =>
         ['account', 'pods'].includes(subject.type) &&
-        canBeInNamespaces(gap, [subject.namespace ?? '']) &&
+        canScopeHold(gap.scope, { namespaces: [subject.namespace ?? ''] }) &&
         isUnknown(subject),
     )
   )
 }
 
 /**
- * A gap without a namespace can contain anything. But if the files have all subjects, such a gap only counts if it is in the
- * deployment of a subject, or next to objects in its namespace.
+ * Settles the scopes of the gaps whose namespace the files do not name. What the question names must come from somewhere, so
+ * if no deployment has it, such a gap can be anywhere. Otherwise it stays with the objects around it.
  */
-function findNearbyGaps(deployments: readonly Deployment[], subjects: readonly Subject[]): Gap[] {
+function settleScopes(deployments: readonly Deployment[], subjects: readonly Subject[]): Gap[] {
   const deploymentsBySubject = subjects
     .filter(subject => subject.namespace || isNamedSubject(subject))
     .map(subject => deploymentsContaining(subject, deployments))
-  const isKnown = deploymentsBySubject.length > 0 && deploymentsBySubject.every(deployments => deployments.length > 0)
-  const places = subjects.flatMap(subject =>
-    subject.type === 'pods' ? listPossibleNamespaces(subject, deployments) : (subject.namespace ?? []),
-  )
+  const areSubjectsKnown = deploymentsBySubject.length > 0 && deploymentsBySubject.every(({ length }) => length > 0)
+  const inAllNamespaces = (gap: Gap): Gap => ({ ...gap, scope: { ...gap.scope, ...IN_ALL_NAMESPACES } })
   return deployments.flatMap(deployment =>
-    deployment.gaps.filter(({ namespace, isClusterWide, near }) => {
-      if (!isKnown || namespace !== undefined || isClusterWide) return true
-      return near
-        ? near.some(namespace => places.includes(namespace))
-        : deploymentsBySubject.some(containing => containing.includes(deployment))
+    deployment.gaps.flatMap(gap => {
+      const { type } = gap.scope.namespaces
+      if (type === 'destination' || type === 'all') return gap
+      if (!areSubjectsKnown) return inAllNamespaces(gap)
+      if (type === 'nearby') return gap
+      return deploymentsBySubject.some(containing => containing.includes(deployment)) ? inAllNamespaces(gap) : []
     }),
   )
 }
-
-/**
- * Whether a gap can have a binding for the request. This is a heuristic: an unknown chart is assumed to bind only accounts
- * of its own namespace, anyone within that namespace, and the subjects that its values list.
- */
-function canGrant(gap: Gap, { subjects, request }: QueryWithOutcome): boolean {
-  const askedNamespace =
-    request && 'verb' in request ? request.namespace : subjects.find(subject => !isNamedSubject(subject))?.namespace
-  if (!canGapHaveKind(gap, ['ClusterRole', 'ClusterRoleBinding']) && gap.isClusterWide)
-    return askedNamespace ? canBeInNamespaces(gap, [askedNamespace]) : request === undefined
-  const named = subjects.filter(isNamedSubject)
-  // Its accounts can be among all who have a permission.
-  if (request === undefined && named.length === 0) return true
-  if (gap.accounts) return named.some(({ type, name = '' }) => type === 'account' && gap.accounts?.includes(name))
-  const text = gap.object?.document.text ?? ''
-  const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
-  const places = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(namespace => namespace || [])
-  // The values are not rendered, so this is only a search for the name in their text.
-  return canBeInNamespaces(gap, places) || named.some(({ name = '' }) => words.includes(name))
-}
-
-/** The labels of a Namespace can change what any policy allows. */
-const OVERRIDING_KINDS = ['Namespace', ...CLUSTER_WIDE_KINDS]
-
-/**
- * A further NetworkPolicy can isolate a pod that none selects, and allow what the others deny. It takes no allowed
- * connection away. The other kinds can, but they only count for a gap that is known to have them.
- */
-function findConnectionGaps(
-  gaps: readonly Gap[],
-  { from, to }: Connection,
-  outcome: ConnectionOutcome | undefined,
-  deployments: readonly Deployment[],
-): Gap[] {
-  const sides = [['egress', from] as const, ['ingress', to] as const].flatMap(([direction, end]) => {
-    if ('ip' in end || outcome?.hosts?.includes(toPodsSubject(end).name ?? '')) return []
-    const namespaces = listPossibleNamespaces(toPodsSubject(end), deployments)
-    return describeSide(
-      direction,
-      gaps.filter(gap => canBeInNamespaces(gap, namespaces)),
-      outcome,
-    )
-  })
-  const overriding = [
-    ...gaps.filter(({ kinds }) => kinds?.some(kind => OVERRIDING_KINDS.includes(kind))),
-    ...sides.flatMap(({ ciliumGaps }) => ciliumGaps),
-  ]
-  // A connection stays denied if one side denies it, and no gap can add a policy to that side.
-  const deniedSides = sides.filter(({ isDenied }) => isDenied)
-  if (deniedSides.some(({ policyGaps }) => policyGaps.length === 0)) return overriding
-  const changeable = deniedSides.length > 0 ? deniedSides : sides.filter(({ canChange }) => canChange)
-  return [...changeable.flatMap(({ policyGaps }) => policyGaps), ...overriding]
-}
-
-/** How gaps can affect the egress or the ingress of a connection. */
-interface SideGaps {
-  /** The gaps that can add a NetworkPolicy to this side. There are none if a rule decides that none can override. */
-  policyGaps: readonly Gap[]
-  /** The gaps that have a policy of Cilium. Its deny rules can close any connection, so they always count. */
-  ciliumGaps: readonly Gap[]
-  isDenied: boolean
-  /** Whether a further NetworkPolicy can change the answer for this side. */
-  canChange: boolean
-}
-
-/** `gaps` are those that can be in the namespace of the pod on this side. */
-function describeSide(
-  direction: 'egress' | 'ingress',
-  gaps: readonly Gap[],
-  outcome: ConnectionOutcome | undefined,
-): SideGaps {
-  const decisions = outcome?.byPolicies.filter(decision => decision.direction === direction) ?? []
-  const hasDirection = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
-  // The Baseline tier only decides for pods that no NetworkPolicy isolates.
-  const isIsolated =
-    outcome?.defaultAllow.includes(direction) === false && !decisions.some(({ tier }) => tier === 'Baseline')
-  return {
-    policyGaps: decisions.some(isFinalRule)
-      ? []
-      : gaps.filter(gap => canGapHaveKind(gap, ['NetworkPolicy']) && hasDirection(gap)),
-    ciliumGaps: gaps.filter(gap => gap.kinds?.includes('CiliumNetworkPolicy')),
-    isDenied: outcome?.[direction] === 'denied',
-    // What a rule allows for an isolated pod stays allowed. But if the answer is a list of ports, that list can grow.
-    canChange: !isIsolated || outcome?.[direction] !== 'allowed' || outcome.ports !== undefined,
-  }
-}
-
-/** No NetworkPolicy overrides a rule of the Admin tier, or a rule of Cilium that denies. */
-const isFinalRule = ({ effect, tier }: ConnectionOutcome['byPolicies'][number]): boolean =>
-  tier === 'Admin' ? effect !== 'pass' : tier === undefined && effect === 'deny'

@@ -1,6 +1,7 @@
 /** The lines that say what would change a verdict: "With networkPolicy.enabled=true: denied", "With k8s/security too: denied". */
 
 import { formatShortList, unquoted } from '../../analyzers/quoting.ts'
+import { isNamedSubject } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -10,7 +11,6 @@ import { type ClusterChoice, joinGroup } from '../choice/clusters.ts'
 import { listPolicyKinds } from '../choice/contents.ts'
 import type { LeftOut } from '../choice/left-out.ts'
 import { hasSubject, mayHaveSubject } from '../choice/query.ts'
-import { isNamedSubject } from '../choice/subjects.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { titleOfDeployment } from './alternatives.ts'

@@ -1,10 +1,11 @@
 /** Objects without a namespace get the one that their files are applied to. A question can tell it. */
 
+import type { Subject } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import type { ChosenCluster } from '../choice/chosen-cluster.ts'
-import { findMatches, listSubjects, type Subject } from '../choice/subjects.ts'
+import { findMatches, listSubjects } from '../choice/subjects.ts'
 import type { Cluster } from '../cluster.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 

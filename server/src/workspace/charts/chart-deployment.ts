@@ -6,6 +6,7 @@ import { memoize, memoizeLast } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import { IN_DEPLOYMENT } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { type Coverage, coverStatements } from '../../helm/cover.ts'
 import { coverTemplates, findArgumentsToSwitchOn, findSwitchArguments } from '../../helm/offered-values.ts'
@@ -176,6 +177,8 @@ function* deployRelease(inputs: ChartInputs, choice: ReleaseChoice, base?: Insta
 
 const createValuesGap = (path: string, chart: Chart): Gap => ({
   reason: `the values in ${path.includes('://') ? shortPath(path, chart) : path}, which is not in these files`,
+  cause: { type: 'values', title: path },
+  scope: IN_DEPLOYMENT,
 })
 
 /** The members of a release that try further values. */

@@ -11,6 +11,7 @@ import { createRepositoryBudget, type RepositoryBudget } from '../../helm/reposi
 import type { Downloads } from '../downloads.ts'
 import { listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
 import type { SourceFile } from '../source-file.ts'
+import { CHART_FILE } from './chart-paths.ts'
 
 export interface Charts {
   /** The folders with a Chart.yaml. */
@@ -24,14 +25,9 @@ export interface Charts {
   budget: RepositoryBudget
 }
 
-export const CHART_FILE = 'Chart.yaml'
-
 export const isChartFile = (path: string): boolean => `/${path}`.endsWith(`/${CHART_FILE}`)
 
 const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
-
-/** Matches at each step of a path from which the rest names a file of a chart, or of one of its subcharts. */
-const START_OF_CHART = /(?<=^|\/)(?=(?:charts\/[^/]+\/)*(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$))/g
 
 /** The start of the paths in a folder. */
 export const toFolderPrefix = (folder: string): string => (folder === '' ? '' : `${folder}/`)
@@ -41,11 +37,6 @@ export function relativePath(folder: string, path: string): string {
   const [from, to] = [folder.split('/'), path.split('/')]
   const shared = [...from, undefined].findIndex((step, i) => step === undefined || step !== to[i])
   return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.'
-}
-
-/** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */
-export function chartFoldersAround(path: string): string[] {
-  return Array.from(path.matchAll(START_OF_CHART), ({ index }) => path.slice(0, Math.max(index - 1, 0)))
 }
 
 /**
@@ -76,12 +67,12 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, downloads: Do
   })
   return {
     folders,
-    at: folder => (folders.has(folder) ? load(folder) : undefined),
+    at: folder => (folders.has(folder) || downloads.fileAt(`${folder}/${CHART_FILE}`) ? load(folder) : undefined),
     downloaded(remote) {
-      const folder = remote && downloads.folderOf(remote)
+      const folder = downloads.folderOf(remote)
       return folder === undefined ? undefined : load(folder)
     },
-    isOfChart,
+    isOfChart: path => isOfChart(path) || downloads.isOfChart(path),
     budget,
   }
 }

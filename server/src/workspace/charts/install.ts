@@ -1,14 +1,17 @@
 /** What Helm installs for a release of a chart. */
 
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, scopeOfDestination } from '../../cluster/gap.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import { OVER_BUDGET } from '../../helm/repository-budget.ts'
 import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from '../../helm/types.ts'
-import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
@@ -16,11 +19,14 @@ import type { Path } from '../../yaml/path.ts'
 import { inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Build, gapsOfUnread, type Resource, toResource } from '../kustomize/resource.ts'
-import { chartFoldersAround, toFolderPrefix } from './find-charts.ts'
+import type { ReleaseApis } from './apis.ts'
+import { findAbsentApis, findDefinedApis } from './apis.ts'
+import { chartFoldersAround } from './chart-paths.ts'
+import { toFolderPrefix } from './find-charts.ts'
 import { type FileAt, readObjectsOfKinds, readRenderedObjects } from './rendered-objects.ts'
 import { canChangeValues, canPrintKind, findTemplateKinds } from './template-kinds.ts'
 
-export interface Installation extends Build {
+export interface Installation extends Build, ReleaseApis {
   /** About the dependencies that are missing, or taken from elsewhere in the files, and about APIs of add-ons. */
   assumptions: readonly string[]
   /** The templates that print nothing. */
@@ -92,6 +98,7 @@ export function* installRelease(
   const renderingGaps = [...rendering.gaps]
   if (unparsed) renderingGaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
   const objects = printed.flatMap(output => output.objects ?? [])
+  const hasFailure = rendering.gaps.some(({ cause }) => cause === 'failure')
   return {
     resources: printed.flatMap(({ resources }) => resources),
     printed: groupBy(printed, ({ origin }) => origin.file),
@@ -100,7 +107,9 @@ export function* installRelease(
       ...objects.flatMap(object => findSyntaxGap(object, chart, fileAt) ?? []),
       ...listUnreadGaps(chart, release),
     ],
-    assumptions: listRenderingAssumptions(rendering),
+    assumptions: listRenderingAssumptions(rendering, release),
+    absentApis: findAbsentApis(rendering, release, file => canPrintKind(file, API_DEPENDENT_KINDS) || hasFailure),
+    findSkippedApis: memoize(group => findDefinedApis(chart, release, group, skips)),
     silent: rendering.silent,
   }
 }
@@ -145,21 +154,21 @@ function findSyntaxGap(
   const place = `${toPathInChart(fileAt(written.object.uri)?.path ?? written.object.uri, chart)}:${line}`
   return {
     reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
-    kinds: [kind ?? ''],
-    isError: true,
-    template: fileAt(resolvePath(uri))?.text(),
+    cause: { type: 'failure', template: fileAt(resolvePath(uri))?.text() },
+    scope: { ...IN_DEPLOYMENT, kinds: [kind ?? ''] },
   }
 }
 
 /** What the rendering took for granted, in the words that an answer lists under "Assumes". */
-function listRenderingAssumptions({ borrowed, ranges, asked, gaps }: Rendering): string[] {
+function listRenderingAssumptions(rendering: Rendering, release: Release): string[] {
+  const { borrowed, ranges, gaps } = rendering
   const missingDependencies = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
   // A template can ask whether an add-on such as Cilium is installed. That is only worth a note if it prints a policy.
-  const addOnApis = asked.flatMap(({ file, apis }) => (POLICY_KIND.test(file.text()) ? apis.filter(isOfAddOn) : []))
+  const addOnApis = findAbsentApis(rendering, release, file => POLICY_KIND.test(file.text()))
   return [
     ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
     ...ranges.map(({ name, range, version }) => `version ${version} of chart ${name} for ${range || 'the newest'}`),
-    ...new Set(addOnApis.map(api => `no API ${api}`)),
+    ...addOnApis.map(api => `no API ${api}`),
     ...(missingDependencies.length > 0
       ? [`no effect of the missing ${listAnd(missingDependencies)} on other workloads`]
       : []),
@@ -210,7 +219,7 @@ const IRRELEVANT_KINDS = ['CustomResourceDefinition', 'ConfigMap', 'Secret', 'Pr
 
 const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
 
-const isOfAddOn = (api: string): boolean => /^[^/]*\./.test(api) && !isBuiltInGroup(api.replace(/\/.*/, ''))
+const API_DEPENDENT_KINDS = [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS, ...WORKLOAD_KINDS, 'CSIDriver']
 
 const toPathInChart = (path: string, { folder }: Chart): string =>
   path.startsWith(toFolderPrefix(folder)) ? path.slice(toFolderPrefix(folder).length) : path
@@ -228,9 +237,8 @@ function toGap(
   if (dependency !== undefined)
     return {
       reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,
-      namespace: release.namespace,
-      dependency,
-      remote,
+      cause: { type: 'dependency', name: dependency, source: remote },
+      scope: scopeOfDestination(release.namespace),
       inputs: [
         versionInput(remote?.version ?? reason),
         { name: 'repository', text: remote?.repository ?? '' },
@@ -240,9 +248,10 @@ function toGap(
   const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
   const templateKinds = template === undefined ? undefined : findTemplateKinds(template)
   const kinds = printsNothing ? [] : templateKinds
-  // What the budget of the repository has left out can belong to any cluster.
-  const scope = Object.values(OVER_BUDGET).includes(reason) && { isClusterWide: true, isForAll: true }
-  return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true, ...scope }
+  const fullReason = `${failed} cannot be rendered (${place}: ${reason})`
+  if (Object.values(OVER_BUDGET).includes(reason))
+    return { reason: fullReason, cause: { type: 'limit' }, scope: { ...IN_ALL_NAMESPACES, kinds } }
+  return { reason: fullReason, cause: { type: 'failure', template }, scope: { ...IN_DEPLOYMENT, kinds } }
 }
 
 /** A dependency gets the values below its name, and the global ones. */

@@ -1,5 +1,7 @@
 /** A diff has no subject. Its question is the changed objects, and an object is relevant if one answer reads it together with them. */
 
+import { namesLabels } from '../../analyzers/network-policy/reads.ts'
+import { createRoleTest, ROLES_AND_BINDINGS, readRoleName } from '../../analyzers/rbac/reads.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
@@ -8,10 +10,10 @@ import type { Labels } from '../../objects/selectors.ts'
 import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
-import { RBAC_KINDS, type ReadTest } from './conflicts.ts'
+import type { ReadTest } from './conflicts.ts'
 import { appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
-import { canSelectEnd, namesLabels } from './policies.ts'
-import { createRoleTest, readRoleName } from './relevance.ts'
+import { canSelectEnd } from './policies.ts'
+import { listAggregatedRoles } from './relevance.ts'
 import { isBindingObject } from './subjects.ts'
 
 export interface DeployedObject {
@@ -19,7 +21,7 @@ export interface DeployedObject {
   deployment: Deployment
 }
 
-const isRbacObject = ({ kind = '' }: KubernetesObject): boolean => RBAC_KINDS.includes(kind)
+const isRbacObject = ({ kind = '' }: KubernetesObject): boolean => ROLES_AND_BINDINGS.includes(kind)
 
 const isNetworkPolicy = ({ kind = '' }: KubernetesObject): boolean => NETWORK_POLICY_KINDS.includes(kind)
 
@@ -28,7 +30,7 @@ const isSelectable = (object: KubernetesObject): boolean => object.kind === 'Nam
 
 /** The kinds of the policies that can be relevant to changes of these objects. */
 export const listKindsForChanges = (changed: readonly DeployedObject[]): string[] => [
-  ...(changed.some(({ object }) => isRbacObject(object)) ? RBAC_KINDS : []),
+  ...(changed.some(({ object }) => isRbacObject(object)) ? ROLES_AND_BINDINGS : []),
   ...(changed.some(({ object }) => isNetworkPolicy(object) || isSelectable(object)) ? NETWORK_POLICY_KINDS : []),
 ]
 
@@ -43,10 +45,11 @@ export function createChangeTest(changed: readonly DeployedObject[], deployments
 
 /** The role of a changed binding is relevant, and so is a binding of a changed role. */
 function createRbacChangeTest(changed: readonly KubernetesObject[], deployments: readonly Deployment[]) {
-  const isRoleOfChangedBinding = createRoleTest(changed.filter(isBindingObject).map(readRoleName), deployments)
+  const aggregated = deployments.flatMap(listAggregatedRoles)
+  const isRoleOfChangedBinding = createRoleTest(changed.filter(isBindingObject).map(readRoleName), aggregated)
   const changedRoles = changed.filter(object => !isBindingObject(object))
   const grantsChangedRole = memoize(
-    (roleName: string) => changedRoles.length > 0 && changedRoles.some(createRoleTest([roleName], deployments)),
+    (roleName: string) => changedRoles.length > 0 && changedRoles.some(createRoleTest([roleName], aggregated)),
   )
   return (object: KubernetesObject) =>
     isBindingObject(object) ? grantsChangedRole(readRoleName(object)) : isRoleOfChangedBinding(object)

@@ -1,8 +1,8 @@
 /** Step 2: the deployments that are about the question. */
 
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import { type Deployment, isSwitchedOn } from '../deployment.ts'
-import { RBAC_KINDS } from './conflicts.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, isKindRead } from './contents.ts'
 import type { ListedDeployments } from './list.ts'
 import { canSelectEnd, describeEnd, isInNamespace, listNetworkPolicies } from './policies.ts'
@@ -37,7 +37,7 @@ function isOnlyInOtherNamespaces(deployment: Deployment, { request }: Query): bo
   if (deployment.gaps.length > 0 || isChart(deployment)) return false
   const places = listSubjects(request).map(({ namespace }) => namespace)
   return appliedObjects(deployment)
-    .filter(({ kind = '' }) => RBAC_KINDS.includes(kind))
+    .filter(({ kind = '' }) => ROLES_AND_BINDINGS.includes(kind))
     .every(object => ![ANYWHERE, request.namespace, ...places].includes(findDeployedNamespace(object, deployment)))
 }
 

@@ -18,6 +18,8 @@
  * For `list secrets --as blog/web`, nothing is chosen, and there is no verdict. README.md lists where the steps guess.
  */
 
+import type { Subject } from '../../analyzers/reads.ts'
+import { isNamedSubject } from '../../analyzers/reads.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Task } from '../../base/task.ts'
 import { type Deployment, isEntryPoint, isSwitchedOn } from '../deployment.ts'
@@ -30,7 +32,6 @@ import { findFallbackGroups, findLeftOut, type LeftOut } from './left-out.ts'
 import { listDeploymentsFor } from './list.ts'
 import { bindsAccount, hasSubject, mayHaveSubject, type Query, withAddressesResolved } from './query.ts'
 import { rankDeployments, without } from './rank.ts'
-import { isNamedSubject, type Subject } from './subjects.ts'
 
 /** The clusters to ask. They are alternatives. */
 export interface ClusterChoice {

@@ -3,6 +3,7 @@
  * Deployment shop/web in overlays/dev and in overlays/prod.
  */
 
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
@@ -22,8 +23,7 @@ import { accountsOfOperator } from '../operator-bundles.ts'
 type Definer = Pick<Deployment, 'path' | 'resources'>
 
 /** The kinds that answers about requests depend on. */
-export const RBAC_KINDS = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']
-const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...RBAC_KINDS, 'ServiceAccount'])
+const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...ROLES_AND_BINDINGS, 'ServiceAccount'])
 
 export const isReadKind = (kind: string): boolean => KINDS.has(kind)
 

@@ -5,7 +5,7 @@
 
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import { canGapHaveKind } from '../../cluster/gap.ts'
+import { canScopeHold } from '../../cluster/gap.ts'
 import { type Deployment, isEntryPoint } from '../deployment.ts'
 import { createDefinitionLister, createRepetitionTest, type DeploymentGroup } from './conflicts.ts'
 import { listPolicyKinds } from './contents.ts'
@@ -87,7 +87,7 @@ export function* findFallbackGroups(search: LeftOutSearch): Task<DeploymentGroup
   const kinds = listPolicyKinds(query.analyzer)
   const candidates = findLeftOut(search)
     .filter(({ isCopy }) => !(isCopy && shown.some(isEntryPoint)))
-    .filter(({ deployment }) => !deployment.gaps.some(gap => canGapHaveKind(gap, kinds)))
+    .filter(({ deployment }) => !deployment.gaps.some(({ scope }) => canScopeHold(scope, { kinds })))
     .slice(0, INPUT_LIMITS.alternatives)
   const groups = yield* mapTask(candidates, ({ group }) => group())
   return groups.filter(group => hasSameSubjects(group, shown, query, bindsAccount))

@@ -1,5 +1,6 @@
 /** A part of step 1: where to look for an account that no deployment has, or may have. */
 
+import type { Subject } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Task } from '../../base/task.ts'
 import { inTargetNamespace } from '../../objects/applied-to.ts'
@@ -9,7 +10,7 @@ import { replaceSubjectAccounts } from '../kustomize/names.ts'
 import { type Resource, readObjectName, withRoot } from '../kustomize/resource.ts'
 import { hasSubject, mayHaveSubject, type Query } from './query.ts'
 import { chooseReleases } from './releases.ts'
-import { findMatchesInAnyNamespace, type Subject } from './subjects.ts'
+import { findMatchesInAnyNamespace } from './subjects.ts'
 
 export interface AccountSearch {
   deployments: readonly Deployment[]

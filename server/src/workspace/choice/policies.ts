@@ -1,23 +1,17 @@
-/**
- * Which network policies can select an end of a connection. This is a quick look at selectors that errs on the side of "yes".
- * The evaluator has the last word.
- */
+/** Which network policies of a deployment can select an end of a connection. */
 
+import { canSelectLabels, requiresLabel } from '../../analyzers/network-policy/reads.ts'
+import type { Subject } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
-import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
-import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
-import { createReader, type StructReader } from '../../objects/struct-reader.ts'
-import { deref } from '../../yaml/fields.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
-import type { Node } from '../../yaml/tree.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Labels } from '../../objects/selectors.ts'
 import { isChart } from '../charts/chart-deployment.ts'
 import { getClusterPart } from '../cluster.ts'
 import type { Deployment } from '../deployment.ts'
-import { readSpec, structAt } from '../gitops/kinds.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, findDeployedNamespace } from './contents.ts'
-import { type DeclaredSubject, findMatches, listDeclaredSubjects, type Subject } from './subjects.ts'
+import { type DeclaredSubject, findMatches, listDeclaredSubjects } from './subjects.ts'
 
 /** What is known about the pods at one end. */
 export interface EndPods {
@@ -86,54 +80,8 @@ export function canSelectEnd(policy: KubernetesObject, end: EndPods, deployment:
   if (!policy.memo(isNamespaced) || policy.kind === 'GlobalNetworkPolicy') return true
   const namespace = findDeployedNamespace(policy, deployment)
   if (!end.namespaces.some(place => canBeSameNamespace(place, namespace))) return false
-  const requirements = policy.memo(podRequirements)
-  const isMet = (labels: Labels) =>
-    [...labels].flat().some(hasPlaceholder) || requirements.every(requirement => meetsRequirement(labels, requirement))
+  const isMet = (labels: Labels) => canSelectLabels(policy, labels)
   if (isChart(deployment) && namespace === ANYWHERE && !end.deployments.includes(deployment))
-    return requirements.some(({ operator }) => operator === 'In') && end.labels.some(isMet)
+    return requiresLabel(policy) && end.labels.some(isMet)
   return end.labels.length === 0 || end.labels.some(isMet)
-}
-
-/** Labels that controllers or Cilium add are in no manifest, so requirements for them are left out. */
-const ADDED_LABEL =
-  /^(?:reserved:|io\.kubernetes\.|io\.cilium\.|(?:batch|statefulset|apps)\.kubernetes\.io\/|job-name$|controller-|pod-template-)/
-
-/** What a policy's selector requires of the labels of a pod. If that is not known, it requires nothing, and selects any pod. */
-function podRequirements(policy: KubernetesObject) {
-  // A template can choose between selectors, and a policy of Cilium can have further ones in "specs".
-  if (!isFinalObject(policy) || createReader(policy.root, policy.path).given('specs')) return []
-  const spec = readSpec(policy)
-  return readRequirements(spec.struct('podSelector') ?? structAt(spec, 'endpointSelector'))
-}
-
-function readRequirements(selector: StructReader) {
-  const requirements = [
-    ...Array.from(selector.textMap('matchLabels'), ([key, value]) => ({ key, operator: 'In', values: [value] })),
-    ...selector
-      .structs('matchExpressions')
-      .map(item => ({ key: item.text('key'), operator: item.text('operator'), values: item.texts('values') })),
-  ]
-  return requirements
-    .map(requirement => ({ ...requirement, key: requirement.key.replace(/^(?:k8s|any):/, '') }))
-    .filter(({ key, operator }) => !ADDED_LABEL.test(key) && /^(?:In|NotIn|Exists|DoesNotExist)$/.test(operator))
-}
-
-/** Whether any selector of a policy, also that of a peer, asks for one of these labels and selects them. */
-export const namesLabels = (policy: KubernetesObject, labels: Labels): boolean =>
-  policy
-    .memo(listSelectors)
-    .some(
-      requirements =>
-        requirements.some(({ key }) => labels.has(key)) &&
-        requirements.every(requirement => meetsRequirement(labels, requirement)),
-    )
-
-/** The requirements of each selector, wherever the policy's API has it. */
-function listSelectors({ root }: KubernetesObject) {
-  const nodes = new Set<Node | undefined>([root])
-  for (const node of nodes) {
-    if (node?.type === 'mapping') for (const { value } of node.entries) nodes.add(deref(value))
-    if (node?.type === 'sequence') for (const { value } of node.items) nodes.add(deref(value))
-  }
-  return [...nodes].flatMap(node => (node?.type === 'mapping' ? [readRequirements(createReader(node, []))] : []))
 }

@@ -1,14 +1,16 @@
 /** What a question names, and which deployments have it. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import type { Subject } from '../../analyzers/reads.ts'
+import { isNamedSubject } from '../../analyzers/reads.ts'
 import type { Request } from '../../api/request.ts'
-import { canGapHaveKind, type Gap } from '../../cluster/gap.ts'
+import { canScopeHold } from '../../cluster/gap.ts'
 import { type ChartDeployment, isChart } from '../charts/chart-deployment.ts'
 import type { Deployment } from '../deployment.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { ANYWHERE, appliedObjects, findDeployedNamespace, isAssumedNamespace } from './contents.ts'
 import { canSelectEnd, describeEnd, listNetworkPolicies } from './policies.ts'
-import { findMatches, isNamedSubject, type Subject } from './subjects.ts'
+import { findMatches } from './subjects.ts'
 
 export interface Query {
   /** Absent if all objects are of interest. */
@@ -60,13 +62,12 @@ export function mayHaveSubject({ gaps }: Deployment, subject: Subject): boolean 
   if (!isProgram(subject) || namespace === undefined) return false
   const kinds =
     type === 'account' ? ['ServiceAccount'] : ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']
-  return gaps.some(gap => canGapHaveKind(gap, kinds) && destinationsOf(gap).includes(namespace))
-}
-
-/** The namespace in which an ApplicationSet itself lies says nothing about where it installs. */
-function destinationsOf({ namespace, near = [], isClusterWide }: Gap): readonly string[] {
-  if (namespace !== undefined) return [namespace]
-  return isClusterWide ? [] : near
+  // A gap that can be anywhere says nothing about where it installs.
+  return gaps.some(
+    ({ scope }) =>
+      ['destination', 'nearby'].includes(scope.namespaces.type) &&
+      canScopeHold(scope, { kinds, namespaces: [namespace] }),
+  )
 }
 
 /**

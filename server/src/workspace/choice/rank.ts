@@ -1,5 +1,6 @@
 /** Step 3: which of the chosen deployments are asked, and which others can join them. */
 
+import type { Subject } from '../../analyzers/reads.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { compareChartVersions } from '../../helm/chart.ts'
 import { isChart } from '../charts/chart-deployment.ts'
@@ -8,7 +9,6 @@ import { createRepetitionTest } from './conflicts.ts'
 import type { ListedDeployments } from './list.ts'
 import { bindsAccount, hasInWrittenNamespace, hasSubject, mayHaveSubject, type Query } from './query.ts'
 import { createReadTest, createRelevanceTest } from './relevance.ts'
-import type { Subject } from './subjects.ts'
 
 export interface Ranking {
   /** Each cluster has at least one of them. */

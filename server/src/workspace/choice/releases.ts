@@ -8,6 +8,8 @@
  * 3. So the release is "diary". It is rendered, and it is taken because it has more of the question than the default one.
  */
 
+import type { Subject } from '../../analyzers/reads.ts'
+import { isNamedSubject } from '../../analyzers/reads.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { findNearestWord } from '../../kubernetes/nearest.ts'
@@ -16,13 +18,7 @@ import { readObjectName } from '../kustomize/resource.ts'
 import { listPolicyKinds } from './contents.ts'
 import { listNetworkPolicies } from './policies.ts'
 import { hasSubject, isProgram, isSelectedByLabels } from './query.ts'
-import {
-  findMatchesInAnyNamespace,
-  isNamedSubject,
-  listDeclaredSubjects,
-  listPossibleNames,
-  type Subject,
-} from './subjects.ts'
+import { findMatchesInAnyNamespace, listDeclaredSubjects, listPossibleNames } from './subjects.ts'
 
 /** A release name that shows where templates put theirs. It is short, because they cut names at 63 characters. */
 const PROBE = 'zq0x'

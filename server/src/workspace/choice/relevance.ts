@@ -1,14 +1,18 @@
 /** What a deployment adds to an answer: an end, a policy that can select one, a binding that applies, or what these refer to. */
 
+import { STORAGE_KINDS } from '../../analyzers/csi-driver/reads.ts'
+import { listReferredKinds } from '../../analyzers/network-policy/reads.ts'
+import { createRoleTest, isAggregatedRole, ROLES_AND_BINDINGS, readRoleName } from '../../analyzers/rbac/reads.ts'
+import type { Subject } from '../../analyzers/reads.ts'
+import { isNamedSubject, readLabelKeys } from '../../analyzers/reads.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
-import { canGapHaveKind } from '../../cluster/gap.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import { canScopeHold } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { createReader } from '../../objects/struct-reader.ts'
 import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Deployment } from '../deployment.ts'
-import { structAt } from '../gitops/kinds.ts'
 import { readObjectName } from '../kustomize/resource.ts'
-import { RBAC_KINDS, type ReadTest } from './conflicts.ts'
+import type { ReadTest } from './conflicts.ts'
 import { ANYWHERE, appliedObjects, canBeSameNamespace, isKindRead, listPolicyKinds } from './contents.ts'
 import { canSelectEnd, describeEnd, listNetworkPolicies, podsOfService } from './policies.ts'
 import { hasAnySubject, type Query } from './query.ts'
@@ -16,10 +20,8 @@ import {
   type DeclaredSubject,
   findMatches,
   isBindingObject,
-  isNamedSubject,
   listSubjectGroups,
   readDeclaredSubjects,
-  type Subject,
 } from './subjects.ts'
 
 /**
@@ -31,8 +33,12 @@ export function createRelevanceTest(query: Query, isRead: ReadTest): (deployment
   return deployment =>
     hasAnySubject(deployment, query) ||
     appliedObjects(deployment).some(object => isRead(object, deployment)) ||
-    deployment.gaps.some(gap => gap.isForAll && canGapHaveKind(gap, kinds))
+    deployment.gaps.some(gap => isInEveryCluster(gap) && canScopeHold(gap.scope, { kinds }))
 }
+
+/** What a rule generates, or a limit has left out, can be about the objects of any other deployment. */
+const isInEveryCluster = ({ cause, scope }: Gap): boolean =>
+  cause.type === 'generation' || cause.type === 'limit' || (cause.type === 'unread' && scope.namespaces.type === 'all')
 
 /** Tests whether the answer to a query reads an object, if these deployments are in its cluster. */
 export function createReadTest(deployments: readonly Deployment[], query: Query): ReadTest {
@@ -53,8 +59,6 @@ export function createReadTest(deployments: readonly Deployment[], query: Query)
 export const readsAllObjects = ({ analyzer, subjects, request }: Query): boolean =>
   request === undefined && !(analyzer === 'rbac' && subjects.some(isNamedSubject))
 
-export const STORAGE_KINDS = ['CSIDriver', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim']
-
 /** An answer of RBAC reads a binding for its user, a role that is bound or aggregated, and the object that the request writes. */
 function createRbacTest(deployments: readonly Deployment[], query: Query): ReadTest {
   const { request } = query
@@ -62,32 +66,14 @@ function createRbacTest(deployments: readonly Deployment[], query: Query): ReadT
   const bindings = deployments.flatMap(listBindings).filter(isBindingForUser)
   const apiRequest = request && 'verb' in request ? request : undefined
   const roleNames = [...bindings.map(readRoleName), apiRequest?.body?.roleRef?.name ?? []].flat()
-  const isGranted = createRoleTest(roleNames, deployments)
+  const isGranted = createRoleTest(roleNames, deployments.flatMap(listAggregatedRoles))
   const namesInRequest = [apiRequest?.name, apiRequest?.body?.name].filter(Boolean)
   // Writing a role, or an object that the label-permission webhook guards, is checked against the stored one.
   const isWritten = (object: KubernetesObject) =>
     namesInRequest.includes(readObjectName(object).name) &&
-    (RBAC_KINDS.includes(object.kind ?? '') || object.apiVersion?.includes('.') === true)
+    (ROLES_AND_BINDINGS.includes(object.kind ?? '') || object.apiVersion?.includes('.') === true)
   return object => isWritten(object) || isGranted(object) || isBindingForUser(object)
 }
-
-/** Tests whether an object is a role with one of these names, or one that such a role aggregates. */
-export function createRoleTest(
-  roleNames: readonly string[],
-  deployments: readonly Deployment[],
-): (object: KubernetesObject) => boolean {
-  const names = new Set(roleNames)
-  const aggregationLabels = aggregationLabelsOf(names, deployments)
-  const canBeNamed = memoize((name: string) =>
-    [...names].some(roleName => canBecomeText(name, roleName) || canBecomeText(roleName, name)),
-  )
-  return object =>
-    isRole(object) &&
-    (canBeNamed(readObjectName(object).name) || labelKeysOf(object).some(key => aggregationLabels.has(key)))
-}
-
-const isRole = ({ kind = '' }: KubernetesObject): boolean =>
-  kind === 'Role' || kind === 'ClusterRole' || hasPlaceholder(kind)
 
 /**
  * Tests whether an object is a binding for the user of the question. A binding applies through a subject that the
@@ -112,47 +98,13 @@ export function createBindingTest({ subjects, request }: Query): (object: Kubern
   return object => isBindingObject(object) && object.memo(readDeclaredSubjects).some(isMeant)
 }
 
-export const readRoleName = ({ root, path }: KubernetesObject): string =>
-  structAt(createReader(root, path), 'roleRef').text('name')
-
 export const listBindings = memoizeByObject((deployment: Deployment) =>
   appliedObjects(deployment).filter(isBindingObject),
 )
 
-/** The label keys by which these roles collect other ClusterRoles. Kubernetes defines admin, edit and view in this way. */
-function aggregationLabelsOf(roles: ReadonlySet<string>, deployments: readonly Deployment[]): Set<string> {
-  const builtIn = ['admin', 'edit', 'view']
-  const ofBuiltIn = builtIn.some(name => roles.has(name))
-    ? builtIn.map(name => `rbac.authorization.k8s.io/aggregate-to-${name}`)
-    : []
-  const keys = new Set(ofBuiltIn)
-  const aggregated = deployments.flatMap(aggregatedRolesIn)
-  // A role that is collected can collect further ones.
-  for (let count = -1; count < keys.size; ) {
-    count = keys.size
-    const collecting = aggregated.filter(
-      role => roles.has(readObjectName(role).name) || labelKeysOf(role).some(key => keys.has(key)),
-    )
-    for (const key of collecting.flatMap(selectedLabelKeys)) keys.add(key)
-  }
-  return keys
-}
-
-const aggregatedRolesIn = memoizeByObject((deployment: Deployment) =>
-  appliedObjects(deployment).filter(object => object.kind === 'ClusterRole' && selectedLabelKeys(object).length > 0),
+export const listAggregatedRoles = memoizeByObject((deployment: Deployment) =>
+  appliedObjects(deployment).filter(isAggregatedRole),
 )
-
-const selectedLabelKeys = ({ root, path }: KubernetesObject): string[] =>
-  structAt(createReader(root, path), 'aggregationRule')
-    .structs('clusterRoleSelectors')
-    .flatMap(selector => [
-      ...selector.textMap('matchLabels').keys(),
-      ...selector.structs('matchExpressions').map(item => item.text('key')),
-    ])
-
-const labelKeysOf = memoizeByObject(({ root, path }: KubernetesObject): string[] => [
-  ...structAt(createReader(root, path), 'metadata').textMap('labels').keys(),
-])
 
 /**
  * An answer about a connection reads a policy that can select an end, and what such a policy refers to, such as the
@@ -164,17 +116,12 @@ function createConnectionTest(deployments: readonly Deployment[], subjects: read
     listNetworkPolicies(deployment).filter(policy => ends.some(end => canSelectEnd(policy, end, deployment))),
   )
   const policies = deployments.flatMap(deployment => listSelectingPolicies(deployment))
-  const referredKinds = Object.entries(KINDS_BY_FIELD).flatMap(([field, kind]) =>
-    policies.some(({ document }) => document.text.includes(field)) ? kind : [],
-  )
+  const referredKinds = policies.flatMap(listReferredKinds)
   const labelsEnd = (namespace: KubernetesObject) =>
-    labelKeysOf(namespace).length > 0 &&
+    readLabelKeys(namespace).length > 0 &&
     ends.some(({ namespaces }) => namespaces.some(name => canBeSameNamespace(name, readObjectName(namespace).name)))
   return (object, deployment) => {
     if (object.kind === 'Namespace') return labelsEnd(object)
     return referredKinds.includes(object.kind ?? '') || listSelectingPolicies(deployment).includes(object)
   }
 }
-
-/** The fields by which a policy of Cilium or for administrators refers to other objects. */
-const KINDS_BY_FIELD = { toServices: 'Service', cidrGroup: 'CiliumCIDRGroup', nodes: 'Node', Nodes: 'Node' }

@@ -4,6 +4,7 @@
  * whether they are relevant.
  */
 
+import type { Subject } from '../../analyzers/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
@@ -21,7 +22,7 @@ import {
   inOtherNamespace,
 } from './releases.ts'
 import { createReadTest, createRelevanceTest, readsAllObjects } from './relevance.ts'
-import { findMatches, findMatchesInAnyNamespace, type Subject } from './subjects.ts'
+import { findMatches, findMatchesInAnyNamespace } from './subjects.ts'
 
 export interface ChartSearch {
   charts: readonly InstallableChart[]

@@ -1,4 +1,6 @@
-import type { ApiRequest, End, Request } from '../../api/request.ts'
+import type { Subject } from '../../analyzers/reads.ts'
+import { toPodsSubject } from '../../analyzers/reads.ts'
+import type { ApiRequest, Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
@@ -14,17 +16,6 @@ import { readSpec } from '../gitops/kinds.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
 import { appliedObjects } from './contents.ts'
-
-/**
- * What a question names: a service account, a user or group, the pods of a workload or Service or with some labels, or the
- * namespace of a request.
- */
-export interface Subject {
-  type: 'account' | 'user' | 'group' | 'pods' | 'namespace'
-  namespace?: string | undefined
-  name?: string | undefined
-  labels?: Readonly<Record<string, string>> | undefined
-}
 
 /**
  * What a request names: its ends, its pod, or its user and groups. The one that most likely tells the namespace of the
@@ -65,23 +56,6 @@ export function listSubjectGroups(subjects: readonly Subject[], request: Request
   })
   return [...implied, ...(request && 'verb' in request ? givenGroups(request) : [])]
 }
-
-export const toPodsSubject = (end: Exclude<End, { ip: string }>): Subject => ({
-  type: 'pods',
-  namespace: end.namespace,
-  name: nameAt(end),
-  labels: 'podLabels' in end ? end.podLabels : undefined,
-})
-
-function nameAt(end: End): string | undefined {
-  if ('workload' in end) return end.workload.name
-  if ('podName' in end) return end.podName
-  return 'service' in end ? end.service : undefined
-}
-
-/** Whether it is more than a namespace. */
-export const isNamedSubject = ({ name, labels = {} }: Subject): boolean =>
-  name !== undefined || Object.keys(labels).length > 0
 
 /** A subject as an object declares it. If a question names it, it is a match. */
 export interface DeclaredSubject {

@@ -1,6 +1,9 @@
 /** ApplicationSets of Argo CD 3.1: applicationset/generators and applicationset/utils. */
+
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, scopeOfDestination } from '../../cluster/gap.ts'
 import { attemptWithBudget, failRendering, RenderError, spendCharacters, spendSteps } from '../../helm/failure.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import { mergeValueLayers, nodeToHelmValue, readYamlValues } from '../../helm/read-values.ts'
@@ -14,7 +17,7 @@ import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { toFolderPrefix } from '../charts/find-charts.ts'
-import { type Application, formatDeployerTitle, knownNamespace, type Reading, toGapApplication } from './application.ts'
+import { type Application, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
 import { readArgoApplication } from './argo.ts'
 import { readSpec, structAt } from './kinds.ts'
 import { replaceScalars } from './replace-scalars.ts'
@@ -46,8 +49,12 @@ export function readApplicationSet(object: KubernetesObject, reading: Reading): 
 function toGeneratorGap({ object, budget }: ApplicationSetContext, index: number, error: RenderError): Application {
   const title = formatDeployerTitle(object)
   const cause = budget.steps < 0 ? 'too many to follow' : error.message
-  const namespace = knownNamespace(structAt(readSpec(object), 'template', 'spec', 'destination').text('namespace'))
-  const gap = { reason: `the objects of ${title} (${cause})`, namespace, isClusterWide: true }
+  const namespace = structAt(readSpec(object), 'template', 'spec', 'destination').text('namespace')
+  const gap: Gap = {
+    reason: `the objects of ${title} (${cause})`,
+    cause: { type: 'unsupported' },
+    scope: scopeOfDestination(namespace, IN_ALL_NAMESPACES),
+  }
   return toGapApplication({ object, title: `${title} ${index}`, cluster: '' }, gap)
 }
 

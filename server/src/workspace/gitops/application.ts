@@ -1,20 +1,24 @@
 /** What Flux and Argo CD have in common: an application builds one folder, and applies the result to one cluster. */
 
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
-import type { Gap, GapInput } from '../../cluster/gap.ts'
+import type { Gap, GapInput, GapScope } from '../../cluster/gap.ts'
+import { IN_DEPLOYMENT, placeNear, scopeOfDestination } from '../../cluster/gap.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { Budget } from '../../helm/failure.ts'
 import type { ChartFile, Release } from '../../helm/types.ts'
-import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import type { ReleaseApis } from '../charts/apis.ts'
 import { installRelease } from '../charts/install.ts'
 import { inputsOfValues } from '../gap-inputs.ts'
 import { emptyKustomization, type Kustomization } from '../kustomize/kustomization.ts'
-import { type Build, readObjectName, withUnknownChange } from '../kustomize/resource.ts'
+import type { Resource } from '../kustomize/resource.ts'
+import { assignAssumptions, type Build, readObjectName, withUnknownChange } from '../kustomize/resource.ts'
 import { listInputPaths, type Project } from '../project.ts'
 import type { Repository } from './repository.ts'
 
@@ -48,6 +52,7 @@ export interface Applied extends Build {
   files: readonly string[]
   /** The paths in its folder that it excludes. */
   excluded?: readonly string[]
+  releases?: readonly ReleaseApis[]
 }
 
 /** What is needed to read the applications of an object. */
@@ -60,6 +65,8 @@ export interface Reading {
 
 export interface Context extends Reading {
   kubernetesVersion: string
+  /** Those of the cluster's CRDs that the charts of this application ask for. */
+  apis?: readonly string[]
   build(kustomization: Kustomization): Task<Build>
   /** Keeps the results of this application between edits. */
   reuse: Reuse
@@ -75,8 +82,15 @@ export const formatApplicationTitle = (
 export const formatDeployerTitle = (object: KubernetesObject): string =>
   formatApplicationTitle(object.kind ?? '', readObjectName(object))
 
-/** undefined if the text has a variable, because the namespace can then be any. */
-export const knownNamespace = (text: string): string | undefined => (isDns1123Label(text) ? text : undefined)
+/**
+ * The scope of a chart or another repository that an object installs. It is taken to stay in its destination, or without one
+ * in the namespace of that object.
+ */
+export function scopeOfInstallation(destination: string, installer: KubernetesObject): GapScope {
+  const { namespace } = readObjectName(installer)
+  if (destination !== '' || namespace === '') return scopeOfDestination(destination)
+  return { namespaces: { type: 'nearby', names: [namespace] } }
+}
 
 /** An application whose objects are not known. Variables in the reason are shown as an ellipsis. */
 export function toGapApplication(
@@ -139,6 +153,8 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   title: string
   /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
   unknown: readonly string[]
+  /** The titles of the sources whose one value is a placeholder. */
+  unknownTexts?: readonly string[]
   /** What a diff can still compare of the unknown values. */
   unknownInputs?: readonly GapInput[]
   assumed?: readonly string[]
@@ -150,36 +166,51 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
  * Renders the chart of a HelmRelease or an Application. Values that are missing become gaps, and make each object uncertain.
  */
 export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
-  const { project, kubernetesVersion, reuse } = context
-  const { object, valuesPath, title, unknown, unknownInputs = [], assumed = [], inputs, ...release } = settings
+  const { project, kubernetesVersion, apis = [], reuse } = context
+  const {
+    object,
+    valuesPath,
+    title,
+    unknown,
+    unknownTexts = [],
+    unknownInputs = [],
+    assumed = [],
+    inputs,
+    ...release
+  } = settings
   const layers = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
   const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
-  return reuse('chart', [chart, ...files, ...inputs, ...unknown], () =>
+  return reuse('chart', [chart, ...files, ...inputs, ...unknown, ...apis], () =>
     onceTask(function* (): Task<Applied> {
-      const { resources, gaps, assumptions } = yield* installRelease(
+      const { resources, gaps, assumptions, absentApis, findSkippedApis } = yield* installRelease(
         chart,
-        { ...release, kubernetesVersion },
+        { ...release, kubernetesVersion, apis },
         project.fileAt,
         { inlineValues: { object, path: valuesPath } },
       )
       const [first] = unknown
-      const missing = unknown.map(source => ({
-        values: first,
-        inputs: [...unknownInputs, ...inputsOfValues(release.values)],
-        namespace: release.namespace,
+      const toValuesGap = (source: string, scope: GapScope): Gap => ({
         reason: `the values of ${title} from ${source.replaceAll(PLACEHOLDER, '…')}`,
-      }))
+        cause: { type: 'values', title: first ?? source },
+        scope,
+        inputs: [...unknownInputs, ...inputsOfValues(release.values)],
+      })
+      // A placeholder adds no object. But if a policy has one, a diff has to compare its source.
+      const printedTexts = unknownTexts.length > 0 && resources.some(isPolicyWithPlaceholder) ? unknownTexts : []
+      const missing = [
+        ...unknown.map(source => toValuesGap(source, scopeOfDestination(release.namespace))),
+        ...printedTexts.map(source => toValuesGap(source, { ...IN_DEPLOYMENT, kinds: [] })),
+      ]
+      const marked = first === undefined ? resources : resources.map(resource => withUnknownChange(resource, first))
       return {
-        resources: first === undefined ? resources : resources.map(resource => withUnknownChange(resource, first)),
-        gaps: [...missing, ...gaps].map(gap => ({
-          ...gap,
-          namespace: knownNamespace(gap.namespace ?? ''),
-          near: [release.namespace],
-          object,
-        })),
+        ...assignAssumptions(marked, [...assumptions, ...assumed]),
+        gaps: [...missing, ...gaps].map(gap => placeNear({ ...gap, object }, [release.namespace])),
         files: files.map(({ path }) => path),
-        assumptions: [...assumptions, ...assumed],
+        releases: [{ absentApis, findSkippedApis }],
       }
     }),
   )()
 }
+
+const isPolicyWithPlaceholder = ({ object }: Resource): boolean =>
+  [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS].includes(object.kind ?? '') && hasPlaceholder(object.document.text)

@@ -4,7 +4,8 @@ import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
-import type { Gap, GapInput } from '../../cluster/gap.ts'
+import type { Gap, GapCause, GapInput } from '../../cluster/gap.ts'
+import { IN_DEPLOYMENT, placeNear } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
@@ -16,7 +17,7 @@ import { keyName } from '../../yaml/key.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Node } from '../../yaml/tree.ts'
-import { type Charts, isChartFile, toFolderPrefix } from '../charts/find-charts.ts'
+import { isChartFile, toFolderPrefix } from '../charts/find-charts.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { isKustomization, resolvePath } from '../kustomize/kustomization.ts'
@@ -30,12 +31,13 @@ import {
   formatApplicationTitle,
   formatDeployerTitle,
   installChart,
-  knownNamespace,
   type Reading,
+  scopeOfInstallation,
   toGapApplication,
 } from './application.ts'
+import { readArgoRepository } from './git-source.ts'
 import { readSpec, structAt } from './kinds.ts'
-import { joinPath, type Repository } from './repository.ts'
+import { joinPath } from './repository.ts'
 import { substituteVariables } from './substitute.ts'
 
 /** An Application as it is written, or as an ApplicationSet fills it in. */
@@ -67,7 +69,7 @@ export function readArgoApplication(
   // A source with only "ref" provides files of values, and no objects.
   const sources = listSources(spec)
     .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
-    .map(source => ({ source, content: findSourceContent(source, application, repository, project.charts) }))
+    .map(source => ({ source, content: findSourceContent(source, application, { repository, project }) }))
   const gaps = sources.flatMap(({ source, content }, i) =>
     'reason' in content ? toSourceGap({ ...common, title: `${title} ${i}` }, content, source, application) : [],
   )
@@ -75,7 +77,7 @@ export function readArgoApplication(
   if (knownSources.length === 0) return gaps
 
   const apply = (context: Context) => applySources(knownSources, application, context)
-  const local = knownSources.find(({ downloaded }) => !downloaded)
+  const local = knownSources.find(({ isDownloaded }) => !isDownloaded)
   if (!local) return [{ ...common, isDownloaded: true, apply }, ...gaps]
   const root = repository.rootOf(object, local.source.text('repoURL'), local.source.text('path'))
   return [{ ...common, folder: local.folder, root, apply }, ...gaps]
@@ -96,19 +98,23 @@ const readDestinationNamespace = ({ spec }: ArgoApplication): string => structAt
  */
 function toSourceGap(
   common: Pick<Application, 'object' | 'title' | 'cluster'>,
-  gap: Gap,
+  gap: SourceGap,
   source: StructReader,
   application: ArgoApplication,
 ): Application {
-  const namespace = knownNamespace(readDestinationNamespace(application))
-  const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...gap, namespace, inputs })
+  const scope = scopeOfInstallation(readDestinationNamespace(application), application.object)
+  const withInputs = (inputs?: GapInput[]) => toGapApplication(common, { ...gap, scope, inputs })
   return { ...withInputs(), resolve: context => withInputs(inputsOfSource(source, application, context)) }
 }
+
+type SourceGap = Pick<Gap, 'reason' | 'cause'>
 
 interface KnownSource {
   source: StructReader
   folder: string
+  /** Set for a chart from a server. */
   downloaded?: Chart
+  isDownloaded: boolean
 }
 
 /** Builds each source of an Application, and puts objects without a namespace into its destination, as Argo CD does. */
@@ -140,17 +146,21 @@ const listSources = (spec: StructReader): StructReader[] =>
 function findSourceContent(
   source: StructReader,
   application: ArgoApplication,
-  repository: Repository,
-  charts: Charts,
-): { folder: string; downloaded?: Chart } | Gap {
+  reading: Pick<Reading, 'repository' | 'project'>,
+): Omit<KnownSource, 'source'> | SourceGap {
   if (!source.given('chart') && !source.text('repoURL').startsWith('oci://')) {
-    const folder = findSourceFolder(source, application, repository)
-    return typeof folder === 'string' ? { folder } : folder
+    const folder = findSourceFolder(source, application, reading)
+    return typeof folder === 'string'
+      ? { folder, isDownloaded: reading.project.downloads.list(folder) !== undefined }
+      : folder
   }
   const remote = readRemoteChart(source)
-  const downloaded = charts.downloaded(remote)
-  if (downloaded) return { folder: downloaded.folder, downloaded }
-  return { reason: `the chart of Application ${application.name} (not in these files)`, remote }
+  const downloaded = reading.project.charts.downloaded(remote)
+  if (downloaded) return { folder: downloaded.folder, downloaded, isDownloaded: true }
+  return {
+    reason: `the chart of Application ${application.name} (not in these files)`,
+    cause: { type: 'remote', source: remote },
+  }
 }
 
 /** A repository of charts without a scheme is an OCI registry. With "oci://", the URL is that of the artifact itself. */
@@ -169,14 +179,22 @@ function readRemoteChart(source: StructReader): RemoteChart | undefined {
 function findSourceFolder(
   source: StructReader,
   { object, name }: ArgoApplication,
-  repository: Repository,
-): string | Gap {
+  { repository, project }: Pick<Reading, 'repository' | 'project'>,
+): string | SourceGap {
   const path = source.text('path')
-  const root = repository.rootOf(object, source.text('repoURL'), path)
+  const remote = source.given('plugin') ? undefined : readArgoRepository(source)
+  const root = repository.rootOf(object, source.text('repoURL'), path) ?? project.downloads.folderOf(remote)
   const folder = root === undefined ? undefined : joinPath(root, path)
   const files = folder === undefined ? undefined : repository.list(folder)
-  const gap = (cause: string) => ({ reason: `the objects of Application ${name} (${cause})` })
-  if (folder === undefined || !files) return { ...gap(repository.lackOf(object, path)), isError: root !== undefined }
+  const gap = (detail: string, cause: GapCause = { type: 'unsupported' }) => ({
+    reason: `the objects of Application ${name} (${detail})`,
+    cause,
+  })
+  if (folder === undefined || !files)
+    return gap(
+      repository.lackOf(object, path),
+      root === undefined ? { type: 'remote', source: remote } : { type: 'failure' },
+    )
   if (source.given('plugin')) return gap('a plugin builds them')
   if (files.some(file => isKustomization(file) || isChartFile(file))) return folder
   if (['kustomize', 'helm'].some(key => !structAt(source, key).empty))
@@ -197,9 +215,10 @@ function mergeSources(parts: readonly Applied[], change: (resource: Resource) =>
     resources: resourcesBySource.flatMap((resources, i) =>
       resources.filter(resource => last.get(keyOf(resource)) === i),
     ),
-    gaps: parts.flatMap(({ gaps }) => gaps.map(gap => ({ ...gap, near: gap.near ?? [namespace] }))),
+    gaps: parts.flatMap(({ gaps }) => gaps.map(gap => placeNear(gap, [namespace]))),
     files: parts.flatMap(({ files }) => files),
     excluded: parts.flatMap(({ excluded = [] }) => excluded),
+    releases: parts.flatMap(({ releases = [] }) => releases),
     assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
   }
 }
@@ -233,7 +252,11 @@ function* buildSource(source: StructReader, folder: string, application: ArgoApp
     return reuse(
       'override',
       [unknown, object],
-      (): Applied => ({ resources: [], gaps: [{ reason, object }], files: [] }),
+      (): Applied => ({
+        resources: [],
+        gaps: [{ reason, cause: { type: 'unsupported' }, scope: IN_DEPLOYMENT, object }],
+        files: [],
+      }),
     )
   }
   const chart = source.given('kustomize') ? undefined : project.charts.at(folder)
@@ -315,14 +338,16 @@ function readRelease(source: StructReader, folder: string, application: ArgoAppl
  */
 function findValuesFile(
   written: string,
-  { source, folder }: KnownSource,
+  { source, folder }: Pick<KnownSource, 'source' | 'folder'>,
   { object, spec }: ArgoApplication,
   { project, repository }: Context,
 ): (SourceFile | string)[] {
   const [, ref, path = written] = /^(?:\$([^/]*))?\/(.*)/.exec(written) ?? []
   const referred = ref === undefined ? source : listSources(spec).find(candidate => candidate.text('ref') === ref)
   const repositoryRoot =
-    referred && repository.rootOf(object, referred.text('repoURL'), referred.text('path') || resolvePath(path, '..'))
+    referred &&
+    (repository.rootOf(object, referred.text('repoURL'), referred.text('path') || resolvePath(path, '..')) ??
+      project.downloads.folderOf(referred.given('chart') ? undefined : readArgoRepository(referred)))
   const start = path === written || referred?.given('chart') ? folder : repositoryRoot
   const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
   if (file) return [file]

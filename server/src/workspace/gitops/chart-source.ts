@@ -1,17 +1,18 @@
 /** Finds the server of a HelmRelease's chart: Flux 2.7, source-controller. */
 
-import type { RemoteChart } from '../../api/download.ts'
+import type { RemoteChart, RemoteRepository } from '../../api/download.ts'
 import { parseRemoteArtifact, parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import { formatApplicationTitle } from './application.ts'
+import { readGitRepository } from './git-source.ts'
 import { readSpec, structAt } from './kinds.ts'
 
 export type FindSource = (title: string) => KubernetesObject | undefined
 
 /** The title of the object that a HelmRelease or a HelmChart refers to: "HelmRepository flux-system/podinfo". */
-function titleOfReference(reference: StructReader, owner: KubernetesObject): string {
+export function titleOfReference(reference: StructReader, owner: KubernetesObject): string {
   const namespace = reference.text('namespace') || readObjectName(owner).namespace
   return formatApplicationTitle(reference.text('kind'), { namespace, name: reference.text('name') })
 }
@@ -23,14 +24,15 @@ export function titleOfChartSource(release: KubernetesObject): string {
 }
 
 export interface ChartSource {
-  remote: RemoteChart | undefined
+  /** In a repository, `template` has the path of the chart. */
+  remote: RemoteChart | RemoteRepository | undefined
   /** The files of the chart that replace its values.yaml are named in this struct. */
   template: StructReader
 }
 
 /**
  * Follows the references of a HelmRelease to where its chart is published. `template` is the spec that names the chart
- * and its values files, and `remote` is undefined unless the chart comes from a Helm or OCI repository.
+ * and its values files, and `remote` is undefined unless the chart can be downloaded.
  */
 export function findChartSource(release: KubernetesObject, find: FindSource): ChartSource {
   const source = find(titleOfChartSource(release))
@@ -38,7 +40,7 @@ export function findChartSource(release: KubernetesObject, find: FindSource): Ch
   if (source?.kind === 'OCIRepository') return { template, remote: readOciArtifact(source) }
   const repository =
     source?.kind === 'HelmChart' ? find(titleOfReference(structAt(template, 'sourceRef'), source)) : source
-  if (repository?.kind !== 'HelmRepository') return { template, remote: undefined }
+  if (repository?.kind !== 'HelmRepository') return { template, remote: readGitRepository(repository) }
   return {
     template,
     remote: parseRemoteChart(readSpec(repository).text('url'), template.text('chart'), template.text('version')),

@@ -31,8 +31,14 @@ export interface Group {
 
 const toGroup = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
 
-const hasClusterWideGap = ({ entries }: Group): boolean =>
-  entries.some(({ parts }) => parts.some(({ application }) => application?.gap?.isClusterWide))
+/** Without the ApplicationSets that cannot be computed, a cluster would lack their gaps. */
+const hasUnknownGenerator = ({ entries }: Group): boolean =>
+  entries.some(({ parts }) =>
+    parts.some(
+      ({ application }) =>
+        application?.gap?.cause.type === 'unsupported' && application.object.kind === 'ApplicationSet',
+    ),
+  )
 
 /** `unused`: the single files of applications that a cluster which applies itself does not reach, or that a kustomization or an Application leaves out. */
 interface Grouping {
@@ -78,7 +84,7 @@ function* groupRepository(entries: readonly Entry[], foreignGroups: readonly Gro
   // If an application applies others, one that it does not reach is likely a leftover, unless its objects can be anywhere.
   const findForeignGroups = (group: Group) =>
     foreignGroups.filter(
-      foreign => clusters.length === 0 && (group.entries.every(({ isLeaf }) => isLeaf) || hasClusterWideGap(foreign)),
+      foreign => clusters.length === 0 && (group.entries.every(({ isLeaf }) => isLeaf) || hasUnknownGenerator(foreign)),
     )
   const furtherGroups = yield* mapTask(
     looseGroups.filter(group => !isInCluster(group)),

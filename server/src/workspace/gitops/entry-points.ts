@@ -5,7 +5,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
-import { flatMapTask, type Task } from '../../base/task.ts'
+import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { createRenderBudget } from '../../helm/failure.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { identifyInCluster } from '../choice/conflicts.ts'
@@ -15,6 +15,7 @@ import { createKustomizeBuilder } from '../kustomize/build.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Resource, withRoot } from '../kustomize/resource.ts'
 import { type Project, toLiteralProject } from '../project.ts'
+import { withApisOfCluster } from './cluster-apis.ts'
 import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { followApplications, listPartResources, type Part, type Tools } from './follow.ts'
 import { findRepository } from './repository.ts'
@@ -66,7 +67,7 @@ export function* findEntryPoints(written: Project, settings: EntrySettings, reus
   const names = new Set<string>()
   const deploy = (group: Group) =>
     toDeployments(group, { names, project, isSwitchedOff: unused.includes(group) }, reuse)
-  return { entryPoints: yield* flatMapTask([...groups, ...unused], deploy), tools: getTools }
+  return { entryPoints: (yield* mapTask([...groups, ...unused], deploy)).flat(), tools: getTools }
 }
 
 /**
@@ -123,11 +124,11 @@ const ENTRY_KINDS = /^(?:Kustomization|FluxInstance|Application)/
  * One deployment for each cluster that the applications name. If all name the same one, that is the cluster of the entry
  * point. `names` are those that earlier deployments have taken.
  */
-function toDeployments(
+function* toDeployments(
   { path, entries }: Group,
   { names, project, isSwitchedOff }: { names: Set<string>; project: Project; isSwitchedOff: boolean },
   reuse: Reuse,
-): Deployment[] {
+): Task<Deployment[]> {
   const parts = entries.flatMap(({ parts }) => parts)
   const targets = new Set(
     parts.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
@@ -139,13 +140,15 @@ function toDeployments(
   const isTop = entries.some(({ root, start }) => root === path && !start.definition)
   const base = isTop || names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
   names.add(base)
-  return [...clusters].flatMap(([cluster, parts]) => {
-    if (parts.every(({ optional }) => optional !== undefined)) return []
+  const isCluster = entries.some(entry => entry.isCluster)
+  const activeClusters = [...clusters].filter(([, parts]) => parts.some(({ optional }) => optional === undefined))
+  return yield* mapTask(activeClusters, function* ([cluster, firstParts]) {
+    const parts = yield* withApisOfCluster(firstParts)
     const name = cluster === '' ? base : `${base || '.'}@${cluster}`
-    const inputs = parts.flatMap(({ applied, optional }) => [applied, optional])
-    return reuse(`cluster ${name}`, [...inputs, isSwitchedOff], (): Deployment => {
+    const inputs = parts.flatMap(({ applied, optional, assumptions }) => [applied, optional, assumptions.join()])
+    return reuse(`cluster ${name}`, [...inputs, isSwitchedOff, isCluster], (): Deployment => {
       const deployment = joinParts(name, parts, namespace)
-      return { ...deployment, isSwitchedOff, embedded: embeddedInFiles(deployment.files, project) }
+      return { ...deployment, isSwitchedOff, isCluster, embedded: embeddedInFiles(deployment.files, project) }
     })
   })
 }
@@ -172,13 +175,7 @@ function joinParts(path: string, parts: readonly Part[], namespace: string | und
     resources: namespace === undefined ? resources : resources.map(placed),
     gaps: active.flatMap(({ applied }) => applied.gaps),
     files: new Set(parts.flatMap(({ applied }) => applied.files)),
-    assumptions: [
-      ...new Set(
-        active.flatMap(({ applied, application }) =>
-          [applied.assumptions ?? [], application?.assumptions ?? []].flat(),
-        ),
-      ),
-    ],
+    assumptions: [...new Set(active.flatMap(({ applied }) => applied.assumptions ?? []))],
   }
 }
 

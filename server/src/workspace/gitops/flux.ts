@@ -3,7 +3,7 @@
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { flatMapTask, onceTask } from '../../base/task.ts'
-import type { GapInput } from '../../cluster/gap.ts'
+import type { GapCause, GapInput } from '../../cluster/gap.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
@@ -21,9 +21,11 @@ import {
   type Context,
   formatApplicationTitle,
   formatDeployerTitle,
-  knownNamespace,
+  scopeOfInstallation,
   toGapApplication,
 } from './application.ts'
+import { titleOfReference } from './chart-source.ts'
+import { readGitRepository } from './git-source.ts'
 import { readSpec, structAt } from './kinds.ts'
 import { foldersAround, joinPath, type Repository, type Source } from './repository.ts'
 import { substituteVariables, type Variables } from './substitute.ts'
@@ -46,8 +48,8 @@ export function readFluxInstance(object: KubernetesObject, repository: Repositor
 }
 
 /**
- * Reads a Flux Kustomization as an application that builds its folder and then substitutes variables. If the folder is
- * not in these files, the application is only a gap. `needs` names the ConfigMaps and Secrets with its variables.
+ * Reads a Flux Kustomization as an application. If its source is another repository, the files are only known once that
+ * object is applied, because a cluster can patch it.
  */
 function readKustomizationSpec(
   object: KubernetesObject,
@@ -56,25 +58,67 @@ function readKustomizationSpec(
   repository: Repository,
 ): Application {
   const path = spec.text('path')
-  const common = { object, title: formatDeployerTitle(object), cluster: findTargetCluster(spec) }
-  const root = repository.rootOf(object, source, path)
-  const folder = root === undefined ? undefined : joinPath(root, path)
-  if (folder === undefined || !repository.list(folder))
-    return toGapApplication(common, {
-      reason: `the objects of ${common.title} (${repository.lackOf(object, path)})`,
-      isError: root !== undefined,
-      namespace: knownNamespace(spec.text('targetNamespace')),
+  const withoutFolder = (cause: GapCause, detail = repository.lackOf(object, path)) =>
+    toGapApplication(describeKustomization(object, spec), {
+      reason: `the objects of ${formatDeployerTitle(object)} (${detail})`,
+      cause,
+      scope: scopeOfInstallation(spec.text('targetNamespace'), object),
       inputs: listGapInputs(object, spec, source, repository),
     })
-  const needs = structAt(spec, 'postBuild')
+  const inSource = (artifact: Artifact) =>
+    repository.list(joinPath(artifact.root, path)) ? toFolderApplication(object, spec, artifact) : undefined
+
+  const root = repository.rootOf(object, source, path)
+  if (root !== undefined) return inSource({ root }) ?? withoutFolder({ type: 'failure' })
+  if (typeof source === 'string') return withoutFolder({ type: 'remote' })
+  const sourceTitle = titleOfReference(source, object)
+  const resolve = ({ find, project }: Context): Application => {
+    const gitRepository = find(sourceTitle) ?? repository.fluxSourceFor(sourceTitle)
+    const remote = readGitRepository(gitRepository)
+    const downloadRoot = project.downloads.folderOf(remote)
+    if (downloadRoot === undefined) return withoutFolder({ type: 'remote', source: remote })
+    const application = inSource({ root: downloadRoot, gitRepository })
+    return application
+      ? { ...application, isDownloaded: true }
+      : withoutFolder({ type: 'failure' }, `its source has no ${path}`)
+  }
+  return { ...withoutFolder({ type: 'remote' }), needs: [sourceTitle, ...listVariableSources(object, spec)], resolve }
+}
+
+/** The files of a source. `gitRepository` is set if they were downloaded. */
+interface Artifact {
+  root: string
+  gitRepository?: KubernetesObject | undefined
+}
+
+const describeKustomization = (object: KubernetesObject, spec: StructReader) => ({
+  object,
+  title: formatDeployerTitle(object),
+  cluster: findTargetCluster(spec),
+})
+
+const listVariableSources = (object: KubernetesObject, spec: StructReader): string[] =>
+  structAt(spec, 'postBuild')
     .structs('substituteFrom')
     .map(item => formatValuesSourceTitle(item, object))
-  const prepare = (context: Context) => buildFolder(folder, object, spec, context)
+
+/** The application that builds the folder of a Kustomization, and then substitutes variables. */
+function toFolderApplication(object: KubernetesObject, spec: StructReader, artifact: Artifact): Application {
+  const { root } = artifact
+  const needs = listVariableSources(object, spec)
+  const prepare = (context: Context) => buildFolder(artifact, object, spec, context)
   function* apply(context: Context): Task<Applied> {
     const variables = readVariables(spec, needs.map(context.find))
     return yield* withVariables(yield* prepare(context), variables, context)
   }
-  return { ...common, folder, root, needs, prepare, apply }
+  return {
+    ...describeKustomization(object, spec),
+    folder: joinPath(root, spec.text('path')),
+    root,
+    needs,
+    prepare,
+    apply,
+  }
 }
 
 /** What a diff compares of a Kustomization whose folder is not in the files. */
@@ -96,8 +140,14 @@ function listGapInputs(
  * Builds the folder of a Flux Kustomization. If the folder has no kustomization, Flux generates one with all manifests
  * below it.
  */
-function buildFolder(folder: string, object: KubernetesObject, spec: StructReader, context: Context): Task<Applied> {
+function buildFolder(
+  artifact: Artifact,
+  object: KubernetesObject,
+  spec: StructReader,
+  context: Context,
+): Task<Applied> {
   const { project, repository } = context
+  const folder = joinPath(artifact.root, spec.text('path'))
   const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
   const components = spec
     .texts('components')
@@ -109,7 +159,9 @@ function buildFolder(folder: string, object: KubernetesObject, spec: StructReade
     suffix: spec.text('nameSuffix'),
     labels: labels.length > 0 ? [{ to: 'objects', added: labels, folder } as const] : [],
     components,
-    resources: project.kustomizationAt(folder) ? [] : listManifestsBelow(folder, project, repository),
+    resources: project.kustomizationAt(folder)
+      ? []
+      : listManifestsBelow(folder, project, repository).filter(path => !isIgnoredBySource(path, artifact)),
   }
   return buildEditedKustomization(folder, { ...edit, patches: spec, object, inputs: [object, ...components] }, context)
 }
@@ -192,6 +244,21 @@ function isIgnoredByFlux(path: string, { fileAt }: Project): boolean {
       return file ? readIgnorePatterns(file).filter(({ matches }) => matches(relative)) : []
     })
   return matchingPatterns.at(-1)?.isIgnored === true
+}
+
+/** Without "ignore", Flux leaves out the files of CI services and tools. These are the ones that can be YAML. */
+const DEFAULT_IGNORE =
+  '.github/\n.circleci/\n.travis.yml\n.gitlab-ci.yml\nappveyor.yml\n.drone.yml\ncloudbuild.yaml\ncodeship-*.yml\n.goreleaser.yml\n.sops.yaml\n.flux.yaml'
+
+const readSourcePatterns = memoizeByObject((gitRepository: KubernetesObject) =>
+  readIgnorePatterns({ text: () => readSpec(gitRepository).text('ignore') || DEFAULT_IGNORE }),
+)
+
+/** Whether the field "ignore" of a GitRepository leaves out a file or folder. */
+function isIgnoredBySource(path: string, { root, gitRepository }: Artifact): boolean {
+  const relative = path.slice(toFolderPrefix(root).length)
+  const patterns = gitRepository ? readSourcePatterns(gitRepository) : []
+  return patterns.findLast(({ matches }) => matches(relative))?.isIgnored === true
 }
 
 /** The lines of a .sourceignore are those of a .gitignore. A name without a slash matches at any depth. */

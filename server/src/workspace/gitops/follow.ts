@@ -6,14 +6,15 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, placeNear } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { identityOfGap } from '../gap-inputs.ts'
 import { formatFolderTitle, resolvePath } from '../kustomize/kustomization.ts'
-import { type Build, type Resource, readObjectName, withUnknownChange } from '../kustomize/resource.ts'
+import { type Build, type Resource, readObjectName, withAssumptions, withUnknownChange } from '../kustomize/resource.ts'
 import { listInputPaths, type Project } from '../project.ts'
 import { type Application, type Applied, type Context, formatDeployerTitle } from './application.ts'
 import { readConfigData } from './flux.ts'
-import { isChartSource } from './kinds.ts'
+import { isFluxSource } from './kinds.ts'
 import { readApplications } from './read-applications.ts'
 import { isInsideFolder } from './repository.ts'
 
@@ -27,6 +28,10 @@ export interface Part {
   application?: Application
   /** The number of applications that lead to it. */
   depth: number
+  /** Those of the applications that lead to it. They hold for each of its objects. */
+  assumptions: readonly string[]
+  /** Applies it again in a cluster that also has these APIs. Absent for the start. */
+  applyWithApis?(apis: readonly string[]): Task<Applied>
 }
 
 export interface Tools extends Omit<Context, 'find' | 'reuse'> {
@@ -64,7 +69,7 @@ const ORDER = {
 export function* followApplications(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
   const search: Search = { tools, reuse, parts: [], pending: [], objectsByTitle: new Map() }
   const done = new Set<string>()
-  yield* addPart(search, { applied: start, cluster: '', depth: 0 })
+  yield* addPart(search, { applied: start, cluster: '', depth: 0, assumptions: [] })
   while (search.pending.length > 0) {
     const { rank, applications } = takeNextApplications(search)
     const fresh = distinctBy(applications, identifyApplication).filter(
@@ -74,8 +79,16 @@ export function* followApplications(start: Applied, tools: Tools, reuse: Reuse):
     if (rank === ORDER.appliesStart || rank === ORDER.mayProvideItself)
       for (const pending of fresh) yield* registerOwnData(search, pending)
     for (const pending of fresh) {
-      const applied = yield* applyApplication(pending, createContext(search, pending), tools)
-      yield* addPart(search, { ...pending, applied, cluster: pending.application.cluster || pending.cluster })
+      const context = createContext(search, pending)
+      const applied = yield* applyApplication(pending, context, tools)
+      const applyWithApis = (apis: readonly string[]) =>
+        applyApplication(pending, { ...context, apis, reuse: context.reuse('with APIs', [], createReuse) }, tools)
+      yield* addPart(search, {
+        ...pending,
+        applied,
+        applyWithApis,
+        cluster: pending.application.cluster || pending.cluster,
+      })
       yield
     }
   }
@@ -95,8 +108,8 @@ const createContext = ({ tools, reuse, objectsByTitle }: Search, pending: Pendin
 function* addPart(search: Search, part: Part): Task<void> {
   search.parts.push(part)
   const { applied, cluster, depth } = part
-  for (const { object, optional = part.optional } of withGeneratedObjects(applied)) {
-    if ((isConfigMapOrSecret(object) || isChartSource(object)) && optional === undefined)
+  for (const { object, optional = part.optional, assumptions: ofObject = [] } of withGeneratedObjects(applied)) {
+    if ((isConfigMapOrSecret(object) || isFluxSource(object)) && optional === undefined)
       search.objectsByTitle.set(`${cluster} ${formatDeployerTitle(object)}`, object)
     const applications = readApplications(object, search.tools)
     if (applications.length === 0) continue
@@ -105,8 +118,10 @@ function* addPart(search: Search, part: Part): Task<void> {
       search.pending = search.pending.filter(
         pending => pending.depth > 1 || pending.application.object.outer !== object.outer,
       )
-    for (const application of applications)
-      search.pending.push({ application, cluster, optional, depth: depth + 1, parent: applied })
+    for (const application of applications) {
+      const assumptions = [...part.assumptions, ...ofObject, ...(application.assumptions ?? [])]
+      search.pending.push({ application, cluster, optional, depth: depth + 1, assumptions, parent: applied })
+    }
     yield
   }
 }
@@ -181,15 +196,14 @@ const hasRoom = ({ depth }: PendingApplication, { room }: Tools): boolean =>
  */
 function* applyApplication(pending: PendingApplication, context: Context, tools: Tools): Task<Applied> {
   const { object, title, gap, apply } = pending.application.resolve?.(context) ?? pending.application
-  const onlyGap = (gap: Gap, near: string[]) =>
-    context.reuse('gap', [...identityOfGap(gap), ...near, object.outer], () => ({
-      resources: [],
-      files: [],
-      gaps: [{ ...gap, near }],
-    }))
-  if (gap) return onlyGap(gap, gap.namespace === undefined ? listNamespaces(pending.parent) : [])
-  if (!hasRoom(pending, tools))
-    return onlyGap({ reason: `the objects of ${title} (too many to follow)`, isClusterWide: true, object }, [])
+  const onlyGap = (gap: Gap) =>
+    context.reuse('gap', [...identityOfGap(gap), object.outer], () => ({ resources: [], files: [], gaps: [gap] }))
+  if (gap)
+    return onlyGap(gap.scope.namespaces.type === 'deployment' ? placeNear(gap, listNamespaces(pending.parent)) : gap)
+  if (!hasRoom(pending, tools)) {
+    const reason = `the objects of ${title} (too many to follow)`
+    return onlyGap({ reason, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES, object })
+  }
   const applied = yield* apply(context)
   tools.room.applications--
   tools.room.objects -= applied.resources.length
@@ -199,7 +213,8 @@ function* applyApplication(pending: PendingApplication, context: Context, tools:
   return context.reuse('changed', [applied, changedBy], () => {
     const reason = `the changes that ${formatFolderTitle(changedBy)} makes to ${title}`
     const resources = applied.resources.map(resource => withUnknownChange(resource, changedBy))
-    return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, { reason, object }] })
+    const gap: Gap = { reason, cause: { type: 'unsupported' }, scope: IN_DEPLOYMENT, object }
+    return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, gap] })
   })
 }
 
@@ -209,15 +224,15 @@ const listNamespaces = memoizeByObject(({ resources }: Applied): string[] => [
 
 /** A gap of one application only concerns the namespaces of that application, and not the whole cluster of the entry point. */
 export const withPlacedGaps = memoizeByObject((applied: Applied): Applied => {
-  const gaps = applied.gaps.map(gap =>
-    gap.namespace === undefined ? { ...gap, near: [...(gap.near ?? []), ...listNamespaces(applied)] } : gap,
-  )
+  const gaps = applied.gaps.map(gap => placeNear(gap, listNamespaces(applied)))
   return gaps.length === 0 ? applied : { ...applied, gaps }
 })
 
-/** The resources of a part, which are all switched off if its application is. */
-export const listPartResources = ({ applied, optional }: Part): readonly Resource[] =>
-  optional === undefined ? applied.resources : markAsOptional(applied)(optional)
+/** The resources of a part with its assumptions. They are all switched off if its application is. */
+export function listPartResources({ applied, optional, assumptions }: Part): readonly Resource[] {
+  const resources = optional === undefined ? applied.resources : markAsOptional(applied)(optional)
+  return assumptions.length === 0 ? resources : resources.map(resource => withAssumptions(resource, assumptions))
+}
 
 const markAsOptional = memoizeByObject(({ resources }: Applied) =>
   memoize((optional: string) => resources.map(resource => ({ ...resource, optional: resource.optional ?? optional }))),

@@ -1,17 +1,18 @@
 /** HelmReleases of Flux 2.7: helm-controller and pkg/chartutil/values.go. */
 
-import type { RemoteChart } from '../../api/download.ts'
+import type { RemoteChart, RemoteSource } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
-import type { Gap, GapInput } from '../../cluster/gap.ts'
+import type { GapInput } from '../../cluster/gap.ts'
+import { scopeOfDestination } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
-import type { ValuesLayer } from '../../helm/types.ts'
+import type { ChartFile, ValuesLayer } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { createReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { readInlineValues } from '../charts/inline-values.ts'
 import { fieldInputs, versionInput } from '../gap-inputs.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
@@ -24,7 +25,6 @@ import {
   type Context,
   formatDeployerTitle,
   installChart,
-  knownNamespace,
   type Reading,
   toGapApplication,
 } from './application.ts'
@@ -51,10 +51,16 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
  */
 function readRemoteRelease(object: KubernetesObject, project: Project): Application {
   const resolve = ({ find, repository }: Context): Application => {
-    const { remote, template } = findChartSource(object, title => find(title) ?? repository.chartSourceFor(title))
-    const chart = project.charts.downloaded(remote)
-    if (!chart) return withoutChart(object, { remote, inputs: inputsOfRelease(object, remote, { find, repository }) })
-    return { ...toChartApplication(object, { chart, root: chart.folder, template }, project), isDownloaded: true }
+    const { remote, template } = findChartSource(object, title => find(title) ?? repository.fluxSourceFor(title))
+    const root = project.downloads.folderOf(remote)
+    const chart =
+      root === undefined
+        ? undefined
+        : project.charts.at(remote?.type === 'git' ? joinPath(root, template.text('chart')) : root)
+    if (root !== undefined && chart)
+      return { ...toChartApplication(object, { chart, root, template }, project), isDownloaded: true }
+    const inputs = inputsOfRelease(object, remote?.type === 'chart' ? remote : undefined, { find, repository })
+    return withoutChart(object, { remote: root === undefined ? remote : undefined, inputs })
   }
   return { ...withoutChart(object), needs: [titleOfChartSource(object), ...listValuesSources(object)], resolve }
 }
@@ -111,12 +117,16 @@ function inputOfValuesSource(item: StructReader, source: KubernetesObject | unde
   }
 }
 
-function withoutChart(object: KubernetesObject, details: Pick<Gap, 'remote' | 'inputs'> = {}): Application {
+function withoutChart(
+  object: KubernetesObject,
+  { remote, inputs }: { remote?: RemoteSource | undefined; inputs?: GapInput[] } = {},
+): Application {
   const reason = `the chart of ${formatDeployerTitle(object)} (not in these files)`
   return toGapApplication(describeReleaseObject(object), {
     reason,
-    namespace: knownNamespace(readTargetNamespace(object)),
-    ...details,
+    cause: { type: 'remote', source: remote },
+    scope: scopeOfDestination(readTargetNamespace(object)),
+    inputs,
   })
 }
 
@@ -139,7 +149,7 @@ function toChartApplication(object: KubernetesObject, releaseChart: ReleaseChart
   function* apply(context: Context): Task<Applied> {
     const sources = needs.map(context.find)
     const { defaults, missingFiles } = findValuesFiles(releaseChart, project)
-    const values = readReleaseValues(object, sources, project)
+    const values = readReleaseValues(object, sources, releaseChart.chart, project)
     const settings = {
       ...common,
       ...values,
@@ -170,6 +180,7 @@ function findValuesFiles({ root, template }: ReleaseChart, project: Project) {
 function readReleaseValues(
   object: KubernetesObject,
   sources: readonly (KubernetesObject | undefined)[],
+  chart: Chart,
   project: Project,
 ) {
   const spec = readSpec(object)
@@ -177,11 +188,11 @@ function readReleaseValues(
   const items = spec.structs('valuesFrom').map((item, i) => ({
     title: formatValuesSourceTitle(item, object),
     layer: readValuesLayer(item, sources[i], project),
+    placeholder: isAbsent(item, sources[i]) ? undefined : toPlaceholderLayer(item, chart),
     readInput: () => inputOfValuesSource(item, sources[i]),
-    // An optional ConfigMap that no file has is assumed not to exist. A Secret is more likely to be created by hand.
-    isAbsent: !sources[i] && item.bool('optional') === true && item.text('kind') === 'ConfigMap',
+    isAbsent: isAbsent(item, sources[i]),
   }))
-  const layers = items.flatMap(({ layer }) => layer ?? [])
+  const layers = items.flatMap(({ layer, placeholder }) => layer ?? placeholder ?? [])
   const unknownItems = items.filter(({ layer }) => !layer)
   const inlineValues = nodeAt(object.root, ['spec', 'values'])
   return {
@@ -191,11 +202,31 @@ function readReleaseValues(
       ...(inlineValues ? [readInlineValues(object, valuesPath, inlineValues, project)] : []),
       ...layers.filter(layer => 'set' in layer),
     ],
-    unknown: unknownItems.flatMap(({ title, isAbsent }) => (isAbsent ? [] : title)),
+    unknown: unknownItems.flatMap(({ title, isAbsent, placeholder }) => (isAbsent || placeholder ? [] : title)),
+    unknownTexts: unknownItems.flatMap(({ title, placeholder }) => (placeholder ? title : [])),
     unknownInputs: unknownItems.map(({ readInput }) => readInput()),
     assumed: items.flatMap(({ title, isAbsent }) => (isAbsent ? `no optional ${title}` : [])),
   }
 }
+
+/** An optional ConfigMap that no file has is assumed not to exist. A Secret is more likely to be created by hand. */
+const isAbsent = (item: StructReader, source: KubernetesObject | undefined): boolean =>
+  !source && item.bool('optional') === true && item.text('kind') === 'ConfigMap'
+
+/**
+ * With "targetPath", an unknown source fills one value, and only what that is printed into is unknown. A switch is the
+ * exception, because it decides which objects there are.
+ */
+function toPlaceholderLayer(item: StructReader, chart: Chart): ValuesLayer | undefined {
+  const target = item.text('targetPath')
+  if (target === '') return undefined
+  const defaults = chart.loaded.files.get('values.yaml')
+  const defaultValue = defaults && nodeAt(parseDefaults(defaults), target.split('.'))
+  const isSwitch = defaultValue?.type === 'scalar' && typeof defaultValue.value === 'boolean'
+  return isSwitch ? undefined : { set: `${target}=${PLACEHOLDER}`, isString: true }
+}
+
+const parseDefaults = memoizeByObject((file: ChartFile) => parseDocument(file.text()).root)
 
 /**
  * Reads the values of one item of "valuesFrom". Returns undefined if the values are missing, encrypted or in a Secret.

@@ -4,6 +4,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import { IN_DEPLOYMENT } from '../../cluster/gap.ts'
 import type { Deployment } from '../deployment.ts'
 import { identityOfGap } from '../gap-inputs.ts'
 import type { Build } from '../kustomize/resource.ts'
@@ -50,7 +51,12 @@ export function* withApplications(deployment: Deployment, tools: () => Tools, re
 
 /** Only an entry point follows the applications that a chart prints. */
 const toUnfollowedGap = ({ gap, title, object }: Application): Gap =>
-  gap ?? { reason: `the objects of ${title} (no entry point reaches it)`, object }
+  gap ?? {
+    reason: `the objects of ${title} (no entry point reaches it)`,
+    cause: { type: 'unsupported' },
+    scope: IN_DEPLOYMENT,
+    object,
+  }
 
 const objectsByTitle = memoizeByObject(
   ({ resources, generated = [] }: Deployment) =>

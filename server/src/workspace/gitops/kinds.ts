@@ -42,6 +42,6 @@ export const structAt = (owner: StructReader, ...keys: string[]): StructReader =
 
 export const readSpec = ({ root, path }: KubernetesObject): StructReader => structAt(createReader(root, path), 'spec')
 
-export const isChartSource = ({ apiVersion, kind }: KubernetesObject): boolean =>
+export const isFluxSource = ({ apiVersion, kind }: KubernetesObject): boolean =>
   apiVersion?.startsWith('source.toolkit.fluxcd.io/') === true &&
-  ['HelmRepository', 'OCIRepository', 'HelmChart'].includes(kind ?? '')
+  ['GitRepository', 'HelmRepository', 'OCIRepository', 'HelmChart'].includes(kind ?? '')

@@ -9,6 +9,7 @@ import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
+import { mayHaveBareVariables } from '../../yaml/template/bare-variables.ts'
 import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
 import { mayHaveDeployer } from './kinds.ts'
 
@@ -27,7 +28,8 @@ const hasMappingAsKey = (node: Node): boolean =>
 
 /** Other templates, such as those of Jinja, keep their placeholders. */
 export const literalDocument = (document: YamlDocument): YamlDocument =>
-  document.template && (document.text.includes('${') || mayHaveDeployer(document.text))
+  document.template &&
+  (document.text.includes('${') || mayHaveBareVariables(document.text) || mayHaveDeployer(document.text))
     ? withoutPlaceholders(document)
     : document
 

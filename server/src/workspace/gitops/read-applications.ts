@@ -1,15 +1,16 @@
 import { isUnreadList } from '../../analyzers/objects.ts'
+import { ROLES_AND_BINDINGS } from '../../analyzers/rbac/reads.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_DEPLOYMENT, scopeOfDestination } from '../../cluster/gap.ts'
 import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
-import { RBAC_KINDS } from '../choice/conflicts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import { resolvePath } from '../kustomize/kustomization.ts'
 import { type Build, readObjectName } from '../kustomize/resource.ts'
 import { accountsOfOperator } from '../operator-bundles.ts'
-import { type Application, formatDeployerTitle, knownNamespace, type Reading, toGapApplication } from './application.ts'
+import { type Application, formatDeployerTitle, type Reading, toGapApplication } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
 import { readArgoApplication, readWrittenApplication } from './argo.ts'
 import { readFluxInstance, readFluxKustomization } from './flux.ts'
@@ -29,8 +30,9 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
   const applications = readApplicationsByKind(object, reading)
   if (!object.document.template) return applications
   const reason = `the objects of ${formatDeployerTitle(object)} (a template that is not rendered)`
+  const gap: Gap = { reason, cause: { type: 'unsupported' }, scope: IN_DEPLOYMENT }
   return applications.map(({ title, cluster, ...application }) =>
-    toGapApplication({ object, title, cluster }, application.gap ?? { reason }),
+    toGapApplication({ object, title, cluster }, application.gap ?? gap),
   )
 }
 
@@ -80,7 +82,7 @@ function readDeepList(object: KubernetesObject): Application[] {
   return [
     toGapApplication(
       { object, title, cluster: '' },
-      { reason: `the objects of ${title} (nested too deeply)`, isClusterWide: true, isForAll: true },
+      { reason: `the objects of ${title} (nested too deeply)`, cause: { type: 'limit' }, scope: IN_ALL_NAMESPACES },
     ),
   ]
 }
@@ -90,11 +92,16 @@ function readOperatorBundle(object: KubernetesObject): Application[] {
   // The name ends with the version, which each release changes.
   const title = `ClusterServiceVersion ${readObjectName(object).name.replace(/\.v?\d+\.\d.*/, '')}`
   const inputs = fieldInputs(object, ['spec', 'install', 'spec'], ['permissions', 'clusterPermissions'])
-  const gap = { reason: `the permissions in ${title} (not evaluated)`, kinds: RBAC_KINDS, accounts, inputs }
+  const gap: Gap = {
+    reason: `the permissions in ${title} (not evaluated)`,
+    cause: { type: 'unsupported' },
+    scope: { ...IN_DEPLOYMENT, kinds: ROLES_AND_BINDINGS, accounts },
+    inputs,
+  }
   return accounts.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
-const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
+const POLICY_KINDS = [...NETWORK_POLICY_KINDS, ...ROLES_AND_BINDINGS]
 
 const isResourceSet = ({ apiVersion, kind }: KubernetesObject): boolean =>
   kind === 'ResourceSet' && apiVersion?.startsWith('fluxcd.controlplane.io/') === true
@@ -107,7 +114,11 @@ function readResourceSet(object: KubernetesObject): Application[] {
   const hasKind = (kind: string) => new RegExp(`kind["']?: *["']?${kind}\\b`).test(object.document.text)
   const kinds = hasKind('Kustomization') ? POLICY_KINDS : POLICY_KINDS.filter(hasKind)
   const title = formatDeployerTitle(object)
-  const gap = { reason: `the objects of ${title} (not evaluated)`, kinds, isClusterWide: true }
+  const gap: Gap = {
+    reason: `the objects of ${title} (not evaluated)`,
+    cause: { type: 'unsupported' },
+    scope: { ...IN_ALL_NAMESPACES, kinds },
+  }
   return kinds.length === 0 ? [] : [toGapApplication({ object, title, cluster: '' }, gap)]
 }
 
@@ -141,10 +152,11 @@ function readGenerationGap(generation: StructReader, policy: KubernetesObject, t
   const types = structAt(generation, 'data', 'spec').texts('policyTypes')
   return {
     reason: `the objects that ${title} generates`,
-    kinds,
-    policyTypes: types.length > 0 ? types : undefined,
-    isClusterWide: true,
-    isForAll: true,
-    ...(isNamespaced && { namespace: knownNamespace(namespace) }),
+    cause: { type: 'generation' },
+    scope: {
+      ...scopeOfDestination(isNamespaced ? namespace : '', IN_ALL_NAMESPACES),
+      kinds,
+      policyTypes: types.length > 0 ? types : undefined,
+    },
   }
 }

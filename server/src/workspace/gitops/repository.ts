@@ -12,11 +12,11 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { toFolderPrefix } from '../charts/find-charts.ts'
 import { fieldInputs } from '../gap-inputs.ts'
-import { listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
+import { listFolders, listPathPrefixes, resolvePath } from '../kustomize/kustomization.ts'
 import { readObjectName } from '../kustomize/resource.ts'
 import type { Project } from '../project.ts'
 import type { SourceFile } from '../source-file.ts'
-import { deployerKindOf, isChartSource, readSpec, structAt } from './kinds.ts'
+import { deployerKindOf, isFluxSource, readSpec, structAt } from './kinds.ts'
 
 /** A URL of Argo CD, or a "sourceRef" of Flux. */
 export type Source = string | StructReader
@@ -31,7 +31,7 @@ export interface Repository {
   /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
   isTarget(folder: string): boolean
   /** For a source that the deployment lacks: one of that kind and name in any file, if all of these agree. */
-  chartSourceFor(title: string): KubernetesObject | undefined
+  fluxSourceFor(title: string): KubernetesObject | undefined
   /** The addresses and revisions of all sources of that kind and name. */
   inputsOfSource(title: string): GapInput[]
 }
@@ -101,21 +101,6 @@ export function literalPathPart(path: string): string {
   return (end < 0 ? steps : steps.slice(0, end)).join('/')
 }
 
-/** The direct children of each folder. */
-function listFolders(files: Iterable<string>): Map<string, string[]> {
-  const folders = new Map<string, string[]>()
-  for (let path of files) {
-    for (let isNew = true; isNew && path !== ''; ) {
-      const folder = path.slice(0, Math.max(path.lastIndexOf('/'), 0))
-      isNew = !folders.has(folder)
-      if (isNew) folders.set(folder, [])
-      folders.get(folder)?.push(path)
-      path = folder
-    }
-  }
-  return folders
-}
-
 const hasSource = memoizeByObject(
   (file: SourceFile) =>
     file.text().includes('source.toolkit.fluxcd.io/') &&
@@ -136,7 +121,9 @@ export function findRepository(project: Project, printed: readonly KubernetesObj
     .map(({ object }) => object)
     .filter(({ kind }) => kind !== 'HelmRelease')
     .concat(printed)
-  return reuse('repository', [...paths, ...objects], () => readRepository(paths, objects))
+  return reuse('repository', [project.downloads, ...paths, ...objects], () =>
+    readRepository(paths, objects, project.downloads),
+  )
 }
 
 const serializeLocation = (source: KubernetesObject): string => {
@@ -160,7 +147,11 @@ type FindRoots = (file: string, path: string) => string[]
  * Works out which Git sources of Flux and Argo CD are this repository, and which folder is their root. Nothing in the
  * files states that, so it is a heuristic: the paths that applications use vote for the folders in which they exist.
  */
-function readRepository(paths: readonly string[], objects: readonly KubernetesObject[]): Repository {
+function readRepository(
+  paths: readonly string[],
+  objects: readonly KubernetesObject[],
+  downloads: Project['downloads'],
+): Repository {
   const folders = listFolders(paths)
   const findRoots: FindRoots = (file, path) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
   const identifySource = createSourceIdentifier(objects)
@@ -176,7 +167,7 @@ function readRepository(paths: readonly string[], objects: readonly KubernetesOb
   )
   return {
     ...indexFluxSources(objects),
-    list: folder => folders.get(folder),
+    list: folder => folders.get(folder) ?? downloads.list(folder),
     rootOf({ uri }, source, writtenPath) {
       const [sourceId, file, path] = [identifySource(source), resolvePath(uri), literalPathPart(writtenPath)]
       const votes = votesFor(sourceId)
@@ -318,7 +309,7 @@ function collectVotes(uses: readonly PathUse[], isKnownToBeLocal: () => boolean)
  * Indexes the GitRepositories, HelmRepositories and other sources of Flux. Sources are looked up without their
  * namespace, which a kustomization may only set later.
  */
-function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository, 'inputsOfSource' | 'chartSourceFor'> {
+function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository, 'inputsOfSource' | 'fluxSourceFor'> {
   const sourcesByName = groupBy(
     objects.filter(({ apiVersion }) => apiVersion?.startsWith('source.toolkit.fluxcd.io/')),
     source => `${source.kind} ${readObjectName(source).name}`,
@@ -327,8 +318,8 @@ function indexFluxSources(objects: readonly KubernetesObject[]): Pick<Repository
   return {
     inputsOfSource: title =>
       findSources(title).flatMap(source => fieldInputs(source, ['spec'], ['url', 'ref', 'chart', 'version'])),
-    chartSourceFor(title) {
-      const candidates = findSources(title).filter(isChartSource)
+    fluxSourceFor(title) {
+      const candidates = findSources(title).filter(isFluxSource)
       return distinctBy(candidates, serializeLocation).length === 1 ? candidates[0] : undefined
     },
   }

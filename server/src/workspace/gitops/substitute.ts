@@ -1,4 +1,5 @@
 /** "postBuild" of a Kustomization: Flux 2.7, pkg/kustomize/kustomize_varsub.go and pkg/envsubst. */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { createScalarNode } from '../../objects/changed-tree.ts'
 import { createKubernetesObject, type PatchedValue } from '../../objects/object.ts'
@@ -7,19 +8,19 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { resolvePlainScalar } from '../../yaml/resolve.ts'
 import type { Node, ScalarNode } from '../../yaml/tree.ts'
-import { type Resource, withRoot } from '../kustomize/resource.ts'
+import { type Resource, withAssumptions, withRoot } from '../kustomize/resource.ts'
 import { deployerKindOf, structAt } from './kinds.ts'
 import { replaceScalars } from './replace-scalars.ts'
 
 export interface Variables {
   values: ReadonlyMap<string, string>
-  /** Whether a variable without a value is undefined. Otherwise it is unknown. */
+  /** Whether a variable without a value is undefined. Otherwise it is unknown, and its default is assumed. */
   isComplete: boolean
 }
 
 /** The value of "${name…}". `rest` is what follows the name. Forms with patterns are unknown. */
 function expand(value: string, rest: string): string {
-  const [, fallback] = /^:?[-=](.*)$/s.exec(rest) ?? []
+  const [, fallback] = DEFAULT.exec(rest) ?? []
   if (rest === '' || fallback !== undefined) return value || (fallback ?? '')
   if (hasPlaceholder(value)) return PLACEHOLDER
   if (rest === '^^' || rest === ',,') return rest === '^^' ? value.toUpperCase() : value.toLowerCase()
@@ -33,13 +34,26 @@ function expand(value: string, rest: string): string {
 /** A default can contain further variables. */
 const VARIABLE = /\$\$|\$\{([A-Za-z_]\w*)((?:[^{}]|\{[^{}]*\}){0,1000})\}/g
 
-function substituteText(text: string, variables: Variables, room: { length: number }): string {
+/** What the substitution in one object has used. */
+interface Usage {
+  /** The characters that are left. */
+  length: number
+  /** The unknown variables whose defaults were taken. */
+  defaulted: Set<string>
+}
+
+const DEFAULT = /^:?[-=](.*)$/s
+
+function substituteText(text: string, variables: Variables | undefined, usage: Usage): string {
   return text.replace(VARIABLE, (_, name: string | undefined, rest: string) => {
     if (name === undefined) return '$'
-    const value = variables.values.get(name) ?? (variables.isComplete ? '' : PLACEHOLDER)
-    const result = expand(value, substituteText(rest, variables, room))
-    room.length -= result.length
-    return room.length < 0 ? PLACEHOLDER : result
+    const known = variables?.values.get(name) ?? (variables?.isComplete ? '' : undefined)
+    const takesDefault = variables !== undefined && known === undefined && DEFAULT.test(rest)
+    if (takesDefault) usage.defaulted.add(name)
+    const value = known ?? (takesDefault ? '' : PLACEHOLDER)
+    const result = expand(value, substituteText(rest, variables, usage))
+    usage.length -= result.length
+    return usage.length < 0 ? PLACEHOLDER : result
   })
 }
 
@@ -65,18 +79,20 @@ export function substituteVariables(resource: Resource, variables: Variables | u
   // The variables in an application are for the objects that it applies, and are substituted there.
   if (!variables && (object.rendered || deployerKindOf(object))) return resource
   const written: PatchedValue[] = []
-  const room = { length: INPUT_LIMITS.substitutedLength }
+  const usage: Usage = { length: INPUT_LIMITS.substitutedLength, defaulted: new Set() }
   let isKnown = true
   const root = replaceScalars(object.root, (old, pathOf) => {
     if (!old.text.includes(mark)) return old
-    const text = substituteText(old.text, variables ?? { values: new Map(), isComplete: false }, room)
+    const text = substituteText(old.text, variables, usage)
     if (text === old.text) return old
     isKnown &&= !hasPlaceholder(text)
     // The value counts as patched, so that no fix overwrites the variable.
     if (!hasPlaceholder(text)) written.push({ path: pathOf(), object, at: [...object.path, ...pathOf()] })
     return toNode(text, old)
   })
-  const changed = withRoot(resource, root, written.length > 0 ? [...(object.patches ?? []), ...written] : undefined)
+  const patches = written.length > 0 ? [...(object.patches ?? []), ...written] : undefined
+  const defaults = Array.from(usage.defaulted, name => `the default of the variable ${name}`)
+  const changed = withAssumptions(withRoot(resource, root, patches), defaults)
   if (isKnown || object.rendered || deployerKindOf(object)) return changed
   // The document with placeholders tells the rules that the object is incomplete.
   return { ...changed, object: createKubernetesObject({ ...changed.object, document: object.outer }) }

@@ -3,15 +3,15 @@
  * `changedBy` of an object. Each step keeps its result for each resource, so after an edit only the edited objects are new.
  */
 
+import { distinctBy } from '../../base/distinct-by.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap, GapInput } from '../../cluster/gap.ts'
-import { isDns1123Label } from '../../kubernetes/names.ts'
+import { IN_ALL_NAMESPACES, remoteSourceOf, scopeOfDestination } from '../../cluster/gap.ts'
 import { identifyInCluster } from '../choice/conflicts.ts'
-import { keyOfSource } from '../downloads.ts'
 import { fieldInputs } from '../gap-inputs.ts'
 import type { Project } from '../project.ts'
 import { withGeneratedResources } from './generators.ts'
@@ -146,10 +146,10 @@ function findFailures(
     ...(missing === undefined ? [] : [`a patch is for ${missing}, which it does not have`]),
     ...repeated.map(title => `it has ${title} twice`),
   ]
-  return causes.slice(0, 1).map(cause => ({
-    ...createGapForSource(`${formatFolderTitle(kustomization.folder)}, which kustomize rejects (${cause})`),
-    isError: true,
-  }))
+  const title = formatFolderTitle(kustomization.folder)
+  return causes
+    .slice(0, 1)
+    .map(cause => createGapForSource(`${title}, which kustomize rejects (${cause})`, { type: 'failure' }))
 }
 
 /** The search of the text spares a walk through most objects, which have no word such as "yes" or "off". */
@@ -168,7 +168,7 @@ function markAsOptional(resource: Resource, optional: string): Resource {
   return known.last
 }
 
-const createMissingGap = (path: string): Gap => ({ ...createGapForSource(formatFolderTitle(path)), missing: path })
+const createMissingGap = (path: string): Gap => createGapForSource(formatFolderTitle(path), { type: 'missing', path })
 
 /**
  * The gap for a kustomization with a syntax error. kustomize rejects such a file, and what error recovery makes of it
@@ -178,11 +178,11 @@ function findSyntaxError({ folder, object }: Kustomization, project: Project): G
   const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
   if (!problem) return undefined
   const place = `${formatFolderTitle(resolvePath(object.uri))}:${object.toRange(problem).start.line + 1}`
-  return {
-    ...createGapForSource(`${place}, which is invalid YAML (${problem.message})`),
-    isError: true,
-    isClusterWide: true,
-  }
+  return createGapForSource(
+    `${place}, which is invalid YAML (${problem.message})`,
+    { type: 'failure' },
+    IN_ALL_NAMESPACES,
+  )
 }
 
 /** What a kustomization does to objects that are not known. */
@@ -197,11 +197,8 @@ function inputsOfChanges(kustomization: Kustomization, { fileAt }: Project): Gap
 
 const withGap = (build: Build, gap: Gap): Build => ({ ...build, gaps: [...build.gaps, gap] })
 
-const removeDuplicateGaps = (gaps: readonly Gap[]): Gap[] => [
-  ...new Map(
-    gaps.map(gap => [`${gap.namespace} ${gap.reason} ${gap.remote && keyOfSource(gap.remote)}`, gap]),
-  ).values(),
-]
+const removeDuplicateGaps = (gaps: readonly Gap[]): Gap[] =>
+  distinctBy(gaps, gap => JSON.stringify([gap.reason, gap.scope.namespaces, remoteSourceOf(gap)]))
 
 /** What all builds of one snapshot share. */
 interface Builder {
@@ -257,7 +254,7 @@ function* buildOnTop(
   const { project } = builder
   const title = formatFolderTitle(kustomization.folder)
   if (parents.includes(kustomization.folder))
-    return withGap(before, createGapForSource(`${title} (which takes in itself)`))
+    return withGap(before, createGapForSource(`${title} (which takes in itself)`, { type: 'unsupported' }))
   const syntaxError = findSyntaxError(kustomization, project)
   if (syntaxError) return withGap(before, syntaxError)
 
@@ -265,11 +262,7 @@ function* buildOnTop(
   const isWithinLimits = parents.length <= INPUT_LIMITS.kustomizationDepth && --builder.room >= 0
   let accumulated = isWithinLimits ? yield* accumulateResources(before, kustomization, chain, builder) : undefined
   if (!accumulated)
-    return withGap(before, {
-      ...createGapForSource(`${title} (too large to build)`),
-      isClusterWide: true,
-      isForAll: true,
-    })
+    return withGap(before, createGapForSource(`${title} (too large to build)`, { type: 'limit' }, IN_ALL_NAMESPACES))
   for (const path of kustomization.components) {
     const component = project.kustomizationAt(path)
     accumulated = component
@@ -321,7 +314,7 @@ function* includePath(path: string, parents: readonly string[], builder: Builder
 
 /** A remote resource stays a gap until it is downloaded. */
 function includeRemote(gap: Gap, project: Project): Build {
-  const files = project.downloadedFiles(gap.remote)
+  const files = project.downloadedFiles(remoteSourceOf(gap))
   if (!files) return { resources: [], gaps: [gap] }
   return { resources: files.flatMap(({ path }) => project.resourcesAt(path)).map(asKustomizeReads), gaps: [] }
 }
@@ -356,11 +349,11 @@ function* applyChanges(
  * patches, so a diff has to compare these.
  */
 function changeGaps(gaps: readonly Gap[], kustomization: Kustomization, project: Project): Gap[] {
-  const namespace = isDns1123Label(kustomization.namespace) ? kustomization.namespace : undefined
+  const { namespaces } = scopeOfDestination(kustomization.namespace)
   const getInputs = once(() => inputsOfChanges(kustomization, project))
   return gaps.map(gap => ({
     ...gap,
-    ...(kustomization.namespace !== '' && { namespace }),
+    ...(kustomization.namespace !== '' && { scope: { ...gap.scope, namespaces } }),
     ...(gap.inputs && { inputs: [...gap.inputs, ...getInputs()] }),
   }))
 }

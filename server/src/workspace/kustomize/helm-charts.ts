@@ -4,7 +4,8 @@ import type { RemoteChart } from '../../api/download.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { completedTask, mapTask, onceTask, type Task } from '../../base/task.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapCause } from '../../cluster/gap.ts'
+import { scopeOfDestination } from '../../cluster/gap.ts'
 import { parseRemoteChart } from '../../helm/remote-chart.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -18,7 +19,7 @@ import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { structAt } from '../gitops/kinds.ts'
 import type { SourceFile } from '../source-file.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
-import { type Build, createGapForSource } from './resource.ts'
+import { assignAssumptions, type Build, createGapForSource } from './resource.ts'
 
 interface HelmChartItem {
   item: StructReader
@@ -63,9 +64,9 @@ export function inflateCharts(
     const chart = files.charts.at(chartItem.folder) ?? files.charts.downloaded(remote)
     const valuesFiles = chartItem.valuesFiles.flatMap(path => files.fileAt(path) ?? [])
     const values = listValuesLayers(item, valuesFiles, kustomization, files.fileAt)
-    const onlyGap = (cause: string, details: Partial<Gap> = {}) =>
-      completedTask<Build>({ resources: [], gaps: [{ ...createChartGap(item, cause, values, object), ...details }] })
-    if (!chart) return onlyGap('', { remote })
+    const onlyGap = (detail: string, cause: GapCause = { type: 'unsupported' }) =>
+      completedTask<Build>({ resources: [], gaps: [createChartGap(item, { detail, cause }, values, object)] })
+    if (!chart) return onlyGap('', { type: 'remote', source: remote })
     if (valuesFiles.length < chartItem.valuesFiles.length) return onlyGap(' (its values are not in these files)')
     if (!['', 'override'].includes(item.text('valuesMerge'))) return onlyGap(' (valuesMerge is not supported)')
 
@@ -77,7 +78,8 @@ export function inflateCharts(
         keepsNamespaces: true,
         inlineValues: { object, path: [...item.path, 'valuesInline'] },
       })
-      return { resources: resources.map(resource => ({ ...resource, isInflated: true })), gaps, assumptions }
+      const inflated = resources.map(resource => ({ ...resource, isInflated: true }))
+      return { ...assignAssumptions(inflated, assumptions), gaps }
     }
     return reuse(`helm ${folder} ${index} ${namespace}`, [chart, object, ...valuesFiles], () => onceTask(inflate))()
   })
@@ -89,14 +91,13 @@ export function inflateCharts(
  */
 function createChartGap(
   item: StructReader,
-  cause: string,
+  { detail, cause }: { detail: string; cause: GapCause },
   values: readonly ValuesLayer[],
   object: KubernetesObject,
 ): Gap {
   const otherKeys = item.keys().filter(key => key !== 'version' && key !== 'valuesInline')
   return {
-    ...createGapForSource(`the chart ${item.text('name')}${cause}`),
-    namespace: item.text('namespace') || undefined,
+    ...createGapForSource(`the chart ${item.text('name')}${detail}`, cause, scopeOfDestination(item.text('namespace'))),
     object,
     inputs: [
       versionInput(item.text('version')),

@@ -119,12 +119,10 @@ function listRemoteGaps(field: (key: string) => unknown, generators: unknown, ob
       .filter(path => REMOTE.test(path))
   const title = formatFolderTitle(resolvePath(object.uri, '..'))
   return [
-    ...['resources', 'bases']
-      .flatMap(listUrls)
-      .map(url => ({ ...createRemoteGap(url), remote: toRemoteResources(url) })),
+    ...['resources', 'bases'].flatMap(listUrls).map(url => createRemoteGap(url, toRemoteResources(url))),
     // A component changes the resources around it, so it cannot be downloaded and built alone.
-    ...listUrls('components').map(createRemoteGap),
-    ...asList(generators).map(() => createGapForSource(`the generators of ${title}`)),
+    ...listUrls('components').map(url => createRemoteGap(url, undefined)),
+    ...asList(generators).map(() => createGapForSource(`the generators of ${title}`, { type: 'unsupported' })),
   ].map(gap => ({ ...gap, object }))
 }
 
@@ -138,8 +136,8 @@ export const listKustomizationInputs = ({ resources, components, patches }: Kust
 /** The name of a folder or file in texts: "overlays/prod". */
 export const formatFolderTitle = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
-const createRemoteGap = (url: string): Gap => ({
-  ...createGapForSource(hideCredentials(url.replace(/\?.*/, ''))),
+const createRemoteGap = (url: string, source: RemoteResources | undefined): Gap => ({
+  ...createGapForSource(hideCredentials(url.replace(/\?.*/, '')), { type: 'remote', source }),
   inputs: [versionInput(/[?&](?:ref|version)=([^&]*)/.exec(url)?.[1] ?? '')],
 })
 
@@ -214,5 +212,20 @@ export function listPathPrefixes(path: string): string[] {
   const folders: string[] = []
   for (let end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1)) folders.push(path.slice(0, end))
   folders.push(path)
+  return folders
+}
+
+/** The direct children of each folder. */
+export function listFolders(files: Iterable<string>): Map<string, string[]> {
+  const folders = new Map<string, string[]>()
+  for (let path of files) {
+    for (let isNew = true; isNew && path !== ''; ) {
+      const folder = path.slice(0, Math.max(path.lastIndexOf('/'), 0))
+      isNew = !folders.has(folder)
+      if (isNew) folders.set(folder, [])
+      folders.get(folder)?.push(path)
+      path = folder
+    }
+  }
   return folders
 }

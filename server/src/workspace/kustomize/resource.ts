@@ -1,6 +1,7 @@
 import { isManifestFileName } from '../../base/file-names.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { Gap } from '../../cluster/gap.ts'
+import type { Gap, GapCause } from '../../cluster/gap.ts'
+import { IN_ALL_NAMESPACES, IN_DEPLOYMENT } from '../../cluster/gap.ts'
 import type { ChartFile } from '../../helm/types.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import { createKubernetesObject, isFinalObject } from '../../objects/object.ts'
@@ -24,6 +25,8 @@ export interface Resource {
   isInflated?: boolean
   /** It is switched off: this file or folder is next to a kustomization, or in one of its comments, but is not included. */
   optional?: string
+  /** What its build takes for granted. An answer that reads the object states it. */
+  assumptions?: readonly string[]
 }
 
 /** What `kubectl kustomize` prints for a folder, as far as the files show it. */
@@ -36,11 +39,15 @@ export interface Build {
   unreadPatchIn?: string | undefined
   /** Texts such as $(NAME) may be replaced. */
   hasVars?: boolean
-  /** What the charts of "helmCharts" take for granted. */
+  /** What is taken for granted, and belongs to none of the resources. */
   assumptions?: readonly string[]
 }
 
-export const createGapForSource = (source: string): Gap => ({ reason: `the objects from ${source}` })
+export const createGapForSource = (source: string, cause: GapCause, scope = IN_DEPLOYMENT): Gap => ({
+  reason: `the objects from ${source}`,
+  cause,
+  scope,
+})
 
 export interface ObjectName {
   namespace: string
@@ -87,6 +94,18 @@ export const withUnknownChange = (resource: Resource, folder: string): Resource 
   object: createKubernetesObject({ ...resource.object, changedBy: folder }),
 })
 
+export const withAssumptions = (resource: Resource, assumptions: readonly string[]): Resource =>
+  assumptions.length === 0 ? resource : { ...resource, assumptions: [...(resource.assumptions ?? []), ...assumptions] }
+
+/** Gives the assumptions of a release to its objects. If it has none, they can be why, and stay with the build. */
+export const assignAssumptions = (
+  resources: readonly Resource[],
+  assumptions: readonly string[],
+): Required<Pick<Build, 'resources' | 'assumptions'>> => ({
+  resources: resources.map(resource => withAssumptions(resource, assumptions)),
+  assumptions: resources.length > 0 ? [] : assumptions,
+})
+
 /** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
 export const withNameKept = (before: Resource, after: Resource): Resource =>
   after.names === before.names ? { ...after, names: [...after.names, readNameAndKind(after.object)] } : after
@@ -102,8 +121,8 @@ export const gapsOfUnread = (file: ChartFile | undefined): Gap[] =>
 const unreadGap = memoizeByObject(
   ({ path, unreadReason }: ChartFile): Gap => ({
     reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
-    isUnread: true,
+    cause: { type: 'unread' },
     // An unread manifest can have any object. An unread link to a folder more likely leads to the output of a build.
-    ...(isManifestFileName(path) && { isClusterWide: true, isForAll: true }),
+    scope: isManifestFileName(path) ? IN_ALL_NAMESPACES : IN_DEPLOYMENT,
   }),
 )

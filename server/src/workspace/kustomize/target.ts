@@ -1,7 +1,10 @@
+import { attemptWithBudget, createRenderBudget, RenderError } from '../../helm/failure.ts'
+import { findPatternMatches } from '../../helm/pattern.ts'
 import { type LabelOperator, parseLabelSelector } from '../../kubernetes/label-selector.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Resource } from './resource.ts'
 
 /** Whether the target of a patch selects a resource; undefined if only kustomize knows. kustomize 5.7, api/resmap: Select. */
@@ -34,30 +37,16 @@ export function isPatchTarget(
   return answers.includes(undefined) ? undefined : true
 }
 
-/**
- * Whether the pattern of a patch target matches any of the texts. A pattern is a regular expression. Only the usual
- * forms are understood, such as "(web|db)" and "web-.*". Others give undefined.
- */
+/** Whether the regular expression of a patch target matches one of the texts as a whole; undefined if it is invalid. */
 function matchesPattern(pattern: string, texts: readonly string[]): boolean | undefined {
   if (pattern === '') return true
-  const choices = pattern
-    .replace(/^\((.*)\)$/, '$1')
-    .split('|')
-    .map(choice => choice.split('.*'))
-  if (choices.some(parts => parts.length > 2 || /[^\w.:-]/.test(parts.join('')))) return undefined
-  return choices.some(([start = '', end]) =>
-    texts.some(text =>
-      end === undefined
-        ? isLike(start, text)
-        : isLike(start, text.slice(0, start.length)) &&
-          isLike(end, text.slice(Math.max(start.length, text.length - end.length))),
-    ),
+  if (/^[\w:-]+$/.test(pattern)) return texts.includes(pattern)
+  if (hasPlaceholder(pattern)) return undefined
+  const matches = attemptWithBudget(createRenderBudget(), () =>
+    texts.some(text => !findPatternMatches(`^(?:${pattern})$`, text).next().done),
   )
+  return matches instanceof RenderError ? undefined : matches
 }
-
-/** A dot matches any character. */
-const isLike = (pattern: string, text: string): boolean =>
-  pattern.length === text.length && [...pattern].every((character, i) => character === '.' || character === text[i])
 
 const OPERATORS: Partial<Record<LabelOperator, string>> = {
   '=': 'In',

@@ -1,5 +1,6 @@
 import { createReader, type StructReader } from '../../objects/struct-reader.ts'
 import { withMetadata } from './labels.ts'
+import { applyNamespaceTransformer } from './namespace-transformer.ts'
 import { canFieldMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 import { isPatchTarget } from './target.ts'
@@ -11,7 +12,7 @@ const METADATA_TRANSFORMERS = new Map([
 ])
 
 /**
- * Applies an item of "transformers" to a resource. Only labels and annotations are applied. Any other one that can
+ * Applies an item of "transformers" to a resource. Only namespaces, labels and annotations are applied. Any other one that can
  * matter is an unknown change.
  */
 export function applyTransformer(resource: Resource, { root }: Patch, folder: string): Resource {
@@ -19,9 +20,16 @@ export function applyTransformer(resource: Resource, { root }: Patch, folder: st
   const [kind, target] = [transformer.text('kind'), transformer.struct('target')]
   if (TRANSFORMERS_WITHOUT_EFFECT.includes(kind) || (target && isPatchTarget(target, resource) === false))
     return resource
+  const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
+  if (kind === 'NamespaceTransformer' && transformer.text('apiVersion') === 'builtin')
+    return applyNamespaceTransformer(
+      resource,
+      transformer,
+      specs.map(spec => spec.text('path')),
+      folder,
+    )
   const key = METADATA_TRANSFORMERS.get(kind)
   if (key === undefined) return withUnknownChange(resource, folder)
-  const specs = findFieldSpecs(resource, transformer, 'fieldSpecs')
   const isOfMetadata = (spec: StructReader) => spec.text('path') === `metadata/${key}`
   if (specs.some(spec => !isOfMetadata(spec) && canFieldMatter(resource, spec.text('path'))))
     return withUnknownChange(resource, folder)

@@ -1,6 +1,7 @@
 /** Which policies get the rule for one side of a connection. */
 
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { destinationOf } from '../../../cluster/gap.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { type Labels, selectsAll, selectsLabels } from '../../../objects/selectors.ts'
 import { type ObjectEdit, pickUnusedName } from '../../remedy.ts'
@@ -102,7 +103,7 @@ function neighborsOf(
 /** The workload of the pod, or else the only object that can install it, such as a HelmRelease. */
 function originOf({ workload, namespace }: PodEndpoint, { gaps }: ManifestCluster): KubernetesObject | undefined {
   if (workload) return workload.object
-  const installers = new Set(gaps.filter(gap => gap.namespace === namespace).map(({ object }) => object))
+  const installers = new Set(gaps.filter(gap => destinationOf(gap) === namespace).map(({ object }) => object))
   return installers.size === 1 ? [...installers][0] : undefined
 }
 

@@ -1,6 +1,7 @@
 /** The gaps whose policies can undo a change of connections. */
+
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { type Gap, mayBeInGap } from '../../../cluster/gap.ts'
+import { canScopeHold, type Gap, remoteSourceOf } from '../../../cluster/gap.ts'
 import { createReader } from '../../../objects/struct-reader.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { EndClass } from './ends.ts'
@@ -20,9 +21,11 @@ export interface GapFinder {
 
 export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
   // A missing dependency of a chart only has policies for its own pods.
-  const gaps = clusterGaps.filter(({ dependency }) => dependency === undefined)
+  const gaps = clusterGaps.filter(({ cause }) => cause.type !== 'dependency')
   const gapsIn = memoize((namespace: string) =>
-    namespace === '' ? [] : gaps.filter(gap => mayBeInGap({ gaps: [gap] }, ['NetworkPolicy'], namespace)),
+    namespace === ''
+      ? []
+      : gaps.filter(({ scope }) => canScopeHold(scope, { kinds: ['NetworkPolicy'], namespaces: [namespace] })),
   )
   const gapsAround = memoizeByObject(({ members }: EndClass) => [
     ...new Set(members.flatMap(({ pod }) => gapsIn(pod.namespace))),
@@ -54,14 +57,14 @@ export function createGapFinder(clusterGaps: readonly Gap[]): GapFinder {
 
 /** A remote chart, unless its values have a selector, with which a policy can be about any pod. */
 const isSelfContained = memoizeByObject(
-  ({ remote, object }: Gap): boolean =>
-    remote?.type === 'chart' && !/\b(?:pod|endpoint)Selector\b/.test(object?.document.text ?? ''),
+  (gap: Gap): boolean =>
+    remoteSourceOf(gap)?.type === 'chart' && !/\b(?:pod|endpoint)Selector\b/.test(gap.object?.document.text ?? ''),
 )
 
 /** The remote charts among these gaps that a pod can come from. A workload in the files comes from none. */
 function chartsOf({ workload, labels }: PodEndpoint, gaps: readonly Gap[]): Gap[] {
   if (workload) return []
-  const charts = gaps.filter(({ remote }) => remote?.type === 'chart')
+  const charts = gaps.filter(gap => remoteSourceOf(gap)?.type === 'chart')
   const release = labels.get(RELEASE_LABEL)
   const named = charts.filter(chart => release !== undefined && releaseOf(chart) === release)
   return named.length > 0 ? named : charts

@@ -1,0 +1,16 @@
+/** What an answer about a mount reads. */
+
+import { canScopeHold } from '../../cluster/gap.ts'
+import { isWorkload } from '../../cluster/pod-places.ts'
+import type { Reads } from '../reads.ts'
+
+export const STORAGE_KINDS = ['CSIDriver', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim']
+
+export const csiDriverReads: Reads = {
+  kinds: [...STORAGE_KINDS, 'ServiceAccount'],
+  isReadIfNamed: isWorkload,
+  findDecidingGaps: (gaps, { subjects, namespacesOf }) =>
+    subjects.length === 0
+      ? gaps
+      : gaps.filter(({ scope }) => canScopeHold(scope, { namespaces: subjects.flatMap(namespacesOf) })),
+}

@@ -1,0 +1,159 @@
+/**
+ * What an answer about a connection reads. These tests run before objects are validated and joined into a cluster, so they
+ * err on the side of "yes". The evaluator has the last word.
+ */
+
+import type { ConnectionOutcome } from '../../api/explanation.ts'
+import type { Connection } from '../../api/request.ts'
+import { canScopeHold, type Gap } from '../../cluster/gap.ts'
+import { CLUSTER_WIDE_KINDS, NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
+import { isWorkload } from '../../cluster/pod-places.ts'
+import { isFinalObject, type KubernetesObject } from '../../objects/object.ts'
+import { type Labels, meetsRequirement } from '../../objects/selectors.ts'
+import { createReader, type StructReader } from '../../objects/struct-reader.ts'
+import { deref } from '../../yaml/fields.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { type GapQuestion, type Reads, toPodsSubject } from '../reads.ts'
+
+export const networkPolicyReads: Reads = {
+  kinds: [...NETWORK_POLICY_KINDS, 'Namespace'],
+  isReadIfNamed: object => object.kind === 'Service' || isWorkload(object),
+  findDecidingGaps(gaps, question) {
+    const { request, subjects, namespacesOf, listPodNamespaces } = question
+    if (request && 'from' in request) return findConnectionGaps(gaps, request, question)
+    if (subjects.length === 0) return gaps
+    // A list of connections has the pods of all namespaces, and the policies on their side count too.
+    const namespaces = [...subjects.flatMap(namespacesOf), ...listPodNamespaces()]
+    return gaps.filter(({ scope }) => canScopeHold(scope, { namespaces }))
+  },
+}
+
+/** The labels of a Namespace can change what any policy allows. */
+const OVERRIDING_KINDS = ['Namespace', ...CLUSTER_WIDE_KINDS]
+
+/**
+ * A further NetworkPolicy can isolate a pod that none selects, and allow what the others deny. It takes no allowed
+ * connection away. The other kinds can, but they only count for a gap that is known to have them.
+ */
+function findConnectionGaps(
+  gaps: readonly Gap[],
+  { from, to }: Connection,
+  { connection: outcome, namespacesOf }: GapQuestion,
+): Gap[] {
+  const sides = [['egress', from] as const, ['ingress', to] as const].flatMap(([direction, end]) => {
+    if ('ip' in end || outcome?.hosts?.includes(toPodsSubject(end).name ?? '')) return []
+    const namespaces = namespacesOf(toPodsSubject(end))
+    return describeSide(
+      direction,
+      gaps.filter(({ scope }) => canScopeHold(scope, { namespaces })),
+      outcome,
+    )
+  })
+  const overriding = [
+    ...gaps.filter(({ scope }) => scope.kinds?.some(kind => OVERRIDING_KINDS.includes(kind))),
+    ...sides.flatMap(({ ciliumGaps }) => ciliumGaps),
+  ]
+  // A connection stays denied if one side denies it, and no gap can add a policy to that side.
+  const deniedSides = sides.filter(({ isDenied }) => isDenied)
+  if (deniedSides.some(({ policyGaps }) => policyGaps.length === 0)) return overriding
+  const changeable = deniedSides.length > 0 ? deniedSides : sides.filter(({ canChange }) => canChange)
+  return [...changeable.flatMap(({ policyGaps }) => policyGaps), ...overriding]
+}
+
+/** How gaps can affect the egress or the ingress of a connection. */
+interface SideGaps {
+  /** The gaps that can add a NetworkPolicy to this side. There are none if a rule decides that none can override. */
+  policyGaps: readonly Gap[]
+  /** The gaps that have a policy of Cilium. Its deny rules can close any connection, so they always count. */
+  ciliumGaps: readonly Gap[]
+  isDenied: boolean
+  /** Whether a further NetworkPolicy can change the answer for this side. */
+  canChange: boolean
+}
+
+/** `gaps` are those that can be in the namespace of the pod on this side. */
+function describeSide(
+  direction: 'egress' | 'ingress',
+  gaps: readonly Gap[],
+  outcome: ConnectionOutcome | undefined,
+): SideGaps {
+  const decisions = outcome?.byPolicies.filter(decision => decision.direction === direction) ?? []
+  // The Baseline tier only decides for pods that no NetworkPolicy isolates.
+  const isIsolated =
+    outcome?.defaultAllow.includes(direction) === false && !decisions.some(({ tier }) => tier === 'Baseline')
+  return {
+    policyGaps: decisions.some(isFinalRule)
+      ? []
+      : gaps.filter(({ scope }) => canScopeHold(scope, { kinds: ['NetworkPolicy'], policyType: direction })),
+    ciliumGaps: gaps.filter(({ scope }) => scope.kinds?.includes('CiliumNetworkPolicy')),
+    isDenied: outcome?.[direction] === 'denied',
+    // What a rule allows for an isolated pod stays allowed. But if the answer is a list of ports, that list can grow.
+    canChange: !isIsolated || outcome?.[direction] !== 'allowed' || outcome.ports !== undefined,
+  }
+}
+
+/** No NetworkPolicy overrides a rule of the Admin tier, or a rule of Cilium that denies. */
+const isFinalRule = ({ effect, tier }: ConnectionOutcome['byPolicies'][number]): boolean =>
+  tier === 'Admin' ? effect !== 'pass' : tier === undefined && effect === 'deny'
+
+/** Whether a policy can select a pod with these labels, if it is in the policy's namespace. */
+export const canSelectLabels = (policy: KubernetesObject, labels: Labels): boolean =>
+  [...labels].flat().some(hasPlaceholder) ||
+  policy.memo(podRequirements).every(requirement => meetsRequirement(labels, requirement))
+
+/** Whether a policy only selects pods that have a certain label. */
+export const requiresLabel = (policy: KubernetesObject): boolean =>
+  policy.memo(podRequirements).some(({ operator }) => operator === 'In')
+
+/** Labels that controllers or Cilium add are in no manifest, so requirements for them are left out. */
+const ADDED_LABEL =
+  /^(?:reserved:|io\.kubernetes\.|io\.cilium\.|(?:batch|statefulset|apps)\.kubernetes\.io\/|job-name$|controller-|pod-template-)/
+
+/** What a policy's selector requires of the labels of a pod. If that is not known, it requires nothing, and selects any pod. */
+function podRequirements(policy: KubernetesObject) {
+  // A template can choose between selectors, and a policy of Cilium can have further ones in "specs".
+  if (!isFinalObject(policy) || createReader(policy.root, policy.path).given('specs')) return []
+  const spec = createReader(policy.root, policy.path).struct('spec')
+  const selector = spec?.struct('podSelector') ?? spec?.struct('endpointSelector')
+  return selector ? readRequirements(selector) : []
+}
+
+function readRequirements(selector: StructReader) {
+  const requirements = [
+    ...Array.from(selector.textMap('matchLabels'), ([key, value]) => ({ key, operator: 'In', values: [value] })),
+    ...selector
+      .structs('matchExpressions')
+      .map(item => ({ key: item.text('key'), operator: item.text('operator'), values: item.texts('values') })),
+  ]
+  return requirements
+    .map(requirement => ({ ...requirement, key: requirement.key.replace(/^(?:k8s|any):/, '') }))
+    .filter(({ key, operator }) => !ADDED_LABEL.test(key) && /^(?:In|NotIn|Exists|DoesNotExist)$/.test(operator))
+}
+
+/** Whether any selector of a policy, also that of a peer, asks for one of these labels and selects them. */
+export const namesLabels = (policy: KubernetesObject, labels: Labels): boolean =>
+  policy
+    .memo(listSelectors)
+    .some(
+      requirements =>
+        requirements.some(({ key }) => labels.has(key)) &&
+        requirements.every(requirement => meetsRequirement(labels, requirement)),
+    )
+
+/** The requirements of each selector, wherever the policy's API has it. */
+function listSelectors({ root }: KubernetesObject) {
+  const nodes = new Set<Node | undefined>([root])
+  for (const node of nodes) {
+    if (node?.type === 'mapping') for (const { value } of node.entries) nodes.add(deref(value))
+    if (node?.type === 'sequence') for (const { value } of node.items) nodes.add(deref(value))
+  }
+  return [...nodes].flatMap(node => (node?.type === 'mapping' ? [readRequirements(createReader(node, []))] : []))
+}
+
+/** The kinds of the other objects that a policy refers to. */
+export const listReferredKinds = ({ document }: KubernetesObject): string[] =>
+  Object.entries(KINDS_BY_FIELD).flatMap(([field, kind]) => (document.text.includes(field) ? kind : []))
+
+/** The fields by which a policy of Cilium or for administrators refers to other objects. */
+const KINDS_BY_FIELD = { toServices: 'Service', cidrGroup: 'CiliumCIDRGroup', nodes: 'Node', Nodes: 'Node' }

@@ -1,0 +1,92 @@
+/**
+ * What an answer about a permission reads. These tests run before objects are validated and joined into a cluster, so they
+ * err on the side of "yes". The evaluator has the last word.
+ */
+
+import { memoize } from '../../base/memoize.ts'
+import { canScopeHold, type Gap } from '../../cluster/gap.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { createReader } from '../../objects/struct-reader.ts'
+import { canBecomeText, hasPlaceholder } from '../../yaml/placeholder.ts'
+import { type GapQuestion, isNamedSubject, type Reads, readLabelKeys } from '../reads.ts'
+import { CLUSTER_SCOPED, RBAC_KINDS } from './names.ts'
+
+export const ROLES_AND_BINDINGS: readonly string[] = RBAC_KINDS
+
+export const rbacReads: Reads = {
+  kinds: RBAC_KINDS,
+  isReadIfNamed: ({ kind }) => kind === 'ServiceAccount',
+  findDecidingGaps: (gaps, question) => gaps.filter(gap => canGrant(gap, question)),
+}
+
+/**
+ * Whether a gap can have a binding for the request. This is a heuristic: an unknown chart is assumed to bind only accounts
+ * of its own namespace, anyone within that namespace, and the subjects that its values list.
+ */
+function canGrant({ scope, object }: Gap, { subjects, request }: GapQuestion): boolean {
+  const askedNamespace =
+    request && 'verb' in request ? request.namespace : subjects.find(subject => !isNamedSubject(subject))?.namespace
+  if (!canScopeHold(scope, { kinds: CLUSTER_SCOPED }))
+    return askedNamespace ? canScopeHold(scope, { namespaces: [askedNamespace] }) : request === undefined
+  const named = subjects.filter(isNamedSubject)
+  // Its accounts can be among all who have a permission.
+  if (request === undefined && named.length === 0) return true
+  if (scope.accounts) return named.some(({ type, name = '' }) => type === 'account' && scope.accounts?.includes(name))
+  if (scope.namespaces.type === 'all') return true
+  const namespaces = [askedNamespace, ...named.map(({ namespace }) => namespace)].flatMap(namespace => namespace || [])
+  // The values are not rendered, so this is only a search for the name in their text.
+  const text = object?.document.text ?? ''
+  const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
+  return canScopeHold(scope, { namespaces }) || named.some(({ name = '' }) => words.includes(name))
+}
+
+/** Tests whether an object is a role with one of these names, or one that such a role aggregates. */
+export function createRoleTest(
+  roleNames: readonly string[],
+  aggregated: readonly KubernetesObject[],
+): (object: KubernetesObject) => boolean {
+  const names = new Set(roleNames)
+  const aggregationLabels = aggregationLabelsOf(names, aggregated)
+  const canBeNamed = memoize((name: string) =>
+    [...names].some(roleName => canBecomeText(name, roleName) || canBecomeText(roleName, name)),
+  )
+  return object =>
+    isRole(object) &&
+    (canBeNamed(object.memo(readName)) || readLabelKeys(object).some(key => aggregationLabels.has(key)))
+}
+
+const isRole = ({ kind = '' }: KubernetesObject): boolean =>
+  kind === 'Role' || kind === 'ClusterRole' || hasPlaceholder(kind)
+
+export const readRoleName = ({ root, path }: KubernetesObject): string =>
+  createReader(root, path).struct('roleRef')?.text('name') ?? ''
+
+/** The label keys by which these roles collect other ClusterRoles. Kubernetes defines admin, edit and view in this way. */
+function aggregationLabelsOf(roles: ReadonlySet<string>, aggregated: readonly KubernetesObject[]): Set<string> {
+  const builtIn = ['admin', 'edit', 'view']
+  const ofBuiltIn = builtIn.some(name => roles.has(name))
+    ? builtIn.map(name => `rbac.authorization.k8s.io/aggregate-to-${name}`)
+    : []
+  const keys = new Set(ofBuiltIn)
+  // A role that is collected can collect further ones.
+  for (let count = -1; count < keys.size; ) {
+    count = keys.size
+    const collecting = aggregated.filter(
+      role => roles.has(role.memo(readName)) || readLabelKeys(role).some(key => keys.has(key)),
+    )
+    for (const key of collecting.flatMap(selectedLabelKeys)) keys.add(key)
+  }
+  return keys
+}
+
+export const isAggregatedRole = (object: KubernetesObject): boolean =>
+  object.kind === 'ClusterRole' && selectedLabelKeys(object).length > 0
+
+const selectedLabelKeys = ({ root, path }: KubernetesObject): string[] =>
+  (createReader(root, path).struct('aggregationRule')?.structs('clusterRoleSelectors') ?? []).flatMap(selector => [
+    ...selector.textMap('matchLabels').keys(),
+    ...selector.structs('matchExpressions').map(item => item.text('key')),
+  ])
+
+const readName = ({ root, path }: KubernetesObject): string =>
+  createReader(root, path).struct('metadata')?.text('name') ?? ''

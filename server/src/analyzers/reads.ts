@@ -1,0 +1,62 @@
+/** Each kind of policy says what its answers read, in the file `reads.ts` next to its evaluator. */
+
+import type { ConnectionOutcome } from '../api/explanation.ts'
+import type { End, Request } from '../api/request.ts'
+import { memoizeByObject } from '../base/memoize.ts'
+import type { Gap } from '../cluster/gap.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { createReader } from '../objects/struct-reader.ts'
+
+export interface Reads {
+  /** The kinds whose objects can matter to each answer. */
+  kinds: readonly string[]
+  /** Whether an object of another kind matters if the question names it. */
+  isReadIfNamed(object: KubernetesObject): boolean
+  /** Of the gaps that can have one of `kinds`, those that can change the answer. */
+  findDecidingGaps(gaps: readonly Gap[], question: GapQuestion): readonly Gap[]
+}
+
+/** A question, and what the known objects say about it. A namespace "" can be any. */
+export interface GapQuestion {
+  /** Absent for a list. */
+  request?: Request | undefined
+  subjects: readonly Subject[]
+  /** The answer without the gaps. */
+  connection?: ConnectionOutcome | undefined
+  /** The namespaces in which a subject can be. */
+  namespacesOf(subject: Subject): readonly string[]
+  /** The namespaces of all known workloads. */
+  listPodNamespaces(): readonly string[]
+}
+
+/**
+ * What a question names: a service account, a user or group, the pods of a workload or Service or with some labels, or the
+ * namespace of a request.
+ */
+export interface Subject {
+  type: 'account' | 'user' | 'group' | 'pods' | 'namespace'
+  namespace?: string | undefined
+  name?: string | undefined
+  labels?: Readonly<Record<string, string>> | undefined
+}
+
+export const toPodsSubject = (end: Exclude<End, { ip: string }>): Subject => ({
+  type: 'pods',
+  namespace: end.namespace,
+  name: nameAt(end),
+  labels: 'podLabels' in end ? end.podLabels : undefined,
+})
+
+function nameAt(end: End): string | undefined {
+  if ('workload' in end) return end.workload.name
+  if ('podName' in end) return end.podName
+  return 'service' in end ? end.service : undefined
+}
+
+/** Whether it is more than a namespace. */
+export const isNamedSubject = ({ name, labels = {} }: Subject): boolean =>
+  name !== undefined || Object.keys(labels).length > 0
+
+export const readLabelKeys = memoizeByObject(({ root, path }: KubernetesObject): string[] => [
+  ...(createReader(root, path).struct('metadata')?.textMap('labels').keys() ?? []),
+])

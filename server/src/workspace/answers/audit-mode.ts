@@ -1,0 +1,34 @@
+/** Cilium's audit mode, in which it logs what its policies deny, and drops nothing. */
+
+import { memoizeByObject } from '../../base/memoize.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import type { ChosenCluster } from '../choice/chosen-cluster.ts'
+import { isEntryPoint } from '../deployment.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { SourceFile } from '../source-file.ts'
+
+/** The value of Cilium's chart, or the key of the ConfigMap cilium-config, outside of a comment. */
+const AUDIT_MODE = /^[^#\n]{0,200}?\b(?:policyAuditMode|policy-audit-mode)["']?: *["']?true\b/m
+
+/** Counted from 1. */
+const findAuditModeLine = memoizeByObject((file: SourceFile): number | undefined => {
+  const text = file.text()
+  const match = text.includes('AuditMode') || text.includes('-audit-mode') ? AUDIT_MODE.exec(text) : null
+  return match ? lineAt(lineStartsOf(text), match.index) + 1 : undefined
+})
+
+/**
+ * The remark for a denied connection, if the files of its cluster switch the audit mode on. The setting can be in any form of
+ * values, also for a chart that is not at hand, so this searches their text.
+ */
+export function describeAuditMode(snapshot: Snapshot, { deployments }: ChosenCluster): string[] {
+  const { files, fileAt } = snapshot.project()
+  const entryPoints = deployments.filter(isEntryPoint)
+  // Without an entry point, nothing says which files share the cluster.
+  const candidates =
+    entryPoints.length > 0 ? entryPoints.flatMap(({ files }) => [...files]).flatMap(path => fileAt(path) ?? []) : files
+  const file = candidates.find(candidate => !candidate.download && findAuditModeLine(candidate) !== undefined)
+  if (!file) return []
+  const place = `${snapshot.nameOf(file.path)}:${findAuditModeLine(file)}`
+  return [`With Cilium's audit mode, which ${place} switches on: logged, and not dropped`]
+}

@@ -1,0 +1,79 @@
+/** Our builder gives the objects the same namespaces and labels as the real kustomize. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { onTestFinished, test } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import { runSync } from '../../server/src/base/task.ts'
+import { createSnapshot } from '../../server/src/workspace/snapshot.ts'
+import { fileOfText } from '../../server/src/workspace/source-file.ts'
+import { nodeToValue } from '../../server/src/yaml/value.ts'
+import { pathWithRenderers } from './control-plane/renderers.ts'
+
+const PATH = await pathWithRenderers()
+
+const OBJECTS = `apiVersion: v1
+kind: Namespace
+metadata: {name: old}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: web-app-1}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: db, namespace: old}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: readers}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
+subjects:
+  - {kind: ServiceAccount, name: web-app-1}
+  - {kind: ServiceAccount, name: db, namespace: old}
+  - {kind: ServiceAccount, name: default, namespace: old}
+  - {kind: ServiceAccount, name: default}
+  - {kind: ServiceAccount, name: guest, namespace: abroad}
+  - {kind: ServiceAccount, name: stray}
+  - {kind: User, name: alice}
+`
+
+const namespaceTransformer = (fields: string) =>
+  `transformers:\n  - |-\n    apiVersion: builtin\n    kind: NamespaceTransformer\n    metadata: {name: move, namespace: new}\n    ${fields}`
+
+const labelPatch = (name: string) =>
+  `patches:\n  - target: {name: '${name}'}\n    patch: '[{"op": "add", "path": "/metadata/labels", "value": {"a": "b"}}]'`
+
+const SUBJECT_MODES = ['defaultOnly', 'allServiceAccounts', 'none']
+
+const CHANGES = [
+  ...[true, false].flatMap(isUnsetOnly => [
+    ...SUBJECT_MODES.map(mode =>
+      namespaceTransformer(`unsetOnly: ${isUnsetOnly}\n    setRoleBindingSubjects: ${mode}`),
+    ),
+    namespaceTransformer(
+      `unsetOnly: ${isUnsetOnly}\n    fieldSpecs: [{path: metadata/name, kind: Namespace, create: true}]`,
+    ),
+  ]),
+  ...['.*-app-.*', 'web-[a-z]+-\\d', 'db|web', '(?i)DB', '^d.$', 'app'].map(labelPatch),
+]
+
+function buildWithKustomize(files: Record<string, string>): unknown[] {
+  const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
+  const output = execFileSync('kubectl', ['kustomize', folder], { env: { ...process.env, PATH }, encoding: 'utf8' })
+  return parseAllDocuments(output).map(document => document.toJS())
+}
+
+test.each(CHANGES)('%s', change => {
+  const files = { 'kustomization.yaml': `resources: [objects, .keep]\n${change}\n`, objects: OBJECTS, '.keep': '' }
+  const snapshot = createSnapshot(Object.entries(files).map(([uri, text]) => fileOfText({ uri, text })))
+  const [deployment] = runSync(snapshot.deployments()).built
+  const objects = deployment?.resources.map(({ object }) => object) ?? []
+  assert.deepEqual([deployment?.gaps, objects.filter(({ changedBy }) => changedBy !== undefined)], [[], []])
+  const built = objects.map(({ root }) => JSON.parse(JSON.stringify(nodeToValue(root))))
+  assert.deepEqual(new Set(built), new Set(buildWithKustomize(files)))
+})
