@@ -157,3 +157,38 @@ spec: {path: ./apps, sourceRef: {kind: GitRepository, name: self}, postBuild: {s
   assert.deepEqual(explain(READ, files).assumptions, ['the default of the variable account'])
   assert.deepEqual(explain(READ.replace('ringer', 'sexton'), files).assumptions, [])
 })
+
+describe('Variables in namespaces', () => {
+  const withPostBuild = (postBuild: string) => `${FLUX}
+metadata: {name: apps, namespace: flux}
+spec: {path: ./apps, sourceRef: {kind: GitRepository, name: self}, postBuild: ${postBuild}}`
+  const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: ringer, namespace: bell}'
+
+  test('A subject gets the value of a variable that a kustomization has written into it', () => {
+    const files = {
+      'cluster/sync.yaml': SYNC,
+      'cluster/apps.yaml': withPostBuild('{substitute: {team: bell}}'),
+      'apps/kustomization.yaml': `{resources: [all.yaml], namespace: "\${team}"}`,
+      'apps/all.yaml': `${ACCOUNT}\n---\n${binding('view')}`,
+    }
+    assert.equal(explain(READ, files).word, 'Allowed')
+  })
+
+  test('A value that is itself an unknown variable is unknown', () => {
+    const files = {
+      'cluster/sync.yaml': SYNC,
+      'cluster/apps.yaml': withPostBuild(`{substitute: {team: "\${team}"}}`),
+      'apps/view.yaml': binding('view').replaceAll('namespace: bell', `namespace: "\${team}"`),
+    }
+    assert.equal(explain(READ, files).word, 'Depends')
+  })
+
+  test('A chart in a namespace that is a variable can be in any', () => {
+    const files = {
+      'cluster/sync.yaml': SYNC,
+      'cluster/account.yaml': ACCOUNT,
+      'cluster/bell.yaml': release().replace('namespace: bell', `namespace: "\${team}"`),
+    }
+    assert.equal(explain(READ, files).word, 'Depends')
+  })
+})

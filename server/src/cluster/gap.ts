@@ -99,7 +99,7 @@ function includesNamespace(namespaces: GapNamespaces, name: string): boolean {
     case 'destination':
       return canBecomeText(namespaces.name, name)
     case 'nearby':
-      return namespaces.names.includes(name)
+      return namespaces.names.some(nearbyName => canBecomeText(nearbyName, name))
     case 'deployment':
       return true
     case 'all':
@@ -119,17 +119,21 @@ export const mayBeInGap = ({ gaps }: { gaps: readonly Gap[] }, kinds: readonly s
  * with "preview-". If nothing of it is fixed, the result is `fallback`.
  */
 export function scopeOfDestination(namespace: string, fallback = IN_DEPLOYMENT): GapScope {
-  const name = namespace.replace(/\{\{.*\}\}|\$\{.*\}/s, PLACEHOLDER)
+  const name = maskVariables(namespace)
   const isFixed = /[a-z\d]/.test(name) && isDns1123Label(name.replaceAll(PLACEHOLDER, 'x'))
   return isFixed ? { ...fallback, namespaces: { type: 'destination', name } } : fallback
 }
+
+/** Makes a placeholder of what nothing has substituted in a name: "${team}-jobs", or "preview-{{number}}". */
+const maskVariables = (name: string): string => name.replace(/\{\{.*\}\}|\$\{.*\}/s, PLACEHOLDER)
 
 /** Adds the namespaces of the objects around a gap, unless its scope does not depend on them. */
 export function placeNear(gap: Gap, names: readonly string[]): Gap {
   const { namespaces } = gap.scope
   if (namespaces.type === 'destination' || namespaces.type === 'all') return gap
   const earlierNames = namespaces.type === 'nearby' ? namespaces.names : []
-  return { ...gap, scope: { ...gap.scope, namespaces: { type: 'nearby', names: [...earlierNames, ...names] } } }
+  const allNames = [...earlierNames, ...names.map(maskVariables)]
+  return { ...gap, scope: { ...gap.scope, namespaces: { type: 'nearby', names: allNames } } }
 }
 
 /** The one namespace into which the files install it, if they name one. */

@@ -18,7 +18,7 @@ import { installRelease } from '../charts/install.ts'
 import { inputsOfValues } from '../gap-inputs.ts'
 import { emptyKustomization, type Kustomization } from '../kustomize/kustomization.ts'
 import type { Resource } from '../kustomize/resource.ts'
-import { assignAssumptions, type Build, readObjectName, withUnknownChange } from '../kustomize/resource.ts'
+import { type Build, readObjectName, withAssumptions, withUnknownChange } from '../kustomize/resource.ts'
 import { listInputPaths, type Project } from '../project.ts'
 import type { Repository } from './repository.ts'
 
@@ -203,7 +203,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
       ]
       const marked = first === undefined ? resources : resources.map(resource => withUnknownChange(resource, first))
       return {
-        ...assignAssumptions(marked, [...assumptions, ...assumed]),
+        resources: marked.map(resource => withAssumptions(resource, [...assumptions, ...assumed])),
         gaps: [...missing, ...gaps].map(gap => placeNear({ ...gap, object }, [release.namespace])),
         files: files.map(({ path }) => path),
         releases: [{ absentApis, findSkippedApis }],

@@ -28,7 +28,7 @@ import { titleOfReference } from './chart-source.ts'
 import { readGitRepository } from './git-source.ts'
 import { readSpec, structAt } from './kinds.ts'
 import { foldersAround, joinPath, type Repository, type Source } from './repository.ts'
-import { substituteVariables, type Variables } from './substitute.ts'
+import { maskNestedVariables, substituteVariables, type Variables } from './substitute.ts'
 
 /** With "kubeConfig", the objects go to another cluster. */
 export function findTargetCluster(spec: StructReader): string {
@@ -214,7 +214,7 @@ export function readConfigData({ root, kind }: KubernetesObject): Map<string, st
 function readVariables(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {
   const read = sources.flatMap(source => (source ? [...source.memo(readConfigData)] : []))
   const variables = [...read, ...structAt(spec, 'postBuild').textMap('substitute')]
-  const values = new Map(variables.map(([name, text]) => [name, text.replaceAll('\n', '')]))
+  const values = new Map(variables.map(([name, text]) => [name, maskNestedVariables(text.replaceAll('\n', ''))]))
   const isComplete = !sources.includes(undefined) && !read.some(([, text]) => hasPlaceholder(text))
   return values.size === 0 && isComplete ? undefined : { values, isComplete }
 }

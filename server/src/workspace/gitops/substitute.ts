@@ -57,6 +57,10 @@ function substituteText(text: string, variables: Variables | undefined, usage: U
   })
 }
 
+/** Makes a placeholder of each variable in the value of another, which no parent has substituted: `team: ${team}`. */
+export const maskNestedVariables = (value: string): string =>
+  value.replace(VARIABLE, (text, name: string | undefined) => (name === undefined ? text : PLACEHOLDER))
+
 /** Flux prints the object first, and only quotes what needs it. So even "${port}" in quotes becomes a number. */
 function toNode(text: string, old: ScalarNode): Node {
   const isQuoted = /^[\s!"#%&'*,>@[\]`{|}]|: | #|\n|[\s:]$/.test(old.text)
@@ -99,9 +103,10 @@ export function substituteVariables(resource: Resource, variables: Variables | u
 }
 
 /** A quick test that errs on the side of "yes". Flux skips CRDs, and objects that opt out. */
-function canHaveVariables({ object, names, labels }: Resource, mark: string): boolean {
-  const hasMark = object.document.text.includes(mark) || JSON.stringify([names, labels]).includes(mark)
-  if (!(hasMark || object.patches) || object.kind === 'CustomResourceDefinition') return false
+function canHaveVariables({ object, labels }: Resource, mark: string): boolean {
+  const isAsWritten = object.root === object.document.root
+  const hasMark = object.document.text.includes(mark) || JSON.stringify(labels ?? []).includes(mark)
+  if ((isAsWritten && !hasMark) || object.kind === 'CustomResourceDefinition') return false
   const metadata = structAt(createReader(object.root, []), 'metadata')
   return !['labels', 'annotations'].some(key => structAt(metadata, key).text(SUBSTITUTE_ANNOTATION) === 'disabled')
 }

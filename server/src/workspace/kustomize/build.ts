@@ -299,7 +299,6 @@ function* accumulateResources(
     resources: withGeneratedResources(resourceLists.flat(), kustomization, project.fileAt),
     hasVars: kustomization.hasVars || bases.some(base => base.hasVars),
     gaps: removeDuplicateGaps(bases.flatMap(({ gaps }) => gaps)),
-    assumptions: bases.flatMap(({ assumptions = [] }) => assumptions),
     unreadPatchIn: bases.find(base => base.unreadPatchIn !== undefined)?.unreadPatchIn,
   }
 }

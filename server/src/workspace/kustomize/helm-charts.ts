@@ -19,7 +19,7 @@ import { fieldInputs, inputsOfValues, versionInput } from '../gap-inputs.ts'
 import { structAt } from '../gitops/kinds.ts'
 import type { SourceFile } from '../source-file.ts'
 import { type Kustomization, resolvePath } from './kustomization.ts'
-import { assignAssumptions, type Build, createGapForSource } from './resource.ts'
+import { type Build, createGapForSource, withAssumptions } from './resource.ts'
 
 interface HelmChartItem {
   item: StructReader
@@ -78,8 +78,8 @@ export function inflateCharts(
         keepsNamespaces: true,
         inlineValues: { object, path: [...item.path, 'valuesInline'] },
       })
-      const inflated = resources.map(resource => ({ ...resource, isInflated: true }))
-      return { ...assignAssumptions(inflated, assumptions), gaps }
+      const inflated = resources.map(resource => withAssumptions({ ...resource, isInflated: true }, assumptions))
+      return { resources: inflated, gaps }
     }
     return reuse(`helm ${folder} ${index} ${namespace}`, [chart, object, ...valuesFiles], () => onceTask(inflate))()
   })

@@ -39,7 +39,7 @@ export interface Build {
   unreadPatchIn?: string | undefined
   /** Texts such as $(NAME) may be replaced. */
   hasVars?: boolean
-  /** What is taken for granted, and belongs to none of the resources. */
+  /** What is taken for granted for all of the resources. */
   assumptions?: readonly string[]
 }
 
@@ -96,15 +96,6 @@ export const withUnknownChange = (resource: Resource, folder: string): Resource 
 
 export const withAssumptions = (resource: Resource, assumptions: readonly string[]): Resource =>
   assumptions.length === 0 ? resource : { ...resource, assumptions: [...(resource.assumptions ?? []), ...assumptions] }
-
-/** Gives the assumptions of a release to its objects. If it has none, they can be why, and stay with the build. */
-export const assignAssumptions = (
-  resources: readonly Resource[],
-  assumptions: readonly string[],
-): Required<Pick<Build, 'resources' | 'assumptions'>> => ({
-  resources: resources.map(resource => withAssumptions(resource, assumptions)),
-  assumptions: resources.length > 0 ? [] : assumptions,
-})
 
 /** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
 export const withNameKept = (before: Resource, after: Resource): Resource =>
