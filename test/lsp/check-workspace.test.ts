@@ -40,6 +40,7 @@ const PROJECT: Files = {
   'plain/policies.yaml': `${policy(80, 'first')}---\n${policy(70000, 'second')}`,
   'base/kustomization.yaml': 'resources: [policy.yaml]\n',
   'base/policy.yaml': GOOD,
+  'prod/left-out.yaml': policy(70000, 'left-out'),
   'prod/kustomization.yaml': 'resources: [../base]\npatches:\n  - path: patch.yaml\n',
   'prod/patch.yaml': BAD,
   'shop/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',

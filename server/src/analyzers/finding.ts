@@ -25,6 +25,8 @@ export interface Finding {
   preset?: OptionalPreset
   message: string
   at: Place
+  /** The kustomization that `at` and the fixes are about, if the cause is there. Default: the checked object. */
+  object?: KubernetesObject
   apiServer?: ApiServerVerdict
   related?: RelatedPath[]
   tags?: readonly ProblemTag[]

@@ -1,6 +1,7 @@
 import type { ApiServerVerdict, ProblemTag, Severity } from '../api/problem.ts'
 import { createMemo } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
+import type { KubernetesObject } from '../objects/object.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
 import { type Finding, MAX_FINDINGS, type OptionalPreset, type RelatedPath } from './finding.ts'
@@ -48,6 +49,8 @@ export interface ReportExtra {
   /** For a recommended rule: this case is only reported with that preset. */
   preset?: OptionalPreset
   tags?: readonly ProblemTag[]
+  /** See `Finding`. */
+  object?: KubernetesObject
   related?: RelatedPath[]
   fixes?: FixPlan[]
   /** The error or warning from the API server for the same problem. */

@@ -1,5 +1,6 @@
 import type { Problem } from '../api/problem.ts'
 import { checkSnapshot } from '../features/check/diagnostics.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
 import type { OpenGroup } from './group.ts'
 import { BUILDING, runWithProgress } from './progress.ts'
 import type { Terminal } from './terminal.ts'
@@ -15,11 +16,17 @@ export function checkGroupFiles(opened: OpenGroup, terminal: Pick<Terminal, 'pro
   runWithProgress(snapshot.deployments(), BUILDING, terminal)
   // Each batch would parse the baseline again.
   const batchSize = options.baseline ? files.length : Math.ceil(files.length / BATCHES)
+  const namedUris = new Set(group.files.flatMap(file => (file.isNamed ? file.uri : [])))
+  const isNamed = ({ uri }: SourceFile) => namedUris.has(uri)
   const problemsOfBatches: Problem[][] = []
   for (let start = 0; start < files.length; start += batchSize) {
     terminal.progress(`Checking files: ${start + 1} of ${files.length}`)
     const batch = new Set(files.slice(start, start + batchSize))
-    const problems = checkSnapshot(snapshot, { ...options, deployment }, file => batch.has(file))
+    const problems = checkSnapshot(
+      snapshot,
+      { ...options, deployment },
+      { isChecked: file => batch.has(file), isNamed },
+    )
     // Each batch reports the problems of the options at its first file.
     problemsOfBatches.push(start === 0 ? problems : problems.filter(({ kind }) => kind !== 'config'))
   }

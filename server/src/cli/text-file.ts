@@ -20,6 +20,8 @@ export interface TextFile extends DecodedText {
   uri: string
   /** undefined for standard input and rendered manifests. */
   path: string | undefined
+  /** It is an argument, and was not found in a folder. */
+  isNamed?: boolean
   /** It does not exist yet. */
   isNew?: boolean
   cluster?: StoredCluster | undefined
@@ -53,7 +55,7 @@ export async function readInputFiles(files: readonly InputFile[], terminal: Term
       const input = file.path === undefined ? await readDescriptor(file, terminal) : readPath(file, terminal)
       const needsRoom = isFound && !terminal.tree.isShared?.(input.path ?? '')
       const reason = needsRoom ? whyNoRoom(file.uri, input.text) : undefined
-      if (reason === undefined) read.push(input)
+      if (reason === undefined) read.push({ ...input, isNamed: !isFound })
       else overTotal.push({ uri: file.uri, reason })
     } catch (error) {
       if (error instanceof TooLargeError && isFound) oversized.push({ uri: file.uri, reason: error.message })

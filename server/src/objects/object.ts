@@ -1,6 +1,7 @@
 import type { Range } from '../api/text.ts'
 import { createMemo } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
+import type { Change } from '../yaml/change.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded.ts'
 import { spanOfPlace } from '../yaml/locate.ts'
@@ -86,6 +87,8 @@ export interface AddedLabels {
   /** Only to the objects, also to the templates of pods, or also to selectors. */
   to: 'objects' | 'templates' | 'selectors'
   added: readonly (readonly [key: string, value: string])[]
+  /** Where a kustomization has them, and the changes of it after which they are not added to selectors. */
+  source?: { object: KubernetesObject; path: Path; sparingSelectors: readonly Change[] }
 }
 
 /** An object that caches values computed from it. */
@@ -110,8 +113,16 @@ export const isFinalObject = (object: KubernetesObject): boolean =>
   !canDifferFromText(object) && !hasUnknownChanges(object)
 
 /** The labels that each matchLabels of the object gets in addition to its text, also one that a fix adds. */
-export const labelsAddedToSelectors = ({ addedLabels = [] }: KubernetesObject): ReadonlyMap<string, string> =>
-  new Map(addedLabels.flatMap(({ to, added }) => (to === 'selectors' ? added : [])))
+export const labelsAddedToSelectors = (object: KubernetesObject): ReadonlyMap<string, string> =>
+  new Map(listSelectorAdditions(object).flatMap(({ added }) => added))
+
+/** What each kustomization adds to the selectors of an object. */
+export const listSelectorAdditions = ({ addedLabels = [] }: KubernetesObject): AddedLabels[] =>
+  addedLabels.filter(({ to }) => to === 'selectors')
+
+/** The texts that an object is built from: its own, its patches, and the templates and values of its chart. */
+export const listSourceTexts = ({ document, patches = [], rendered }: KubernetesObject): string[] =>
+  [document, ...patches.map(({ object }) => object.document), ...(rendered?.documents() ?? [])].map(({ text }) => text)
 
 /**
  * Objects are read again for each question. A document stays the same until it is edited, even if it moves. One

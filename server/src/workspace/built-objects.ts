@@ -7,6 +7,7 @@ import type { Reuse } from '../base/reuse.ts'
 import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { listSelectorAdditions } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { isChart, isFileOfChart, type ReleaseChoice, toReleaseChoice } from './charts/chart-deployment.ts'
@@ -63,6 +64,7 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
       // A patch can be written in an object that is patched itself.
       const written = new Set([resource.object])
       for (const { patches = [] } of written) for (const { object } of patches) written.add(object)
+      for (const kustomization of listSelectorChanges(resource.object)) written.add(kustomization)
       // Tracing each line of an output takes long, and a CRD has thousands, but no problems.
       const isChecked = resource.object.kind !== 'CustomResourceDefinition'
       const documents = [...written].flatMap(({ outer, rendered }) =>
@@ -73,6 +75,10 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
     ({ document }) => document,
   ),
 )
+
+/** The kustomizations that add labels to the selectors of a NetworkPolicy. They are at fault if it then selects nothing. */
+const listSelectorChanges = (object: KubernetesObject): KubernetesObject[] =>
+  object.kind === 'NetworkPolicy' ? listSelectorAdditions(object).flatMap(({ source }) => source?.object ?? []) : []
 
 /** Whether a cluster has the objects that are switched off: all, none, or those with this `optional`. */
 type SwitchedOn = boolean | string

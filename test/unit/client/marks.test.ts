@@ -124,7 +124,7 @@ for (const [what, folder, request, wanted] of across) {
 
 test('near misses are shown first if nothing is allowed', () => {
   const [rejected] = explain(editorFiles('connections'), 'shop/web -> db/postgres TCP 5432').flatMap(findDecidingSteps)
-  assert.deepEqual([rejected?.uri, rejected?.range.start.line], ['policies/from-shop.yaml', 15])
+  assert.deepEqual([rejected?.uri, rejected?.range.start.line], ['policies/from-shop.yaml', 27])
   const [allowed] = explain(editorFiles('connections'), 'shop/gateway -> shop/web TCP 80').flatMap(findDecidingSteps)
   assert.deepEqual([allowed?.uri, allowed?.range.start.line], ['policies/gateway.yaml', 11])
   const [rule] = explain([{ uri: 'policy.yaml', text: POLICY }], LOG).flatMap(findDecidingSteps)

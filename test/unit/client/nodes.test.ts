@@ -57,7 +57,7 @@ test('a long reason has one row, policies name their files, and only the directi
     lines(rows).filter(line => !line.startsWith('    ')),
     [
       `  verdict-no-match Denied: ${request}`,
-      '  text Ingress rule 1 of db/from-shop allows TCP 5432, but not from shop/web.',
+      '  text Ingress rule 2 of db/from-shop allows TCP 5433, not TCP 5432.',
       'v denies ingress of db/postgres: 2 policies isolate it',
       '  v denies db/from-shop: no rule allows it  from-shop.yaml',
       '> match egress of shop/web: 1 policy isolates it',

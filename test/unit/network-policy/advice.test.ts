@@ -55,7 +55,7 @@ describe('advice on a policy looks at the other files', () => {
     assert.deepEqual(told(TO_DB, names, pod('web'), pod('db')), [UNPROTECTED_DB])
     // An operator or another file may create the pods of db.
     assert.deepEqual(told(TO_DB, names, pod('web')), [])
-    assert.deepEqual(told(names, pod('wep')), ['0.yaml information netpol/selects-no-pods'])
+    assert.deepEqual(told(names, pod('wep')), ['0.yaml warning netpol/selects-no-pods'])
   })
 
   it('pods of other namespaces say nothing about this one', () => {

@@ -10,6 +10,7 @@ const WARNINGS = {
   'netpol/dns-blocked': 2,
   'netpol/empty-list': 1,
   'netpol/implied-ingress-isolation': 1,
+  'netpol/wrong-port': 1,
 }
 
 /** "OWNER__REPOSITORY__FOLDER__FILE": those of one folder are in the same cluster. */

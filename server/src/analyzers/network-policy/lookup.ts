@@ -4,7 +4,9 @@ import { mayBeInGap } from '../../cluster/gap.ts'
 import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import type { Service, Workload } from '../../cluster/workload.ts'
+import { isFinalObject } from '../../objects/object.ts'
 import { type LabelSelector, type Labels, selectsLabels } from '../../objects/selectors.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { type IndexedPolicy, isTemplatedSelector, type PolicyIndex } from './evaluate/policies.ts'
 import { indexByLabels, indexBySelector } from './selector-index.ts'
 
@@ -22,6 +24,8 @@ interface ClusterLookup {
   namespaces: readonly string[]
   /** Whether a template or a gap may add or change workloads in the namespace. */
   hasIncomplete(namespace: string): boolean
+  /** Whether a template or a patch may change the labels of a workload in the namespace. */
+  hasOpenLabels(namespace: string): boolean
   /** Workloads whose pods the selector selects. */
   workloads(namespace: string, selector: LabelSelector): readonly Workload[]
   /** Workloads that the selector would select by their own labels, not those of their pods. */
@@ -47,11 +51,16 @@ export function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
   return {
     namespaces,
     hasIncomplete: namespace => incomplete.has(namespace) || mayBeInGap(cluster, WORKLOAD_KINDS, namespace),
+    hasOpenLabels: memoize(namespace => cluster.workloadsIn(namespace).some(mayGetOtherLabels)),
     workloads: perNamespace(name => indexByLabels(cluster.workloadsIn(name), ({ labels }) => labels)),
     owners: perNamespace(name => indexByLabels(cluster.workloadsIn(name), ({ metadata }) => metadata.labels)),
     services: perNamespace(name => indexBySelector(cluster.servicesIn(name), ({ selector }) => selector)),
   }
 }
+
+/** A label that is not a string also makes a workload incomplete, but it is read as it was meant. */
+const mayGetOtherLabels = ({ incomplete, object, labels }: Workload): boolean =>
+  incomplete && (!isFinalObject(object) || [...labels].flat().some(hasPlaceholder))
 
 /** Builds the index of a namespace on first use. */
 function perNamespace<Asked extends unknown[], Result>(open: (namespace: string) => (...asked: Asked) => Result) {

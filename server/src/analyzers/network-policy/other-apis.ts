@@ -12,12 +12,15 @@ import { readLatestNetworkPolicy } from './read.ts'
 import apiClient from './rules/caller-blocked/api-client.ts'
 import callerBlocked from './rules/caller-blocked/rule.ts'
 import dnsBlocked from './rules/dns-blocked/rule.ts'
+import { ciliumOwnPods } from './rules/selects-no-pods/own-pods.ts'
+import selectsNoPods from './rules/selects-no-pods/rule.ts'
 
 /** Cilium's fields change with its releases, so its policies are not validated. */
 const cilium = defineObjectSupport<PolicyContext>({
   rules: [
     defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked] }),
     defineRule<PolicyContext>()({ ...callerBlocked, checks: [apiClient] }),
+    defineRule<PolicyContext>()({ ...selectsNoPods, checks: [ciliumOwnPods] }),
   ],
   // The checks find the specs in the index.
   read: (object, context) => ({

@@ -2,6 +2,7 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { mayBeInGap } from '../../cluster/gap.ts'
 import { labelsOfRunningPods } from '../../cluster/pod-labels.ts'
 import type { Workload } from '../../cluster/workload.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { canDifferFromText, isFinalObject } from '../../objects/object.ts'
 import { selectsAll } from '../../objects/selectors.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
@@ -16,6 +17,8 @@ import { reasonsAtPort } from './evaluate/port-set.ts'
 import { findUnevaluatedPolicy, type SelectedPolicy, selectPolicies, sideOfDirection } from './evaluate/selection.ts'
 import { STRANGERS } from './lint/sample-ends.ts'
 import type { PodLookup } from './lookup.ts'
+import { createPodLookup } from './lookup.ts'
+import type { NetworkPolicy } from './model.ts'
 import {
   type Action,
   actionOfRule,
@@ -31,6 +34,19 @@ export interface ClusterContext {
   /** Its results include the policy itself. */
   lookup: PodLookup
   evaluator: Evaluator
+}
+
+export function createContextOfEvaluator(evaluator: Evaluator, cluster: ManifestCluster): ClusterContext {
+  const { index } = evaluator
+  return { cluster, index, lookup: createPodLookup(cluster, index), evaluator }
+}
+
+/** A policy with the cluster that it is in. */
+export interface PolicyInCluster extends ClusterContext {
+  policy: NetworkPolicy
+  object: KubernetesObject
+  /** Default: `areInOneFile`. */
+  areTogether?: AreTogether
 }
 
 type LabeledPod = Pick<Workload, 'namespace' | 'labels'>

@@ -15,9 +15,9 @@ import {
 } from './evaluate/policies.ts'
 import { type BlockedRoutes, createBlockedRoutes } from './lint/blocked-routes.ts'
 import { findLeadingPolicy, findUnprotectedNamespace, type NamespaceWithoutPolicies } from './lint/coverage.ts'
-import { createPodLookup } from './lookup.ts'
 import type { NetworkPolicy } from './model.ts'
 import type { ClusterContext as PodContext } from './pod-policies.ts'
+import { createContextOfEvaluator } from './pod-policies.ts'
 import { readLatestNetworkPolicy } from './read.ts'
 
 /** A policy with everything else that the advice rules need. */
@@ -60,7 +60,7 @@ export function createClusterContext(deployed: DeployedObjects): ClusterContext 
 }
 
 function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deployed?: DeployedObjects): ClusterContext {
-  const known = { cluster, index, lookup: createPodLookup(cluster, index), evaluator: createEvaluator(index) }
+  const known = createContextOfEvaluator(createEvaluator(index), cluster)
   return {
     ...known,
     blockedRoutes: createBlockedRoutes(known),

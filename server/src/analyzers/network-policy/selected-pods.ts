@@ -7,10 +7,10 @@ import { createPodEndpoint, type PodEndpoint } from './evaluate/endpoint.ts'
 import { createOpenSamplePod } from './lint/sample-ends.ts'
 import { findSelectedNamespaces } from './lookup.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
-import type { PolicyContext } from './policy-context.ts'
+import type { PolicyInCluster } from './pod-policies.ts'
 
 /** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
-export function selectedPods(target: PolicyContext): PodEndpoint[] {
+export function selectedPods(target: PolicyInCluster): PodEndpoint[] {
   const { policy, cluster } = target
   const known = selectedWorkloads(target).filter(({ incomplete }) => !incomplete)
   if (known.length > 0) return known.map(cluster.memo(createEndpointCache))
@@ -36,7 +36,7 @@ export const createEndpointCache = (cluster: ManifestCluster) =>
   })
 
 /** Pods for the selectors of a policy for administrators: those in the files, or else one with only the labels that they need. */
-export function samplePods(peer: Peer, target: PolicyContext): PodEndpoint[] {
+export function samplePods(peer: Peer, target: PolicyInCluster): PodEndpoint[] {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector || !namespaceSelector) return []
   const known = podsMatchingPeer(peer, target).filter(({ incomplete, hostNetwork }) => !incomplete && !hostNetwork)
@@ -49,7 +49,7 @@ export function samplePods(peer: Peer, target: PolicyContext): PodEndpoint[] {
   return [createPodEndpoint({ namespace, namespaceLabels, labels: minimalLabelsForSelector(podSelector), ports: [] })]
 }
 
-export const selectedWorkloads = ({ policy, lookup }: PolicyContext): readonly Workload[] =>
+export const selectedWorkloads = ({ policy, lookup }: PolicyInCluster): readonly Workload[] =>
   lookup.workloads(namespaceOfPolicy(policy), policy.podSelector)
 
 /** The smallest set of labels that a selector matches. */
@@ -65,7 +65,7 @@ export function minimalLabelsForSelector({ matchLabels, matchExpressions }: Labe
 /** Namespaces with workloads that a peer applies to; none if it does not select pods. */
 export function namespacesOfPeer(
   { podSelector, namespaceSelector, ipBlock }: Peer,
-  target: PolicyContext,
+  target: PolicyInCluster,
 ): readonly string[] {
   const { policy, cluster, lookup } = target
   if (ipBlock || (!podSelector && !namespaceSelector)) return []
@@ -73,7 +73,7 @@ export function namespacesOfPeer(
 }
 
 /** Workloads in the files that a peer selects. */
-export function podsMatchingPeer(peer: Peer, target: PolicyContext): readonly Workload[] {
+export function podsMatchingPeer(peer: Peer, target: PolicyInCluster): readonly Workload[] {
   const { podSelector } = peer
   const { lookup, cluster } = target
   const [first = [], ...others] = namespacesOfPeer(peer, target).map(name =>
@@ -86,7 +86,7 @@ export function podsMatchingPeer(peer: Peer, target: PolicyContext): readonly Wo
 /** Workloads to which the ports of a rule apply: the selected ones for ingress, the peers for egress. */
 export function destinationsOfRule(
   { direction, peers }: NetworkPolicyRule,
-  target: PolicyContext,
+  target: PolicyInCluster,
 ): readonly Workload[] {
   if (direction === 'Ingress') return selectedWorkloads(target)
   return [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
@@ -96,7 +96,7 @@ export function destinationsOfRule(
  * Whether the ports of a rule apply to all pods of a namespace, not only to certain ones. The files may then not contain all
  * of them.
  */
-export function selectsWholeNamespace({ direction, peers }: NetworkPolicyRule, { policy }: PolicyContext): boolean {
+export function selectsWholeNamespace({ direction, peers }: NetworkPolicyRule, { policy }: PolicyInCluster): boolean {
   if (direction === 'Ingress') return selectsAll(policy.podSelector)
   return peers.some(({ ipBlock, podSelector }) => !ipBlock && (!podSelector || selectsAll(podSelector)))
 }

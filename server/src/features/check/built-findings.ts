@@ -135,6 +135,7 @@ function withWrittenNames(reports: AnalyzerFinding[], build: BuiltObject, settin
  */
 function toSourceFinding(report: AnalyzerFinding, built: KubernetesObject): SourceFinding {
   const { finding } = report
+  if (finding.object) return { ...report, object: finding.object }
   const isMoved = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
   if (!isMoved(built) && !finding.related?.some(({ object }) => isMoved(object))) return { ...report, object: built }
   const { object, at } = findWrittenPlace(built, finding.at)

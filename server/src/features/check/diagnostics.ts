@@ -37,19 +37,34 @@ import { namedPolicyFindings } from './named-policy-file.ts'
 import { findOptionProblems, keepValidOptions } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
 import { applyDisableComments } from './suppressed.ts'
+import { lowerIfSwitchedOff } from './switched-off.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
+
+/** Which files are checked, and which of them the user has named. */
+export interface FileChoice {
+  isChecked(file: SourceFile): boolean
+  isNamed(file: SourceFile): boolean
+}
+
+const ALL_FILES: FileChoice = { isChecked: () => true, isNamed: () => false }
 
 /** The problems of all files of a snapshot, or of some, in their order. */
 export function checkSnapshot(
   wholeSnapshot: Snapshot,
   given: CheckOptions = {},
-  isChecked = (_: SourceFile) => true,
+  { isChecked, isNamed } = ALL_FILES,
 ): Problem[] {
   const snapshot = snapshotForDeployment(wholeSnapshot, given)
   const options = keepValidOptions(given)
   const files = [...snapshot.files.values()].filter(isChecked)
   const settings = { ...options, snapshot, findOld: createBaseline(options.baseline) }
+  const checkFile = (file: SourceFile) => {
+    const problems = listCheckedDocuments(file, options).flatMap(document =>
+      checkDocument(file.uri, document, settings),
+    )
+    return isNamed(file) ? problems : problems.map(problem => lowerIfSwitchedOff(problem, snapshot))
+  }
   return [
     ...files
       .slice(0, 1)
@@ -60,7 +75,7 @@ export function checkSnapshot(
           findUnknownDefinitions(snapshot.project(), snapshot.settings.deployments),
         ).flatMap(problem => applyConfiguredSeverity(problem, options)),
       ),
-    ...files.flatMap(file => listCheckedDocuments(file, options).flatMap(at => checkDocument(file.uri, at, settings))),
+    ...files.flatMap(checkFile),
     ...problemsInGoFiles(files, snapshot, options),
   ]
 }

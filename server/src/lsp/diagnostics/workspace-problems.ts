@@ -1,4 +1,5 @@
 /** Sends the problems of files that need not be open, and keeps those up to date that it has sent. */
+
 import {
   type Connection,
   type Diagnostic,
@@ -7,6 +8,7 @@ import {
 } from 'vscode-languageserver'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { mapTask } from '../../base/task.ts'
+import { isErrorInSwitchedOffFile, SWITCHED_OFF_NOTE } from '../../features/check/switched-off.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
 import { mayBeManifest } from '../../workspace/supported-objects.ts'
 import type { OpenDocuments } from '../files/documents.ts'
@@ -94,7 +96,7 @@ const NO_DIAGNOSTICS = JSON.stringify([])
 
 /**
  * Finds the same diagnostics as for an open file. Hints are left out, because they only fade text, and no editor lists
- * them.
+ * them. In a file that is switched off, errors are warnings.
  */
 async function findDiagnostics(
   sources: Sources,
@@ -108,11 +110,20 @@ async function findDiagnostics(
   const fileContext = createFileContext(sources, uri, options)
   const checking = mapTask(file.stream().documents, function* (streamDocument) {
     const checked = yield* checker.getTask(uri, streamDocument, fileContext)
-    return moveDiagnostics(checked, streamDocument.line, fileContext.locate)
+    const isLowered = checked.problems.map(problem => isErrorInSwitchedOffFile(problem, fileContext.snapshot))
+    return moveDiagnostics(checked, streamDocument.line, fileContext.locate).map((diagnostic, index) =>
+      isLowered[index] ? toSwitchedOffWarning(diagnostic) : diagnostic,
+    )
   })
   const diagnosticsPerDocument = await runCancellable(checking, isStale)
   return diagnosticsPerDocument?.flat().filter(({ severity }) => severity !== DiagnosticSeverity.Hint)
 }
+
+const toSwitchedOffWarning = (diagnostic: Diagnostic): Diagnostic => ({
+  ...diagnostic,
+  severity: DiagnosticSeverity.Warning,
+  message: diagnostic.message + SWITCHED_OFF_NOTE,
+})
 
 /**
  * Whether a file is large and cannot be a manifest. A large file without objects is not parsed, because it was not

@@ -105,7 +105,7 @@ export function substituteVariables(resource: Resource, variables: Variables | u
 /** A quick test that errs on the side of "yes". Flux skips CRDs, and objects that opt out. */
 function canHaveVariables({ object, labels }: Resource, mark: string): boolean {
   const isAsWritten = object.root === object.document.root
-  const hasMark = object.document.text.includes(mark) || JSON.stringify(labels ?? []).includes(mark)
+  const hasMark = object.document.text.includes(mark) || labels.some(({ added }) => added.join().includes(mark))
   if ((isAsWritten && !hasMark) || object.kind === 'CustomResourceDefinition') return false
   const metadata = structAt(createReader(object.root, []), 'metadata')
   return !['labels', 'annotations'].some(key => structAt(metadata, key).text(SUBSTITUTE_ANNOTATION) === 'disabled')

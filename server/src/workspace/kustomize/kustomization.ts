@@ -7,6 +7,7 @@ import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { createTextObject } from '../../objects/text-object.ts'
+import type { Change } from '../../yaml/change.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { nodeToValue } from '../../yaml/value.ts'
 import { versionInput } from '../gap-inputs.ts'
@@ -88,7 +89,7 @@ export function toKustomization(object: KubernetesObject): Kustomization {
     namespace: asText(field('namespace')),
     prefix: asText(field('namePrefix')),
     suffix: asText(field('nameSuffix')),
-    labels: readLabels(field('labels'), field('commonLabels')),
+    labels: readLabels(written, object),
     annotations: toPairs(field('commonAnnotations')),
     hasVars: asList(field('vars')).length > 0,
     resources: listPaths(['resources', 'bases']),
@@ -157,15 +158,30 @@ export const PATCHES = [
   'configurations',
 ]
 
-function readLabels(labels: unknown, commonLabels: unknown): AddedLabels[] {
-  return [...asList(labels), { pairs: commonLabels, includeSelectors: true }]
-    .map(asRecord)
-    .flatMap(({ pairs, includeSelectors, includeTemplates }): AddedLabels | [] => {
-      const added = toPairs(pairs)
-      if (added.length === 0) return []
-      if (includeSelectors === true) return { to: 'selectors', added }
-      return { to: includeTemplates === true ? 'templates' : 'objects', added }
-    })
+/** Reads "labels" and "commonLabels", in the order in which kustomize adds them. */
+function readLabels(written: Record<string, unknown>, object: KubernetesObject): AddedLabels[] {
+  const keyOf = (field: string) => Object.keys(written).find(key => key.toLowerCase() === field.toLowerCase()) ?? field
+  const [listKey, commonKey] = [keyOf('labels'), keyOf('commonLabels')]
+  const listed = asList(written[listKey]).map((item, index): AddedLabels => {
+    const { pairs, includeSelectors, includeTemplates } = asRecord(item)
+    if (includeSelectors !== true)
+      return { to: includeTemplates === true ? 'templates' : 'objects', added: toPairs(pairs) }
+    const sparingSelectors = [{ op: 'remove' as const, path: [listKey, index, 'includeSelectors'] }]
+    return {
+      to: 'selectors',
+      added: toPairs(pairs),
+      source: { object, path: [listKey, index, 'pairs'], sparingSelectors },
+    }
+  })
+  const added = toPairs(written[commonKey])
+  const item = { pairs: Object.fromEntries(added) }
+  const addition: Change =
+    listKey in written
+      ? { op: 'append', path: [listKey], value: item }
+      : { op: 'insert', path: [], key: listKey, value: [item] }
+  const sparingSelectors: Change[] = [{ op: 'remove', path: [commonKey] }, addition]
+  const common: AddedLabels = { to: 'selectors', added, source: { object, path: [commonKey], sparingSelectors } }
+  return [...listed, common].filter(labels => labels.added.length > 0)
 }
 
 const toPairs = (pairs: unknown) => Object.entries(asRecord(pairs)).map(([key, value]) => [key, asText(value)] as const)

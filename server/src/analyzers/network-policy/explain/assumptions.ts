@@ -46,9 +46,9 @@ function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
 }
 
 /** A source without the label can also use the tunnel, if it is a gateway or has a sidecar. */
-const restsOnMesh = ({ side, subject, otherEnd: peer, protocol, why }: SideResult): boolean =>
+const restsOnMesh = ({ side, subject, otherEnd: peer, port, why }: SideResult): boolean =>
   why === 'policies' &&
-  protocol === TUNNEL.protocol &&
+  port.protocol === TUNNEL.protocol &&
   (side === 'ingress' ? isInAmbientMesh(subject) && peer.type === 'pod' : isTunneled(subject, peer))
 
 /** Whether the answer would change if ipBlocks matched pods differently. */

@@ -6,6 +6,7 @@ import { apiServerPorts, dialsApiService } from '../api-server.ts'
 import { type Verdict, verdictAtPort } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { actionOfRule } from '../model.ts'
+import { createContextOfEvaluator } from '../pod-policies.ts'
 import { listPluginAssumptions } from './assumptions.ts'
 import { isUnresolvedPortName } from './port-result.ts'
 import { type AdjustPod, resolveEndpoints } from './resolve-ends.ts'
@@ -132,8 +133,9 @@ export function evaluateResolvedConnection(
   cluster: ManifestCluster,
 ): EvaluatedConnection {
   const decision = evaluator.connection(asking.from, asking.to)
-  const egress = explainSideDecision('egress', decision.egress, asking, evaluator.index)
-  const ingress = explainSideDecision('ingress', decision.ingress, asking, evaluator.index)
+  const context = createContextOfEvaluator(evaluator, cluster)
+  const egress = explainSideDecision('egress', decision.egress, asking, context)
+  const ingress = explainSideDecision('ingress', decision.ingress, asking, context)
   return {
     asking,
     egress,

@@ -4,9 +4,11 @@ import type { Condition, Truth } from '../../truth.ts'
 import type { Verdict } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
+import type { Port } from '../evaluate/port-set.ts'
 import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import type { NetworkPolicyRule, Peer, PeerTarget, PolicyPort } from '../model.ts'
+import type { ClusterContext } from '../pod-policies.ts'
 
 /** The result for each part of the policies, as data. */
 export interface PeerResult {
@@ -118,7 +120,9 @@ export interface SideResult {
   side: TrafficSide
   subject: Endpoint
   otherEnd: Endpoint
-  protocol: string
+  port: Port
+  /** The cluster in which it is asked. */
+  context: ClusterContext
   verdict: Verdict
   /** 'unmatched': policies select the pod, but none isolates it, and no rule decides. */
   why: SideDecision['why'] | 'other-engine' | 'unmatched'

@@ -4,7 +4,7 @@ import { type Reason, truthOfReason, verdictAtPort } from '../evaluate/decision.
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { peerAsSeenFrom } from '../evaluate/locations.ts'
 import { matchPeers, type PeerContext } from '../evaluate/peer.ts'
-import { type IndexedPolicy, type PolicyIndex, priorityOfPolicy } from '../evaluate/policies.ts'
+import { type IndexedPolicy, priorityOfPolicy } from '../evaluate/policies.ts'
 import { reasonsAtPort } from '../evaluate/port-set.ts'
 import { portsOfRule } from '../evaluate/ports.ts'
 import {
@@ -17,6 +17,7 @@ import {
 } from '../evaluate/selection.ts'
 import type { SideDecision } from '../evaluate/side-decision.ts'
 import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model.ts'
+import type { ClusterContext } from '../pod-policies.ts'
 import { explainPeerMatch } from './peer-result.ts'
 import { explainPortMatch } from './port-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './results.ts'
@@ -34,16 +35,17 @@ export function explainSideDecision(
   side: TrafficSide,
   decision: SideDecision,
   asking: ResolvedConnection,
-  index: PolicyIndex,
+  context: ClusterContext,
 ): SideResult {
+  const { index } = context
   const [subject, end] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
   const peer = index.isCilium && subject.type === 'pod' ? peerAsSeenFrom(subject, end, side) : end
   const { mayAllow, mayDeny } = decision.byPolicies
   const reasons = [...new Set(reasonsAtPort([...mayAllow, ...mayDeny], asking.connection))]
   const policies = decision.byPolicies.policies.map(selected => {
-    const context = createPeerContext(selected, subject.type === 'pod' ? subject.namespace : '')
+    const peerContext = createPeerContext(selected, subject.type === 'pod' ? subject.namespace : '')
     const rules = rulesForDirection(selected.indexed.policy, directionOfSide(side))
-    const described = rules.map(rule => describeRule(rule, peer, asking, context))
+    const described = rules.map(rule => describeRule(rule, peer, asking, peerContext))
     return describePolicy(selected, described, reasons)
   })
   const around = subject.type === 'pod' ? index.around(subject.namespace) : []
@@ -55,7 +57,7 @@ export function explainSideDecision(
     return around.filter(indexed => !selecting.has(indexed) && hasSay(indexed))
   }
   return {
-    ...{ side, subject, otherEnd: peer, protocol: asking.connection.protocol, policies, others },
+    ...{ side, subject, otherEnd: peer, port: asking.connection, context, policies, others },
     verdict: verdictAtPort(decision, asking.connection),
     rejected: around.filter(
       indexed => isRejected(indexed) && subject.type === 'pod' && matchSubject(indexed, subject) !== false,

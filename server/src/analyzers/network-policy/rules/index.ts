@@ -23,6 +23,7 @@ import servicePort from './service-port/rule.ts'
 import unknownPortName from './unknown-port-name.ts'
 import unprotectedWorkloads from './unprotected-workloads.ts'
 import wrongDnsPeer from './wrong-dns-peer.ts'
+import wrongPort from './wrong-port.ts'
 
 /** In alphabetical order of their files. */
 export const rules: readonly Rule<PolicyContext>[] = [
@@ -49,4 +50,5 @@ export const rules: readonly Rule<PolicyContext>[] = [
   unknownPortName,
   unprotectedWorkloads,
   wrongDnsPeer,
+  wrongPort,
 ]

@@ -1,17 +1,12 @@
-import type { Workload } from '../../../cluster/workload.ts'
-import type { LabelSelector } from '../../../objects/selectors.ts'
-import { createReader } from '../../../objects/struct-reader.ts'
-import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { formatShortList, unquoted } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { namespaceOfPolicy } from '../defaults.ts'
+import { diagnosePeer } from '../diagnosis/peer.ts'
+import { diagnoseSubject } from '../diagnosis/subject.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
-import { findUnmatchedSelector } from '../lint/unmatched-selector.ts'
+import { labelsInWords, selectWorkloadFixes } from '../lint/selector-fixes.ts'
 import { allPolicyRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { namespacesOfPeer } from '../selected-pods.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/labels-of-workload-not-pod',
@@ -47,36 +42,17 @@ ingress:
   },
   check(target, { report }) {
     const { policy } = target
-    const peers = allPolicyRules(policy).flatMap(rule => rule.peers)
-    const asked = [
-      { selector: policy.podSelector, namespaces: [namespaceOfPolicy(policy)] },
-      ...peers.map(peer => ({ selector: peer.podSelector, namespaces: namespacesOfPeer(peer, target) })),
-    ]
-    for (const { selector, namespaces } of asked) {
-      const owner = selector && findUnmatchedSelector(selector, namespaces, target)?.owner
-      if (!owner) continue
-      const { kind, name } = owner
-      report('owner', atKey(selector.path), { kind, name, labels: shown(owner) }, { fixes: fixes(selector, owner) })
+    const ofPeers = allPolicyRules(policy).flatMap(rule =>
+      rule.peers.map(peer => ({ selector: peer.podSelector, mistake: diagnosePeer(peer, rule, target) })),
+    )
+    for (const { selector, mistake } of [
+      { selector: policy.podSelector, mistake: diagnoseSubject(target) },
+      ...ofPeers,
+    ]) {
+      if (!selector || mistake?.type !== 'owner') continue
+      const { workload } = mistake
+      const data = { kind: workload.kind, name: workload.name, labels: labelsInWords([...workload.labels]) }
+      report('owner', atKey(selector.path), data, { fixes: selectWorkloadFixes(selector, workload) })
     }
   },
 })
-
-const shown = ({ labels }: Workload): string =>
-  labels.size === 0
-    ? 'no labels'
-    : formatShortList(
-        Array.from(labels, ([key, value]) => `"${key}: ${value}"`),
-        unquoted,
-      )
-
-function fixes({ path, matchExpressions }: LabelSelector, { object, labels }: Workload): FixPlan[] {
-  const selectorLabels = createReader(object.root, object.path)
-    .struct('spec')
-    ?.struct('selector')
-    ?.textMap('matchLabels')
-  // Jobs have no selector.
-  const chosen = [...labels].filter(([key]) => !selectorLabels?.size || selectorLabels.has(key))
-  if (chosen.length === 0 || matchExpressions.length > 0) return []
-  const changes = [{ op: 'set' as const, path: [...path, 'matchLabels'], value: Object.fromEntries(chosen) }]
-  return [{ title: `Select ${chosen.map(label => label.join(': ')).join(', ')}`, changes }]
-}

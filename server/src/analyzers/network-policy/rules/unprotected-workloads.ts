@@ -6,12 +6,12 @@ import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule, type RuleContext } from '../../rule.ts'
 import { isolatesDirection, namespaceOfPolicy } from '../defaults.ts'
+import { diagnoseSubject } from '../diagnosis/subject.ts'
 import { CLUSTER_WIDE } from '../evaluate/policies.ts'
 import { listOptOutConditions, type NamespaceCoverage, namespaceCoverage, needsPolicy } from '../lint/coverage.ts'
 import { defaultDenyFixes, type Host } from '../lint/default-deny.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../lint/example.ts'
 import { listSensitivePorts } from '../lint/sensitive-ports.ts'
-import { findUnmatchedSelector } from '../lint/unmatched-selector.ts'
 import type { Direction } from '../model.ts'
 import { DIRECTIONS, policySpecPath, SECTIONS } from '../parts.ts'
 import { type ClusterContext, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
@@ -126,10 +126,9 @@ const serversIn = (pod: Workload) =>
 const hasOtherCause = (target: PolicyContext): boolean =>
   target.lookup
     .policiesIn(namespaceOfPolicy(target.policy))
-    .slice(0)
     .some(
-      ({ policy, namespace, object }) =>
+      ({ policy, object }) =>
         !isFinalObject(object) ||
         listOptOutConditions(policy).length > 0 ||
-        findUnmatchedSelector(policy.podSelector, [namespace], target),
+        diagnoseSubject({ ...target, policy, object }),
     )

@@ -4,6 +4,7 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { namespaceOfPolicy } from '../defaults.ts'
+import { diagnoseSubject } from '../diagnosis/subject.ts'
 import { isDnsSelector } from '../dns.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import { networkPolicyExample } from '../lint/example.ts'
@@ -50,7 +51,10 @@ const withOwnLabels = defineCheck<PolicyContext>()({
       'This peer matches no DNS pods: they do not have the label "{key}: {value}" of this policy. Remove it here.',
     added: 'kustomize adds "{key}: {value}" to this peer, which then matches no DNS pods. Use matchExpressions.',
   },
-  check({ policy, object }, { report }) {
+  check(target, { report }) {
+    const { policy, object } = target
+    // If the added labels leave the policy without pods, netpol/selects-no-pods reports them once.
+    const isReported = () => diagnoseSubject(target)?.type === 'added-label'
     for (const peer of policy.egress.flatMap(({ peers }) => peers).filter(isForDns)) {
       // The other check reports a peer that selects no DNS pods anyway.
       if (!peer.namespaceSelector && policy.metadata.namespace !== 'kube-system') continue
@@ -64,7 +68,8 @@ const withOwnLabels = defineCheck<PolicyContext>()({
         report('written', atEntry([...path, key]), { key, value }, { fixes })
       }
       const [first] = added
-      if (first) report('added', atKey(path), { key: first[0], value: first[1] }, { fixes: [withExpressions(peer)] })
+      if (first && !isReported())
+        report('added', atKey(path), { key: first[0], value: first[1] }, { fixes: [withExpressions(peer)] })
     }
   },
 })

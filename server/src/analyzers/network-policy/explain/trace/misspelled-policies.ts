@@ -1,17 +1,19 @@
 /** Policies that were probably written for a pod, but select no pods because of a typo. */
+
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
+import type { Label, LabelTypo } from '../../diagnosis/label-typo.ts'
+import { findLabelTypo } from '../../diagnosis/label-typo.ts'
 import type { PodEndpoint } from '../../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
-import { findLabelTypo, type Label, type NearLabel } from '../../lint/unmatched-selector.ts'
 import { lookupInCluster } from '../../lookup.ts'
 
 interface MisspelledPolicy {
   indexed: IndexedPolicy
-  typo: NearLabel
+  typo: LabelTypo
 }
 
 /** The first few of `policies`, none of which selects the pod. */

@@ -4,10 +4,11 @@ import { truthToStepResult } from '../../../explanation.ts'
 import { formatShortList, unquoted } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import { type Action, actionOfRule, networkRuleLabel } from '../../model.ts'
+import { findNearPeer, isNearMiss } from '../closest-rule.ts'
 import { isUnresolvedPortName } from '../port-result.ts'
 import type { NetworkPolicyRuleResult, PeerResult, PortResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
-import { isNearPeer, peerMatchInWords } from './peer-words.ts'
+import { peerMatchInWords } from './peer-words.ts'
 import { findNearestPort, policyPortInWords, portCauseInWords, requestedPortInWords } from './port-words.ts'
 
 /** A rule with its peers and ports. Its place is the part that decides. `isClosest`: it needs the smallest repair. */
@@ -28,7 +29,7 @@ export function buildNetworkRuleStep(
     }
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
   const { reason, at } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
-  const isNear = side.isDeciding && side.verdict !== 'allowed' && distanceOf(evaluation, side) !== undefined
+  const isNear = side.isDeciding && side.verdict !== 'allowed' && isNearMiss(evaluation, side)
   const miss = evaluation.peerMatches === false ? side.otherEnd.title : requestedPortInWords(asking.connection)
   return {
     role: 'rule',
@@ -66,29 +67,6 @@ const effectOf = ({ rule }: NetworkPolicyRuleResult, { verdict, ruling }: SideRe
 
 type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 
-/** How far a rule is from allowing the connection, if it is a near miss. The right port counts more than the right peer. */
-function distanceOf(
-  { rule, peers, ports, matches, peerMatches, portMatches }: NetworkPolicyRuleResult,
-  { otherEnd: peerEndpoint, ruling }: SideResult,
-): number | undefined {
-  if (matches !== false || ruling || rule.action !== undefined || rule.noMatch !== undefined) return undefined
-  if (portMatches === false) return peerMatches === false ? undefined : 2
-  const hasNearPeer = peers.some(peer => isNearPeer(peer, peerEndpoint))
-  if (ports.length > 0) return hasNearPeer ? 0 : 1
-  return hasNearPeer ? 3 : undefined
-}
-
-/** The rule that needs the smallest repair. */
-export function findClosestNetworkRule(side: SideResult) {
-  const near = (side.by ? [side.by] : side.policies).flatMap(policy =>
-    policy.rules.flatMap(evaluation => {
-      const distance = distanceOf(evaluation, side)
-      return distance === undefined ? [] : { policy, evaluation, distance }
-    }),
-  )
-  return near.sort((a, b) => a.distance - b.distance)[0]
-}
-
 function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
   const { rule, peers, ports } = evaluation
   const peer = peers.find(({ matches }) => matches !== false)
@@ -111,7 +89,7 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
     return { reason: `${who}, but ${describePortMismatch(evaluation, asking)}`, at }
   }
   if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
-  const near = peers.find(peer => isNearPeer(peer, side.otherEnd))
+  const near = findNearPeer(evaluation, side)
   const told = near ?? (peers.length === 1 ? peers[0] : undefined)
   if (!told) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
   return { reason: peerMatchInWords(told, side.otherEnd), at: atValue(told.at) }

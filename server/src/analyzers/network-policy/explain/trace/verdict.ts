@@ -5,13 +5,14 @@ import type { Reason } from '../../../explanation.ts'
 import { conditionsInWords } from '../../../truth.ts'
 import { type UnknownName, withUnknownNames } from '../../../unknown-names.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
+import { findClosestNetworkRule } from '../closest-rule.ts'
 import type { OppositeVerdicts } from '../opposite-assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
-import { isNearPeer, peerMatchInWords } from './peer-words.ts'
+import { peerMatchInWords } from './peer-words.ts'
 import { requestedPortInWords } from './port-words.ts'
-import { describePortMismatch, findClosestNetworkRule } from './rule-step.ts'
+import { describePortMismatch } from './rule-step.ts'
 import {
   allowingRuleInWords,
   assumptionInWords,
@@ -146,11 +147,11 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection, opposi
       return [`No ${side} rule of ${titles.join(' or ')} allows it`]
     return [describeDenyAll(titles, evaluated)]
   }
-  const { rule, peers, ports, peerMatches } = closest.evaluation
+  const { rule, ports, peerMatches } = closest.evaluation
   const title = `${capitalize(side)} ${formatNetworkRuleTitle(rule, closest.policy.indexed)}`
   if (peerMatches !== false)
     return [`${title} ${describePortMismatch(closest.evaluation, asking, 'matches the peer, but ')}`]
-  const near = peers.find(peer => isNearPeer(peer, peerEndpoint))
+  const near = closest.nearPeer
   const isRepeated = near?.cause.type === 'namespace-labels' && opposites.namespaceLabels !== undefined
   const direction = side === 'egress' ? 'to' : 'from'
   return [

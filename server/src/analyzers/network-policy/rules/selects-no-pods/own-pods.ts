@@ -1,21 +1,84 @@
+import type { Workload } from '../../../../cluster/workload.ts'
+import type { AddedLabels } from '../../../../objects/object.ts'
+import type { LabelSelector } from '../../../../objects/selectors.ts'
 import { atKey } from '../../../../yaml/path.ts'
-import { defineCheck } from '../../../rule.ts'
+import { defineCheck, type RuleContext } from '../../../rule.ts'
 import { namespaceOfPolicy } from '../../defaults.ts'
-import { findUnmatchedSelector } from '../../lint/unmatched-selector.ts'
+import type { Label } from '../../diagnosis/label-typo.ts'
+import { formatLabelEntry } from '../../diagnosis/label-typo.ts'
+import { diagnoseSubject, findMissedNamesake } from '../../diagnosis/subject.ts'
+import { CLUSTER_WIDE } from '../../evaluate/policies.ts'
+import { matchSubject } from '../../evaluate/selection.ts'
+import { correctTypoFix, labelsInWords, listSelectingLabels, selectWorkloadFixes } from '../../lint/selector-fixes.ts'
+import { runningPodOfWorkload } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
+import { isOtherPolicy } from '../../policy-context.ts'
 
-export default defineCheck<PolicyContext>()({
-  messages: {
-    near: 'In {source}, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',
-  },
+const messages = {
+  typo: 'In {source}, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',
+  namesake: 'This policy selects no pods, so it does not apply to {kind} "{name}". Its pods have {labels}.',
+  added:
+    'kustomize adds "{label}" to the selectors of NetworkPolicies, but no pod has this label. The policies select no pods.',
+}
+
+type Report = RuleContext<PolicyContext, keyof typeof messages>['report']
+
+export const ownPods = defineCheck<PolicyContext>()({
+  messages,
   check(target, { report }) {
     const { policy } = target
-    const { podSelector } = policy
-    const namespace = namespaceOfPolicy(policy)
-    const miss = findUnmatchedSelector(podSelector, [namespace], target)
-    if (!miss?.near || policy.metadata.incomplete) return
-    const { at, suggestion, change } = miss.near
-    const fix = { title: `Select ${suggestion}`, preferred: true, changes: [change] }
-    report('near', atKey(at), { namespace, suggestion }, { fixes: [fix] })
+    const mistake = diagnoseSubject(target)
+    if (mistake?.type === 'namesake') reportNamesake(policy.podSelector, mistake.workload, report)
+    if (mistake?.type === 'added-label') reportAddedLabel(mistake.label, mistake.addedBy, target, report)
+    if (mistake?.type === 'pod-typo') {
+      const { typo, isCertain } = mistake
+      const data = { namespace: namespaceOfPolicy(policy), suggestion: formatLabelEntry(typo.meant) }
+      report('typo', atKey(typo.at), data, {
+        fixes: [correctTypoFix(typo)],
+        ...(!isCertain && { severity: 'information' }),
+      })
+    }
   },
 })
+
+/** Cilium gives pods labels of its own, so its selectors are only compared with a workload that has their name. */
+export const ciliumOwnPods = defineCheck<PolicyContext>()({
+  messages,
+  check(target, { report }) {
+    for (const indexed of target.index.ofOtherKinds) {
+      const { policy, namespace } = indexed
+      if (isOtherPolicy(target, indexed) || namespace === CLUSTER_WIDE || policy.extension?.when !== true) continue
+      const workload = findMissedNamesake({ ...target, policy })
+      const isSelected = (pod: Workload) => matchSubject(indexed, runningPodOfWorkload(pod, target)) !== false
+      if (workload && !target.cluster.workloadsIn(namespace).some(isSelected))
+        reportNamesake(policy.podSelector, workload, report)
+    }
+  },
+})
+
+function reportNamesake(selector: LabelSelector, workload: Workload, report: Report): void {
+  const { kind, name, object, podPath } = workload
+  const related = [{ object, at: atKey(podPath), message: `The labels of the pods of ${kind} "${name}"` }]
+  const data = { kind, name, labels: labelsInWords(listSelectingLabels(workload)) }
+  report('namesake', atKey(selector.path), data, { related, fixes: selectWorkloadFixes(selector, workload) })
+}
+
+/** All policies of a kustomization report the same place in it, so they have one problem together. */
+function reportAddedLabel(
+  label: Label,
+  { source }: AddedLabels,
+  { policy, object }: PolicyContext,
+  report: Report,
+): void {
+  const data = { label: formatLabelEntry(label) }
+  const atSelector = atKey(policy.podSelector.path)
+  if (!source) {
+    report('added', atSelector, data)
+    return
+  }
+  report('added', atKey([...source.path, label[0]]), data, {
+    object: source.object,
+    related: [{ object, at: atSelector, message: `The selector of NetworkPolicy "${policy.metadata.name}"` }],
+    fixes: [{ title: 'Do not add the labels to selectors', changes: source.sparingSelectors }],
+  })
+}

@@ -2,9 +2,8 @@ import { joinDocuments } from '../../../access-lists/examples.ts'
 import { defineRule } from '../../../rule.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../../lint/example.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import ownPods from './own-pods.ts'
-import peerNamespaces from './peer-namespaces.ts'
-import peerPods from './peer-pods.ts'
+import { ownPods } from './own-pods.ts'
+import peers from './peers.ts'
 
 const example = (subjectLabel: string, peer: string): string =>
   joinDocuments(
@@ -22,16 +21,17 @@ ingress:
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/selects-no-pods',
-  severity: 'information',
+  severity: 'warning',
   docs: {
     finds:
-      'A selector that matches nothing because of a typo in a label, or because the pods are in another namespace.',
-    why: "Kubernetes accepts such a selector. If it is the policy's podSelector, the pods it was written for stay open. If it is in a peer, the intended traffic is blocked. Without a namespaceSelector, a peer selects only pods in the policy's namespace. A typo in a namespaceSelector is a warning.",
+      'A selector that matches nothing, if the files show what it was meant for: a workload with the name of the policy, a similar label, or a label that kustomize adds.',
+    why: "Kubernetes accepts such a selector. If it is the policy's podSelector, the pods it was written for stay open, and no error ever shows it. If it is in a peer, the intended traffic is blocked. commonLabels, and labels with includeSelectors, also change the selectors of policies. Without a namespaceSelector, a peer selects only pods in the policy's namespace.",
     ignores:
-      'Labels that resemble none in the checked files, because operators and other files may create the pods or the namespace; namespaces with workloads partly written by a template. For the namespace label "name", see netpol/namespace-label-unknown.',
-    fixes: 'Changes the label to the similar one in the checked files, or adds a namespaceSelector.',
+      'Labels that resemble none in the checked files, because operators and other files may create the pods or the namespace; namespaces with workloads partly written by a template; a workload that another policy selects by its labels. The severity is information if a label differs in more than one letter or has a digit, if the rule already allows the similar pods, or if the pods are in another namespace. For the namespace label "name", see netpol/namespace-label-unknown.',
+    fixes:
+      "Changes the label to the similar one, takes the labels of the workload's own selector, or keeps the labels of a kustomization out of selectors. Adding a namespaceSelector is not a preferred fix, because it opens the pods to another namespace.",
     bad: example('app: wbe', 'ap: web'),
     good: example('app: web', 'app: web'),
   },
-  checks: [ownPods, peerPods, peerNamespaces],
+  checks: [ownPods, peers],
 })

@@ -1,0 +1,171 @@
+/** Why a port of a rule matches nothing that its destinations serve. */
+
+import type { Service, ServicePort, Workload } from '../../../cluster/workload.ts'
+import { editDistance } from '../../../kubernetes/nearest.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { listSourceTexts } from '../../../objects/object.ts'
+import { selectsAll } from '../../../objects/selectors.ts'
+import { protocolOfPort } from '../defaults.ts'
+import { verdictAtPort } from '../evaluate/decision.ts'
+import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
+import { opensPort } from '../evaluate/ports.ts'
+import { targetPortNumber } from '../lint/route-targets.ts'
+import { boundsOfIpBlock, createOpenSamplePod, STRANGERS, sampleAddressEndpoint } from '../lint/sample-ends.ts'
+import type { NetworkPolicyRule, Peer, PolicyPort } from '../model.ts'
+import {
+  decidePodTraffic,
+  isDecidedElsewhere,
+  listAcceptingRules,
+  type PolicyInCluster,
+  runningPodOfWorkload,
+} from '../pod-policies.ts'
+import { destinationsOfRule, podsMatchingPeer, selectedPods, selectsWholeNamespace } from '../selected-pods.ts'
+
+/** A port of a pod that a Service sends to. */
+export interface ExposedPort {
+  pod: Workload
+  service: Service
+  servicePort: ServicePort
+  number: number
+}
+
+export interface PortMistake {
+  /**
+   * service: it is the port of the Service, and not of its pods. spare: the same, but the rule also has that of the pods.
+   * slip: it is one edit from the port of the pods. closed: no rule allows any port that the pods expose.
+   */
+  type: 'service' | 'spare' | 'slip' | 'closed'
+  port: PolicyPort
+  meant: ExposedPort
+  /** False if the rule is for a whole namespace, whose other pods may listen on the port. */
+  isCertain: boolean
+}
+
+/** Only for single numbers. Programs listen on ports that they do not declare, so a Service has to show what was meant. */
+export function diagnosePorts(rule: NetworkPolicyRule, target: PolicyInCluster): PortMistake[] {
+  if (rule.incomplete || target.policy.podSelector.incomplete) return []
+  if (rule.direction === 'Egress' && rule.ports.length > 1 && rule.peers.some(isEveryPod)) return []
+  const singlePorts = rule.ports.filter(({ port, endPort }) => typeof port === 'number' && endPort === undefined)
+  const pods = singlePorts.length === 0 ? [] : destinationsOfRule(rule, target)
+  if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
+  const destinations = { rule, pods, exposedPorts: listExposedPorts(pods, target) }
+  return singlePorts
+    .filter(port => !isServed(port, destinations))
+    .flatMap(port => findServicePort(port, destinations, target) ?? findWrongNumber(port, destinations, target) ?? [])
+}
+
+/** The pods to which the ports of a rule apply. */
+interface Destinations {
+  rule: NetworkPolicyRule
+  pods: readonly Workload[]
+  exposedPorts: readonly ExposedPort[]
+}
+
+const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
+  namespaceSelector !== undefined &&
+  [namespaceSelector, podSelector].every(selector => !selector || selectsAll(selector))
+
+/** The ports of all Services that select one of the pods. Many policies are for the same pods. */
+function listExposedPorts(pods: readonly Workload[], target: PolicyInCluster): readonly ExposedPort[] {
+  const cache = target.cluster.memo(createExposedPortCache)
+  const exposedPorts = cache.get(pods) ?? pods.flatMap(pod => listExposedPortsOfPod(pod, target))
+  cache.set(pods, exposedPorts)
+  return exposedPorts
+}
+
+const createExposedPortCache = () => new WeakMap<readonly Workload[], readonly ExposedPort[]>()
+
+function listExposedPortsOfPod(pod: Workload, { lookup }: PolicyInCluster): ExposedPort[] {
+  const services = lookup.services(pod.namespace, pod.labels).filter(service => isBehind(pod, service))
+  return services.flatMap(service =>
+    service.ports.flatMap(servicePort => {
+      const number = targetPortNumber(servicePort, pod)
+      return number === undefined ? [] : { pod, service, servicePort, number }
+    }),
+  )
+}
+
+const isBehind = ({ labels }: Workload, { selector, incomplete }: Service): boolean =>
+  !incomplete && selector.size > 0 && [...selector].every(([key, value]) => labels.get(key) === value)
+
+/** Whether a container declares the port, or a Service sends to it. */
+function isServed(port: PolicyPort, { pods, exposedPorts }: Destinations): boolean {
+  const isSame = (number: number, protocol: string) => number === port.port && protocol === protocolOfPort(port)
+  return (
+    pods.some(({ ports }) => ports.some(declared => isSame(declared.port, declared.protocol))) ||
+    exposedPorts.some(({ number, servicePort }) => isSame(number, servicePort.protocol))
+  )
+}
+
+function findServicePort(
+  port: PolicyPort,
+  { rule, exposedPorts }: Destinations,
+  target: PolicyInCluster,
+): PortMistake | undefined {
+  const protocol = protocolOfPort(port)
+  const meant = exposedPorts.find(
+    ({ servicePort }) => servicePort.port === port.port && servicePort.protocol === protocol,
+  )
+  if (!meant) return undefined
+  const type = opensPort(rule, protocol, meant.number) ? 'spare' : 'service'
+  return { type, port, meant, isCertain: !selectsWholeNamespace(rule, target) }
+}
+
+function findWrongNumber(
+  port: PolicyPort,
+  destinations: Destinations,
+  target: PolicyInCluster,
+): PortMistake | undefined {
+  const { rule, pods, exposedPorts } = destinations
+  const candidates = exposedPorts.filter(({ servicePort }) => servicePort.protocol === protocolOfPort(port))
+  const isOneEditAway = ({ number }: ExposedPort) => editDistance(`${port.port}`, `${number}`, 1) !== undefined
+  if (candidates.length === 0 || !namesKnownPods(destinations, target)) return undefined
+  const slip = candidates.find(exposed => isOneEditAway(exposed) && isClosedToPeers(exposed, rule, target))
+  const meant = slip ?? candidates.find(({ pod }) => rule.direction === 'Ingress' && admitsNobody(pod, target))
+  if (!meant || pods.some(({ object }) => mentionsNumber(object, `${port.port}`))) return undefined
+  return { type: slip ? 'slip' : 'closed', port, meant, isCertain: true }
+}
+
+/** Whether the rule selects its destinations by label, and the files have all of them and their policies. */
+function namesKnownPods({ rule, pods }: Destinations, target: PolicyInCluster): boolean {
+  if (selectsWholeNamespace(rule, target)) return false
+  const isKnown = (peer: Peer) => podsMatchingPeer(peer, target).length > 0
+  if (rule.direction === 'Egress' && !rule.peers.every(isKnown)) return false
+  return pods.every(pod => !target.lookup.hasIncomplete(pod.namespace) && !isDecidedElsewhere(pod, 'Ingress', target))
+}
+
+/** Whether the policies at the rule's end deny the port for a connection that the rule is for. */
+function isClosedToPeers(exposed: ExposedPort, rule: NetworkPolicyRule, target: PolicyInCluster): boolean {
+  const port = { protocol: exposed.servicePort.protocol, port: exposed.number }
+  const destination = runningPodOfWorkload(exposed.pod, target)
+  const isDenied = (pod: PodEndpoint, peer: Endpoint) =>
+    verdictAtPort(decidePodTraffic(pod, rule.direction, peer, target), port) === 'denied'
+  if (opensPort(rule, port.protocol, port.port, destination)) return false
+  if (rule.direction === 'Egress') return selectedPods(target).some(source => isDenied(source, destination))
+  return listSampleSources(rule, exposed.pod.namespace, target).some(source => isDenied(destination, source))
+}
+
+/** A pod for each peer of an ingress rule. For addresses, and for a rule without peers, it is one that no rule names. */
+function listSampleSources({ peers }: NetworkPolicyRule, namespace: string, target: PolicyInCluster): Endpoint[] {
+  if (peers.length === 0) return [STRANGERS.cluster]
+  return peers.map(peer => {
+    if (peer.ipBlock) return sampleAddressEndpoint(boundsOfIpBlock(peer.ipBlock)[0])
+    const [workload] = podsMatchingPeer(peer, target)
+    if (workload) return runningPodOfWorkload(workload, target)
+    return { ...createOpenSamplePod(peer, target.cluster, namespace), unknown: false, isNamespaceUnknown: false }
+  })
+}
+
+/** Whether no ingress rule allows any port that the Services of a pod send to. */
+function admitsNobody(workload: Workload, target: PolicyInCluster): boolean {
+  const pod = runningPodOfWorkload(workload, target)
+  const policies = target.evaluator.policies('ingress', pod)
+  const rules = listAcceptingRules(policies, 'Ingress')
+  const isOpen = ({ servicePort, number }: ExposedPort) =>
+    rules.some(rule => rule.incomplete || opensPort(rule, servicePort.protocol, number, pod))
+  return policies.some(({ isolates }) => isolates) && !listExposedPortsOfPod(workload, target).some(isOpen)
+}
+
+/** Whether a flag, an annotation, a patch or the values of a chart have the number, so that the program may listen on it. */
+const mentionsNumber = (object: KubernetesObject, number: string): boolean =>
+  listSourceTexts(object).some(text => text.includes(number) && text.split(/\D+/).includes(number))

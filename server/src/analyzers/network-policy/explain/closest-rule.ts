@@ -1,0 +1,104 @@
+/** Which of the rules that do not match needs the smallest repair. The reason of a denial names it. */
+import { editDistance } from '../../../kubernetes/nearest.ts'
+import { selectsAll } from '../../../objects/selectors.ts'
+import { findRuleCorrection } from '../diagnosis/corrections.ts'
+import { findLabelTypo } from '../diagnosis/label-typo.ts'
+import { isPeerWithoutPods } from '../diagnosis/peer.ts'
+import { isDnsPort } from '../dns.ts'
+import type { NetworkPolicyRule } from '../model.ts'
+import type { PolicyInCluster } from '../pod-policies.ts'
+import type { NetworkPolicyRuleResult, PeerResult, PlacedRule, SideResult } from './results.ts'
+import { isNearPeer } from './trace/peer-words.ts'
+
+/** From the smallest repair to the largest. */
+const REPAIRS = [
+  /** A part matches nothing, and its correction allows the connection. */
+  'correction',
+  /** A label or port is similar to that of the request. */
+  'slip',
+  /** It has the port, and a peer lacks one condition. */
+  'near peer',
+  /** It has the port, and a peer that matches no pod. */
+  'unused peer',
+  /** An egress rule names this destination, which has a further port. */
+  'port of the destination',
+  'further peer',
+  'further port',
+  'near peer of any port',
+] as const
+
+type Repair = (typeof REPAIRS)[number]
+
+export interface ClosestRule extends PlacedRule {
+  /** The peer that nearly matches. */
+  nearPeer: PeerResult | undefined
+}
+
+export function findClosestNetworkRule(side: SideResult): ClosestRule | undefined {
+  const nearMisses = (side.by ? [side.by] : side.policies).flatMap(policy =>
+    policy.rules.filter(evaluation => isNearMiss(evaluation, side)).map(evaluation => ({ policy, evaluation })),
+  )
+  const repairs = nearMisses.map(placed => ({ ...placed, ...chooseRepair(placed, side) }))
+  return repairs.sort((a, b) => REPAIRS.indexOf(a.repair) - REPAIRS.indexOf(b.repair))[0]
+}
+
+/** Whether a rule fails only for its ports, or only for its peers. Without ports, one of its peers has to be near. */
+export function isNearMiss(evaluation: NetworkPolicyRuleResult, side: SideResult): boolean {
+  const { rule, ports, matches, peerMatches, portMatches } = evaluation
+  if (matches !== false || side.ruling || rule.action !== undefined || rule.noMatch !== undefined) return false
+  if (portMatches === false) return peerMatches !== false && !isOnlyForDns(evaluation, side)
+  return ports.length > 0 || findNearPeer(evaluation, side) !== undefined
+}
+
+/** Nearly every policy has a rule that allows DNS to any destination. Nobody would add another port to it. */
+function isOnlyForDns({ rule }: NetworkPolicyRuleResult, { side, port }: SideResult): boolean {
+  const isDnsRule = rule.ports.every(written => isDnsPort(written, 'UDP') || isDnsPort(written, 'TCP'))
+  return side === 'egress' && isDnsRule && port.port !== 53 && port.port !== 5353
+}
+
+/** The peer that misspells a label of the other end, or else one that lacks a single condition. */
+export const findNearPeer = ({ peers }: NetworkPolicyRuleResult, side: SideResult): PeerResult | undefined =>
+  peers.find(peer => misspellsOtherEnd(peer, side)) ?? peers.find(peer => isNearPeer(peer, side.otherEnd))
+
+function misspellsOtherEnd({ peer, cause }: PeerResult, { otherEnd }: SideResult): boolean {
+  if (otherEnd.type !== 'pod') return false
+  if (cause.type === 'pod-labels' && peer.podSelector) return !!findLabelTypo(peer.podSelector, [otherEnd.labels])
+  if (cause.type !== 'namespace-labels' || !peer.namespaceSelector) return false
+  return !!findLabelTypo(peer.namespaceSelector, [otherEnd.namespaceLabels])
+}
+
+function chooseRepair(placed: PlacedRule, side: SideResult): Pick<ClosestRule, 'nearPeer'> & { repair: Repair } {
+  const { evaluation } = placed
+  const { policy, object } = placed.policy.indexed
+  const target = { ...side.context, policy, object }
+  const destination = side.side === 'egress' ? side.otherEnd : side.subject
+  const isPortMissing = evaluation.portMatches === false
+  const nearPeer = isPortMissing ? undefined : findNearPeer(evaluation, side)
+  const correction =
+    (isPortMissing || nearPeer) &&
+    findRuleCorrection(evaluation.rule, { otherEnd: side.otherEnd, destination, port: side.port }, target)
+  if (correction)
+    return { repair: 'correction', nearPeer: evaluation.peers.find(({ peer }) => peer === correction.part) }
+  const repair = isPortMissing ? classifyPortRepair(evaluation, side) : classifyPeerRepair(evaluation, side, target)
+  return { repair, nearPeer }
+}
+
+function classifyPortRepair({ rule }: NetworkPolicyRuleResult, { side, port }: SideResult): Repair {
+  const isSimilar = (written: number | string | undefined) =>
+    typeof written === 'number' && editDistance(`${written}`, `${port.port}`, 1) !== undefined
+  if (rule.ports.some(written => isSimilar(written.port))) return 'slip'
+  return side === 'egress' && namesItsPeers(rule) ? 'port of the destination' : 'further port'
+}
+
+const namesItsPeers = ({ peers }: NetworkPolicyRule): boolean =>
+  peers.length > 0 && peers.every(({ podSelector, target }) => target ?? (podSelector && !selectsAll(podSelector)))
+
+function classifyPeerRepair(evaluation: NetworkPolicyRuleResult, side: SideResult, target: PolicyInCluster): Repair {
+  const { peers, ports } = evaluation
+  const isUnused = ({ peer }: PeerResult) => isPeerWithoutPods(peer, target)
+  if (peers.some(peer => misspellsOtherEnd(peer, side) && (peer.cause.type !== 'pod-labels' || isUnused(peer))))
+    return 'slip'
+  if (ports.length === 0) return 'near peer of any port'
+  if (peers.some(peer => isNearPeer(peer, side.otherEnd))) return 'near peer'
+  return peers.some(isUnused) ? 'unused peer' : 'further peer'
+}

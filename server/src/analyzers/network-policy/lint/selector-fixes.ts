@@ -1,0 +1,39 @@
+/** Quick fixes for selectors that match nothing. */
+
+import type { Workload } from '../../../cluster/workload.ts'
+import { isLabelKey, isLabelValue } from '../../../kubernetes/names.ts'
+import type { LabelSelector } from '../../../objects/selectors.ts'
+import { createReader } from '../../../objects/struct-reader.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { formatShortList, unquoted } from '../../quoting.ts'
+import { formatLabelEntry, type Label, type LabelTypo, writeTypoCorrection } from '../diagnosis/label-typo.ts'
+
+export const correctTypoFix = (typo: LabelTypo): FixPlan => ({
+  title: `Select ${formatLabelEntry(typo.meant)}`,
+  preferred: true,
+  changes: [writeTypoCorrection(typo)],
+})
+
+/** The labels of the pods that the workload's own selector has. A Job has no selector, so all labels count. */
+export function listSelectingLabels({ object, labels }: Workload): Label[] {
+  const selector = createReader(object.root, object.path).struct('spec')?.struct('selector')?.textMap('matchLabels')
+  return [...labels].filter(([key]) => !selector?.size || selector.has(key))
+}
+
+/** Replaces the labels of a selector with those of a workload. */
+export function selectWorkloadFixes({ path, matchExpressions }: LabelSelector, workload: Workload): FixPlan[] {
+  const labels = listSelectingLabels(workload)
+  const isValid = labels.every(([key, value]) => isLabelKey(key) && isLabelValue(value))
+  if (labels.length === 0 || !isValid || matchExpressions.length > 0) return []
+  const changes = [{ op: 'set' as const, path: [...path, 'matchLabels'], value: Object.fromEntries(labels) }]
+  return [{ title: `Select ${labels.map(formatLabelEntry).join(', ')}`, changes }]
+}
+
+/** '"app: web", "tier: front"', or "no labels". */
+export const labelsInWords = (labels: readonly Label[]): string =>
+  labels.length === 0
+    ? 'no labels'
+    : formatShortList(
+        labels.map(label => `"${formatLabelEntry(label)}"`),
+        unquoted,
+      )

@@ -1,0 +1,56 @@
+import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { atKey } from '../../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { defineCheck } from '../../../rule.ts'
+import { namespaceOfPolicy } from '../../defaults.ts'
+import { formatLabelEntry } from '../../diagnosis/label-typo.ts'
+import { diagnosePeer } from '../../diagnosis/peer.ts'
+import { findFirstOrPair, findOrPairEvidence } from '../../lint/or-pair.ts'
+import { correctTypoFix } from '../../lint/selector-fixes.ts'
+import type { NetworkPolicyRule, Peer } from '../../model.ts'
+import { allPolicyRules } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    'pod-typo': 'This peer matches no pod in {source}. Did you mean "{suggestion}"?',
+    'namespace-typo': 'This selects no namespace in {source}. Did you mean "{suggestion}"?',
+    'dns-typo': 'This peer does not match the cluster DNS. Did you mean "{suggestion}"?',
+    elsewhere:
+      "The labels match pods in {there}, but this peer selects only pods in {here}, the policy's namespace. Add a namespaceSelector if these are meant.",
+  },
+  check(target, { report }) {
+    for (const { peer, mistake } of allPolicyRules(target.policy).flatMap(rule => listPeerMistakes(rule, target))) {
+      if (mistake.type === 'elsewhere') {
+        const data = { there: quoteIfNeeded(mistake.namespace), here: quoteIfNeeded(namespaceOfPolicy(target.policy)) }
+        const fixes = [selectNamespaceFix(peer, mistake.namespace)]
+        report('elsewhere', atKey([...peer.path, 'podSelector']), data, { severity: 'information', fixes })
+      } else if (mistake.type !== 'owner') {
+        const { type, typo } = mistake
+        const isDoubtful = type === 'pod-typo' && !mistake.isCertain
+        const extra = { fixes: [correctTypoFix(typo)], ...(isDoubtful && { severity: 'information' as const }) }
+        report(type, atKey(typo.at), { suggestion: formatLabelEntry(typo.meant) }, extra)
+      }
+    }
+  },
+})
+
+/** Without the peer that netpol/peers-or-not-and reports. */
+function listPeerMistakes(rule: NetworkPolicyRule, target: PolicyContext) {
+  const pair = findFirstOrPair(rule)
+  const reportedPeer = pair && findOrPairEvidence(pair, target) !== undefined ? pair.pods : undefined
+  return rule.peers.flatMap(peer => {
+    const mistake = peer === reportedPeer ? undefined : diagnosePeer(peer, rule, target)
+    return mistake ? { peer, mistake } : []
+  })
+}
+
+/** Not preferred: the other namespace can be another stage, and the fix would then open production to it. */
+function selectNamespaceFix({ path }: Peer, namespace: string): FixPlan {
+  const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } }
+  return {
+    title: `Select these pods in ${quoteIfNeeded(namespace)}`,
+    changes: [{ op: 'insert', path, key: 'namespaceSelector', value, before: '' }],
+  }
+}

@@ -1,0 +1,40 @@
+import { atValue } from '../../../yaml/path.ts'
+import { joinDocuments } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { writePortCorrection } from '../diagnosis/corrections.ts'
+import { diagnosePorts } from '../diagnosis/port.ts'
+import { WEB_DEPLOYMENT, webPortPolicyExample, webServiceExample } from '../lint/example.ts'
+import { allPolicyRules } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/wrong-port',
+  severity: 'warning',
+  docs: {
+    finds: 'A port that the selected pods do not have, while the port that their Service sends to is closed.',
+    why: 'Kubernetes accepts any number. The rule then allows nothing that the pods serve, and their clients time out.',
+    ignores:
+      'Programs listen on ports that they do not declare. So a port is only reported if it differs from the closed one by a single digit or two swapped ones, or if no rule allows any port of the Service. Also ignored are numbers that occur anywhere in the workload or in the values of its chart, rules for a whole namespace, and namespaces with objects that are not in the checked files.',
+    fixes: 'Changes the port to that of the pods.',
+    bad: joinDocuments(webPortPolicyExample(8008), WEB_DEPLOYMENT, webServiceExample()),
+    good: joinDocuments(webPortPolicyExample(8080), WEB_DEPLOYMENT, webServiceExample()),
+  },
+  messages: {
+    slip: '{kind} "{name}" has no port {port}. Did you mean {meant}, to which Service "{service}" sends?',
+    closed: '{kind} "{name}" has no port {port}. Service "{service}" sends to {meant}, which no rule allows.',
+  },
+  check(target, { report }) {
+    const mistakes = allPolicyRules(target.policy).flatMap(rule => diagnosePorts(rule, target))
+    // One corrected port opens the pods, so their other ports are no further problems.
+    const isOnlyClosed = mistakes.every(({ type }) => type === 'closed')
+    const reported = isOnlyClosed ? mistakes.slice(0, 1) : mistakes.filter(({ type }) => type === 'slip')
+    for (const mistake of reported) {
+      const { port, meant } = mistake
+      const { pod, service, number } = meant
+      const data = { kind: pod.kind, name: pod.name, port: Number(port.port), meant: number, service: service.name }
+      const isSlip = mistake.type === 'slip'
+      const fixes = [{ title: `Change to ${number}`, preferred: isSlip, changes: [writePortCorrection(mistake)] }]
+      report(isSlip ? 'slip' : 'closed', atValue([...port.path, 'port']), data, { fixes })
+    }
+  },
+})
