@@ -16,6 +16,7 @@ import { type Definition, readCrd } from './read-definition.ts'
 import { readNamespace, withNameLabel } from './read-namespace.ts'
 import { readRoute } from './read-route.ts'
 import { readCoreService } from './read-service.ts'
+import { type ConfigMap, readConfigMap } from './read-settings.ts'
 import { readStorageObject } from './read-storage.ts'
 import { readWorkload } from './read-workload.ts'
 import { buildStorage, type Storage, type StorageObject } from './storage.ts'
@@ -26,6 +27,7 @@ export interface ClusterPart {
   workloads: Workload[]
   namespaces: Namespace[]
   services: Service[]
+  configMaps: ConfigMap[]
   routes: Route[]
   nodes: ClusterNode[]
   cidrGroups: CidrGroup[]
@@ -50,6 +52,8 @@ export interface ManifestCluster {
   /** The Pods that their workload represents. A Pod with labels of its own is one of `workloads`, also if it has an owner. */
   replicas: readonly Workload[]
   services: readonly Service[]
+  /** Only rules read them. No answer depends on them. */
+  configMaps: readonly ConfigMap[]
   routes: readonly Route[]
   nodes: readonly ClusterNode[]
   cidrGroups: readonly CidrGroup[]
@@ -69,7 +73,7 @@ export interface ManifestCluster {
   servicesIn(namespace: string): readonly Service[]
   /** The labels of a namespace. If it is not in the files, it has only the label with its name, if that is known. */
   namespaceLabels(namespace: string): Labels
-  /** Whether objects depend on the namespace that the files are applied to. */
+  /** Whether objects that answers read depend on the namespace that the files are applied to. */
   isOpen: boolean
   /** The cluster after the files are applied to a namespace. */
   appliedTo(namespace: string): ManifestCluster
@@ -81,6 +85,7 @@ export const EMPTY_PART: ClusterPart = {
   workloads: [],
   namespaces: [],
   services: [],
+  configMaps: [],
   routes: [],
   nodes: [],
   cidrGroups: [],
@@ -99,6 +104,7 @@ export function clusterPartOfObjects(objectsWithEmbedded: readonly KubernetesObj
     workloads: objects.flatMap(object => readWorkload(object) ?? []),
     namespaces: objects.flatMap(object => readNamespace(object) ?? []),
     services: objects.flatMap(object => readCoreService(object) ?? []),
+    configMaps: objects.flatMap(object => readConfigMap(object) ?? []),
     routes: objects.flatMap(object => readRoute(object) ?? readCallerRoute(object) ?? []),
     nodes: objects.flatMap(object => readClusterNode(object) ?? []),
     cidrGroups: objects.flatMap(object => readCidrGroup(object) ?? []),
@@ -142,6 +148,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     writtenWorkloads,
     replicas,
     services,
+    configMaps: collect(part => part.configMaps),
     routes: latest(collect(part => part.routes)),
     nodes: collect(part => part.nodes),
     cidrGroups: collect(part => part.cidrGroups),
@@ -157,7 +164,7 @@ export function buildManifestCluster(given: readonly ClusterPart[], applied = FI
     servicesIn: namespace => servicesByNamespace.get(namespace) ?? [],
     namespaceLabels: name =>
       namespaces.get(name)?.labels ?? (name === FILES_NAMESPACE ? new Map() : withNameLabel(name)),
-    isOpen: parts.some(({ open }) => open.length > 0),
+    isOpen: parts.some(({ open }) => open.some(({ kind }) => kind !== 'ConfigMap')),
     appliedTo: namespace =>
       buildManifestCluster(
         parts.map(part => (part.open.length > 0 ? partIn(part)(namespace) : part)),
