@@ -115,7 +115,7 @@ function createClusterCache(snapshot: Snapshot, built: readonly Deployment[], la
 
 function listObjects(deployments: readonly Deployment[], switchedOn: SwitchedOn): KubernetesObject[] {
   const resources = deployments
-    .flatMap(deployment => deployment.resources)
+    .flatMap(({ resources, generated = [] }) => [...resources, ...generated])
     .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
   return [...resources.map(({ object }) => object), ...deployments.flatMap(({ embedded = [] }) => embedded)]
 }

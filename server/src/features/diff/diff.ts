@@ -203,7 +203,7 @@ function affectedAnalyzers(clusters: Versions<ChosenCluster>, { reader }: Snapsh
   )
   const canAffect = (analyzer: Analyzer, object: KubernetesObject) => {
     const owner = reader.policyOf(object)?.analyzer
-    if (owner === undefined) return getClusterPart(object) !== EMPTY_PART
+    if (owner === undefined) return object.kind !== 'ConfigMap' && getClusterPart(object) !== EMPTY_PART
     return owner === analyzer || listPolicyKinds(analyzer.id).includes(object.kind ?? '')
   }
   return analyzers.filter(analyzer => changed.some(object => canAffect(analyzer, object)))
